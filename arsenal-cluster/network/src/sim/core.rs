@@ -12,7 +12,7 @@ use arsenal_core::locks::IgnorePoison as _;
 use bytes::Bytes;
 use tokio::{
     sync::{Notify, watch},
-    time::Instant,
+    time::{Instant, timeout_at},
 };
 
 use super::{
@@ -23,6 +23,7 @@ use super::{
 use crate::{
     Attempt, DialError, Down, Peer, PeerId, Sink, WantedPeer,
     dial_targets::DialTargets,
+    dialling::HANDSHAKE_MAX,
     name_claims::Drawn,
     paths::{Dialled, Paths},
     steps::carry_out,
@@ -46,6 +47,9 @@ pub(super) struct State {
     pub(super) wanted: DialTargets<Dialler>,
     /// The sessions that were dialled and are not a path yet.
     pub(super) dials: BTreeMap<u64, Dial>,
+    /// The time at which each established session is ended if it is not a path by then. The
+    /// earliest is first.
+    deadlines: VecDeque<(Instant, u64)>,
     arrived: VecDeque<SimParcel>,
     pub(super) sink: Option<Arc<dyn Sink>>,
 }
@@ -70,6 +74,7 @@ impl Core {
             paths: Paths::new(me.clone()),
             wanted: DialTargets::default(),
             dials: BTreeMap::new(),
+            deadlines: VecDeque::new(),
             arrived: VecDeque::new(),
             sink: None,
         };
@@ -174,13 +179,34 @@ impl Core {
     #[expect(clippy::infinite_loop, reason = "it ends with the runtime of the node")]
     pub(super) async fn work(self: Arc<Self>) {
         loop {
+            let next_late = self.end_late(Instant::now());
             carry_out(&*self);
             let arrived = self.state().arrived.pop_front();
-            match arrived {
-                Some(parcel) => self.read(parcel),
-                None => self.work.notified().await,
+            match (arrived, next_late) {
+                (Some(parcel), _) => self.read(parcel),
+                // Either way there is something to do.
+                (None, Some(late_at)) => drop(timeout_at(late_at, self.work.notified()).await),
+                (None, None) => self.work.notified().await,
             }
         }
+    }
+
+    /// Ends the sessions that did not become a path in time: what a dead node sent before a cut may
+    /// still arrive after it. Returns the time at which the next one is late.
+    fn end_late(&self, now: Instant) -> Option<Instant> {
+        let mut state = self.state();
+        while let Some((late_at, session)) = state.deadlines.front().copied() {
+            if late_at > now {
+                return Some(late_at);
+            }
+            state.deadlines.pop_front();
+            // Its dialler waits equally long, and may not be the first to notice.
+            if let Some(dial) = state.dials.get_mut(&session) {
+                dial.stage.advance(Stage::Over(DialError::HandshakeTimedOut));
+            }
+            state.paths.give_up(|link| link.session == session);
+        }
+        None
     }
 
     fn read(&self, parcel: SimParcel) {
@@ -243,6 +269,7 @@ impl Core {
     /// Handles an established session: begins its path, or ends the session.
     fn ready(&self, peer: PeerId, link: Link) {
         let (session, to) = (link.session, link.to);
+        self.state().deadlines.push_back((Instant::now() + HANDSHAKE_MAX, session));
         let sink = self.state().sink.clone();
         if let Some(holder) = sink.and_then(|sink| sink.holder(&peer)) {
             return self.state().paths.refuse_for(holder, peer, link);

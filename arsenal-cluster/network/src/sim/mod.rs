@@ -9,6 +9,8 @@ mod core;
 mod dial;
 mod link;
 mod parcel;
+#[cfg(test)]
+mod tests;
 mod wire;
 mod wires;
 mod wiring;
