@@ -2,9 +2,9 @@
 //! argument.
 //!
 //! Each session that becomes ready begins a path with a new epoch. A path is up once both ends have
-//! received each other's epoch. Frames carry the epoch of their sender, so that late frames of an
-//! old session never count for a new path. A part of the epoch is random. Only the two ends know
-//! it, so that no third node can send under their label.
+//! received each other's epoch. Frames that travel as messages of a session carry the epoch of their
+//! sender, so that late frames of an old session never count for a new path. A part of the epoch is
+//! random. Only the two ends know it, so that no third node can send under their label.
 //!
 //! A node that is alive keeps its name. If a new peer claims the name of a peer that has a path,
 //! the new peer waits, and the holder of the name is probed. If the holder answers, the new peer is
@@ -81,7 +81,7 @@ struct Heard {
 pub(super) enum Step<L> {
     Greet(L, Hello),
     Up(Peer, L),
-    Down(PeerId, Down),
+    Down(PeerId, L, Down),
     Close(L),
     Tell(L, ControlMessage),
     /// Refuses the new peer on this link, because another incarnation of its node is alive. The new
@@ -265,7 +265,7 @@ impl<L: Clone> Paths<L> {
             path.is_answered = false;
         }
         // Answer before anything else is sent, so that the path is up at the other end before the
-        // first frame.
+        // first frame. Frames on a shared connection may be faster: its gate keeps them.
         if !path.is_answered {
             path.is_answered = true;
             self.steps.push_back(Step::Greet(path.link.clone(), greeting(&self.me, path)));
@@ -281,11 +281,6 @@ impl<L: Clone> Paths<L> {
     /// Returns the peer whose path carries frames under this label.
     pub(super) fn sender(&self, label: &str) -> Option<&PeerId> {
         self.senders.get(label)
-    }
-
-    /// Returns the link of a path, which may not be up yet.
-    pub(super) fn link(&self, to: &PeerId) -> Option<&L> {
-        Some(&self.by_peer.get(to)?.link)
     }
 
     /// Returns the link of a path that is up, and the label for frames sent on it.
@@ -320,7 +315,7 @@ impl<L: Clone> Paths<L> {
         let Some(path) = self.by_peer.remove(id) else { return };
         if path.is_up {
             self.senders.retain(|_, sender| sender != id);
-            self.steps.push_back(Step::Down(id.clone(), why));
+            self.steps.push_back(Step::Down(id.clone(), path.link.clone(), why));
         }
         self.steps.push_back(Step::Close(path.link));
         if let Some(newcomer) = self.contenders.after(id) {

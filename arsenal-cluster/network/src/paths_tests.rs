@@ -85,7 +85,7 @@ fn a_new_session_ends_the_old_path_first_and_its_frames_with_it() {
     assert_eq!(
         steps(&mut paths),
         [
-            Step::Down(peer("b#1", THERE).id, Down::Closed),
+            Step::Down(peer("b#1", THERE).id, 7, Down::Closed),
             Step::Close(7),
             Step::Greet(8, from_a(2, 6)),
         ]
@@ -107,7 +107,7 @@ fn a_reset_path_takes_nothing_and_is_down_once() {
     assert!(paths.sender("b#1/5").is_none());
     paths.gone(|link| *link == 7);
     paths.end(&b, Down::Reset);
-    assert_eq!(steps(&mut paths), [Step::Down(b, Down::Reset), Step::Close(7)]);
+    assert_eq!(steps(&mut paths), [Step::Down(b, 7, Down::Reset), Step::Close(7)]);
 }
 
 #[test]
@@ -137,7 +137,7 @@ fn a_newcomer_takes_the_place_of_a_peer_that_is_gone_or_silent() {
         steps(&mut paths);
         paths.end(&older, why);
         let steps = steps(&mut paths);
-        assert_eq!(steps[..2], [Step::Down(older.clone(), why), Step::Close(7)]);
+        assert_eq!(steps[..2], [Step::Down(older.clone(), 7, why), Step::Close(7)]);
         assert!(matches!(&steps[2..], [Step::Greet(8, _)]), "{steps:?}");
         assert_eq!(
             paths.ready(older.clone(), 9, drawn(0), Instant::now()),

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{
-    DialError, Sink,
+    DialError, PeerId, Sink,
     control_message::ControlMessage,
     hello::Hello,
     paths::{Dialled, Step},
@@ -34,6 +34,12 @@ pub(super) trait Wiring {
 
     fn close(&self, link: &Self::Link);
 
+    /// Delivers the frames that a link carries itself, because its path is up.
+    fn open_frames(&self, _: &Self::Link, _: Arc<dyn Sink>, _: PeerId) {}
+
+    /// Delivers no more frames of this link.
+    fn shut_frames(&self, _: &Self::Link) {}
+
     /// Signals that a path came up or went down.
     fn note_change(&self);
 }
@@ -57,12 +63,15 @@ pub(super) fn carry_out(wiring: &impl Wiring) {
                 wiring.close(&link);
             }
             Step::Close(link) => wiring.close(&link),
-            Step::Up(peer, _) => {
+            Step::Up(peer, link) => {
                 wiring.note_change();
-                wiring.sink().inspect(|sink| sink.up(&peer));
+                let Some(sink) = wiring.sink() else { continue };
+                sink.up(&peer);
+                wiring.open_frames(&link, sink, peer.id);
             }
-            Step::Down(peer, why) => {
+            Step::Down(peer, link, why) => {
                 wiring.note_change();
+                wiring.shut_frames(&link);
                 wiring.sink().inspect(|sink| sink.down(&peer, why));
             }
         }

@@ -1,5 +1,5 @@
-//! The only remotable actor of a node. Everything that arrives goes through its mailbox, in one
-//! order.
+//! The only remotable actor of a node. Everything that arrives as a message of a session, and all events of sessions, go
+//! through its mailbox, in one order.
 
 use std::sync::Arc;
 

@@ -1,10 +1,10 @@
 //! A connection between two nodes, plain or encrypted, before it becomes a session.
 
-use std::{io, net::SocketAddr, time::Duration};
+use std::{io, time::Duration};
 
-use ractor_cluster::NetworkStream;
+use ractor_cluster::{BoxRead, BoxWrite};
 use socket2::{SockRef, TcpKeepalive};
-use tokio::net::TcpStream;
+use tokio::{io::split, net::TcpStream};
 use tokio_rustls::{client, server};
 
 use super::tls::NodeCertificate;
@@ -38,22 +38,22 @@ impl RactorConnection {
         }
     }
 
-    /// Converts the connection into the stream type of the node server.
-    pub(super) fn into_stream(self, peer_addr: SocketAddr) -> io::Result<NetworkStream> {
-        Ok(match self {
+    /// Divides the connection into its reading and its writing half.
+    pub(super) fn into_halves(self) -> (BoxRead, BoxWrite) {
+        match self {
             Self::Plain(stream) => {
-                let local_addr = stream.local_addr()?;
-                NetworkStream::Raw { peer_addr, local_addr, stream }
+                let (reader, writer) = stream.into_split();
+                (Box::new(reader), Box::new(writer))
             }
             Self::Accepted(stream, _) => {
-                let local_addr = stream.get_ref().0.local_addr()?;
-                NetworkStream::TlsServer { peer_addr, local_addr, stream: *stream }
+                let (reader, writer) = split(*stream);
+                (Box::new(reader), Box::new(writer))
             }
             Self::Dialled(stream, _) => {
-                let local_addr = stream.get_ref().0.local_addr()?;
-                NetworkStream::TlsClient { peer_addr, local_addr, stream: *stream }
+                let (reader, writer) = split(*stream);
+                (Box::new(reader), Box::new(writer))
             }
-        })
+        }
     }
 }
 

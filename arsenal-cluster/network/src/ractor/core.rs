@@ -14,7 +14,7 @@ use tokio::{runtime::Handle, sync::watch, time::Instant};
 use super::{
     connection::RactorConnection, dial::Dialling, external_sessions::Lent, link::RactorLink,
     message::AgentMessage, rejections::Rejections, server::Server, sessions::RactorSessions,
-    tls::ClusterTls,
+    shared_stream::shared, tls::ClusterTls,
 };
 use crate::{
     Attempt, Down, Peer, PeerId, Sink, WantedPeer, dial_targets::DialTargets, paths::Paths,
@@ -167,11 +167,14 @@ impl Core {
         peer_addr: SocketAddr,
         is_server: bool,
     ) -> std::io::Result<()> {
-        let stream = Box::new(connection.into_stream(peer_addr)?);
-        if !is_server {
-            self.state().sessions.dialling(peer_addr, Instant::now());
+        let (stream, frames) = shared(peer_addr, connection.into_halves(), &self.runtime);
+        if is_server {
+            self.state().sessions.accepted(peer_addr, frames);
+        } else {
+            self.state().sessions.dialling(peer_addr, frames, Instant::now());
         }
-        let message = NodeServerMessage::ConnectionOpened { stream, is_server };
+        let stream = Box::new(stream);
+        let message = NodeServerMessage::ConnectionOpenedExternal { stream, is_server };
         self.server.actor.cast(message).map_err(|_ended| {
             if !is_server {
                 self.state().sessions.not_dialled(peer_addr);

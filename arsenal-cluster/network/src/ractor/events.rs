@@ -1,4 +1,4 @@
-//! Handles the messages of the agent. Only the agent calls the sink, so the calls never overlap.
+//! Handles the messages of the agent. Only the agent reports that paths came up or went down.
 
 use std::sync::Arc;
 
@@ -41,7 +41,7 @@ fn change(core: &Core, message: AgentMessage) {
             match Hello::decode(&label, &body) {
                 Some(greeting) => {
                     let mut state = core.state();
-                    if let Some(link) = state.paths.link(&greeting.sender) {
+                    if let Some(link) = state.paths.waiting(&greeting.sender) {
                         link.greeted_with(metadata.as_deref());
                     }
                     state.paths.greeted(&greeting);
@@ -90,7 +90,8 @@ fn opened(core: &Core, session: &NodeServerSessionInformation) {
     let admitted = peer_addr.filter(|_| session.is_server);
     let admitted = admitted.and_then(|from| state.sessions.admitted(from));
     let dialled = peer_addr.filter(|_| !session.is_server);
-    let dialled = dialled.filter(|address| state.sessions.was_dialled(*address, Instant::now()));
+    let dialled = dialled
+        .and_then(|address| Some((address, state.sessions.was_dialled(address, Instant::now())?)));
     let is_ours = admitted.is_some() || dialled.is_some();
     if !is_ours && core.server.is_given {
         // The session belongs to the program.
@@ -102,9 +103,16 @@ fn opened(core: &Core, session: &NodeServerSessionInformation) {
         return;
     }
     let from = if session.is_server { peer_addr } else { None };
-    let certificate = match dialled {
-        None => admitted.and_then(|admitted| admitted.certificate),
-        Some(address) => state.wanted.kept_mut(address).and_then(|dialling| dialling.opened(id)),
+    let (dialled, certificate, frames) = match dialled {
+        None => {
+            let admitted = admitted.map(|admitted| (admitted.certificate, admitted.frames));
+            let (certificate, frames) = admitted.unwrap_or_default();
+            (None, certificate, frames)
+        }
+        Some((address, frames)) => {
+            let dialling = state.wanted.kept_mut(address);
+            (Some(address), dialling.and_then(|dialling| dialling.opened(id)), Some(frames))
+        }
     };
     let late_at = Instant::now() + HANDSHAKE_MAX;
     let mut deadline = JoinSet::new();
@@ -118,7 +126,7 @@ fn opened(core: &Core, session: &NodeServerSessionInformation) {
     deadline.spawn_on(end_when_late, core.runtime());
     let (is_proved, peer, refusal) = (false, None, None);
     let pending =
-        Pending { from, dialled, certificate, is_proved, peer, refusal, late_at, deadline };
+        Pending { from, dialled, certificate, frames, is_proved, peer, refusal, late_at, deadline };
     state.sessions.insert(id, pending);
 }
 
@@ -139,7 +147,11 @@ fn ready(core: &Core, session: &NodeServerSessionInformation) {
         Some((peer, _)) if !is_certified(core, session, &peer) => {
             Err(DialError::CertificateName(peer))
         }
-        Some((peer, link)) => begin(core, peer, Arc::new(link)),
+        Some((peer, link)) => {
+            let pending =
+                core.state().sessions.get_mut(id_of(session)).and_then(|it| it.frames.take());
+            begin(core, peer, Arc::new(link.with_frames(pending)))
+        }
         None => Err(DialError::NoAgent),
     };
     let Err(refusal) = begun else { return };

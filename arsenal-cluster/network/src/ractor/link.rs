@@ -17,8 +17,9 @@ use tokio::{runtime::Handle, task::yield_now};
 use super::{
     agent::agents_of,
     outbox::{Outbox, Way, joined},
+    shared_stream::Frames,
 };
-use crate::{PeerId, SendError, paths::Dialled};
+use crate::{PeerId, SendError, Sink, paths::Dialled};
 
 /// The link to the agent of a peer, through ractor's mirror of that agent. The mirror must never
 /// leave this type: `stop` or `kill` on a mirror ends the local proxy, leaves the remote actor
@@ -29,14 +30,22 @@ pub(super) struct RactorLink {
     /// The actor that ends the session; `None` if the session belongs to the program.
     closes: Option<ActorRef<NodeSessionMessage>>,
     dialled: Option<SocketAddr>,
+    /// The frames of the connection; `None` if the program opened it.
+    frames: Option<Frames>,
+    /// True if the other end reads frames beside the messages of the session.
+    takes_frames: AtomicBool,
     /// True if the other end can take several frames in one message.
     takes_batches: AtomicBool,
     outbox: Outbox,
 }
 
-/// The metadata of a hello message from a node that can take several frames in one message. Earlier releases have none,
-/// and ignore it.
+/// The metadata of a hello message contain this if the sender can take several frames in one
+/// message. The first releases have no metadata, and ignore them.
 const TAKES_BATCHES: u8 = 1;
+
+/// The metadata of a hello message contain this if the sender reads frames beside the messages of
+/// the session.
+const TAKES_FRAMES: u8 = 2;
 
 impl RactorLink {
     /// Returns the peer at the other end of a session that is ready, and the link to it; `None` if
@@ -58,15 +67,48 @@ impl RactorLink {
             session,
             closes: None,
             dialled: None,
+            frames: None,
+            takes_frames: AtomicBool::new(false),
             takes_batches: AtomicBool::new(false),
             outbox: Outbox::default(),
         }
     }
 
+    /// Adds the frames of the connection.
+    pub(super) fn with_frames(self, frames: Option<Frames>) -> Self {
+        Self { frames, ..self }
+    }
+
     /// Notes what the metadata of a hello message say of the other end.
     pub(super) fn greeted_with(&self, metadata: Option<&[u8]>) {
-        if metadata.is_some_and(|metadata| metadata.contains(&TAKES_BATCHES)) {
+        let says = |what| metadata.is_some_and(|metadata| metadata.contains(&what));
+        if says(TAKES_BATCHES) {
             self.takes_batches.store(true, Ordering::Relaxed);
+        }
+        if says(TAKES_FRAMES) {
+            self.takes_frames.store(true, Ordering::Relaxed);
+        }
+    }
+
+    /// Returns the frames of the connection, if the other end reads them. This is known before the
+    /// path is up, and never changes afterwards, so all frames of a path stay in order.
+    fn direct(&self) -> Option<&Frames> {
+        self.frames.as_ref().filter(|_| self.takes_frames.load(Ordering::Relaxed))
+    }
+
+    /// Delivers the frames of the connection from now on, because the path is up.
+    pub(super) fn open_frames(&self, sink: Arc<dyn Sink>, peer: PeerId) {
+        if let Some(frames) = &self.frames {
+            frames.gate.open(sink, peer);
+        }
+    }
+
+    /// Ends the frames of the connection, because the path is gone.
+    pub(super) fn shut_frames(&self) {
+        if let Some(frames) = &self.frames {
+            frames.gate.close();
+            // The session ends next. If the peer does not read, it could take long to do so.
+            frames.writer.close();
         }
     }
 
@@ -77,6 +119,9 @@ impl RactorLink {
         frame: Bytes,
         runtime: &Handle,
     ) -> Result<(), SendError> {
+        if let Some(frames) = self.direct() {
+            return frames.writer.send(&frame, false);
+        }
         if !self.takes_batches.load(Ordering::Relaxed) {
             return self.send(&label, frame.into(), None);
         }
@@ -92,6 +137,9 @@ impl RactorLink {
 
     /// Sends a frame behind those that wait, without waiting for more.
     pub(super) fn send_frame_at_once(&self, label: &str, frame: Bytes) -> Result<(), SendError> {
+        if let Some(frames) = self.direct() {
+            return frames.writer.send(&frame, true);
+        }
         self.outbox.put_last(frame, |mut frames| match frames.pop() {
             Some(frame) if frames.is_empty() => self.send(label, frame.into(), None),
             last => {
@@ -118,7 +166,9 @@ impl RactorLink {
 
     /// Hands a hello message to the session.
     pub(super) fn greet(&self, label: &str, body: Vec<u8>) -> Result<(), SendError> {
-        self.send(label, body, Some(vec![TAKES_BATCHES]))
+        let mut metadata = vec![TAKES_BATCHES];
+        metadata.extend(self.frames.is_some().then_some(TAKES_FRAMES));
+        self.send(label, body, Some(metadata))
     }
 
     /// Hands a message to the session. This does not wait, and does not report whether the message

@@ -1,8 +1,9 @@
 //! The network over real sockets: frames over `ractor_cluster` sessions.
 //!
-//! `ractor_cluster` authenticates connections and carries bytes; this module does the rest. One
-//! remotable agent actor per node receives all frames and all session events, so they have one
-//! order. Connections are accepted by a listener of our own, which knows its port, limits
+//! `ractor_cluster` authenticates connections and makes sessions of them; this module does the rest.
+//! Frames use the connection of a session directly, see `shared_stream`. One remotable agent actor
+//! per node receives all session events, and the frames of sessions that cannot be shared.
+//! Connections are accepted by a listener of our own, which knows its port, limits
 //! unauthenticated connections, and reports a clear error if the port is in use. `ractor_cluster`
 //! does not redial, and does not end a session whose other side never finishes the handshake. This
 //! module does both.
@@ -27,6 +28,7 @@ mod rejections;
 mod secret;
 mod server;
 mod sessions;
+mod shared_stream;
 mod tls;
 mod tls_errors;
 mod unverified_peers;

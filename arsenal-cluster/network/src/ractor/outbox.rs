@@ -1,5 +1,6 @@
-//! Frames to one peer that are sent together while there are many of them. Each message of a session costs several
-//! system calls and several actors their turn, on both sides.
+//! Frames to one peer that travel as messages of a session: it belongs to the program, or the peer runs an earlier
+//! release. They are sent together while there are many of them, because each message costs several system calls and
+//! several actors their turn, on both sides.
 
 use std::{
     sync::{Mutex, MutexGuard},
@@ -14,7 +15,7 @@ use crate::FRAME_BYTES_MAX;
 
 /// The time since the last frame below which frames wait for others. A caller that waits for each reply is slower, so
 /// that its frames go at once.
-const BUSY_BELOW: Duration = Duration::from_micros(50);
+pub(super) const BUSY_BELOW: Duration = Duration::from_micros(50);
 
 /// Frames that wait to be sent.
 #[derive(Debug, Default)]

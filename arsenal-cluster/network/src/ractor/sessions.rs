@@ -1,12 +1,15 @@
 //! The connections and sessions that are not a path yet, with limits on their number and their
 //! duration.
 
-use std::{collections::BTreeMap, net::SocketAddr};
+use std::{
+    collections::{BTreeMap, VecDeque},
+    net::SocketAddr,
+};
 
 use ractor::ActorId;
 use tokio::{task::JoinSet, time::Instant};
 
-use super::{tls::NodeCertificate, unverified_peers::UnverifiedPeers};
+use super::{shared_stream::Frames, tls::NodeCertificate, unverified_peers::UnverifiedPeers};
 use crate::{DialError, PeerId, dialling::HANDSHAKE_MAX};
 
 /// The maximum number of accepted connections that have not become a path. Each may hold an
@@ -20,8 +23,8 @@ pub(super) struct RactorSessions {
     /// other end.
     accepted: BTreeMap<SocketAddr, Admitted>,
     /// The dialled connections that were handed over but not opened yet, with the time of the
-    /// handover. There are no more than wanted addresses.
-    dialled: BTreeMap<SocketAddr, Instant>,
+    /// handover. The node server opens those to one address in the order of their handover.
+    dialled: BTreeMap<SocketAddr, VecDeque<(Instant, Frames)>>,
     pending: BTreeMap<ActorId, Pending>,
     /// The peers of which it is not known yet whether they know the secret.
     pub(super) doubts: UnverifiedPeers,
@@ -32,6 +35,8 @@ pub(super) struct Admitted {
     since: Instant,
     /// The certificate that the other end presented, if connections are encrypted.
     pub(super) certificate: Option<NodeCertificate>,
+    /// The frames of the connection, once it was handed over.
+    pub(super) frames: Option<Frames>,
 }
 
 /// A session that is not a path yet.
@@ -42,6 +47,8 @@ pub(super) struct Pending {
     pub(super) dialled: Option<SocketAddr>,
     /// The certificate that the other end presented, if connections are encrypted.
     pub(super) certificate: Option<NodeCertificate>,
+    /// The frames of its connection, until it becomes a path.
+    pub(super) frames: Option<Frames>,
     /// Set if the other end proved that it knows the secret.
     pub(super) is_proved: bool,
     /// The peer that the other end claims to be, if the name of its node server contains one.
@@ -73,7 +80,7 @@ impl RactorSessions {
         let strangers = self.pending.values().filter(|session| session.dialled.is_none()).count();
         let is_admitted = self.accepted.len() + strangers < STRANGERS_MAX;
         if is_admitted {
-            self.accepted.insert(from, Admitted { since: now, certificate: None });
+            self.accepted.insert(from, Admitted { since: now, certificate: None, frames: None });
         }
         is_admitted
     }
@@ -86,7 +93,14 @@ impl RactorSessions {
         now: Instant,
     ) {
         let certificate = certificate.cloned();
-        self.accepted.insert(from, Admitted { since: now, certificate });
+        self.accepted.insert(from, Admitted { since: now, certificate, frames: None });
+    }
+
+    /// Records that an admitted connection is handed over.
+    pub(super) fn accepted(&mut self, from: SocketAddr, frames: Frames) {
+        if let Some(admitted) = self.accepted.get_mut(&from) {
+            admitted.frames = Some(frames);
+        }
     }
 
     /// Removes an admitted connection that will not become a session.
@@ -102,21 +116,29 @@ impl RactorSessions {
 
     /// Records that a connection to this address is handed over. Not all connections open: if a
     /// session does not start, the node server drops its connection without notice.
-    pub(super) fn dialling(&mut self, address: SocketAddr, now: Instant) {
-        self.dialled.retain(|_, since| now.duration_since(*since) < HANDSHAKE_MAX);
-        self.dialled.insert(address, now);
+    pub(super) fn dialling(&mut self, address: SocketAddr, frames: Frames, now: Instant) {
+        self.dialled.retain(|_, handed| {
+            handed.retain(|(_, frames)| !frames.writer.is_closed());
+            !handed.is_empty()
+        });
+        self.dialled.entry(address).or_default().push_back((now, frames));
     }
 
     /// Removes a connection to this address that could not be handed over.
     pub(super) fn not_dialled(&mut self, address: SocketAddr) {
-        self.dialled.remove(&address);
+        if let Some(handed) = self.dialled.get_mut(&address) {
+            handed.pop_back();
+        }
     }
 
-    /// Returns true if an outgoing session was handed over, and its dialler still waits for it.
-    /// This is true only once: the next session to this address may belong to the program.
-    pub(super) fn was_dialled(&mut self, address: SocketAddr, now: Instant) -> bool {
-        let since = self.dialled.remove(&address);
-        since.is_some_and(|since| now.duration_since(since) < HANDSHAKE_MAX)
+    /// Returns the frames of an outgoing connection that was handed over, if its dialler still waits
+    /// for the session. They are returned only once: the next session to this address may belong to
+    /// the program.
+    pub(super) fn was_dialled(&mut self, address: SocketAddr, now: Instant) -> Option<Frames> {
+        let handed = self.dialled.get_mut(&address)?;
+        handed.retain(|(_, frames)| !frames.writer.is_closed());
+        let (since, frames) = handed.pop_front()?;
+        (now.duration_since(since) < HANDSHAKE_MAX).then_some(frames)
     }
 
     pub(super) fn insert(&mut self, id: ActorId, session: Pending) {
@@ -163,7 +185,14 @@ impl RactorSessions {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use std::sync::Arc;
+
+    use tokio::runtime::Handle;
+
+    use super::{
+        super::shared_stream::{SessionStream, shared},
+        *,
+    };
 
     impl Pending {
         /// Returns a session that was accepted just now.
@@ -172,6 +201,7 @@ mod tests {
                 from: Some(address(9)),
                 dialled: None,
                 certificate: None,
+                frames: None,
                 is_proved: false,
                 peer: None,
                 refusal: None,
@@ -228,20 +258,47 @@ mod tests {
         );
     }
 
+    /// Returns a connection to be handed over: what the session gets, and its frames.
+    fn connection() -> (SessionStream, Frames) {
+        let (_, writer) = tokio::io::duplex(1);
+        let halves = (Box::new(tokio::io::empty()) as _, Box::new(writer) as _);
+        shared(address(1), halves, &Handle::current())
+    }
+
     #[tokio::test(start_paused = true)]
     async fn an_address_is_ours_for_one_session_and_no_longer_than_a_dial_waits() {
         let mut sessions = RactorSessions::default();
         let now = Instant::now();
-        sessions.dialling(address(1), now);
-        assert!(sessions.was_dialled(address(1), now));
-        assert!(!sessions.was_dialled(address(1), now), "said once");
-        sessions.dialling(address(1), now);
+        let (_session, frames) = connection();
+        sessions.dialling(address(1), frames.clone(), now);
+        assert!(sessions.was_dialled(address(1), now).is_some());
+        assert!(sessions.was_dialled(address(1), now).is_none(), "returned once");
+        sessions.dialling(address(1), frames.clone(), now);
         sessions.not_dialled(address(1));
-        assert!(!sessions.was_dialled(address(1), now), "it was not handed over");
-        sessions.dialling(address(1), now);
-        sessions.dialling(address(2), now);
-        assert!(!sessions.was_dialled(address(1), now + HANDSHAKE_MAX), "it never opened");
-        sessions.dialling(address(3), now + HANDSHAKE_MAX);
+        assert!(sessions.was_dialled(address(1), now).is_none(), "it was not handed over");
+        sessions.dialling(address(1), frames, now);
+        assert!(sessions.was_dialled(address(1), now + HANDSHAKE_MAX).is_none(), "too late");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn each_session_gets_the_frames_of_its_own_connection() {
+        let mut sessions = RactorSessions::default();
+        let now = Instant::now();
+        let [(dropped, first), (_late, second), (_open, third)] =
+            std::array::from_fn(|_| connection());
+        for (frames, after) in [(first, 0), (second, 1), (third.clone(), 2)] {
+            sessions.dialling(address(1), frames, now + HANDSHAKE_MAX * after);
+        }
+        // The node server did not start a session.
+        drop(dropped);
+        let then = now + HANDSHAKE_MAX * 2;
+        assert!(sessions.was_dialled(address(1), then).is_none(), "its dialler has given up");
+        let opened = sessions.was_dialled(address(1), then).unwrap();
+        assert!(Arc::ptr_eq(&opened.writer, &third.writer));
+        let (dropped, frames) = connection();
+        sessions.dialling(address(2), frames, then);
+        drop(dropped);
+        sessions.dialling(address(3), connection().1, then);
         assert_eq!(sessions.dialled.len(), 1, "what never opens is forgotten");
     }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{core::Core, link::RactorLink, reason::Reason};
 use crate::{
-    DialError, Sink,
+    DialError, PeerId, Sink,
     control_message::ControlMessage,
     hello::Hello,
     paths::{Dialled as _, Step},
@@ -64,6 +64,14 @@ impl Wiring for Core {
 
     fn close(&self, link: &Arc<RactorLink>) {
         link.close();
+    }
+
+    fn open_frames(&self, link: &Arc<RactorLink>, sink: Arc<dyn Sink>, peer: PeerId) {
+        link.open_frames(sink, peer);
+    }
+
+    fn shut_frames(&self, link: &Arc<RactorLink>) {
+        link.shut_frames();
     }
 
     fn note_change(&self) {
