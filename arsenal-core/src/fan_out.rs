@@ -99,8 +99,10 @@ pub(crate) fn call_peer(
     arguments: OwnedArguments,
 ) -> BoxFuture<'static, Result<Reply, OperationError>> {
     let time_left = context.time_left();
-    let envelope = envelope(spec, context, arguments);
-    let answer = context.node.cluster.call(&member.name, envelope.encode(), time_left);
+    let cluster = &context.node.cluster;
+    let envelope =
+        envelope(spec, context, arguments).encode_for(cluster.wire_version(&member.name));
+    let answer = cluster.call(&member.name, envelope, time_left);
     let node = member.name.clone();
     Box::pin(async move {
         let bytes = answer.await.map_err(|error| call_failed(&node, error))?;

@@ -10,7 +10,7 @@ use futures_util::{future::BoxFuture, stream::BoxStream};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::{context::NodeContext, error::OperationError, name::NodeName};
+use crate::{context::NodeContext, envelope::WIRE_VERSION, error::OperationError, name::NodeName};
 
 /// The other nodes of the cluster, as seen by one node.
 ///
@@ -42,6 +42,11 @@ pub trait Cluster: Send + Sync + 'static {
         envelope: Bytes,
         timeout: Duration,
     ) -> BoxFuture<'static, Result<PeerStream, CallError>>;
+
+    /// Returns the newest wire version of envelopes that another node reads, as far as it is known.
+    fn wire_version(&self, _node: &NodeName) -> u8 {
+        WIRE_VERSION
+    }
 
     /// Returns the reason to refuse mutating requests if this node is about to leave the cluster.
     fn leaving(&self) -> Option<OperationError> {
@@ -238,6 +243,7 @@ pub struct Quorum {
     pub since: String,
 }
 
+// Nodes send the position of a mode, so the order never changes.
 /// The kind of cluster that answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]

@@ -21,6 +21,7 @@ pub struct Principal {
     until: Option<SystemTime>,
 }
 
+// Nodes send the position of a role, so the order never changes.
 /// The permissions of a caller; each role includes the ones before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

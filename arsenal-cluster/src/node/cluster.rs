@@ -7,6 +7,7 @@ use std::{
 
 use arsenal_core::{
     context::NodeContext,
+    envelope::WIRE_VERSION,
     error::OperationError,
     locks::IgnorePoison as _,
     membership::{CallError, Cluster, MembershipView, Named, PeerStream},
@@ -78,6 +79,10 @@ impl Cluster for NodeRuntime {
             let incoming = endpoint.open(&peer, envelope, timeout).await?;
             Ok(incoming.boxed())
         })
+    }
+
+    fn wire_version(&self, node: &NodeName) -> u8 {
+        self.reach(node).map_or(WIRE_VERSION, |(endpoint, peer)| endpoint.wire_version(&peer))
     }
 
     fn leaving(&self) -> Option<OperationError> {

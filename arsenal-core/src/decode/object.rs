@@ -54,7 +54,9 @@ pub(super) fn read<S: Typed>(
     fields: Fields<'_>,
     json: &[u8],
 ) -> Result<(), serde_json::Error> {
-    let mut json = serde_json::Deserializer::from_slice(json);
+    // Checked as a whole, which is faster than each string on its own.
+    let text = str::from_utf8(json).map_err(serde_json::Error::custom)?;
+    let mut json = serde_json::Deserializer::from_str(text);
     json.deserialize_map(IntoSlots { slots, fields })?;
     json.end()
 }

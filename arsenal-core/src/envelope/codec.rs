@@ -1,7 +1,9 @@
 //! Encoding of envelopes and answers.
 //!
-//! * Envelope: version (1 byte), length of the header (4 bytes, little endian), header (JSON), body
-//!   (the rest: the body of the HTTP request or the JSON object of the arguments).
+//! * Envelope: version (1 byte), length of the header (4 bytes, little endian), header, body (the rest:
+//!   the body of the HTTP request or the JSON object of the arguments). The header is JSON in version
+//!   1, and has the format of postcard in version 2. A field of version 2 never changes; a new one
+//!   needs a new version.
 //! * Answer: version (1 byte), kind (1 byte: 0 = JSON, 1 = problem, 128 = JSON from an earlier run
 //!   with the same idempotency key), JSON (the rest).
 
@@ -9,7 +11,7 @@ use bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
 use http::{HeaderMap, HeaderName, HeaderValue};
 use serde::{Deserialize, Serialize};
 
-use super::{Envelope, WIRE_VERSION};
+use super::{Envelope, READS_UP_TO, WIRE_VERSION};
 use crate::{
     answer::Reply,
     arguments::{HttpArguments, OwnedArguments},
@@ -18,6 +20,15 @@ use crate::{
     principal::Principal,
     request_id::RequestId,
 };
+
+/// The wire version whose envelopes have a binary header.
+const BINARY_VERSION: u8 = 2;
+
+/// The length of the version and of the length of the header.
+const PREFIX_BYTES: usize = 1 + 4;
+
+/// The room for a header before it has to grow.
+const HEADER_BYTES_USUAL: usize = 256;
 
 const ANSWER_JSON: u8 = 0;
 const ANSWER_PROBLEM: u8 = 1;
@@ -32,7 +43,7 @@ const HEADERS_MAX: usize = 4096;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum EnvelopeError {
     /// Unsupported wire version.
-    #[error("wire version {0}; this node reads {WIRE_VERSION}")]
+    #[error("wire version {0}; this node reads versions up to {READS_UP_TO}")]
     Version(u8),
     /// Truncated or malformed data.
     #[error("malformed: {0}")]
@@ -62,9 +73,69 @@ struct Header {
     headers: Vec<(String, String)>,
 }
 
+/// The header of an envelope in version 2.
+#[derive(Serialize, Deserialize)]
+struct BinaryHeader<'a> {
+    operation: &'a str,
+    schema_digest: u64,
+    principal: Principal,
+    request_id: RequestId,
+    trace_context: Option<&'a str>,
+    idempotency_key: Option<&'a str>,
+    last_event_id: Option<&'a str>,
+    sent_at_ms: u64,
+    time_left_ms: u64,
+    mode: Mode,
+    /// The template, path and query.
+    http: Option<(&'a str, &'a str, &'a str)>,
+    headers: Vec<(String, String)>,
+}
+
 impl Envelope {
-    /// Encodes the envelope.
+    /// Encodes the envelope for a node that reads wire version 1.
     pub fn encode(self) -> Bytes {
+        self.encode_for(WIRE_VERSION)
+    }
+
+    /// Encodes the envelope for a node that reads this wire version.
+    pub fn encode_for(self, version: u8) -> Bytes {
+        if version < BINARY_VERSION {
+            return self.encode_as_json();
+        }
+        let (http, headers, body) = match &self.arguments {
+            OwnedArguments::Http {
+                request: HttpArguments { template, path, query },
+                headers,
+                body,
+            } => (Some((&**template, &**path, &**query)), texts(headers), body),
+            OwnedArguments::Json(object) => (None, Vec::new(), object),
+        };
+        let header = BinaryHeader {
+            operation: &self.operation,
+            schema_digest: self.schema_digest,
+            principal: self.principal,
+            request_id: self.request_id,
+            trace_context: self.trace_context.as_deref(),
+            idempotency_key: self.idempotency_key.as_deref(),
+            last_event_id: self.last_event_id.as_deref(),
+            sent_at_ms: self.sent_at_ms,
+            time_left_ms: self.time_left_ms,
+            mode: self.mode,
+            http,
+            headers,
+        };
+        let mut out = Vec::with_capacity(HEADER_BYTES_USUAL + body.len());
+        out.extend_from_slice(&[BINARY_VERSION, 0, 0, 0, 0]);
+        let mut out = postcard::to_extend(&header, out).expect("a header has no unknown lengths");
+        let length = u32::try_from(out.len() - PREFIX_BYTES).expect("a header is far below 4 GiB");
+        if let Some(place) = out.get_mut(1..PREFIX_BYTES) {
+            place.copy_from_slice(&length.to_le_bytes());
+        }
+        out.extend_from_slice(body);
+        out.into()
+    }
+
+    fn encode_as_json(self) -> Bytes {
         let (http, headers, body) = match self.arguments {
             OwnedArguments::Http { request, headers, body } => {
                 (Some(request), texts(&headers), body)
@@ -87,7 +158,7 @@ impl Envelope {
         };
         let header = serde_json::to_vec(&header).expect("a header has only text keys");
         let length = u32::try_from(header.len()).expect("a header is far below 4 GiB");
-        let mut out = BytesMut::with_capacity(5 + header.len() + body.len());
+        let mut out = BytesMut::with_capacity(PREFIX_BYTES + header.len() + body.len());
         out.put_u8(WIRE_VERSION);
         out.put_u32_le(length);
         out.put_slice(&header);
@@ -97,21 +168,51 @@ impl Envelope {
 
     /// Decodes an envelope from another node.
     pub fn decode(mut bytes: Bytes) -> Result<Self, EnvelopeError> {
-        read_version(&mut bytes)?;
+        let version = match bytes.try_get_u8() {
+            Ok(version @ (WIRE_VERSION | BINARY_VERSION)) => version,
+            Ok(version) => return Err(EnvelopeError::Version(version)),
+            Err(_short) => return Err(EnvelopeError::Malformed(String::from("empty"))),
+        };
         let cut = || EnvelopeError::Malformed(String::from("cut off"));
         let length = bytes.try_get_u32_le().map_err(|_short| cut())?;
         let length = usize::try_from(length).map_err(|_large| cut())?;
         if length > bytes.len() {
             return Err(cut());
         }
-        let header: Header = serde_json::from_slice(&bytes.split_to(length))
-            .map_err(|error| EnvelopeError::Malformed(error.to_string()))?;
-        let arguments = match header.http {
-            Some(request) => {
-                OwnedArguments::Http { request, headers: header_map(header.headers)?, body: bytes }
-            }
-            None => OwnedArguments::Json(bytes),
-        };
+        let header = bytes.split_to(length);
+        let malformed = |reason: String| EnvelopeError::Malformed(reason);
+        if version == BINARY_VERSION {
+            let header =
+                postcard::from_bytes(&header).map_err(|error| malformed(error.to_string()))?;
+            return Self::of_binary(header, bytes);
+        }
+        let header =
+            serde_json::from_slice(&header).map_err(|error| malformed(error.to_string()))?;
+        Self::of_json(header, bytes)
+    }
+
+    fn of_binary(header: BinaryHeader<'_>, body: Bytes) -> Result<Self, EnvelopeError> {
+        let request = header.http.map(|(template, path, query)| HttpArguments {
+            template: template.to_owned(),
+            path: path.to_owned(),
+            query: query.to_owned(),
+        });
+        Ok(Self {
+            operation: header.operation.to_owned(),
+            schema_digest: header.schema_digest,
+            principal: header.principal,
+            request_id: header.request_id,
+            trace_context: header.trace_context.map(str::to_owned),
+            idempotency_key: header.idempotency_key.map(str::to_owned),
+            last_event_id: header.last_event_id.map(str::to_owned),
+            sent_at_ms: header.sent_at_ms,
+            time_left_ms: header.time_left_ms,
+            mode: header.mode,
+            arguments: arguments(request, header.headers, body)?,
+        })
+    }
+
+    fn of_json(header: Header, body: Bytes) -> Result<Self, EnvelopeError> {
         Ok(Self {
             operation: header.operation,
             schema_digest: header.schema_digest,
@@ -123,9 +224,18 @@ impl Envelope {
             sent_at_ms: header.sent_at_ms,
             time_left_ms: header.time_left_ms,
             mode: header.mode,
-            arguments,
+            arguments: arguments(header.http, header.headers, body)?,
         })
     }
+}
+
+fn arguments(
+    request: Option<HttpArguments>,
+    headers: Vec<(String, String)>,
+    body: Bytes,
+) -> Result<OwnedArguments, EnvelopeError> {
+    let Some(request) = request else { return Ok(OwnedArguments::Json(body)) };
+    Ok(OwnedArguments::Http { request, headers: header_map(headers)?, body })
 }
 
 /// Encodes an answer.
@@ -202,7 +312,7 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::error::Code;
+    use crate::{error::Code, principal::Role};
 
     fn envelope(arguments: OwnedArguments) -> Envelope {
         Envelope {
@@ -249,6 +359,64 @@ mod tests {
         assert_eq!(request.path, "/a/x%2Fy");
         assert_eq!(headers["x-trace"], "1");
         assert_eq!(&body[..], b"\x00raw\xff");
+    }
+
+    /// The bytes that nodes of wire version 2 exchange. A change here breaks rolling upgrades.
+    const GOLDEN_BINARY: &[u8] = b"\x02\x39\0\0\0\x0cprocess.list\x07\x05local\x01\0\x03r-1\0\0\0\x80\xd0\x95\xff\xbc\x31\x84\x07\0\x01\x06/a/{b}\x08/a/x%2Fy\x00\0{}";
+
+    #[test]
+    fn a_binary_envelope_keeps_its_bytes_over_releases() {
+        let request = HttpArguments {
+            template: String::from("/a/{b}"),
+            path: String::from("/a/x%2Fy"),
+            query: String::new(),
+        };
+        let (headers, body) = (HeaderMap::new(), Bytes::from_static(b"{}"));
+        let sent = envelope(OwnedArguments::Http { request, headers, body });
+        let bytes = sent.clone().encode_for(2);
+        assert_eq!(bytes.escape_ascii().to_string(), GOLDEN_BINARY.escape_ascii().to_string());
+        assert_eq!(sent.clone().encode_for(3), bytes, "a later node reads it, too");
+        let read = |bytes| format!("{:?}", Envelope::decode(bytes).unwrap());
+        assert_eq!(read(bytes), read(sent.encode_for(1)));
+        for length in 0..GOLDEN_BINARY.len() - 2 {
+            let cut = Envelope::decode(GOLDEN_BINARY[..length].to_vec().into());
+            assert!(cut.is_err(), "cut at {length}");
+        }
+    }
+
+    #[test]
+    fn roles_and_modes_keep_their_numbers_over_releases() {
+        let roles = [Role::Nobody, Role::Read, Role::Operate, Role::Admin];
+        let modes = [Mode::Cluster, Mode::Simulated];
+        assert_eq!(postcard::to_stdvec(&roles).unwrap(), [0, 1, 2, 3]);
+        assert_eq!(postcard::to_stdvec(&modes).unwrap(), [0, 1]);
+    }
+
+    #[test]
+    fn a_binary_envelope_has_everything_that_the_one_in_json_has() {
+        let mut headers = HeaderMap::new();
+        headers.append("x-trace", HeaderValue::from_static("1"));
+        headers.append("x-trace", HeaderValue::from_static("2"));
+        let request = HttpArguments {
+            template: String::from("/a"),
+            path: String::from("/a"),
+            query: String::from("b=1"),
+        };
+        let http =
+            OwnedArguments::Http { request, headers, body: Bytes::from_static(b"\x00raw\xff") };
+        for arguments in [http, OwnedArguments::Json(Bytes::from_static(b"{}"))] {
+            let sent = Envelope {
+                trace_context: Some(String::from("00-1-2-01")),
+                idempotency_key: Some(String::from("key")),
+                last_event_id: Some(String::from("b=7")),
+                mode: Mode::Simulated,
+                ..envelope(arguments)
+            };
+            let [json, binary] = [1, 2].map(|version| {
+                format!("{:?}", Envelope::decode(sent.clone().encode_for(version)).unwrap())
+            });
+            assert_eq!(json, binary);
+        }
     }
 
     #[test]

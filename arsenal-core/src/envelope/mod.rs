@@ -1,7 +1,8 @@
 //! The wire format of an invocation that is sent to another node, and of the answer.
 //!
 //! Both begin with one byte for the wire version, followed by the layout described in [`codec`] and
-//! [`stream`]. A node reads [`WIRE_VERSION`] and the version before it; it ignores unknown fields.
+//! [`stream`]. Envelopes have the newest version that the other node reads, up to
+//! [`READS_UP_TO`]; everything else has [`WIRE_VERSION`].
 
 mod codec;
 mod stream;
@@ -18,8 +19,11 @@ use crate::{
 pub use codec::{EnvelopeError, decode_answer, encode_answer};
 pub use stream::{StreamItem, encode_stream};
 
-/// The wire version that this node writes.
+/// The wire version that every node reads.
 pub const WIRE_VERSION: u8 = 1;
+
+/// The newest wire version of envelopes that this node reads.
+pub const READS_UP_TO: u8 = 2;
 
 /// An invocation as it is sent: everything that the executing node needs, undecoded.
 #[derive(Clone, Debug)]

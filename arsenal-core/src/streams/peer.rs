@@ -35,7 +35,8 @@ pub(crate) fn open_peer(
     permit: Option<StreamPermit>,
 ) -> BoxFuture<'static, Result<EventStream, OperationError>> {
     let node = member.name.clone();
-    let sent = envelope(spec, context, arguments).encode();
+    let sent = envelope(spec, context, arguments);
+    let sent = sent.encode_for(context.node.cluster.wire_version(&node));
     let opening = context.node.cluster.open(&node, sent, context.time_left());
     let deadline = context.invocation.deadline;
     let request_id = context.request_id().clone();

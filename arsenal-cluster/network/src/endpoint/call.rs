@@ -5,7 +5,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::membership::CallError;
+use arsenal_core::{envelope::WIRE_VERSION, membership::CallError};
 use bytes::Bytes;
 use tokio::time::{Instant, timeout as within};
 
@@ -66,6 +66,11 @@ impl Endpoint {
         }
     }
 
+    /// Returns the newest wire version of requests that a peer reads, as far as it is known.
+    pub fn wire_version(&self, to: &PeerId) -> u8 {
+        self.path(to).map_or(WIRE_VERSION, |path| path.wire_version())
+    }
+
     pub(super) fn path(&self, to: &PeerId) -> Option<Arc<Path>> {
         self.paths().get(to).map(Arc::clone)
     }
@@ -99,6 +104,9 @@ pub(super) async fn greeted(
     gone: impl Future,
     timeout: Duration,
 ) -> Result<Duration, CallError> {
+    if path.is_greeted() {
+        return Ok(timeout);
+    }
     let begun = Instant::now();
     within(timeout, path.greeted(gone)).await.unwrap_or(Err(CallError::Unavailable))?;
     Ok(timeout.saturating_sub(begun.elapsed()))

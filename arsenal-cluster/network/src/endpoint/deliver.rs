@@ -39,7 +39,7 @@ impl Deliver {
 impl Sink for Deliver {
     fn up(&self, peer: &Peer) {
         let Some(endpoint) = self.endpoint() else { return };
-        let path = Arc::new(Path::new(peer.clone()));
+        let path = Arc::new(Path::new(peer.clone(), endpoint.served.of(&peer.id)));
         endpoint.paths().insert(peer.id.clone(), Arc::clone(&path));
         // Ping at once, not with the next heartbeat: calls wait until this ping is answered.
         endpoint.ping(&path);
@@ -96,7 +96,7 @@ fn read(endpoint: &Arc<Endpoint>, path: &Arc<Path>, frame: Frame) {
         Frame::Request { id, clock, timeout_ms, body } => {
             match time_left(endpoint, path, clock, timeout_ms) {
                 Some(_) if path.is_full() => endpoint.refuse(from, id, Refusal::Overloaded),
-                Some(time_left) => serve(endpoint, from, id, body, time_left),
+                Some(time_left) => serve(endpoint, path, id, body, time_left),
                 None => endpoint.refuse(from, id, Refusal::Late),
             }
         }
@@ -106,7 +106,8 @@ fn read(endpoint: &Arc<Endpoint>, path: &Arc<Path>, frame: Frame) {
             path.complete(id, Err(why.into()));
             path.inlets().fail(id, why.into());
         }
-        Frame::Ping { beat, clock } => {
+        Frame::Ping { beat, clock, reads } => {
+            path.reads_up_to(reads);
             path.lateness(endpoint.clock(), clock);
             endpoint.send(from, &Frame::Pong { beat, clock });
         }
@@ -135,7 +136,7 @@ fn read(endpoint: &Arc<Endpoint>, path: &Arc<Path>, frame: Frame) {
         Frame::Credit { id, taken } => path.outlets().credit(id, taken),
         Frame::Cancel { id } => {
             path.outlets().cancel(id);
-            endpoint.served.cancel(from, id);
+            path.served().cancel(id);
         }
     }
 }
@@ -152,29 +153,30 @@ fn time_left(endpoint: &Endpoint, path: &Path, clock: u64, timeout_ms: u32) -> O
 /// included, waits for the code that runs here, and an operation may compute for any time before
 /// its first await point. If an operation computed for two seconds here, this node would look
 /// frozen to all peers. In a task, the operation blocks only one thread of the runtime.
-fn serve(endpoint: &Arc<Endpoint>, from: &PeerId, id: u64, body: Bytes, time_left: Duration) {
+fn serve(endpoint: &Arc<Endpoint>, path: &Arc<Path>, id: u64, body: Bytes, time_left: Duration) {
+    let from = &path.peer().id;
     let urgent = catch_unwind(AssertUnwindSafe(|| endpoint.handler.urgent(from, &body, time_left)));
     let Ok(urgent) = urgent else { return endpoint.refuse(from, id, Refusal::Crashed) };
     let priority = if urgent.is_some() { Priority::Urgent } else { Priority::Usual };
-    let Some(permit) = endpoint.served.permit(from, id, priority) else {
+    let Some(permit) = path.served().permit(id, priority) else {
         return endpoint.refuse(from, id, Refusal::Overloaded);
     };
     let deadline = Instant::now() + time_left;
     let (weak, handler) = (Arc::downgrade(endpoint), Arc::clone(&endpoint.handler));
-    let from = from.clone();
+    let path = Arc::clone(path);
     endpoint.served.run(permit, |permit| async move {
         let outcome = match urgent {
             Some(urgent) => {
                 let answer = AssertUnwindSafe(urgent).catch_unwind();
                 timeout_at(deadline, answer.map(|answer| answer.or(Err(Refusal::Crashed)))).await
             }
-            None => timeout_at(deadline, run(handler, &from, body, deadline)).await,
+            None => timeout_at(deadline, run(handler, &path.peer().id, body, deadline)).await,
         };
         // Release the permit before the reply is sent. Otherwise the peer's next request could find
         // no free permit.
         drop(permit);
         if let (Ok(outcome), Some(endpoint)) = (outcome, weak.upgrade()) {
-            endpoint.reply(&from, id, outcome);
+            endpoint.reply(&path, id, outcome);
         }
     });
 }
@@ -194,15 +196,15 @@ async fn run(
 }
 
 impl Endpoint {
-    fn reply(&self, to: &PeerId, id: u64, outcome: Result<Bytes, Refusal>) {
+    fn reply(&self, path: &Path, id: u64, outcome: Result<Bytes, Refusal>) {
         let frame = match outcome {
             Ok(body) if body.len() > REPLY_BYTES_MAX => {
                 Frame::Reply { id, body: self.handler.reply_too_large() }
             }
             Ok(body) => Frame::Reply { id, body },
-            Err(why) => return self.refuse(to, id, why),
+            Err(why) => return self.refuse(&path.peer().id, id, why),
         };
-        self.send(to, &frame);
+        self.send_on(path, &frame);
     }
 
     pub(super) fn refuse(&self, to: &PeerId, id: u64, why: Refusal) {

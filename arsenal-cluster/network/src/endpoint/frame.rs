@@ -5,9 +5,13 @@
 //! the window: items `u32` and bytes `u32`. `Credit` has its items in `extra` and its bytes in
 //! `clock`.
 //!
+//! The body of a ping is one byte: the newest wire version of requests that its sender reads. The
+//! first releases send none, and ignore it.
+//!
 //! A node drops frames of unknown kinds and counts them as malformed. So an `Open` does no harm to
 //! a peer whose version has no streams. The sender of the `Open` gets no answer and times out.
 
+use arsenal_core::envelope::WIRE_VERSION;
 use bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
 
 use super::window::{Amount, Window};
@@ -43,8 +47,8 @@ pub(super) enum Frame {
     Reply { id: u64, body: Bytes },
     /// No reply will follow, or no more items of a stream.
     Refusal { id: u64, why: Refusal },
-    /// A request for a pong.
-    Ping { beat: u64, clock: u64 },
+    /// A request for a pong. The sender reads requests up to this wire version.
+    Ping { beat: u64, clock: u64, reads: u8 },
     /// The answer to a ping; `clock` is copied from the ping.
     Pong { beat: u64, clock: u64 },
     /// A request for a stream that begins within `timeout_ms`, counted from `clock`.
@@ -82,13 +86,17 @@ pub(super) struct Malformed;
 impl Frame {
     pub(super) fn encode(&self) -> Bytes {
         static EMPTY: Bytes = Bytes::new();
+        let told;
         let (kind, id, clock, extra, body) = match self {
             Self::Request { id, clock, timeout_ms, body } => {
                 (REQUEST, *id, *clock, *timeout_ms, body)
             }
             Self::Reply { id, body } => (REPLY, *id, 0, 0, body),
             Self::Refusal { id, why } => (REFUSAL, *id, 0, why.code(), &EMPTY),
-            Self::Ping { beat, clock } => (PING, *beat, *clock, 0, &EMPTY),
+            Self::Ping { beat, clock, reads } => {
+                told = Bytes::copy_from_slice(&[*reads]);
+                (PING, *beat, *clock, 0, &told)
+            }
             Self::Pong { beat, clock } => (PONG, *beat, *clock, 0, &EMPTY),
             Self::Open { id, clock, timeout_ms, body, .. } => {
                 (OPEN, *id, *clock, *timeout_ms, body)
@@ -128,7 +136,10 @@ impl Frame {
             REQUEST => Ok(Self::Request { id, clock, timeout_ms: extra, body }),
             REPLY => Ok(Self::Reply { id, body }),
             REFUSAL => Ok(Self::Refusal { id, why: Refusal::from_code(extra)? }),
-            PING => Ok(Self::Ping { beat: id, clock }),
+            PING => {
+                let reads = body.first().copied().unwrap_or(WIRE_VERSION);
+                Ok(Self::Ping { beat: id, clock, reads })
+            }
             PONG => Ok(Self::Pong { beat: id, clock }),
             OPEN => {
                 let window = take_window(&mut body)?;
@@ -186,7 +197,7 @@ mod tests {
             Frame::Refusal { id: 2, why: Refusal::Late },
             Frame::Refusal { id: 2, why: Refusal::Overloaded },
             Frame::Refusal { id: 2, why: Refusal::Crashed },
-            Frame::Ping { beat: 3, clock: u64::MAX },
+            Frame::Ping { beat: 3, clock: u64::MAX, reads: 2 },
             Frame::Pong { beat: 3, clock: 9 },
             Frame::Open { id: 4, clock: 5, timeout_ms: 6, window: WINDOW, body: body.clone() },
             Frame::Open { id: 4, clock: 5, timeout_ms: 6, window: WINDOW, body: Bytes::new() },
@@ -207,6 +218,14 @@ mod tests {
         let pong = Frame::Pong { beat: 3, clock: 9 };
         let told = [&pong.encode()[..], b"facts"].concat();
         assert_eq!(Frame::decode(told.into()), Ok(pong));
+    }
+
+    #[test]
+    fn a_ping_of_the_first_releases_has_no_body() {
+        let ping = Frame::Ping { beat: 3, clock: 9, reads: 2 }.encode();
+        assert_eq!(&ping[HEAD_BYTES..], [2]);
+        let first = Frame::decode(ping.slice(..HEAD_BYTES));
+        assert_eq!(first, Ok(Frame::Ping { beat: 3, clock: 9, reads: 1 }));
     }
 
     /// The encoding has been the same since streams were introduced. A change breaks rolling
@@ -235,7 +254,7 @@ mod tests {
 
     #[test]
     fn what_is_no_frame_is_malformed() {
-        let short = Frame::Ping { beat: 1, clock: 1 }.encode().slice(..HEAD_BYTES - 1);
+        let short = Frame::Pong { beat: 1, clock: 1 }.encode().slice(..HEAD_BYTES - 1);
         assert_eq!(Frame::decode(short), Err(Malformed));
         let mut unknown = vec![0; HEAD_BYTES];
         unknown[0] = 77;

@@ -31,7 +31,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{defect::Defect, locks::IgnorePoison as _};
+use arsenal_core::{defect::Defect, envelope::READS_UP_TO, locks::IgnorePoison as _};
 use tokio::{runtime::Handle, task::JoinSet, time::MissedTickBehavior};
 
 use self::{deliver::Deliver, frame::Frame, path::Path, served::Served};
@@ -179,16 +179,24 @@ impl Endpoint {
 
     fn ping(&self, path: &Path) {
         let beat = path.next_beat();
-        self.send(&path.peer().id, &Frame::Ping { beat, clock: self.clock() });
+        self.send_on(path, &Frame::Ping { beat, clock: self.clock(), reads: READS_UP_TO });
     }
 
     /// Sends a frame that may get lost: if the path is gone, no caller waits for the frame.
     fn send(&self, to: &PeerId, frame: &Frame) {
-        let encoded = frame.encode();
-        self.frames_sent.fetch_add(1, Ordering::Relaxed);
         if let Some(path) = self.path(to) {
-            path.sent(encoded.len());
+            self.send_on(&path, frame);
         }
+    }
+
+    /// Works like [`send`](Self::send), on a known path.
+    fn send_on(&self, path: &Path, frame: &Frame) {
+        if path.is_gone() {
+            return;
+        }
+        let (to, encoded) = (&path.peer().id, frame.encode());
+        self.frames_sent.fetch_add(1, Ordering::Relaxed);
+        path.sent(encoded.len());
         // The life of a path depends on its pings.
         let sent = if matches!(frame, Frame::Ping { .. } | Frame::Pong { .. }) {
             self.network.send_at_once(to, encoded)

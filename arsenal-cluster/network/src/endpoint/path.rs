@@ -2,11 +2,14 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{Arc, Mutex},
+    sync::{
+        Arc, Mutex,
+        atomic::{AtomicBool, AtomicU8, Ordering},
+    },
     time::Duration,
 };
 
-use arsenal_core::{locks::IgnorePoison as _, membership::CallError};
+use arsenal_core::{envelope::WIRE_VERSION, locks::IgnorePoison as _, membership::CallError};
 use bytes::Bytes;
 use tokio::{
     sync::{oneshot, watch},
@@ -14,8 +17,12 @@ use tokio::{
 };
 
 use super::{
-    heartbeats::Heartbeats, in_flight_bytes::InFlightBytes, lateness::Lateness,
-    recv_streams::RecvStreams, send_streams::SendStreams, served::Priority,
+    heartbeats::Heartbeats,
+    in_flight_bytes::InFlightBytes,
+    lateness::Lateness,
+    recv_streams::RecvStreams,
+    send_streams::SendStreams,
+    served::{Priority, ServedPeer},
 };
 use crate::Peer;
 
@@ -56,6 +63,8 @@ struct Call {
 
 pub(super) struct Path {
     peer: Peer,
+    /// The requests of the peer that run here.
+    served: Arc<ServedPeer>,
     up_since: Instant,
     /// The pending calls by id; `None` once the path is gone.
     calls: Mutex<Option<BTreeMap<u64, Call>>>,
@@ -66,6 +75,9 @@ pub(super) struct Path {
     /// Set once a ping was answered.
     is_greeted: watch::Sender<bool>,
     lateness: Mutex<Lateness>,
+    /// The newest wire version of requests that the peer reads.
+    wire_version: AtomicU8,
+    is_gone: AtomicBool,
 }
 
 /// A pending call. Dropping it removes the entry of the call.
@@ -76,9 +88,10 @@ pub(super) struct Waiting {
 }
 
 impl Path {
-    pub(super) fn new(peer: Peer) -> Self {
+    pub(super) fn new(peer: Peer, served: Arc<ServedPeer>) -> Self {
         Self {
             peer,
+            served,
             up_since: Instant::now(),
             calls: Mutex::new(Some(BTreeMap::new())),
             unread: Mutex::default(),
@@ -87,11 +100,31 @@ impl Path {
             beats: Mutex::default(),
             is_greeted: watch::Sender::new(false),
             lateness: Mutex::default(),
+            wire_version: AtomicU8::new(WIRE_VERSION),
+            is_gone: AtomicBool::new(false),
         }
     }
 
     pub(super) const fn peer(&self) -> &Peer {
         &self.peer
+    }
+
+    /// Returns true if the path is gone. The peer may have another one.
+    pub(super) fn is_gone(&self) -> bool {
+        self.is_gone.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn reads_up_to(&self, version: u8) {
+        self.wire_version.store(version, Ordering::Relaxed);
+    }
+
+    pub(super) fn wire_version(&self) -> u8 {
+        self.wire_version.load(Ordering::Relaxed)
+    }
+
+    /// Returns the requests of the peer that run here.
+    pub(super) const fn served(&self) -> &Arc<ServedPeer> {
+        &self.served
     }
 
     /// Returns the streams that this node reads from the peer.
@@ -162,6 +195,7 @@ impl Path {
     /// Fails all pending calls and ends all streams, because the path is gone. New ones are
     /// refused.
     pub(super) fn lose_all(&self) {
+        self.is_gone.store(true, Ordering::Relaxed);
         self.inlets.lose_all();
         self.outlets.cancel_all();
         let calls = self.calls.lock().ignore_poison().take();
@@ -186,13 +220,15 @@ impl Path {
         self.is_greeted.send_if_modified(|greeted| is_greeted && !std::mem::replace(greeted, true));
     }
 
+    /// Returns true if the peer has answered a ping.
+    pub(super) fn is_greeted(&self) -> bool {
+        *self.is_greeted.borrow()
+    }
+
     /// Waits until the peer has answered a ping, so that it knows the offset of our clock. Fails if
     /// `gone` resolves first: without a path the answer never arrives, and nothing else ends a
     /// request that was not sent.
     pub(super) async fn greeted(&self, gone: impl Future) -> Result<(), CallError> {
-        if *self.is_greeted.borrow() {
-            return Ok(());
-        }
         let mut is_greeted = self.is_greeted.subscribe();
         tokio::select! {
             biased;

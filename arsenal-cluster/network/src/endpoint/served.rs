@@ -2,7 +2,7 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{Arc, Mutex},
+    sync::{Arc, Mutex, MutexGuard},
 };
 
 use arsenal_core::locks::IgnorePoison as _;
@@ -21,19 +21,20 @@ pub const SERVED_MAX: usize = 256;
 /// The number of urgent requests that may run here on top of that.
 pub const URGENT_MAX: usize = 4_096;
 
-/// The running requests of each peer, by request id. The entries outlive paths: when a peer
-/// reconnects, the requests that it left running still count.
-type Running = Arc<Mutex<BTreeMap<PeerId, BTreeMap<u64, Option<AbortHandle>>>>>;
-
 pub(super) struct Served {
-    running: Running,
-    tasks: Mutex<JoinSet<()>>,
+    peers: Mutex<BTreeMap<PeerId, Arc<ServedPeer>>>,
+    streams: Mutex<JoinSet<()>>,
     /// The runtime for requests and streams. It may differ from the one that reads frames, because
     /// a request may keep a thread busy.
     runtime: Handle,
     /// The runtime for urgent requests.
     urgent: Handle,
 }
+
+/// The running requests of one peer, by their ids. They outlive paths: when a peer reconnects, the
+/// requests that it left running still count.
+#[derive(Default)]
+pub(super) struct ServedPeer(Mutex<BTreeMap<u64, Option<AbortHandle>>>);
 
 /// The treatment of a request compared with others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,29 +57,49 @@ impl Priority {
 
 /// A permit to run one request of a peer. Dropping it frees the slot.
 pub(super) struct Permit {
-    running: Running,
-    peer: PeerId,
+    peer: Arc<ServedPeer>,
     id: u64,
     priority: Priority,
+}
+
+impl ServedPeer {
+    /// Takes a permit. Returns `None` if none is left, or if a request with this id is already
+    /// running.
+    pub(super) fn permit(self: &Arc<Self>, id: u64, priority: Priority) -> Option<Permit> {
+        let mut running = self.running();
+        if running.len() >= priority.room(SERVED_MAX) || running.contains_key(&id) {
+            return None;
+        }
+        running.insert(id, None);
+        Some(Permit { peer: Arc::clone(self), id, priority })
+    }
+
+    /// Cancels a request at its next await point, because the caller no longer waits for the reply.
+    pub(super) fn cancel(&self, id: u64) {
+        let task = self.running().get_mut(&id).and_then(Option::take);
+        if let Some(task) = task {
+            task.abort();
+        }
+    }
+
+    fn running(&self) -> MutexGuard<'_, BTreeMap<u64, Option<AbortHandle>>> {
+        self.0.lock().ignore_poison()
+    }
 }
 
 impl Served {
     /// Creates the table. Urgent requests run on the current runtime.
     pub(super) fn new(runtime: Handle) -> Self {
         let urgent = Handle::current();
-        Self { running: Running::default(), tasks: Mutex::default(), runtime, urgent }
+        Self { peers: Mutex::default(), streams: Mutex::default(), runtime, urgent }
     }
 
-    /// Takes a permit. Returns `None` if none is left, or if a request with this id is already
-    /// running.
-    pub(super) fn permit(&self, peer: &PeerId, id: u64, priority: Priority) -> Option<Permit> {
-        let mut running = self.running.lock().ignore_poison();
-        let of_peer = running.entry(peer.clone()).or_default();
-        if of_peer.len() >= priority.room(SERVED_MAX) || of_peer.contains_key(&id) {
-            return None;
-        }
-        of_peer.insert(id, None);
-        Some(Permit { running: Arc::clone(&self.running), peer: peer.clone(), id, priority })
+    /// Returns the requests of a peer, for its new path.
+    pub(super) fn of(&self, peer: &PeerId) -> Arc<ServedPeer> {
+        let mut peers = self.peers.lock().ignore_poison();
+        // Neither a path nor a request refers to the others any more.
+        peers.retain(|_, served| Arc::strong_count(served) > 1);
+        Arc::clone(peers.entry(peer.clone()).or_default())
     }
 
     /// Runs a request. The request receives its permit, and drops it when it no longer needs it.
@@ -87,64 +108,46 @@ impl Served {
     where
         F: Future<Output = ()> + Send + 'static,
     {
-        let (peer, id) = (permit.peer.clone(), permit.id);
+        let (peer, id) = (Arc::clone(&permit.peer), permit.id);
         let runtime = match permit.priority {
             Priority::Usual => &self.runtime,
             Priority::Urgent => &self.urgent,
         };
-        let task = self.spawn_on(runtime, request(permit));
+        let task = runtime.spawn(request(permit)).abort_handle();
         // The request may have ended already.
-        if let Some(running) =
-            self.running.lock().ignore_poison().get_mut(&peer).and_then(|it| it.get_mut(&id))
-        {
+        if let Some(running) = peer.running().get_mut(&id) {
             *running = Some(task);
-        }
-    }
-
-    /// Cancels a request at its next await point, because the caller no longer waits for the reply.
-    pub(super) fn cancel(&self, peer: &PeerId, id: u64) {
-        let task = self
-            .running
-            .lock()
-            .ignore_poison()
-            .get_mut(peer)
-            .and_then(|it| it.get_mut(&id))
-            .and_then(Option::take);
-        if let Some(task) = task {
-            task.abort();
         }
     }
 
     /// Runs a stream, or any other future that ends by itself.
     pub(super) fn spawn(&self, served: impl Future<Output = ()> + Send + 'static) -> AbortHandle {
-        self.spawn_on(&self.runtime, served)
-    }
-
-    fn spawn_on(
-        &self,
-        runtime: &Handle,
-        served: impl Future<Output = ()> + Send + 'static,
-    ) -> AbortHandle {
-        let mut tasks = self.tasks.lock().ignore_poison();
-        while tasks.try_join_next().is_some() {}
-        tasks.spawn_on(served, runtime)
+        let mut streams = self.streams.lock().ignore_poison();
+        while streams.try_join_next().is_some() {}
+        streams.spawn_on(served, &self.runtime)
     }
 
     /// Aborts all tasks.
     pub(super) fn close(&self) {
-        self.tasks.lock().ignore_poison().abort_all();
+        self.streams.lock().ignore_poison().abort_all();
+        let peers: Vec<_> = self.peers.lock().ignore_poison().values().cloned().collect();
+        for peer in peers {
+            // Without the lock, because a request that ends takes it to free its slot.
+            let tasks: Vec<_> = peer.running().values().flatten().cloned().collect();
+            tasks.iter().for_each(AbortHandle::abort);
+        }
+    }
+}
+
+impl Drop for Served {
+    fn drop(&mut self) {
+        self.close();
     }
 }
 
 impl Drop for Permit {
     fn drop(&mut self) {
-        let mut running = self.running.lock().ignore_poison();
-        if let Some(of_peer) = running.get_mut(&self.peer) {
-            of_peer.remove(&self.id);
-            if of_peer.is_empty() {
-                running.remove(&self.peer);
-            }
-        }
+        self.peer.running().remove(&self.id);
     }
 }
 
@@ -155,19 +158,20 @@ mod tests {
     #[tokio::test]
     async fn places_are_bounded_for_each_peer_and_come_back() {
         let served = Served::new(Handle::current());
-        let (a, b) = ("a#1".parse().unwrap(), "b#1".parse().unwrap());
-        let usual = |peer, id| served.permit(peer, id, Priority::Usual);
+        let [a, b] = ["a#1", "b#1"].map(|peer| served.of(&peer.parse().unwrap()));
+        let usual = |peer: &Arc<ServedPeer>, id| peer.permit(id, Priority::Usual);
         let permits: Vec<_> = (0..SERVED_MAX as u64).map(|id| usual(&a, id).unwrap()).collect();
         assert!(usual(&a, u64::MAX).is_none());
-        assert!(served.permit(&a, u64::MAX, Priority::Urgent).is_some(), "urgent ones have more");
+        assert!(a.permit(u64::MAX, Priority::Urgent).is_some(), "urgent ones have more");
         assert!(usual(&b, 0).is_some(), "another peer has permits of its own");
+        drop((a, b));
+        let again = served.of(&"a#1".parse().unwrap());
+        assert!(usual(&again, u64::MAX).is_none(), "requests outlive their path");
         drop(permits);
-        let permit = usual(&a, 0);
-        assert!(permit.is_some() && usual(&a, 0).is_none(), "an id runs once");
-        drop(permit);
-        assert!(
-            served.running.lock().ignore_poison().is_empty(),
-            "nothing is kept for a peer without requests"
-        );
+        let permit = usual(&again, 0);
+        assert!(permit.is_some() && usual(&again, 0).is_none(), "an id runs once");
+        drop((permit, again));
+        drop(served.of(&"b#1".parse().unwrap()));
+        assert_eq!(served.peers.lock().ignore_poison().len(), 1, "peers without requests are gone");
     }
 }

@@ -34,7 +34,7 @@ impl Wire {
     /// Answers the pings that were sent since the last call.
     fn answer_pings(&self) {
         for frame in self.sent() {
-            let Frame::Ping { beat, clock } = frame else { panic!("{frame:?}") };
+            let Frame::Ping { beat, clock, .. } = frame else { panic!("{frame:?}") };
             self.deliver(&Frame::Pong { beat, clock });
         }
     }
@@ -154,9 +154,21 @@ async fn a_peer_that_answers_stays_and_its_round_trip_is_known() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn requests_have_the_version_that_the_peer_says_it_reads() {
+    let (endpoint, wire) = just_up();
+    let version = || endpoint.wire_version(&b().id);
+    assert_eq!(version(), 1, "it has not said anything yet");
+    wire.deliver(&Frame::Ping { beat: 1, clock: 0, reads: 2 });
+    assert_eq!(version(), 2);
+    wire.sink().down(&b().id, Down::Closed);
+    wire.sink().up(&b());
+    assert_eq!(version(), 1, "it may have come back with an older release");
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_request_past_its_deadline_is_refused_unrun() {
     let (endpoint, wire) = connected();
-    wire.deliver(&Frame::Ping { beat: 1, clock: 5_000_000 });
+    wire.deliver(&Frame::Ping { beat: 1, clock: 5_000_000, reads: 1 });
     wire.sent();
     tokio::time::advance(Duration::from_secs(1)).await;
     wire.deliver(&request(1, 5_600_000, "late by 400 ms"));
@@ -177,7 +189,7 @@ async fn a_request_past_its_deadline_is_refused_unrun() {
 async fn frames_are_delivered_while_a_request_is_yet_to_run() {
     let (_endpoint, wire) = connected();
     wire.deliver(&request(1, 0, "fast"));
-    wire.deliver(&Frame::Ping { beat: 9, clock: 0 });
+    wire.deliver(&Frame::Ping { beat: 9, clock: 0, reads: 1 });
     let pong = Frame::Pong { beat: 9, clock: 0 };
     assert_eq!(wire.sent(), [pong], "the request does not run in the delivery");
     let reply = Frame::Reply { id: 1, body: "fast".into() };
@@ -336,7 +348,7 @@ async fn random_frames_do_no_harm() {
     }
     assert!(endpoint.malformed() > 100);
     wire.sent();
-    wire.deliver(&Frame::Ping { beat: 7, clock: 1 });
+    wire.deliver(&Frame::Ping { beat: 7, clock: 1, reads: 1 });
     let pong = Frame::Pong { beat: 7, clock: 1 };
     assert_eq!(wire.sent(), [pong]);
 }
