@@ -98,6 +98,15 @@ pub struct Execution {
     running: Running,
 }
 
+impl Execution {
+    /// Creates the span of the run, before another task continues it: it belongs in the current one.
+    fn create_span(&self) {
+        if let Watched::Run(run) = &self.watched {
+            run.create_span();
+        }
+    }
+}
+
 impl Future for Execution {
     type Output = Result<Reply, OperationError>;
 
@@ -127,6 +136,7 @@ impl Drop for Execution {
 }
 
 /// The node or the run that an execution reports to.
+#[expect(clippy::large_enum_variant, reason = "the large one is the usual one")]
 enum Watched {
     /// A run or a replay, which is counted and has its span.
     Run(Run),

@@ -186,6 +186,7 @@ fn arguments<'a>(
 }
 
 /// A request in progress.
+#[expect(clippy::large_enum_variant, reason = "the large one is the usual one")]
 pub(super) enum Running {
     /// The request was refused before the operation ran.
     Refused(Refusal),

@@ -5,8 +5,8 @@ use std::{
     borrow::Cow,
     sync::{
         Arc, OnceLock,
-        atomic::{AtomicU64, Ordering},
-        mpsc::{Receiver, SyncSender, sync_channel},
+        atomic::{AtomicU64, AtomicUsize, Ordering},
+        mpsc::{Receiver, Sender, channel},
     },
     thread,
     time::Duration,
@@ -14,11 +14,15 @@ use std::{
 
 use tracing::{Dispatch, dispatcher};
 
-use super::{TraceContext, change::TARGET};
+use super::{TraceContext, change::TARGET, on_demand};
 use crate::request_id::RequestId;
 
 /// Maximum number of waiting lines. If the log is blocked, further lines are dropped and counted.
 const WAITING_MAX: usize = 10_000;
+
+/// Number of waiting lines. The channel itself has no limit: one with a limit would take the memory
+/// for all lines from the beginning.
+static WAITING: AtomicUsize = AtomicUsize::new(0);
 
 /// Pause between two batches, so that threads that answer requests in the meantime need not wake
 /// this thread.
@@ -38,17 +42,21 @@ pub(super) struct Line {
 }
 
 /// Work for the thread. A line is written with the subscriber of the thread that answered the
-/// request.
+/// request; `None` for that of the program.
 enum Work {
-    Write(Dispatch, Line),
-    Finish(SyncSender<()>),
+    Write(Option<Dispatch>, Line),
+    Finish(Sender<()>),
 }
 
 impl Line {
     pub(super) fn write_apart(self) {
         let Some(thread) = writer() else { return self.write() };
-        let subscriber = dispatcher::get_default(Clone::clone);
-        if thread.try_send(Work::Write(subscriber, self)).is_err() {
+        // While a thread has a subscriber of its own, spans cannot be created on demand.
+        let is_of_program = on_demand::is_supported();
+        let subscriber = (!is_of_program).then(|| dispatcher::get_default(Clone::clone));
+        let is_full = WAITING.fetch_add(1, Ordering::Relaxed) >= WAITING_MAX;
+        if is_full || thread.send(Work::Write(subscriber, self)).is_err() {
+            WAITING.fetch_sub(1, Ordering::Relaxed);
             DROPPED.fetch_add(1, Ordering::Relaxed);
         }
     }
@@ -72,9 +80,9 @@ impl Line {
 /// Waits until all finished mutating requests are logged, at most `patience`. Call this at the end
 /// of a program.
 pub fn finish_log(patience: Duration) {
-    let (done, finished) = sync_channel(1);
+    let (done, finished) = channel();
     if let Some(thread) = writer()
-        && thread.try_send(Work::Finish(done)).is_ok()
+        && thread.send(Work::Finish(done)).is_ok()
     {
         _ = finished.recv_timeout(patience);
     }
@@ -82,10 +90,10 @@ pub fn finish_log(patience: Duration) {
 
 /// Returns the channel to the thread. There is one thread per process, because the log belongs to
 /// the process.
-fn writer() -> Option<&'static SyncSender<Work>> {
-    static WRITER: OnceLock<Option<SyncSender<Work>>> = OnceLock::new();
+fn writer() -> Option<&'static Sender<Work>> {
+    static WRITER: OnceLock<Option<Sender<Work>>> = OnceLock::new();
     let start = || {
-        let (lines, waiting) = sync_channel(WAITING_MAX);
+        let (lines, waiting) = channel();
         let thread = thread::Builder::new().name(String::from("log of changes"));
         thread.spawn(move || write_all(&waiting)).ok().map(|_detached| lines)
     };
@@ -98,10 +106,15 @@ fn write_all(waiting: &Receiver<Work>) {
         for work in std::iter::once(first).chain(waiting.try_iter()) {
             match work {
                 Work::Write(subscriber, line) => {
-                    dispatcher::with_default(&subscriber, || {
+                    WAITING.fetch_sub(1, Ordering::Relaxed);
+                    let write = || {
                         line.write();
                         tell_dropped();
-                    });
+                    };
+                    match subscriber {
+                        Some(subscriber) => dispatcher::with_default(&subscriber, write),
+                        None => write(),
+                    }
                 }
                 Work::Finish(done) => _ = done.send(()),
             }

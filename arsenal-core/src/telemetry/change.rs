@@ -63,7 +63,8 @@ impl Change {
             return None;
         }
         let path = arguments.path(spec);
-        let path = path.chars().take(PATH_CHARS_MAX).collect();
+        let end = path.char_indices().nth(PATH_CHARS_MAX).map_or(path.len(), |(end, _)| end);
+        let path = path.split_at(end).0.to_owned();
         let (request_id, trace) = (invocation.request_id.clone(), invocation.trace);
         Some(Box::new(Self { request_id, trace, by: invocation.principal.name().into(), path }))
     }

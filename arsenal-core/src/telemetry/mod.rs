@@ -40,6 +40,8 @@
 //! its spans and log lines, and these lead to the trace. The header `traceparent` of a request is
 //! used if it follows the standard; `tracestate` is not read.
 //!
+//! Around a [`SpansOnDemand`], a span is created only when an event or another span refers to it.
+//!
 //! The function is polled within its span, so that its own events belong to the span. The same
 //! applies to a stream that it returns; the span then lasts as long as the stream.
 //!
@@ -57,6 +59,7 @@ mod exposition;
 mod histogram;
 mod log;
 mod metrics;
+mod on_demand;
 mod operation_metrics;
 mod panics;
 mod readings;
@@ -72,6 +75,7 @@ pub use apart::finish_log;
 pub use change::{ChangeLog, ChangeMade};
 pub use exposition::{Exposition, Family, Kind, Labels, MetricsFormat, MetricsSource};
 pub use metrics::metrics;
+pub use on_demand::SpansOnDemand;
 pub(crate) use operation_metrics::OperationMetrics;
 pub(crate) use panics::PanicGuard;
 pub use panics::locate_panics;

@@ -27,7 +27,6 @@ pub(crate) struct Run {
     node: Arc<NodeParts>,
     /// `None` if the node does not have the operation.
     state: Option<StateIndex>,
-    request_id: RequestId,
     started: Instant,
     span: InvocationSpan,
     /// Set on the node that received a mutating request.
@@ -92,7 +91,6 @@ impl Run {
             span: InvocationSpan::new(kind, spec, context, parent, arguments),
             node: Arc::clone(&context.node),
             state: context.node.operations.index(spec),
-            request_id: context.invocation.request_id.clone(),
             started: Instant::now(),
             observed: None,
             has_ended: false,
@@ -108,15 +106,20 @@ impl Run {
         self.node.operations.at(self.state?)
     }
 
+    /// Creates the span, if it is not there yet.
+    pub(crate) fn create_span(&self) {
+        let _created = self.span.span();
+    }
+
     /// Does some work within the span.
     pub(crate) fn in_span<T>(&self, work: impl FnOnce() -> T) -> T {
-        self.span.span.in_scope(work)
+        self.span.in_scope(work)
     }
 
     /// Returns the part that the operation's stream needs.
     pub(crate) fn of_stream(&self) -> StreamRun {
-        let (node, request_id) = (Arc::clone(&self.node), self.request_id.clone());
-        StreamRun { spec: self.spec, node, request_id, span: self.span.clone() }
+        let node = Arc::clone(&self.node);
+        StreamRun { spec: self.spec, node, span: self.span.clone() }
     }
 
     /// Records the outcome.
@@ -131,8 +134,7 @@ impl Run {
     fn fail(&mut self, error: &OperationError) {
         self.record_error(error.code().as_str());
         self.in_span(|| {
-            let unnamed =
-                self.span.span.is_disabled().then_some((self.spec.name, &self.request_id));
+            let unnamed = self.span.unnamed();
             match self.kind {
                 SpanKind::Execution => log::failed(unnamed, error),
                 SpanKind::Replay | SpanKind::Dispatch => log::not_served(unnamed, error),
@@ -142,7 +144,7 @@ impl Run {
     }
 
     fn record_error(&mut self, code: &str) {
-        self.span.record_error(self.spec, self.node.name.as_str(), code);
+        self.span.record_error(self.node.name.as_str(), code);
     }
 
     fn finish(&mut self, outcome: Outcome<'_>) {
@@ -189,9 +191,7 @@ impl Run {
                 Ok(())
             };
             if let Err(panicked) = guarded(&self.node, self.spec, run) {
-                let unnamed =
-                    self.span.span.is_disabled().then_some((self.spec.name, &self.request_id));
-                log::failed(unnamed, &panicked);
+                log::failed(self.span.unnamed(), &panicked);
             }
         }
     }
@@ -210,23 +210,20 @@ impl Drop for Run {
 pub(crate) struct StreamRun {
     spec: &'static OperationSpec,
     node: Arc<NodeParts>,
-    request_id: RequestId,
     span: InvocationSpan,
 }
 
 impl StreamRun {
     /// Runs code of the stream within the span of its invocation. A panic in it becomes an error.
     pub(crate) fn guarded<T>(&self, work: impl FnOnce() -> T) -> Result<T, OperationError> {
-        self.span.span.in_scope(|| guarded(&self.node, self.spec, || Ok(work())))
+        self.span.in_scope(|| guarded(&self.node, self.spec, || Ok(work())))
     }
 
     /// Logs the error that the stream ends with. The error is not counted.
     #[cold]
     pub(crate) fn failed(&mut self, error: &OperationError) {
-        self.span.record_error(self.spec, self.node.name.as_str(), error.code().as_str());
-        let span = &self.span.span;
-        let unnamed = span.is_disabled().then_some((self.spec.name, &self.request_id));
-        span.in_scope(|| log::failed(unnamed, error));
+        self.span.record_error(self.node.name.as_str(), error.code().as_str());
+        self.span.in_scope(|| log::failed(self.span.unnamed(), error));
     }
 }
 

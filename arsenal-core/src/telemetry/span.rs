@@ -4,10 +4,14 @@
 //! the fields that are needed to find the span: operation, request and trace. The other fields are
 //! recorded only for errors and at `DEBUG`.
 
+use std::sync::OnceLock;
+
 use tracing::{Level, Span, field::Empty};
 
-use super::TraceContext;
-use crate::{arguments::Arguments, context::NodeContext, spec::OperationSpec};
+use super::{SpanId, TraceContext, on_demand};
+use crate::{
+    arguments::Arguments, context::NodeContext, request_id::RequestId, spec::OperationSpec,
+};
 
 /// The kind of invocation that a span covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,9 +27,26 @@ pub(super) enum SpanKind {
 /// The span of one invocation.
 #[derive(Clone)]
 pub(super) struct InvocationSpan {
-    pub(super) span: Span,
+    fields: SpanFields,
+    state: State,
     /// Fields that are not recorded yet.
     untold: Option<Details>,
+}
+
+#[derive(Clone)]
+enum State {
+    Created(Span),
+    /// The span is created when something refers to it.
+    OnDemand(OnceLock<Span>),
+}
+
+/// The initial fields of a span.
+#[derive(Clone)]
+pub(super) struct SpanFields {
+    spec: &'static OperationSpec,
+    request_id: RequestId,
+    trace: TraceContext,
+    parent: Option<SpanId>,
 }
 
 /// Fields that are recorded later, in addition to those that the invocation has anyway.
@@ -37,24 +58,17 @@ struct Details {
 
 const TARGET: &str = "arsenal::operation";
 
-impl InvocationSpan {
-    /// Creates a span below `parent` in its trace. If no subscriber is interested, this only checks
-    /// a flag and computes no values.
-    pub(super) fn new(
-        kind: SpanKind,
-        spec: &'static OperationSpec,
-        context: &NodeContext,
-        parent: TraceContext,
-        arguments: &Arguments<'_>,
-    ) -> Self {
+impl SpanFields {
+    /// Creates the span.
+    pub(super) fn span(&self) -> Span {
         // As `Display`: text that is recorded as a string is searched for characters to escape.
-        let span = tracing::info_span!(
+        tracing::info_span!(
             target: TARGET,
             "operation",
-            otel.name = %spec.name,
-            arsenal.request_id = %context.request_id(),
-            traceparent = %context.trace(),
-            parent_span_id = parent.span_id().map(tracing::field::display),
+            otel.name = %self.spec.name,
+            arsenal.request_id = %self.request_id,
+            traceparent = %self.trace,
+            parent_span_id = self.parent.map(tracing::field::display),
             otel.kind = Empty,
             otel.status_code = Empty,
             rpc.system = Empty,
@@ -63,35 +77,95 @@ impl InvocationSpan {
             http.route = Empty,
             arsenal.node = Empty,
             "error.type" = Empty,
-        );
+        )
+    }
+}
+
+impl InvocationSpan {
+    /// Creates a span below `parent` in its trace.
+    pub(super) fn new(
+        kind: SpanKind,
+        spec: &'static OperationSpec,
+        context: &NodeContext,
+        parent: TraceContext,
+        arguments: &Arguments<'_>,
+    ) -> Self {
+        let fields = SpanFields {
+            spec,
+            request_id: context.request_id().clone(),
+            trace: context.trace(),
+            parent: parent.span_id(),
+        };
         let is_first = parent.is_from_outside();
         let is_http = is_first && matches!(arguments, Arguments::Http { .. });
         let is_http = is_http && !context.invocation.is_from_peer;
         let untold = Some(Details { otel_kind: otel_kind(kind, is_first), is_http });
-        let mut new = Self { span, untold };
-        if tracing::enabled!(target: TARGET, Level::DEBUG) {
-            new.tell(spec, context.node().as_str());
+        let is_detailed = tracing::enabled!(target: TARGET, Level::DEBUG);
+        // A filter may name the span, which only the span itself can match.
+        let is_usual = !is_detailed && tracing::span_enabled!(target: TARGET, Level::INFO);
+        // A stream has the same span as its invocation, so it has to exist.
+        if is_usual && !spec.is_stream() && on_demand::is_supported() {
+            return Self { fields, state: State::OnDemand(OnceLock::new()), untold };
+        }
+        let state = State::Created(fields.span());
+        let mut new = Self { fields, state, untold };
+        if is_detailed {
+            new.tell(context.node().as_str());
         }
         new
     }
 
+    pub(super) const fn request_id(&self) -> &RequestId {
+        &self.fields.request_id
+    }
+
+    /// Returns the operation and the request if no subscriber sees the span.
+    pub(super) fn unnamed(&self) -> Option<(&'static str, &RequestId)> {
+        let (spec, request_id) = (self.fields.spec, self.request_id());
+        self.span().is_disabled().then_some((spec.name, request_id))
+    }
+
+    /// Does some work within the span.
+    pub(super) fn in_scope<T>(&self, work: impl FnOnce() -> T) -> T {
+        let created = match &self.state {
+            State::Created(span) => return span.in_scope(work),
+            State::OnDemand(created) => created,
+        };
+        if let Some(span) = created.get() {
+            return span.in_scope(work);
+        }
+        let (done, span) = on_demand::in_scope(&self.fields, work);
+        if let Some(span) = span {
+            created.get_or_init(|| span);
+        }
+        done
+    }
+
+    /// Returns the span, which is created if it is not there yet.
+    pub(super) fn span(&self) -> &Span {
+        match &self.state {
+            State::Created(span) => span,
+            State::OnDemand(created) => created.get_or_init(|| self.fields.span()),
+        }
+    }
+
     /// Records the outcome and all fields that were left out so far.
-    pub(super) fn record_error(&mut self, spec: &OperationSpec, node: &str, code: &str) {
-        self.span.record("otel.status_code", "ERROR");
-        self.span.record("error.type", code);
-        self.tell(spec, node);
+    pub(super) fn record_error(&mut self, node: &str, code: &str) {
+        self.span().record("otel.status_code", "ERROR").record("error.type", code);
+        self.tell(node);
     }
 
     #[cold]
-    fn tell(&mut self, spec: &OperationSpec, node: &str) {
+    fn tell(&mut self, node: &str) {
         let Some(Details { otel_kind, is_http }) = self.untold.take() else { return };
-        self.span.record("otel.kind", otel_kind);
-        self.span.record("rpc.system", "arsenal");
-        self.span.record("rpc.method", spec.name);
-        self.span.record("arsenal.node", node);
+        let (span, spec) = (self.span(), self.fields.spec);
+        span.record("otel.kind", otel_kind);
+        span.record("rpc.system", "arsenal");
+        span.record("rpc.method", spec.name);
+        span.record("arsenal.node", node);
         if is_http {
-            self.span.record("http.request.method", spec.method.as_str());
-            self.span.record("http.route", spec.path);
+            span.record("http.request.method", spec.method.as_str());
+            span.record("http.route", spec.path);
         }
     }
 }

@@ -438,6 +438,23 @@ async fn at_info_a_span_says_the_rest_when_it_fails() {
 }
 
 #[tokio::test]
+async fn a_filter_may_name_the_span_of_operations() {
+    let call: CallFn = |_, _| {
+        Box::pin(async {
+            tracing::debug!("inside");
+            Reply::json(&1)
+        })
+    };
+    let seen = Seen::default();
+    let filter = tracing_subscriber::EnvFilter::new("warn,[operation]=debug");
+    let subscriber = tracing_subscriber::registry().with(filter).with(seen.clone());
+    let _watched = tracing::subscriber::set_default(subscriber);
+    let spec = spec(call, Target::Here);
+    dispatch(spec, asked(spec), Arguments::Json(b"{}")).await.unwrap();
+    assert_eq!(seen.with("level").len(), 1, "{seen:?}", seen = seen.0.lock().unwrap());
+}
+
+#[tokio::test]
 async fn the_line_of_a_panic_says_where_it_was() {
     locate_panics();
     let (seen, _guard) = Seen::watch();

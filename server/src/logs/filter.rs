@@ -18,6 +18,11 @@ const LEVELS: [&str; 6] = ["off", "error", "warn", "info", "debug", "trace"];
 pub(crate) struct LogFilter(String);
 
 impl LogFilter {
+    /// Returns true if the filter lets events through because of the span that they are in.
+    pub(super) fn names_spans(&self) -> bool {
+        self.0.contains('[')
+    }
+
     pub(super) fn directives(&self) -> EnvFilter {
         EnvFilter::new(format!("{ALWAYS},{}", self.0))
     }

@@ -10,13 +10,16 @@ use std::{
     io::{self, IsTerminal as _},
     panic,
     path::PathBuf,
-    sync::Arc,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
     time::Duration,
 };
 
 use anyhow::Context as _;
 use arsenal_cluster::node::NodeRuntime;
-use arsenal_core::telemetry;
+use arsenal_core::telemetry::{self, SpansOnDemand};
 use http::Uri;
 use tracing_subscriber::{
     EnvFilter, Layer as _, Registry, fmt,
@@ -82,6 +85,8 @@ pub(crate) struct Log {
     output: Output,
     /// `None` if the program has its own log.
     filter: Option<Handle<EnvFilter, Registry>>,
+    /// True while the filter depends on spans.
+    needs_spans: Arc<AtomicBool>,
     otlp: Option<Otlp>,
 }
 
@@ -122,17 +127,18 @@ impl Log {
                 .event_format(JsonWithNode::new(&node))
                 .boxed(),
         };
-        let started = tracing_subscriber::registry()
-            .with(filter)
-            .with(SummingUp(output.clone()))
-            .with(lines)
-            .with(otlp.as_ref().map(Otlp::spans));
-        let started = started.try_init();
+        let subscriber =
+            tracing_subscriber::registry().with(filter).with(SummingUp(output.clone())).with(lines);
+        let needs_spans = Arc::new(AtomicBool::new(settings.filter.names_spans()));
+        let started = match &otlp {
+            Some(otlp) => subscriber.with(otlp.spans()).try_init(),
+            None => SpansOnDemand::new(subscriber).unless(Arc::clone(&needs_spans)).try_init(),
+        };
         if started.is_err() {
             tracing::debug!("the program has its own log");
         }
         log_panics();
-        Ok(Self { output, filter: started.is_ok().then_some(handle), otlp })
+        Ok(Self { output, filter: started.is_ok().then_some(handle), needs_spans, otlp })
     }
 
     /// Sends the measurements of a node to the collector, if there is one.
@@ -144,6 +150,7 @@ impl Log {
 
     /// Changes the log filter.
     pub(crate) fn set_filter(&self, filter: &LogFilter) {
+        self.needs_spans.store(filter.names_spans(), Ordering::Relaxed);
         if let Some(handle) = &self.filter
             && let Err(error) = handle.reload(filter.directives())
         {

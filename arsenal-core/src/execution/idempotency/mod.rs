@@ -79,6 +79,7 @@ pub(super) fn run_once(
             let run = KeyedRun { node: Arc::clone(&node), owner, sender, outcome: None };
             context.invocation.deadline = Instant::now() + spec.timeout;
             let execution = start(spec, context, arguments);
+            execution.create_span();
             node.memory.spawn(run.finish(execution));
             remembered(Ok(Box::pin(answered(answer, false))))
         }
