@@ -12,17 +12,22 @@ impl NodeRuntime {
     /// Returns the current facts of this node. Its processes are counted first, unless that takes
     /// long.
     pub(crate) fn facts_now(&self) -> NodeFacts {
-        self.facts(self.measurements.counting.now(&self.processes))
+        self.facts(self.counts_now())
+    }
+
+    /// Returns the current process counts, or those of the last measurement if counting takes long.
+    pub(crate) fn counts_now(&self) -> ProcessCounts {
+        self.measurements.counting.now(&self.processes)
     }
 
     /// Returns the process counts of the last measurement.
     pub(crate) fn last_counts(&self) -> ProcessCounts {
-        self.measurements.counting.last()
+        self.measurements.counting.last(&self.processes)
     }
 
     /// Returns the facts for the other nodes, with the process counts of the last measurement.
     pub(super) fn facts_told(&self) -> NodeFacts {
-        self.facts(self.measurements.counting.last())
+        self.facts(self.measurements.counting.last(&self.processes))
     }
 
     fn facts(&self, processes: ProcessCounts) -> NodeFacts {

@@ -114,7 +114,7 @@ impl NodeRuntime {
     }
 
     fn write_processes(&self, text: &mut Exposition) {
-        let counts = self.measurements.counting.last();
+        let counts = self.measurements.counting.last(&self.processes);
         let help = "Actors of this node by type, for the 50 most frequent types.";
         let mut family = text.family("arsenal_actors", Kind::Gauge, help);
         for (name, count) in counts.by_type.iter().flatten() {

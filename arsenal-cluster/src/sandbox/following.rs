@@ -390,7 +390,7 @@ impl NodeRuntime {
             is_lost: false,
             takes_more: self.card.follows_sandboxes && self.refusal_of_leaving().is_none(),
             labels: labels(&self.card),
-            processes: count(self.processes().counts().total),
+            processes: count(self.counts_now().total),
         };
         let seen = |state: &MemberState| {
             let facts = state.facts.as_ref().map(|(facts, _)| facts);

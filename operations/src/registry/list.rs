@@ -106,6 +106,8 @@ pub async fn list_registry(
             let rows = names.list(&scope, Part { prefix: name, after, limit: 1 }, is_wanted);
             rows.into_iter().filter(|entry| entry.name.as_str() == name).collect()
         }
+        // The others may have very many, and this node would look at each.
+        None if !names.count_by_node(&scope).contains_key(context.node()) => Vec::new(),
         None => names.list(
             &scope,
             Part { prefix: &prefix, after, limit: limit.saturating_add(1) },

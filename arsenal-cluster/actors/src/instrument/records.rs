@@ -28,6 +28,9 @@ static RECORDS: LazyLock<DashMap<u64, Arc<Record>>> = LazyLock::new(DashMap::new
 /// Number of records that do not belong to simulated nodes.
 static OF_REAL_NODES: AtomicUsize = AtomicUsize::new(0);
 
+/// Number of records that belong to simulated nodes.
+static OF_SIMULATED_NODES: AtomicUsize = AtomicUsize::new(0);
+
 /// Spare capacity, in records, that is not worth releasing.
 const SPARE_MAX: usize = 10_000;
 
@@ -54,9 +57,7 @@ thread_local! {
 pub(crate) fn begin(local: u64, types: Types) -> Arc<Record> {
     let made = || {
         let record = Record::new(local, types);
-        if record.home == NodeScope::REAL {
-            OF_REAL_NODES.fetch_add(1, Ordering::Relaxed);
-        }
+        number_of(record.home).fetch_add(1, Ordering::Relaxed);
         Arc::new(record)
     };
     let record = Arc::clone(&*RECORDS.entry(local).or_insert_with(made));
@@ -66,14 +67,23 @@ pub(crate) fn begin(local: u64, types: Types) -> Arc<Record> {
 
 /// Removes the record of an actor that has ended.
 pub(crate) fn end(local: u64) {
-    if RECORDS.remove(&local).is_some_and(|(_, record)| record.home == NodeScope::REAL) {
-        OF_REAL_NODES.fetch_sub(1, Ordering::Relaxed);
+    if let Some((_, record)) = RECORDS.remove(&local) {
+        number_of(record.home).fetch_sub(1, Ordering::Relaxed);
     }
+}
+
+fn number_of(home: NodeScope) -> &'static AtomicUsize {
+    if home.is_simulated() { &OF_SIMULATED_NODES } else { &OF_REAL_NODES }
 }
 
 /// Returns the number of actors with records, without those of simulated nodes.
 pub(crate) fn of_real_nodes() -> usize {
     OF_REAL_NODES.load(Ordering::Relaxed)
+}
+
+/// Returns the number of actors of simulated nodes with records.
+pub(crate) fn of_simulated_nodes() -> usize {
+    OF_SIMULATED_NODES.load(Ordering::Relaxed)
 }
 
 /// Releases the memory of removed records, if it is much.

@@ -6,7 +6,6 @@ use std::{collections::BTreeMap, mem::take, sync::MutexGuard, time::Duration};
 use arsenal_core::locks::IgnorePoison as _;
 
 use super::ProcessTable;
-use crate::instrument::records;
 
 /// The interval between two measurements. Once there are two measurements, growth is computed over
 /// one to two intervals.
@@ -35,9 +34,12 @@ impl Backlogs {
         self.last.as_ref().is_none_or(|last| since(last.at, now) >= LOOK_EVERY)
     }
 
-    fn note(&mut self, at: u64, by_type: BTreeMap<&'static str, u64>) {
-        self.before = take(&mut self.last);
-        self.last = Some(Backlog { at, by_type });
+    /// Stores the number of waiting messages by actor type, if a measurement is due.
+    pub(super) fn note(&mut self, at: u64, by_type: impl FnOnce() -> BTreeMap<&'static str, u64>) {
+        if self.is_due(at) {
+            self.before = take(&mut self.last);
+            self.last = Some(Backlog { at, by_type: by_type() });
+        }
     }
 
     /// Returns the number of messages that waited at the last measurement, by actor type.
@@ -61,22 +63,6 @@ impl Backlogs {
 }
 
 impl ProcessTable {
-    /// Measures all mailboxes if a measurement is due.
-    pub(super) fn note_backlogs(&self, now: u64) {
-        if !self.backlogs().is_due(now) {
-            return;
-        }
-        let mut by_type: BTreeMap<&'static str, u64> = BTreeMap::new();
-        records::each(|record| {
-            if record.home == self.home
-                && let Some(depth) = record.depth().filter(|depth| *depth > 0)
-            {
-                *by_type.entry(record.types.actor).or_default() += depth;
-            }
-        });
-        self.backlogs().note(now, by_type);
-    }
-
     pub(super) fn backlogs(&self) -> MutexGuard<'_, Backlogs> {
         self.backlogs.lock().ignore_poison()
     }
@@ -101,13 +87,14 @@ mod tests {
         let growth =
             |backlogs: &Backlogs, waiting, at| backlogs.growth("Leaky", waiting, second(at));
         assert_eq!(growth(&backlogs, 5, 0), None);
-        backlogs.note(0, BTreeMap::from([("Leaky", 100)]));
+        backlogs.note(0, || BTreeMap::from([("Leaky", 100)]));
         assert_eq!(growth(&backlogs, 5, 0), None, "no time has passed");
         assert_eq!(growth(&backlogs, 300, 2), Some(100.0));
         assert!(!backlogs.is_due(second(4)) && backlogs.is_due(second(5)));
-        backlogs.note(second(5), BTreeMap::from([("Leaky", 600)]));
+        backlogs.note(second(4), BTreeMap::new);
+        backlogs.note(second(5), || BTreeMap::from([("Leaky", 600)]));
         assert_eq!(growth(&backlogs, 700, 6), Some(100.0), "since the look before the last");
-        backlogs.note(second(10), BTreeMap::new());
+        backlogs.note(second(10), BTreeMap::new);
         assert_eq!(growth(&backlogs, 0, 11), Some(-100.0));
     }
 }

@@ -18,6 +18,14 @@ pub(super) struct Busy {
     by_type: BTreeMap<String, f64>,
 }
 
+/// The sums over all processes of one type.
+#[derive(Default)]
+struct OfType {
+    count: usize,
+    busy: Duration,
+    waiting: u64,
+}
+
 impl ProcessTable {
     /// Measures how busy the processes were since the last call, and counts them. Processes that
     /// ended in between are not measured.
@@ -25,24 +33,32 @@ impl ProcessTable {
         let now = clock::nanos();
         let before = self.busy().at;
         let over = Duration::from_nanos(before.map_or(0, |at| now.saturating_sub(at)));
-        let mut by_type: BTreeMap<&'static str, Duration> = BTreeMap::new();
+        let mut types: BTreeMap<&'static str, OfType> = BTreeMap::new();
         let (checkup, mut healths) = (self.checkup(), HealthTotals::default());
+        // Read before the records, so that an actor that starts in between is not counted as one
+        // without a record.
+        let locals: Vec<u64> = self.cells().iter().map(|cell| cell.get_id().pid()).collect();
+        let total = locals.len();
+        // With a million processes, each look at all records takes a good part of a second.
         records::each(|record| {
             if record.home == self.home {
-                *by_type.entry(record.types.actor).or_default() += busy_time(record, now, over);
+                let sums = types.entry(record.types.actor).or_default();
+                sums.count += 1;
+                sums.busy += busy_time(record, now, over);
+                sums.waiting += record.depth().unwrap_or_default();
                 healths.count(Some(checkup.health_of(record)));
             }
         });
-        let measured = before.is_some().then(|| shares(&by_type, over));
+        let busy = types.iter().map(|(name, sums)| (*name, sums.busy)).collect();
+        let measured = before.is_some().then(|| shares(&busy, over));
         let (share, by_type) = measured.flatten().unzip();
-        self.note_backlogs(now);
+        let waiting = types.iter().filter(|(_, sums)| sums.waiting > 0);
+        self.backlogs().note(now, || waiting.map(|(name, sums)| (*name, sums.waiting)).collect());
         *self.busy() = Busy { at: Some(now), share, by_type: by_type.unwrap_or_default() };
         self.note_healths(healths);
-        let locals: Vec<u64> = self.cells().iter().map(|cell| cell.get_id().pid()).collect();
-        let total = locals.len();
         self.note_order(locals, now);
         records::give_back();
-        self.counts_of(total)
+        self.counts_of(total, types.into_iter().map(|(name, sums)| (name, sums.count)))
     }
 
     /// Returns the shares of the last measurement: the total, and that of each type that was busy.

@@ -188,8 +188,8 @@ impl ProcessTable {
         let mut others = self.elsewhere.locals();
         let mut cells = registry::get_all_pids();
         others.append(&mut self.elsewhere.locals());
-        let mut is_alone = others.is_empty();
-        records::each(|record| is_alone &= record.home == self.home);
+        let is_alone =
+            others.is_empty() && !self.home.is_simulated() && records::of_simulated_nodes() == 0;
         if !is_alone {
             cells.retain(|cell| self.is_own(cell, |cell| !others.contains(&cell.get_id().pid())));
         }
@@ -220,13 +220,36 @@ impl ProcessTable {
         self.is_shared
     }
 
-    /// Counts the processes of the node.
-    pub fn counts(&self) -> ProcessCounts {
-        self.counts_of(self.cells().len())
+    pub(super) fn started_by_arsenal(&self) -> usize {
+        self.table().by_arsenal.len()
     }
 
-    /// Counts the processes, given the total number of actors.
-    pub(super) fn counts_of(&self, total: usize) -> ProcessCounts {
+    /// Returns the number of instrumented processes, without counting them; zero if this OS process
+    /// contains other nodes, too.
+    #[doc(hidden)]
+    pub fn instrumented(&self) -> usize {
+        if self.is_shared { 0 } else { records::of_real_nodes() }
+    }
+
+    /// Counts the processes of the node.
+    pub fn counts(&self) -> ProcessCounts {
+        let total = self.cells().len();
+        let mut instrumented: BTreeMap<&'static str, usize> = BTreeMap::new();
+        records::each(|record| {
+            if record.home == self.home {
+                *instrumented.entry(record.types.actor).or_default() += 1;
+            }
+        });
+        self.counts_of(total, instrumented)
+    }
+
+    /// Counts the processes, given the total number of actors, and that of the instrumented ones of
+    /// each type.
+    pub(super) fn counts_of(
+        &self,
+        total: usize,
+        by_full_name: impl IntoIterator<Item = (&'static str, usize)>,
+    ) -> ProcessCounts {
         let mut by_type: BTreeMap<String, usize> = BTreeMap::new();
         let mut internal_by_type: BTreeMap<String, usize> = BTreeMap::new();
         let started_by_arsenal = {
@@ -238,15 +261,9 @@ impl ProcessTable {
         };
         by_type.extend(internal_by_type.clone());
         let internal = internal_by_type.values().sum::<usize>() + self.network_locals().len();
-        // There are many actors and few types, so each name is shortened once.
-        let mut by_full_name: BTreeMap<&'static str, usize> = BTreeMap::new();
-        records::each(|record| {
-            if record.home == self.home {
-                *by_full_name.entry(record.types.actor).or_default() += 1;
-            }
-        });
-        let instrumented: usize = by_full_name.values().sum();
+        let mut instrumented = 0;
         for (name, actors) in by_full_name {
+            instrumented += actors;
             *by_type.entry(short_type(name).into_owned()).or_default() += actors;
         }
         let by_type = most_frequent(by_type);

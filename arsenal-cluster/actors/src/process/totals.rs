@@ -9,6 +9,7 @@ use std::{
 use arsenal_core::{
     answer::{NodeAnswer, Page},
     locks::IgnorePoison as _,
+    process::ProcessCounts,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -132,6 +133,17 @@ impl ProcessTable {
 
     fn healths(&self) -> MutexGuard<'_, Option<HealthTotals>> {
         self.healths.lock().ignore_poison()
+    }
+
+    /// Updates the totals of earlier counts. Takes no longer if there are many processes: only those
+    /// that are not instrumented are counted as before.
+    #[doc(hidden)]
+    pub fn update_totals(&self, counts: &mut ProcessCounts) {
+        let others = self.uninstrumented.load(Ordering::Relaxed);
+        if !self.is_shared && others != NOT_COUNTED {
+            counts.total = self.instrumented() + counts.internal + others;
+            counts.started_by_arsenal = self.started_by_arsenal();
+        }
     }
 
     /// Adds the uninstrumented processes that the list shows to the totals of the instrumented
