@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::{until_first, until_gone};
-use crate::harness::{Cluster, SANDBOXES};
+use crate::harness::{Cluster, SANDBOXES, until};
 
 const CHILDREN: &str = "/api/v1/supervisor/children";
 
@@ -14,12 +14,16 @@ fn a_child_that_is_about_to_be_given_up_is_found_and_then_that_it_is_missing() {
     let child =
         json!({ "name": "weak", "blueprint": "fragile", "max_restarts": 3, "max_seconds": 60 });
     a.post(CHILDREN, &child).ok(201);
+    let pid = || {
+        let answer = a.get("/api/v1/processes/weak");
+        (answer.status == 200).then(|| answer.json()["pid"].clone())
+    };
     let fail = || {
-        let path = "/api/v1/processes/weak/message";
-        let sent = || a.post(path, &json!({ "message": "error" }));
-        crate::harness::until("it is asked to fail", || {
-            let answer = sent();
-            if answer.status == 200 { Ok(()) } else { Err(answer.text()) }
+        let failing = until("it runs", || pid().ok_or_else(|| String::from("no process")));
+        a.post("/api/v1/processes/weak/message", &json!({ "message": "error" })).ok(200);
+        // Whoever is asked to fail twice may have failed at the first time.
+        until("it has failed", || {
+            if pid().as_ref() == Some(&failing) { Err(failing.to_string()) } else { Ok(()) }
         });
     };
     fail();
@@ -68,7 +72,7 @@ fn a_child_on_the_wrong_node_is_found() {
     cluster.node("a").post(&format!("{CHILDREN}/clock/move"), &json!({ "node": "c" })).ok(200);
     cluster.node("a").post("/api/v1/supervisor/pause", &json!({})).ok(200);
     cluster.kill("c");
-    crate::harness::until("another node runs it", || {
+    until("another node runs it", || {
         let child = cluster.node("a").get(&format!("{CHILDREN}/clock")).ok(200);
         let runs = child["report"]["state"] == "running" && child["node"] != "c";
         if runs { Ok(()) } else { Err(child.to_string()) }

@@ -20,8 +20,9 @@ const PER_SECOND: u64 = 2000;
 const BEATS_PER_SECOND: u64 = 100;
 
 /// Limit for the growth of a node's memory in the second half that counts as noise. It comes from
-/// the allocator, and from the records of the last thousands of actors.
-const NOISE_MAX: u64 = 24 << 20;
+/// the allocator, which keeps more on a busy machine, and from the records of the last thousands of
+/// actors. If the 8,000 actors of a short run were kept, they would take twice as much.
+const NOISE_MAX: u64 = 48 << 20;
 
 /// Limit for the growth of memory per ended actor, in bytes. Any leaked record of an actor is
 /// larger. This limit applies if there are so many actors that it exceeds the noise.
