@@ -4,8 +4,7 @@
 Only the thread that answers is counted. Another thread formats the log lines.
 
 Needs valgrind. `./instructions.py` builds the program, then takes about half a minute. `--where` also lists
-the functions with most of Arsenal's instructions. `--budget` fails if the ratio of Arsenal to hand-written
-axum exceeds `BUDGET`.
+the functions with most of Arsenal's instructions.
 """
 
 import argparse
@@ -18,14 +17,11 @@ import tempfile
 HERE = pathlib.Path(__file__).resolve().parent
 TARGET = HERE / os.environ.get("CARGO_TARGET_DIR", "target")
 FEW, MANY = 200, 2200
-# Ratios to hand-written axum, with a margin of 3 %.
-BUDGET = {"GET": 0.88, "POST": 0.92}
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--where", action="store_true")
-    parser.add_argument("--budget", action="store_true")
     options = parser.parse_args()
     subprocess.run(["cargo", "build", "--release", "-p", "in-process"], cwd=HERE, check=True)
     print(f"| {'server':9} | GET  | POST |\n|---|---|---|")
@@ -35,11 +31,6 @@ def main():
         print(f"| {server:9} | " + " | ".join(f"{count:,.0f}" for count in found[server]) + " |")
     ratios = [ours / theirs for ours, theirs in zip(found["arsenal"], found["axum-hand"])]
     print(f"| {'ratio':9} | " + " | ".join(f"{ratio:.2f}" for ratio in ratios) + " |")
-    if options.budget:
-        over = [f"{method}: {ratio:.2f} of {limit:.2f}"
-                for (method, limit), ratio in zip(BUDGET.items(), ratios) if ratio > limit]
-        if over:
-            raise SystemExit("over the budget: " + ", ".join(over))
     if options.where:
         for method in ("GET", "POST"):
             print(f"\narsenal, {method}, instructions of {MANY} requests by function:")

@@ -6,7 +6,7 @@ for about a second. The order rotates from round to round, so that other load of
 all servers equally. Each round yields one ratio to `axum-hand` per server; the table shows the mean
 with a 95 % interval. `control` is axum-hand a second time: its distance from 1.00 is the noise.
 
-    ./run.py                    build, check, 24 rounds: about 6 minutes after the build
+    ./run.py                    build, check, 24 rounds of both tables: about 12 minutes after the build
     ./run.py --only arsenal     only arsenal, with axum-hand and control
 """
 
@@ -31,6 +31,10 @@ SERVERS = [BASE, "control", "arsenal", "utoipa-axum", "dropshot", "poem-openapi"
 # dropshot and poem-openapi use 400 instead of 422, and have no option to change it.
 ANSWERS_400 = {"dropshot", "poem-openapi"}
 PORT_BASE = 18250
+OBSERVATIONS = {
+    "observed": "Each request has an id and a span, is counted, and a POST is logged:",
+    "plain": "No log and no spans. Only Arsenal counts, which cannot be switched off:",
+}
 CONNECTIONS = 32
 
 GET = "/bench/items/7?verbose=true&limit=50"
@@ -49,7 +53,14 @@ def main():
     options = parse_options()
     if not options.no_build:
         build(options.servers)
-    servers = [Server(name, PORT_BASE + at) for at, name in enumerate(options.servers)]
+    for observation, described in OBSERVATIONS.items():
+        if observation in options.observation.split(","):
+            print(f"\n{described}\n")
+            compare(options, observation)
+
+
+def compare(options, observation):
+    servers = [Server(name, PORT_BASE + at, observation) for at, name in enumerate(options.servers)]
     try:
         for server in servers:
             server.wait_until_up()
@@ -80,12 +91,15 @@ def parse_options():
     parser.add_argument("--only", help="comma-separated servers, in addition to axum-hand and control")
     parser.add_argument("--rounds", type=int, default=24)
     parser.add_argument("--seconds", type=float, default=1.0, help="duration of the load per server and endpoint")
+    parser.add_argument("--observation", default=",".join(OBSERVATIONS), help="comma-separated: observed, plain")
     parser.add_argument("--no-build", action="store_true")
     options = parser.parse_args()
     wanted = set(options.only.split(",")) if options.only else set(SERVERS)
     unknown = wanted - set(SERVERS)
     if unknown:
         parser.error(f"unknown server: {', '.join(sorted(unknown))}")
+    if unknown := set(options.observation.split(",")) - set(OBSERVATIONS):
+        parser.error(f"unknown observation: {', '.join(sorted(unknown))}")
     options.servers = [name for name in SERVERS if name in wanted | {BASE, "control"}]
     return options
 
@@ -99,7 +113,7 @@ def build(servers):
 
 
 class Server:
-    def __init__(self, name, port):
+    def __init__(self, name, port, observation):
         self.name, self.port = name, port
         program = BASE if name == "control" else name
         target = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", HERE / "target"))
@@ -107,7 +121,7 @@ class Server:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             probe.bind(("127.0.0.1", port))
         self.process = subprocess.Popen(
-            [target / "release" / f"{program}-server", str(port)],
+            [target / "release" / f"{program}-server", str(port), observation],
             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
         )
 

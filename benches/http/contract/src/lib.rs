@@ -1,7 +1,12 @@
 //! The common parts of all servers of this comparison: address, log, and the rules of the two
 //! endpoints. They use no types of a framework, so they cost the same everywhere.
 
-use std::net::{Ipv4Addr, SocketAddr};
+use std::{
+    net::{Ipv4Addr, SocketAddr},
+    sync::OnceLock,
+};
+
+use tracing_subscriber::util::SubscriberInitExt as _;
 
 /// Returns the address to listen on. Its port is the first argument.
 pub fn address() -> SocketAddr {
@@ -9,14 +14,38 @@ pub fn address() -> SocketAddr {
     (Ipv4Addr::LOCALHOST, port.expect("the first argument is a port")).into()
 }
 
-/// Starts a log at the level `info`. Every server with a trace layer uses this subscriber and has
-/// spans of that level, so that each request opens an enabled span.
+static IS_OBSERVED: OnceLock<bool> = OnceLock::new();
+
+/// True if the second argument is `observed`: each request then has an id and a span, is counted,
+/// and a POST is logged in one line. Otherwise there is nothing of this.
+pub fn is_observed() -> bool {
+    *IS_OBSERVED.get_or_init(|| std::env::args().nth(2).is_some_and(|how| how == "observed"))
+}
+
+/// Observes requests whatever the arguments are.
+pub fn observe() {
+    IS_OBSERVED.get_or_init(|| true);
+}
+
+/// Starts a log at the level `info` if the requests are observed. The spans have that level, too.
 pub fn start_log() {
+    if is_observed() {
+        log().init();
+    }
+}
+
+/// Logs a request that changes something. Arsenal does the same for its operations.
+pub fn log_change(path: &str) {
+    tracing::info!(operation = "item.create", path, by = "bench", outcome = "ok", "mutating request");
+}
+
+/// Returns that log.
+pub fn log() -> impl tracing::Subscriber + Send + Sync {
     tracing_subscriber::fmt()
         .with_max_level(tracing::Level::INFO)
         .with_writer(std::io::stderr)
         .with_ansi(false)
-        .init();
+        .finish()
 }
 
 /// A violated rule.

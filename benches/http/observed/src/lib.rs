@@ -12,7 +12,7 @@ use std::{
 };
 
 use axum::Router;
-use http::{Request, Response, StatusCode};
+use http::{Method, Request, Response, StatusCode, Uri};
 use pin_project_lite::pin_project;
 use tower::ServiceBuilder;
 use tower_http::{
@@ -21,10 +21,14 @@ use tower_http::{
 };
 use tower_layer::Layer;
 use tower_service::Service;
+use tracing::Instrument as _;
 
-/// Adds the layers of tower-http: each request has an id, which is in its span and in its answer.
+/// Adds the layers of tower-http, if requests are observed: each request has an id, which is in its span and in its answer.
 /// The span has the level that the program logs.
 pub fn traced(routes: Router) -> Router {
+    if !contract::is_observed() {
+        return routes;
+    }
     let span = |request: &Request<axum::body::Body>| {
         let id = request.extensions().get::<RequestId>();
         let id = id.and_then(|id| id.header_value().to_str().ok()).unwrap_or_default();
@@ -67,15 +71,40 @@ impl Counts {
     }
 }
 
-/// Counts the requests of one route.
-#[derive(Clone, Debug, Default)]
-pub struct Counted(Arc<Counts>);
+/// Counts the requests of one route, if requests are observed.
+#[derive(Clone, Debug)]
+pub struct Counted(Option<Arc<Counts>>);
+
+impl Default for Counted {
+    fn default() -> Self {
+        Self(contract::is_observed().then(Arc::default))
+    }
+}
+
+impl Counted {
+    /// Runs the handler of a framework that takes no layers, with a span, an id and counters.
+    pub async fn watch<T, E>(
+        &self,
+        method: &Method,
+        uri: &Uri,
+        handler: impl Future<Output = Result<T, E>>,
+    ) -> Result<T, E> {
+        let Some(counts) = &self.0 else { return handler.await };
+        let id = uuid::Uuid::new_v4();
+        let span = tracing::info_span!("request", %method, %uri, %id);
+        let running = Running::begin(counts);
+        let answer = handler.instrument(span).await;
+        let status = if answer.is_ok() { StatusCode::OK } else { StatusCode::BAD_REQUEST };
+        running.counts.ended(status, running.start.elapsed());
+        answer
+    }
+}
 
 impl<S> Layer<S> for Counted {
     type Service = CountedService<S>;
 
     fn layer(&self, inner: S) -> CountedService<S> {
-        CountedService { inner, counts: Arc::clone(&self.0) }
+        CountedService { inner, counts: self.0.clone() }
     }
 }
 
@@ -83,7 +112,7 @@ impl<S> Layer<S> for Counted {
 #[derive(Clone, Debug)]
 pub struct CountedService<S> {
     inner: S,
-    counts: Arc<Counts>,
+    counts: Option<Arc<Counts>>,
 }
 
 impl<S, B, R> Service<Request<B>> for CountedService<S>
@@ -99,8 +128,7 @@ where
     }
 
     fn call(&mut self, request: Request<B>) -> Self::Future {
-        self.counts.in_flight.fetch_add(1, Relaxed);
-        let running = Running { counts: Arc::clone(&self.counts), start: Instant::now() };
+        let running = self.counts.as_ref().map(Running::begin);
         CountedFuture { inner: self.inner.call(request), running }
     }
 }
@@ -109,6 +137,13 @@ where
 struct Running {
     counts: Arc<Counts>,
     start: Instant,
+}
+
+impl Running {
+    fn begin(counts: &Arc<Counts>) -> Self {
+        counts.in_flight.fetch_add(1, Relaxed);
+        Self { counts: Arc::clone(counts), start: Instant::now() }
+    }
 }
 
 impl Drop for Running {
@@ -122,7 +157,7 @@ pin_project! {
     pub struct CountedFuture<F> {
         #[pin]
         inner: F,
-        running: Running,
+        running: Option<Running>,
     }
 }
 
@@ -135,8 +170,8 @@ where
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<F::Output> {
         let this = self.project();
         let answer = ready!(this.inner.poll(context));
-        if let Ok(response) = &answer {
-            this.running.counts.ended(response.status(), this.running.start.elapsed());
+        if let (Ok(response), Some(running)) = (&answer, this.running) {
+            running.counts.ended(response.status(), running.start.elapsed());
         }
         Poll::Ready(answer)
     }

@@ -60,6 +60,7 @@ async fn create_item(item: Result<Json<NewItem>, JsonRejection>) -> Result<Json<
     let Json(item) = item?;
     let NewItem { name, sku, quantity, price_cents, .. } = &item;
     Problem::unless_empty(contract::check_new_item(name, sku, *quantity, *price_cents))?;
+    contract::log_change("/bench/items");
     Ok(Json(item))
 }
 

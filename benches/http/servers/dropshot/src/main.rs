@@ -1,11 +1,12 @@
 //! The two endpoints for dropshot. Its request log is discarded. Dropshot has no middleware, so
-//! there are no other traces or counters.
+//! the handlers make the spans and counters.
 
 use contract::Violation;
 use dropshot::{
     ApiDescription, ClientErrorStatusCode, ConfigDropshot, HttpError, HttpResponseOk, Path, Query,
     RequestContext, ServerBuilder, TypedBody, endpoint,
 };
+use observed::Counted;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -44,13 +45,25 @@ struct NewItem {
     notes: Option<String>,
 }
 
+/// The counters of both endpoints.
+#[derive(Default)]
+struct Counters {
+    get: Counted,
+    post: Counted,
+}
+
 /// Reads an item.
 #[endpoint { method = GET, path = "/bench/items/{id}" }]
 async fn get_item(
-    _context: RequestContext<()>,
+    context: RequestContext<Counters>,
     which: Path<Which>,
     asked: Query<Asked>,
 ) -> Result<HttpResponseOk<Item>, HttpError> {
+    let (request, counted) = (&context.request, &context.context().get);
+    counted.watch(request.method(), request.uri(), item(which, asked)).await
+}
+
+async fn item(which: Path<Which>, asked: Query<Asked>) -> Result<HttpResponseOk<Item>, HttpError> {
     let Which { id } = which.into_inner();
     let Asked { verbose, limit } = asked.into_inner();
     unless_empty(&contract::check_limit(limit))?;
@@ -61,12 +74,18 @@ async fn get_item(
 /// Creates an item.
 #[endpoint { method = POST, path = "/bench/items" }]
 async fn create_item(
-    _context: RequestContext<()>,
+    context: RequestContext<Counters>,
     item: TypedBody<NewItem>,
 ) -> Result<HttpResponseOk<NewItem>, HttpError> {
+    let (request, counted) = (&context.request, &context.context().post);
+    counted.watch(request.method(), request.uri(), created(item)).await
+}
+
+async fn created(item: TypedBody<NewItem>) -> Result<HttpResponseOk<NewItem>, HttpError> {
     let item = item.into_inner();
     let NewItem { name, sku, quantity, price_cents, .. } = &item;
     unless_empty(&contract::check_new_item(name, sku, *quantity, *price_cents))?;
+    contract::log_change("/bench/items");
     Ok(HttpResponseOk(item))
 }
 
@@ -80,11 +99,12 @@ fn unless_empty(violations: &[Violation]) -> Result<(), HttpError> {
 
 #[tokio::main]
 async fn main() -> Result<(), String> {
+    contract::start_log();
     let mut api = ApiDescription::new();
     api.register(get_item).map_err(|error| error.to_string())?;
     api.register(create_item).map_err(|error| error.to_string())?;
     let config = ConfigDropshot { bind_address: contract::address(), ..ConfigDropshot::default() };
     let log = slog::Logger::root(slog::Discard, slog::o!());
-    let server = ServerBuilder::new(api, (), log).config(config).start();
+    let server = ServerBuilder::new(api, Counters::default(), log).config(config).start();
     server.map_err(|error| error.to_string())?.await
 }

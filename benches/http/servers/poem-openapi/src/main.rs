@@ -1,6 +1,8 @@
-//! The two endpoints for poem-openapi, with its own validators, without tracing or counters.
+//! The two endpoints for poem-openapi, with its own validators. The handlers make the spans and
+//! counters.
 
-use poem::{Route, Server, listener::TcpListener};
+use observed::Counted;
+use poem::{Request, Result, Route, Server, listener::TcpListener};
 use poem_openapi::{
     Object, OpenApi, OpenApiService,
     param::{Path, Query},
@@ -34,7 +36,11 @@ struct NewItem {
     notes: Option<String>,
 }
 
-struct Api;
+#[derive(Default)]
+struct Api {
+    get: Counted,
+    post: Counted,
+}
 
 #[OpenApi]
 impl Api {
@@ -42,24 +48,33 @@ impl Api {
     #[oai(path = "/bench/items/:id", method = "get")]
     async fn get_item(
         &self,
+        request: &Request,
         id: Path<u64>,
         verbose: Query<bool>,
         #[oai(validator(minimum(value = "1"), maximum(value = "1000")))] limit: Query<u32>,
-    ) -> Json<Item> {
-        let (name, tags) = (contract::item_name(id.0), contract::item_tags());
-        Json(Item { id: id.0, name, verbose: verbose.0, limit: limit.0, tags, note: None })
+    ) -> Result<Json<Item>> {
+        let item = async {
+            let (name, tags) = (contract::item_name(id.0), contract::item_tags());
+            Ok(Json(Item { id: id.0, name, verbose: verbose.0, limit: limit.0, tags, note: None }))
+        };
+        self.get.watch(request.method(), request.uri(), item).await
     }
 
     /// Creates an item.
     #[oai(path = "/bench/items", method = "post")]
-    async fn create_item(&self, item: Json<NewItem>) -> Json<NewItem> {
-        item
+    async fn create_item(&self, request: &Request, item: Json<NewItem>) -> Result<Json<NewItem>> {
+        let item = async {
+            contract::log_change("/bench/items");
+            Ok(item)
+        };
+        self.post.watch(request.method(), request.uri(), item).await
     }
 }
 
 #[tokio::main]
 async fn main() -> std::io::Result<()> {
-    let service = OpenApiService::new(Api, "bench", "1.0");
+    contract::start_log();
+    let service = OpenApiService::new(Api::default(), "bench", "1.0");
     let app = Route::new().nest("/", service);
     Server::new(TcpListener::bind(contract::address().to_string())).run(app).await
 }

@@ -86,6 +86,7 @@ async fn create_item(item: Result<Json<NewItem>, JsonRejection>) -> Result<Json<
     let Json(item) = item.map_err(|rejection| (rejection.status(), Json(Vec::new())))?;
     let NewItem { name, sku, quantity, price_cents, .. } = &item;
     unless_empty(contract::check_new_item(name, sku, *quantity, *price_cents))?;
+    contract::log_change("/bench/items");
     Ok(Json(item))
 }
 
