@@ -1,0 +1,41 @@
+%% Calls between two nodes with erpc. Takes the orders of run.py on standard input, as driver/src/lib.rs does.
+-module(calls).
+-export([callee/0, caller/1, echo/1]).
+
+callee() ->
+    io:format("ready~n").
+
+echo(Body) -> Body.
+
+caller([Callee]) ->
+    pong = net_adm:ping(Callee),
+    io:format("ready~n"),
+    measure(Callee).
+
+measure(Callee) ->
+    case io:get_line("") of
+        eof -> ok;
+        Line ->
+            [Calls, InFlight] = [list_to_integer(Word) || Word <- string:lexemes(Line, " \n")],
+            Each = Calls div InFlight,
+            Started = now_ns(),
+            Me = self(),
+            Body = binary:copy(<<7>>, 64),
+            Tasks = [spawn_link(fun() -> Me ! {self(), timed(Callee, Body, Each, [])} end)
+                     || _ <- lists:seq(1, InFlight)],
+            Times = lists:sort(lists:append([receive {Task, Took} -> Took end || Task <- Tasks])),
+            Seconds = (now_ns() - Started) / 1.0e9,
+            Count = length(Times),
+            At = fun(Share) -> lists:nth(trunc(Count * Share) + 1, Times) end,
+            io:format("{\"calls\":~b,\"seconds\":~f,\"p50\":~b,\"p99\":~b}~n",
+                      [Count, Seconds, At(0.5), At(0.99)]),
+            measure(Callee)
+    end.
+
+timed(_, _, 0, Times) -> Times;
+timed(Callee, Body, Left, Times) ->
+    Started = now_ns(),
+    Body = erpc:call(Callee, ?MODULE, echo, [Body]),
+    timed(Callee, Body, Left - 1, [now_ns() - Started | Times]).
+
+now_ns() -> erlang:monotonic_time(nanosecond).
