@@ -1,10 +1,11 @@
-//! Measures the cost and the detection times of clusters with 3, 20 and 100 nodes on virtual time.
+//! Measures the cost and the detection times of clusters on virtual time: of 3, 20 and 100 nodes, or
+//! of the sizes in the arguments.
 //!
 //! Prints one row per size. The times come from the virtual clock, so they do not depend on the
 //! machine. The CPU time is that of this process, and depends on the machine.
 
 use std::{
-    fs,
+    env, fs,
     time::{Duration, SystemTime},
 };
 
@@ -38,9 +39,11 @@ const SETTLING: Duration = Duration::from_secs(10);
 const MEASURED: Duration = Duration::from_secs(20);
 
 fn main() {
-    println!("| Nodes | Full membership | Killed: `down` on first / all | Frozen: `down` on first / all | Sent per node: gossip + connections | CPU per node, of a core | Virtual s per CPU s |");
-    println!("|---|---|---|---|---|---|---|");
-    for nodes in SIZES {
+    println!("| Nodes | Full membership | Killed: `down` on first / all | Frozen: `down` on first / all | Sent per node: gossip + connections | CPU per node, of a core | Virtual s per CPU s | Memory per node |");
+    println!("|---|---|---|---|---|---|---|---|");
+    let given: Vec<usize> = env::args().skip(1).map(|size| size.parse().expect("a number")).collect();
+    let sizes = if given.is_empty() { &SIZES[..] } else { &given };
+    for nodes in sizes.iter().copied() {
         println!("{}", row(nodes));
     }
 }
@@ -52,6 +55,7 @@ fn row(nodes: usize) -> String {
     let (before, cpu_before) = (cluster.world().traffic(), cpu_s());
     cluster.world_mut().run(MEASURED);
     let (after, cpu) = (cluster.world().traffic(), cpu_s() - cpu_before);
+    let memory = resident_mib();
     let seconds = MEASURED.as_secs_f64();
     let per_node = |bytes: u64| bytes as f64 / seconds / nodes as f64 / 1_000.0;
     let gossip = per_node(after.datagram_bytes - before.datagram_bytes);
@@ -65,7 +69,7 @@ fn row(nodes: usize) -> String {
     cluster.world_mut().freeze(last);
     let frozen = first_and_all(&mut cluster, |cluster, slot| sees_down(cluster, slot, last));
     format!(
-        "| {nodes} | {} | {} / {} | {} / {} | {gossip:.1} + {:.1} KB/s | {:.2} % | {:.1} |",
+        "| {nodes} | {} | {} / {} | {} / {} | {gossip:.1} + {:.1} KB/s | {:.2} % | {:.1} | {:.1} MiB |",
         shown(met),
         shown(killed.0),
         shown(killed.1),
@@ -74,6 +78,7 @@ fn row(nodes: usize) -> String {
         all - gossip,
         100.0 * cpu / seconds / nodes as f64,
         seconds / cpu,
+        memory / nodes as f64,
     )
 }
 
@@ -157,4 +162,12 @@ fn cpu_s() -> f64 {
     let text = fs::read_to_string("/proc/self/schedstat").expect("Linux");
     let nanoseconds: f64 = text.split(' ').next().and_then(|it| it.parse().ok()).expect("a number");
     nanoseconds / 1e9
+}
+
+/// Returns the resident memory of this process.
+fn resident_mib() -> f64 {
+    let text = fs::read_to_string("/proc/self/status").expect("Linux");
+    let line = text.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("a line");
+    let kib: f64 = line.trim().trim_end_matches(" kB").parse().expect("a number");
+    kib / 1024.0
 }

@@ -4,14 +4,15 @@
 use arsenal_cluster::{instrument::SpawnInstrumented as _, prelude::*};
 use ractor::{Actor, ActorProcessingErr, ActorRef};
 
-/// Number of members that start before the task yields.
-const STARTED_IN_A_ROW: u32 = 64;
+/// Number of members that start with one message, so that the actor can be stopped in between.
+const STARTED_AT_ONCE: u32 = 1_000;
 
 fn main() -> std::process::ExitCode {
     arsenal_server::run()
 }
 
-/// An actor that supervises `size` others, each of which has handled one message.
+/// An actor that supervises `size` others, each of which has handled one message. They start after
+/// it.
 #[blueprint]
 fn crowd(
     /// Number of supervised actors.
@@ -24,22 +25,36 @@ struct Crowd;
 
 struct Member;
 
+/// The number of members to start.
+#[derive(ArsenalMessage)]
+struct Start(u32);
+
 #[derive(ArsenalMessage)]
 struct Nothing;
 
 impl Actor for Crowd {
-    type Msg = Nothing;
+    type Msg = Start;
     type State = ();
     type Arguments = u32;
 
-    async fn pre_start(&self, me: ActorRef<Nothing>, size: u32) -> Result<(), ActorProcessingErr> {
-        for number in 0..size {
+    async fn pre_start(&self, me: ActorRef<Start>, size: u32) -> Result<(), ActorProcessingErr> {
+        Ok(me.cast(Start(size))?)
+    }
+
+    async fn handle(
+        &self,
+        me: ActorRef<Start>,
+        Start(left): Start,
+        (): &mut (),
+    ) -> Result<(), ActorProcessingErr> {
+        let after = left.saturating_sub(STARTED_AT_ONCE);
+        for _ in after..left {
             let above = me.get_cell();
             let (member, _) = Member::spawn_linked_instrumented(None, Member, (), above).await?;
             member.cast(Nothing)?;
-            if number % STARTED_IN_A_ROW == 0 {
-                tokio::task::yield_now().await;
-            }
+        }
+        if after > 0 {
+            me.cast(Start(after))?;
         }
         Ok(())
     }
