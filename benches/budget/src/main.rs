@@ -1,0 +1,47 @@
+//! `budget WORK COUNT` does one kind of work COUNT times, on one thread. Prints how often that
+//! thread allocated, and the bytes that nodes sent to each other. `budget.py` counts the
+//! instructions. `budget anatomy 1000` lists the memory of an actor.
+
+mod actors;
+mod allocations;
+mod calls;
+mod pair;
+
+use std::{env, error::Error};
+
+use axum::http::Method;
+use in_process::ask;
+use tokio::runtime::Builder;
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let words: Vec<String> = env::args().skip(1).collect();
+    let [work, count] = words.as_slice() else { return Err("usage: budget WORK COUNT".into()) };
+    let count: u32 = count.parse()?;
+    in_process::start_log(!work.ends_with("by hand"));
+    // While time stands still, nothing runs but the work.
+    let runtime = Builder::new_current_thread().enable_all().start_paused(true).build()?;
+    let sent = runtime.block_on(async {
+        match work.as_str() {
+            "GET" | "POST" => requests(arsenal_http_bench::app()?, work, count).await?,
+            "GET by hand" => requests(axum_http_bench::app(), "GET", count).await?,
+            "POST by hand" => requests(axum_http_bench::app(), "POST", count).await?,
+            "call" => return calls::make(count).await,
+            "message" => actors::messages(count).await,
+            "actor" => actors::lives(count).await,
+            "row" => actors::rows(count).await?,
+            "anatomy" | "anatomy of ractor" => actors::anatomy(count, work == "anatomy").await,
+            other => return Err(format!("unknown work `{other}`").into()),
+        }
+        Ok(0)
+    })?;
+    println!("{} {sent}", allocations::count());
+    Ok(())
+}
+
+async fn requests(app: axum::Router, method: &str, count: u32) -> Result<(), Box<dyn Error>> {
+    let method: Method = method.parse()?;
+    for _ in 0..count {
+        ask(&app, &method).await?;
+    }
+    Ok(())
+}
