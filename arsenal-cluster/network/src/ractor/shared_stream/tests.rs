@@ -142,6 +142,19 @@ async fn frames_wait_for_their_path_and_end_with_it() {
     assert_eq!(b.inbox.frames().len(), 3);
 }
 
+/// Time stands still, so that the second frame follows the first at once, and waits for others.
+#[tokio::test(start_paused = true)]
+async fn frames_that_wait_for_others_are_written_before_the_end() {
+    let (a, mut b) = ends(1000);
+    b.open();
+    for byte in [1, 2] {
+        a.frames.writer.send(&[byte], false).unwrap();
+    }
+    drop(a);
+    assert_eq!(b.reader.read(&mut [0]).await.unwrap(), 0);
+    assert_eq!(b.inbox.frames(), [&[1][..], &[2]]);
+}
+
 #[tokio::test]
 async fn whoever_does_not_belong_here_is_cut_off() {
     let too_large = u32::try_from(FRAME_BYTES_MAX + 1).unwrap().to_le_bytes();

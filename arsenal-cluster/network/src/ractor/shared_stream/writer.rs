@@ -151,8 +151,10 @@ impl Writer {
         self.state().is_closed
     }
 
-    /// Ends the connection. Nothing more is written.
+    /// Ends the connection. What waits is written first, as far as the socket takes it at once: it
+    /// may be the last replies of a node that stops.
     pub(in super::super) fn close(&self) {
+        self.write(self.state(), true);
         self.state().close();
     }
 
