@@ -118,7 +118,9 @@ impl RactorSessions {
     /// session does not start, the node server drops its connection without notice.
     pub(super) fn dialling(&mut self, address: SocketAddr, frames: Frames, now: Instant) {
         self.dialled.retain(|_, handed| {
-            handed.retain(|(_, frames)| !frames.writer.is_closed());
+            handed.retain(|(since, frames)| {
+                now.duration_since(*since) < HANDSHAKE_MAX || !frames.writer.is_closed()
+            });
             !handed.is_empty()
         });
         self.dialled.entry(address).or_default().push_back((now, frames));
@@ -136,7 +138,11 @@ impl RactorSessions {
     /// the program.
     pub(super) fn was_dialled(&mut self, address: SocketAddr, now: Instant) -> Option<Frames> {
         let handed = self.dialled.get_mut(&address)?;
-        handed.retain(|(_, frames)| !frames.writer.is_closed());
+        // If all are closed, the session of the last one has ended already, and its dialler waits
+        // to hear why.
+        while handed.len() > 1 && handed.front()?.1.writer.is_closed() {
+            handed.pop_front();
+        }
         let (since, frames) = handed.pop_front()?;
         (now.duration_since(since) < HANDSHAKE_MAX).then_some(frames)
     }
@@ -281,6 +287,17 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
+    async fn a_session_that_ends_before_it_is_reported_is_still_ours() {
+        let mut sessions = RactorSessions::default();
+        let now = Instant::now();
+        let (ended, frames) = connection();
+        sessions.dialling(address(1), frames, now);
+        drop(ended);
+        sessions.dialling(address(2), connection().1, now);
+        assert!(sessions.was_dialled(address(1), now).is_some());
+    }
+
+    #[tokio::test(start_paused = true)]
     async fn each_session_gets_the_frames_of_its_own_connection() {
         let mut sessions = RactorSessions::default();
         let now = Instant::now();
@@ -298,7 +315,7 @@ mod tests {
         let (dropped, frames) = connection();
         sessions.dialling(address(2), frames, then);
         drop(dropped);
-        sessions.dialling(address(3), connection().1, then);
+        sessions.dialling(address(3), connection().1, then + HANDSHAKE_MAX);
         assert_eq!(sessions.dialled.len(), 1, "what never opens is forgotten");
     }
 
