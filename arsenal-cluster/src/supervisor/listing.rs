@@ -105,8 +105,7 @@ impl NodeRuntime {
 
     /// Returns the claims of this node to children.
     pub fn own_claims(&self) -> BTreeMap<ProcessName, NameEntry> {
-        let is_own = |entry: &NameEntry| entry.process.node == self.me().id.name;
-        let rows = self.directory().names().list(&scope(), Part::ALL, is_own);
+        let rows = self.directory().names().list_own(&scope(), Part::ALL, |_| true);
         rows.into_iter().map(|entry| (entry.name.clone(), entry)).collect()
     }
 

@@ -90,25 +90,21 @@ pub async fn list_registry(
     let limit = usize::try_from(limit).unwrap_or(usize::MAX);
     let after = cursor.as_ref().map(Cursor::as_str);
     let is_wanted = |entry: &NameEntry| {
-        // Each node lists its own names, so that a node that does not answer is reported.
-        entry.process.node == *context.node()
-            && class.is_none_or(|class| {
-                children.get(&entry.name).map_or(entry.class, |claim| claim.class) == class
-            })
-            && value.as_ref().is_none_or(|text| {
-                entry.value.as_ref().is_some_and(|value| value.contains(text.as_str()))
-            })
+        class.is_none_or(|class| {
+            children.get(&entry.name).map_or(entry.class, |claim| claim.class) == class
+        }) && value.as_ref().is_none_or(|text| {
+            entry.value.as_ref().is_some_and(|value| value.contains(text.as_str()))
+        })
     };
+    // Each node lists its own names, so that a node that does not answer is reported.
     let rows = match &name {
         Some(name) if !name.starts_with(&prefix) => Vec::new(),
         Some(name) => {
             // An exact match sorts before all other names with this prefix.
-            let rows = names.list(&scope, Part { prefix: name, after, limit: 1 }, is_wanted);
+            let rows = names.list_own(&scope, Part { prefix: name, after, limit: 1 }, is_wanted);
             rows.into_iter().filter(|entry| entry.name.as_str() == name).collect()
         }
-        // The others may have very many, and this node would look at each.
-        None if !names.count_by_node(&scope).contains_key(context.node()) => Vec::new(),
-        None => names.list(
+        None => names.list_own(
             &scope,
             Part { prefix: &prefix, after, limit: limit.saturating_add(1) },
             is_wanted,

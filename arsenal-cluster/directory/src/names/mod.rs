@@ -95,6 +95,12 @@ pub struct Part<'a> {
 impl Part<'_> {
     /// All names.
     pub const ALL: Self = Part { prefix: "", after: None, limit: usize::MAX };
+
+    fn start(&self) -> Bound<&str> {
+        // The position may come from a list without the prefix.
+        let after = self.after.filter(|after| *after >= self.prefix);
+        after.map_or(Bound::Included(self.prefix), Bound::Excluded)
+    }
 }
 
 /// The names that one node knows.
@@ -249,12 +255,9 @@ impl Names {
         part: Part<'_>,
         is_wanted: impl Fn(&NameEntry) -> bool,
     ) -> Vec<NameEntry> {
-        let Part { prefix, after, limit } = part;
-        // The position may come from a list without the prefix.
-        let after = after.filter(|after| *after >= prefix);
-        let from = after.map_or(Bound::Included(prefix), Bound::Excluded);
+        let Part { prefix, limit, .. } = part;
         let mut found = Vec::new();
-        self.read().each(scope, from, |entry| {
+        self.read().each(scope, part.start(), |entry| {
             let is_within = entry.name.as_str().starts_with(prefix);
             if is_within && is_wanted(&entry) {
                 found.push(entry);
@@ -262,6 +265,18 @@ impl Names {
             is_within && found.len() < limit
         });
         found
+    }
+
+    /// Works like [`list`](Self::list) for the names of this node, and copies none of the others.
+    pub fn list_own(
+        &self,
+        scope: &Scope,
+        part: Part<'_>,
+        is_wanted: impl Fn(&NameEntry) -> bool,
+    ) -> Vec<NameEntry> {
+        let table = self.read();
+        let own = table.own_entries(scope, part.start(), part.prefix);
+        own.filter(is_wanted).take(part.limit).collect()
     }
 
     /// Returns the scopes that have names.

@@ -180,6 +180,32 @@ fn values_and_prefixes() {
     assert_eq!(names.count(&scope), 4);
 }
 
+#[test]
+fn a_node_lists_its_own_names_among_those_of_others() {
+    let mut nodes = Nodes::new(3);
+    for (local, (node, name)) in (1..).zip([
+        (0, "a"),
+        (1, "shop/1"),
+        (0, "shop/2"),
+        (1, "shop/3"),
+        (0, "shop/4"),
+        (0, "till"),
+    ]) {
+        nodes.register(node, name, local).unwrap();
+    }
+    nodes.settle();
+    let own = |node: usize, prefix, after, limit| {
+        let part = Part { prefix, after, limit };
+        let rows = nodes.names[node].list_own(&Scope::default(), part, |it| it.process.local > 1);
+        rows.iter().map(|entry| entry.name.to_string()).collect::<Vec<_>>()
+    };
+    assert_eq!(own(0, "", None, 9), ["shop/2", "shop/4", "till"]);
+    assert_eq!(own(0, "", None, 1), ["shop/2"]);
+    assert_eq!(own(0, "shop/", Some("shop/2"), 9), ["shop/4"]);
+    assert_eq!(own(1, "", None, 9), ["shop/1", "shop/3"]);
+    assert_eq!(own(2, "", None, 9), [""; 0]);
+}
+
 /// Whatever gets lost or arrives twice, all nodes have the same names in the end, no name has two
 /// processes, and each process without a name was told to end.
 #[test]

@@ -258,6 +258,23 @@ impl Table {
         }
     }
 
+    /// Returns the names of this node in a scope that have a prefix, from a place on, in order.
+    pub(super) fn own_entries(
+        &self,
+        scope: &Scope,
+        from: Bound<&str>,
+        prefix: &str,
+    ) -> impl Iterator<Item = NameEntry> {
+        let own = self.source(ME).and_then(|me| me.counts.get(scope).copied());
+        let names = self.scopes.get(scope).into_iter();
+        names
+            .flat_map(move |names| names.range::<str, _>((from, Bound::Unbounded)))
+            .take_while(move |(name, _)| name.as_str().starts_with(prefix))
+            .filter_map(|(name, claims)| self.entry(scope, name, claims.of(ME)?))
+            // After the last one, very many names of other nodes may follow.
+            .take(own.unwrap_or_default())
+    }
+
     /// Returns the rows of this node after a name, at most so many.
     pub(super) fn own_rows(&self, after: Option<&(Scope, ProcessName)>, limit: usize) -> Vec<Row> {
         let from = after.map_or(Bound::Unbounded, |(scope, _)| Bound::Included(scope));
