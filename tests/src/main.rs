@@ -1,6 +1,7 @@
 //! The `arsenal` program with additional operations and actors that misbehave in the ways that the
 //! tests need.
 
+mod allocations;
 mod asking;
 mod bound;
 mod churn;

@@ -3,6 +3,8 @@
 #[cfg(test)]
 mod activity;
 #[cfg(test)]
+mod allocations;
+#[cfg(test)]
 mod bad_input;
 #[cfg(test)]
 mod bounds;
