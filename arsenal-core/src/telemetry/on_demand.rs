@@ -34,8 +34,11 @@ use super::span::SpanFields;
 /// ```
 ///
 /// Do not wrap a subscriber that collects spans, writes when they begin or end (`with_span_events`),
-/// or has layers with filters of their own. For an `EnvFilter` with a directive like `[operation]=debug`,
-/// set [`unless`](Self::unless).
+/// has layers with filters of their own, or is found by a downcast, as for `tracing-error`. For an
+/// `EnvFilter` with a directive like `[operation]=debug`, set [`unless`](Self::unless).
+///
+/// While any thread has a subscriber of its own (`with_default`), new invocations create their spans
+/// at once, and events of those that began earlier may have none.
 #[derive(Debug)]
 pub struct SpansOnDemand<S> {
     subscriber: S,
