@@ -18,6 +18,7 @@ import os
 import pathlib
 import secrets
 import shutil
+import socket
 import statistics
 import subprocess
 import tempfile
@@ -43,7 +44,8 @@ def main():
         "Arsenal": ("arsenal", lambda: Arsenal(29300)),
         "Arsenal, TLS": ("arsenal", lambda: Arsenal(29400, encrypted=True)),
         "tellus, QUIC": ("tellus", lambda: Driven("tellus", 29200)),
-        "Erlang erpc": ("erlang", Erlang),
+        "Erlang erpc": ("erlang", lambda: Erlang(spins=True)),
+        "Erlang erpc, no spinning": ("erlang", lambda: Erlang(spins=False)),
     }
     wanted = {"ractor"} | set((options.only or "arsenal,tellus,erlang").split(","))
     if not shutil.which("erl"):
@@ -93,7 +95,7 @@ class Driven:
 class Erlang(Driven):
     """Nodes of Erlang, with a port mapper of their own."""
 
-    def __init__(self):
+    def __init__(self, spins):
         self.folder = tempfile.TemporaryDirectory()
         subprocess.run(["erlc", "-o", self.folder.name, HERE / "erlang/calls.erl"], check=True)
         local = dict(os.environ, ERL_EPMD_PORT=str(EPMD_PORT), ERL_EPMD_ADDRESS="127.0.0.1", HOME=self.folder.name)
@@ -104,11 +106,14 @@ class Erlang(Driven):
         def node(name, function, *arguments):
             words = ["erl", "-noshell", "-name", f"{name}@127.0.0.1", "-setcookie", "bench", "-start_epmd", "false"]
             words += ["-kernel", "inet_dist_use_interface", "{127,0,0,1}", "-pa", self.folder.name]
+            # By default, idle schedulers spin for a while: they answer sooner, and need more CPU.
+            if not spins:
+                words += ["+sbwt", "none", "+sbwtdcpu", "none", "+sbwtdio", "none"]
             return self.start([*words, "-s", "calls", function, *arguments], local)
 
         callee = node("callee", "callee")
         node("idle", "callee")
-        self.caller = node("caller", "caller", "callee@127.0.0.1")
+        self.caller = node("caller", "caller", "callee@127.0.0.1", "idle@127.0.0.1")
         self.measured = [self.caller, callee]
 
 
@@ -163,7 +168,6 @@ class Arsenal:
 
 
 def wait_for_port(port):
-    import socket
     for _ in range(200):
         try:
             return socket.create_connection(("127.0.0.1", port), 1).close()

@@ -3,7 +3,8 @@
 
 Each series is measured at growing sizes, on one machine. The last column compares what one more piece costs on the way
 to the largest size with what it costs on the way to a middle one: 1 is a straight line. Above 2 it is a bend upwards,
-and the command fails. For nodes, a piece is a pair of them: each node is connected to every other one.
+and the command fails. For nodes, a piece is a pair of them: each node is connected to every other one. A cost
+that should not grow at all, like that of one request, is compared as it is: at the largest size with the middle one.
 
     ./run.py                       all series: about 25 minutes after the build
     ./run.py actors names          only these
@@ -29,6 +30,12 @@ import urllib.request
 HERE = pathlib.Path(__file__).resolve().parent
 TARGET = os.environ.get("CARGO_TARGET_DIR")
 BEND = 2
+# The measurements of each series that should not depend on its size.
+CONSTANT = {
+    "actors": {"first page, ms", "topology, ms"},
+    "names": {"a page of names, ms", "one name, ms"},
+    "clients": {"CPU per request, µs"},
+}
 HTTP, LISTEN = 14900, 17900
 API = "/api/v1"
 # The largest steps in which actors start: of one actor that starts others, and of one sandbox.
@@ -60,14 +67,17 @@ def main():
 
 
 def show(name, unit, rows):
-    """Prints a table. Returns the measurements that grow faster than the size."""
+    """Prints a table. Returns the measurements that grow faster than they should."""
     sizes = list(rows)
-    print(f"\n| {name} | " + " | ".join(f"{size:,}" for size in sizes) + f" | growth per {unit} |")
+    print(f"\n| {name} | " + " | ".join(f"{size:,}" for size in sizes) + " | growth |")
     print("|---" * (len(sizes) + 2) + "|")
     bends = []
     for what in rows[sizes[0]]:
         values = [rows[size][what] for size in sizes]
-        grows = growth([pieces(unit, size) for size in sizes], values)
+        if what in CONSTANT.get(name, ()):
+            grows = values[-1] / values[len(values) // 2]
+        else:
+            grows = growth([pieces(unit, size) for size in sizes], values)
         if grows > BEND:
             bends.append(f"{name}: {what}")
         print(f"| {what} | " + " | ".join(f"{value:,.3g}" if value < 1000 else f"{value:,.0f}" for value in values)
@@ -169,17 +179,18 @@ class Nodes:
         time.sleep(5)
         return f"{last}.crowd.{part // 2}"
 
-    def sandbox(self, count, arguments, actors):
-        """Creates a sandbox on the first node, and waits until so many more actors are counted. Returns its id."""
+    def sandbox(self, count, arguments, actors, node=0):
+        """Creates a sandbox on one node, and waits until so many more actors are counted. Returns its id."""
         before = self.actors()
         children = [{"blueprint": "crowd", "count": count, "arguments": arguments}]
-        made = self.ask(f"{API}/cluster/sandboxes", {"name": "crowd", "nodes": [self.first()], "children": children})
+        made = self.ask(f"{API}/cluster/sandboxes", {"name": "crowd", "nodes": [self.name(node)], "children": children},
+                        node)
         # The count may be some seconds old, and is not made again for a few more.
         wait_until(lambda: self.actors() >= before + 0.99 * actors, 600)
         return made["id"]
 
-    def first(self):
-        return self.ask(f"{API}/cluster/status")["node"]
+    def name(self, node):
+        return self.ask(f"{API}/cluster/status", node=node)["node"]
 
     def actors(self):
         nodes = self.ask(f"{API}/cluster/topology")["nodes"]
@@ -253,8 +264,9 @@ def actors(sizes):
 
 
 def names(sizes):
-    """Names of one node, in a cluster of three."""
+    """Names of one node, in a cluster of three. Another one has to find a few of its own behind them."""
     with Nodes(3) as nodes:
+        nodes.sandbox(10, {"size": 0}, 10, node=1)
         rows, running = {}, 0
         for size in sizes:
             one = nodes.names(size - running)

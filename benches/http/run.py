@@ -5,8 +5,9 @@ Needs `wrk` (Debian: `apt-get install wrk`). All servers run at the same time, b
 for about a second. The order rotates from round to round, so that other load of the machine affects
 all servers equally. Each round yields one ratio to `axum-hand` per server; the table shows the mean
 with a 95 % interval. `control` is axum-hand a second time: its distance from 1.00 is the noise.
+`floor` is axum with answers that cost nothing.
 
-    ./run.py                    build, check, 24 rounds of both tables: about 12 minutes after the build
+    ./run.py                    build, check, 24 rounds of both tables: about 13 minutes after the build
     ./run.py --only arsenal     only arsenal, with axum-hand and control
 """
 
@@ -27,7 +28,7 @@ import time
 
 HERE = pathlib.Path(__file__).parent
 BASE = "axum-hand"
-SERVERS = [BASE, "control", "arsenal", "utoipa-axum", "dropshot", "poem-openapi"]
+SERVERS = [BASE, "control", "floor", "arsenal", "utoipa-axum", "dropshot", "poem-openapi"]
 # dropshot and poem-openapi use 400 instead of 422, and have no option to change it.
 ANSWERS_400 = {"dropshot", "poem-openapi"}
 PORT_BASE = 18250
@@ -167,6 +168,9 @@ class Server:
 
 def check(server):
     """Checks that a server returns the expected answers and rejects the invalid requests."""
+    if server.name == "floor":
+        return
+
     def expect(is_right, what, found):
         if not is_right:
             sys.exit(f"{server.name} has an unexpected answer: {what}: {found}")

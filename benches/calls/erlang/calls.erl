@@ -7,7 +7,8 @@ callee() ->
 
 echo(Body) -> Body.
 
-caller([Callee]) ->
+caller([Callee, Idle]) ->
+    pong = net_adm:ping(Idle),
     pong = net_adm:ping(Callee),
     io:format("ready~n"),
     measure(Callee).
