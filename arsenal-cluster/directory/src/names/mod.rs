@@ -267,7 +267,7 @@ impl Names {
         found
     }
 
-    /// Works like [`list`](Self::list) for the names of this node, and copies none of the others.
+    /// Works like [`list`](Self::list) for the names of this node, and looks at none of the others.
     pub fn list_own(
         &self,
         scope: &Scope,

@@ -204,6 +204,8 @@ fn a_node_lists_its_own_names_among_those_of_others() {
     assert_eq!(own(0, "shop/", Some("shop/2"), 9), ["shop/4"]);
     assert_eq!(own(1, "", None, 9), ["shop/1", "shop/3"]);
     assert_eq!(own(2, "", None, 9), [""; 0]);
+    nodes.names[1].process_ended(2);
+    assert_eq!(own(1, "", None, 9), ["shop/3"]);
 }
 
 /// Whatever gets lost or arrives twice, all nodes have the same names in the end, no name has two

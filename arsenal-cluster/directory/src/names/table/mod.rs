@@ -82,6 +82,8 @@ pub(super) struct Table {
     contested: BTreeSet<(Scope, ProcessName)>,
     /// The names of the processes of this node.
     own: BTreeMap<u64, BTreeSet<(Scope, ProcessName)>>,
+    /// The names of this node in order, so that it need not look for them among all others.
+    own_by_scope: BTreeMap<Scope, BTreeSet<ProcessName>>,
     /// The highest stamp of all claims but strict ones, seen so far.
     latest_stamp: u64,
 }
@@ -102,6 +104,7 @@ impl Table {
             scopes: BTreeMap::new(),
             contested: BTreeSet::new(),
             own: BTreeMap::new(),
+            own_by_scope: BTreeMap::new(),
             latest_stamp: FIRST_STAMP,
         }
     }
@@ -129,6 +132,7 @@ impl Table {
             let names = self.own.entry(row.local).or_default();
             names.insert((row.scope.clone(), row.name.clone()));
         }
+        self.own_by_scope.entry(row.scope.clone()).or_default().insert(row.name.clone());
         self.set(ME, row);
     }
 
@@ -139,6 +143,12 @@ impl Table {
             names.remove(&(scope.clone(), name.clone()));
             if names.is_empty() {
                 self.own.remove(&entry.process.local);
+            }
+        }
+        if let Some(names) = self.own_by_scope.get_mut(scope) {
+            names.remove(name);
+            if names.is_empty() {
+                self.own_by_scope.remove(scope);
             }
         }
         self.remove(ME, scope, name);
@@ -265,14 +275,11 @@ impl Table {
         from: Bound<&str>,
         prefix: &str,
     ) -> impl Iterator<Item = NameEntry> {
-        let own = self.source(ME).and_then(|me| me.counts.get(scope).copied());
-        let names = self.scopes.get(scope).into_iter();
+        let names = self.own_by_scope.get(scope).into_iter();
         names
             .flat_map(move |names| names.range::<str, _>((from, Bound::Unbounded)))
-            .take_while(move |(name, _)| name.as_str().starts_with(prefix))
-            .filter_map(|(name, claims)| self.entry(scope, name, claims.of(ME)?))
-            // After the last one, very many names of other nodes may follow.
-            .take(own.unwrap_or_default())
+            .take_while(move |name| name.as_str().starts_with(prefix))
+            .filter_map(|name| self.own_entry(scope, name))
     }
 
     /// Returns the rows of this node after a name, at most so many.
