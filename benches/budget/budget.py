@@ -4,12 +4,11 @@
 Counted are instructions (with callgrind, on one thread), allocations, bytes between nodes, and the lines
 of LLVM IR that operations compile to. None of them depends on the other load of the machine.
 
-    ./budget.py            fails if a number has grown by more than its margin: 2 %, none for allocations, and 10 % for
-                           instructions, which change with what the compiler inlines
+    ./budget.py            fails if a number has grown by more than 2 %, or if there is one more allocation
     ./budget.py --write    writes the table: say in the commit why a number has grown
     ./budget.py call       only the work with these names
 
-Compilers and C libraries differ, too. If the table was written with others, 10 % are allowed everywhere.
+If the table was written with another compiler or C library, instructions and lines may differ by 10 %.
 
 Needs valgrind. Takes about 2 minutes after the build.
 """
@@ -41,8 +40,10 @@ WORK = {
 }
 OPERATIONS = 200
 LINES = "operation"
-MARGIN, MARGINS = 0.02, {"allocations": 0.0, "instructions": 0.10}
-MARGIN_OF_OTHER_TOOLS = 0.10
+MARGINS = {"instructions": 0.02, "allocations": 0.0, "bytes": 0.02, "lines of LLVM IR": 0.02}
+MARGINS_OF_OTHER_TOOLS = MARGINS | {"instructions": 0.10, "lines of LLVM IR": 0.10}
+# Their instructions depend on the state of the heap, and so on other threads. Their calls are counted instead.
+ALLOCATOR = ["malloc", "calloc", "realloc", "posix_memalign", "free"]
 
 
 def main():
@@ -64,15 +65,20 @@ def main():
     if options.write:
         TABLE.write_text(replaced(text, {**known, **found}))
         return
-    sys.exit(judged(known, found, tools() == known_tools))
+    margins = MARGINS
+    if tools() != known_tools:
+        margins = MARGINS_OF_OTHER_TOOLS
+        print(f"The table was counted with {known_tools}, and this is {tools()}: instructions and lines may differ "
+              f"by {margins['instructions']:.0%}.")
+    sys.exit(judged(known, found, margins))
 
 
-def judged(known, found, are_same_tools):
+def judged(known, found, margins):
     """Returns the exit code."""
     grown = []
     for work, counts in found.items():
         for column, count in counts.items():
-            margin = MARGINS.get(column, MARGIN) if are_same_tools else MARGIN_OF_OTHER_TOOLS
+            margin = margins[column]
             before = known.get(work, {}).get(column)
             if before is None:
                 grown.append(f"{work}: {count:,.0f} {column}, and nothing in the table")
@@ -101,14 +107,20 @@ def run(work, count):
     with tempfile.TemporaryDirectory() as folder:
         out = pathlib.Path(folder) / "out"
         command = ["valgrind", "--tool=callgrind", "--separate-threads=yes", f"--callgrind-out-file={out}",
+                   *(f"--toggle-collect={function}" for function in ALLOCATOR), "--collect-atstart=yes",
                    TARGET / "release/budget", work, str(count)]
-        ran = subprocess.run(command, capture_output=True, text=True, timeout=600)
+        ran = subprocess.run(command, capture_output=True, text=True, timeout=600, preexec_fn=use_one_core)
         if ran.returncode != 0:
             sys.exit(f"{work}: {ran.stderr}")
         # The first thread does the work.
         totals = re.search(r"^totals: (\d+)", out.with_name("out-01").read_text(), re.MULTILINE)
     allocations, sent = ran.stdout.split()
     return {"instructions": int(totals[1]), "allocations": int(allocations), "bytes": int(sent)}
+
+
+def use_one_core():
+    """Concurrent tables have more parts on a machine with more cores."""
+    os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
 
 
 def lines_per_operation():
@@ -129,8 +141,8 @@ def tools():
 
 def row(work, counts):
     described = WORK[work][2] if work in WORK else "operation, compiled"
-    cells = [", ".join(f"{count:,.0f} {column}" for column, count in counts.items())]
-    return f"| {work} | {described} | {cells[0]} |"
+    cell = ", ".join(f"{count:,.0f} {column}" for column, count in counts.items())
+    return f"| {work} | {described} | {cell} |"
 
 
 def parse(text):
