@@ -214,12 +214,12 @@ class Nodes:
 
     def took_ms(self, path, times=15):
         self.ask(path)
-        took = []
-        for _ in range(times):
-            begun = time.perf_counter()
-            self.ask(path)
-            took.append((time.perf_counter() - begun) * 1e3)
-        return statistics.median(took)
+        return statistics.median(self.once_ms(path) for _ in range(times))
+
+    def once_ms(self, path):
+        begun = time.perf_counter()
+        self.ask(path)
+        return (time.perf_counter() - begun) * 1e3
 
 
 def simulated(sizes):
@@ -248,6 +248,8 @@ def real(sizes):
 
 def actors(sizes):
     """Actors of one node, in a cluster of three. None of them may change its verdict meanwhile."""
+    # The first request sorts all actors, and those that follow use its order.
+    by_mailbox = f"{API}/cluster/processes?sort=mailbox_depth&limit=100"
     with Nodes(3) as nodes:
         rows, running = {}, 0
         for size in sizes:
@@ -256,8 +258,8 @@ def actors(sizes):
             rows[size] = {"memory of all nodes, MiB": nodes.mib(),
                           "CPU of all idle nodes, % of a core": nodes.idle(10 if size < 1_000_000 else 120),
                           "first page, ms": nodes.took_ms(f"{API}/cluster/processes?limit=100"),
-                          "first page by mailbox, ms":
-                              nodes.took_ms(f"{API}/cluster/processes?sort=mailbox_depth&limit=100"),
+                          "sorting by mailbox, ms": nodes.once_ms(by_mailbox),
+                          "first page by mailbox, ms": nodes.took_ms(by_mailbox),
                           "topology, ms": nodes.took_ms(f"{API}/cluster/topology")}
             nodes.expect_same_verdicts()
         return rows
