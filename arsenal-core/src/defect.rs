@@ -20,6 +20,16 @@ pub enum Defect {
     IgnoredLease,
     /// A message to a process is sent again if its answer was lost.
     RepeatedMessage,
+    /// A leader of the voters that restarts goes on in its term, and uses indexes of its log again.
+    LeaderRestored,
+    /// Of two processes of a child that was moved by hand, neither ends after a partition.
+    MovedChildTwice,
+    /// A strict child that has just arrived ends, because its new node does not know the move yet.
+    ArrivalEnded,
+    /// Children that a leaving node has not moved in time are not taken over.
+    LeftChildrenKept,
+    /// A voter that starts from an old copy of its store is not caught up.
+    OldCopyIgnored,
 }
 
 impl Defect {
@@ -31,9 +41,19 @@ impl Defect {
     pub const OF_DIRECTORY: [Self; 3] =
         [Self::ForgottenName, Self::IgnoredLease, Self::RepeatedMessage];
 
+    /// The defects that lose or duplicate what was acknowledged.
+    pub const OF_DURABILITY: [Self; 5] = [
+        Self::LeaderRestored,
+        Self::MovedChildTwice,
+        Self::ArrivalEnded,
+        Self::LeftChildrenKept,
+        Self::OldCopyIgnored,
+    ];
+
     /// Returns the defect with this name.
     pub fn named(name: &str) -> Option<Self> {
-        let mut all = Self::OF_MEMBERS.into_iter().chain(Self::OF_DIRECTORY);
+        let mut all =
+            Self::OF_MEMBERS.into_iter().chain(Self::OF_DIRECTORY).chain(Self::OF_DURABILITY);
         all.find(|defect| defect.as_str() == name)
     }
 
@@ -47,6 +67,11 @@ impl Defect {
             Self::ForgottenName => "forgotten_name",
             Self::IgnoredLease => "ignored_lease",
             Self::RepeatedMessage => "repeated_message",
+            Self::LeaderRestored => "leader_restored",
+            Self::MovedChildTwice => "moved_child_twice",
+            Self::ArrivalEnded => "arrival_ended",
+            Self::LeftChildrenKept => "left_children_kept",
+            Self::OldCopyIgnored => "old_copy_ignored",
         }
     }
 

@@ -8,6 +8,10 @@ pub const TIMEOUT_DEFAULT: Duration = Duration::from_secs(5);
 /// The largest request body. A larger one is refused before it is read to the end.
 pub const BODY_BYTES_MAX: usize = 1 << 20;
 
+/// The largest new record that the voters keep, as JSON: a child, a sandbox, a setting. Each change
+/// writes a whole record to every voter, and a page of a list must hold several.
+pub const RECORD_BYTES_MAX: usize = 256 << 10;
+
 /// The time in which a client must send the body of a request.
 pub const BODY_READ_MAX: Duration = Duration::from_secs(10);
 

@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
+use arsenal_core::{defect::Defect, locks::IgnorePoison as _, name::NodeName};
 use arsenal_network::uptime::Uptime;
 use openraft::{
     Config, EmptyNode, SnapshotPolicy,
@@ -361,6 +361,9 @@ fn config() -> Config {
         max_in_snapshot_log_to_keep: KEPT_AFTER_SNAPSHOT,
         replication_lag_threshold: SNAPSHOT_EVERY * 2,
         enable_pre_vote: Some(true),
+        // A leader sends an entry before it has stored it. If it went on in its term after a crash, it
+        // would give the same index to another entry, and the copies would differ for good.
+        enable_leader_restore: Some(Defect::LeaderRestored.is_present()),
         // The defaults are for thousands of writers.
         api_channel_size: Some(1_024),
         notification_channel_size: Some(1_024),
