@@ -94,7 +94,7 @@ impl Directory {
                 Reply::Names(reply)
             }
             Request::Voter { era, store, message } => {
-                Reply::Voter(self.agreement.answer_voter(era, store, &message).await)
+                Reply::Voter(self.agreement.answer_voter(host, from, (era, store), &message).await)
             }
             Request::Leader(request) => {
                 Reply::Leader(self.agreement.answer_leader(from, request).await)
@@ -104,6 +104,9 @@ impl Directory {
             }
             Request::Copy { revision, offset } => {
                 Reply::Copied(self.agreement.copied(revision, offset))
+            }
+            Request::Repair { is_confirmed } => {
+                Reply::Repaired(self.agreement.repair_as_leader(host, is_confirmed).await)
             }
         };
         Some(wire::encode(&reply))

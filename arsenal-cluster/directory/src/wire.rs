@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use crate::{
     Host,
-    agreement::{Copied, Followed, LeaderAnswer, Revision, ToLeader},
+    agreement::{Copied, Followed, LeaderAnswer, Repaired, Revision, ToLeader},
     names::{NamesReply, NamesUpdate},
 };
 
@@ -28,13 +28,14 @@ const USUAL_BYTES: usize = 256;
 pub(crate) enum Request {
     /// Names of the sender.
     Names(NamesUpdate),
-    /// A message of the Raft library to one store of the node.
+    /// A message of another voter to one store of the node, in format 1.
     Voter {
         /// The era of the group of voters.
         era: u16,
         /// The number of the store.
         store: u64,
         /// The message.
+        #[serde(with = "as_bytes")]
         message: Vec<u8>,
     },
     /// A request to the leader of the voters.
@@ -53,6 +54,11 @@ pub(crate) enum Request {
         /// The position.
         offset: u64,
     },
+    /// A request to the leader to compare the copies of the voters.
+    Repair {
+        /// True to make them equal.
+        is_confirmed: bool,
+    },
 }
 
 /// The answer to a request.
@@ -61,13 +67,15 @@ pub(crate) enum Reply {
     /// To `Names`.
     Names(NamesReply),
     /// To `Voter`.
-    Voter(Vec<u8>),
+    Voter(#[serde(with = "as_bytes")] Vec<u8>),
     /// To `Leader`.
     Leader(LeaderAnswer),
     /// To `Follow`.
     Followed(Followed),
     /// To `Copy`.
     Copied(Copied),
+    /// To `Repair`.
+    Repaired(Repaired),
 }
 
 /// The reason why there is no answer.
@@ -101,4 +109,17 @@ pub(crate) fn encode(message: &impl Serialize) -> Bytes {
 pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
     let (tag, message) = bytes.split_first()?;
     (*tag == TAG).then(|| postcard::from_bytes(message).ok())?
+}
+
+/// Encodes bytes in one piece. In postcard, the result is the same as for a list of numbers.
+pub(crate) mod as_bytes {
+    use serde::{Deserialize as _, Deserializer, Serializer};
+
+    pub(crate) fn serialize<S: Serializer>(bytes: &[u8], to: S) -> Result<S::Ok, S::Error> {
+        to.serialize_bytes(bytes)
+    }
+
+    pub(crate) fn deserialize<'a, D: Deserializer<'a>>(from: D) -> Result<Vec<u8>, D::Error> {
+        <&[u8]>::deserialize(from).map(<[u8]>::to_vec)
+    }
 }

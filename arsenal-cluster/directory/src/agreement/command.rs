@@ -4,6 +4,7 @@
 use std::fmt;
 
 use arsenal_core::{name::NodeName, process::ProcessName};
+use arsenal_network::FRAME_BYTES_MAX;
 use serde::{Deserialize, Serialize};
 
 use crate::Scope;
@@ -12,6 +13,9 @@ use crate::Scope;
 /// each decision. Outside systems can use the revision of a claim, its *epoch*, to refuse a former
 /// owner.
 pub type Revision = u64;
+
+/// The longest command: a frame, less the message around it. Operations allow much less for new records.
+pub const COMMAND_BYTES_MAX: usize = FRAME_BYTES_MAX - (4 << 10);
 
 /// Number of bits of a revision that are the index.
 const INDEX_BITS: u32 = 48;
@@ -117,6 +121,24 @@ pub enum Command {
         /// The condition.
         expected: Expected,
     },
+}
+
+impl Command {
+    /// Returns the length of the encoded command.
+    pub(super) fn bytes(&self) -> usize {
+        let size = postcard::serialize_with_flavor(self, postcard::ser_flavors::Size::default());
+        size.expect("no type here has an unknown length")
+    }
+
+    /// Checks that the command fits into a message between voters.
+    pub(super) fn check_length(&self) -> Result<(), String> {
+        match self.bytes() {
+            ..=COMMAND_BYTES_MAX => Ok(()),
+            bytes => {
+                Err(format!("a record of {bytes} bytes is too large; {COMMAND_BYTES_MAX} fit"))
+            }
+        }
+    }
 }
 
 impl fmt::Display for Command {

@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
+use arsenal_network::PeerId;
 use serde::{Deserialize, Serialize};
 use tokio::time::{Instant, sleep, timeout};
 
@@ -11,13 +12,13 @@ use super::{
     Agreement,
     command::Revision,
     log_facts::LogFacts,
-    raft::{decode, encode},
+    raft::{MESSAGE_BYTES, decode, encode},
     shared::{Decided, Decision},
     state::Agreed,
 };
 use crate::{
     Host,
-    wire::{self, Reply, Request},
+    wire::{self, Reply, Request, as_bytes},
 };
 
 /// The longest time after which a voter answers, even if there is nothing new.
@@ -26,15 +27,14 @@ pub(super) const NEWS_WITHIN: Duration = Duration::from_millis(400);
 /// Time for the answer to arrive on top of that.
 const PATIENCE: Duration = Duration::from_secs(1);
 
+/// The time for a part of a copy. Before the first one, the voter encodes the whole state.
+const PART_WITHIN: Duration = Duration::from_secs(5);
+
 /// The delay after an error.
 const RETRY_AFTER: Duration = Duration::from_millis(100);
 
 /// The time after which a copy is dropped.
 const UNUSED_AFTER: Duration = Duration::from_secs(10);
-
-/// Maximum number of decisions in one answer, and the length of a part of a copy.
-const DECISIONS_MAX: usize = 256;
-const PART_BYTES: usize = 512 << 10;
 
 /// The answer of a voter to a node that follows it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -61,6 +61,7 @@ pub(crate) type Copied = Option<CopyPart>;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct CopyPart {
     revision: Revision,
+    #[serde(with = "as_bytes")]
     part: Vec<u8>,
     is_last: bool,
 }
@@ -88,13 +89,17 @@ impl Agreement {
         }
         self.drop_unused_copy();
         let mut changed = self.shared.subscribe();
-        if self.shared.revision() == after {
-            let newer = changed.wait_for(|revision| *revision != after);
+        if self.shared.revision() <= after {
+            let newer = changed.wait_for(|revision| *revision > after);
             // Nothing new is an answer, too: the voter is there.
             let _nothing = timeout(NEWS_WITHIN, newer).await.map(drop);
         }
         let Some(leader) = self.leader_to_follow() else { return Followed::NotCurrent };
-        match self.shared.since(after, DECISIONS_MAX) {
+        // The node has followed a quicker voter. A copy of this one would take decisions away from it.
+        if self.shared.revision() < after && leader != self.me.name {
+            return Followed::NotCurrent;
+        }
+        match self.shared.since(after, MESSAGE_BYTES) {
             Some(Decided { decisions, revision }) => {
                 Followed::Decisions { decisions, revision, leader: Some(leader) }
             }
@@ -122,7 +127,7 @@ impl Agreement {
         let copy = in_use.as_mut()?;
         copy.asked_at = Instant::now();
         let rest = copy.bytes.get(usize::try_from(offset).ok()?..)?;
-        let part = rest.get(..PART_BYTES).unwrap_or(rest);
+        let part = rest.get(..MESSAGE_BYTES).unwrap_or(rest);
         let is_last = part.len() == rest.len();
         Some(CopyPart { revision: copy.revision, part: part.to_vec(), is_last })
     }
@@ -167,27 +172,35 @@ impl Agreement {
         }
     }
 
-    /// Reads a copy of the agreed state from a voter.
-    async fn take_copy(&self, host: &dyn Host, voter: &arsenal_network::PeerId) -> Option<()> {
-        let (mut revision, mut bytes) = (None, Vec::new());
-        loop {
-            let request = Request::Copy { revision, offset: bytes.len() as u64 };
-            let Ok(Reply::Copied(Some(copied))) = wire::ask(host, voter, &request, PATIENCE).await
-            else {
-                return None;
-            };
-            revision = Some(copied.revision);
-            bytes.extend(copied.part);
-            if copied.is_last {
-                let agreed: Agreed = decode(&bytes).ok()?;
-                let before = self.log();
-                self.shared.replace(copied.revision, agreed);
-                if before.is_some() && before != self.log() {
-                    // It knows no session of this node.
-                    self.lease.end();
-                }
-                return Some(());
+    /// Replaces the agreed state by the copy of a voter.
+    async fn take_copy(&self, host: &dyn Host, voter: &PeerId) -> Option<()> {
+        let (revision, agreed) = read_copy(host, voter).await?;
+        // If this node has begun to vote meanwhile, its own log may have gone further.
+        if self.voter().is_none() {
+            let before = self.log();
+            self.shared.replace(revision, agreed);
+            if before.is_some() && before != self.log() {
+                // It knows no session of this node.
+                self.lease.end();
             }
+        }
+        Some(())
+    }
+}
+
+/// Reads a copy of the agreed state from a voter.
+pub(super) async fn read_copy(host: &dyn Host, voter: &PeerId) -> Option<(Revision, Agreed)> {
+    let (mut revision, mut bytes) = (None, Vec::new());
+    loop {
+        let request = Request::Copy { revision, offset: bytes.len() as u64 };
+        let Ok(Reply::Copied(Some(copied))) = wire::ask(host, voter, &request, PART_WITHIN).await
+        else {
+            return None;
+        };
+        revision = Some(copied.revision);
+        bytes.extend(copied.part);
+        if copied.is_last {
+            return Some((copied.revision, decode(&bytes).ok()?));
         }
     }
 }

@@ -182,7 +182,7 @@ fn new_log(situation: &Situation, own: &VoterCard, logs: &BTreeSet<u64>) -> Opti
 
 /// Returns true if a voter hears a leader that can decide. One that has lost its majority still sends its log to the
 /// new voters that it was about to add.
-fn can_decide(led: &VoterCard, cards: &BTreeMap<NodeName, VoterCard>) -> bool {
+pub(super) fn can_decide(led: &VoterCard, cards: &BTreeMap<NodeName, VoterCard>) -> bool {
     let leader = cards.values().find(|card| Some(card.store) == led.led_by);
     led.is_led && leader.is_none_or(|leader| leader.is_led)
 }

@@ -66,6 +66,9 @@ impl Voter {
                 self.shared.look(|agreed| agreed.sessions().keys().copied().collect());
             let mut hearing = self.hearing(term);
             hearing.looked = Some(Reading::of(&self.uptime));
+            let is_known = |session: &Session| sessions.binary_search(session).is_ok();
+            hearing.heard.retain(|session, _| is_known(session));
+            hearing.ending.retain(is_known);
             // An earlier leader may have renewed them until then.
             let elected = hearing.since.unwrap_or(now) + LEADER_LEASE;
             // A session that is new to this leader counts as heard now.
@@ -78,6 +81,11 @@ impl Voter {
         for session in over {
             self.decide(Command::End { session }).await;
         }
+    }
+
+    /// Answers each further renewal of these sessions with their end.
+    pub(super) fn renew_no_more(&self, term: u64, sessions: &BTreeSet<Session>) {
+        self.hearing(term).ending.extend(sessions);
     }
 
     fn hearing(&self, term: u64) -> MutexGuard<'_, Hearing> {

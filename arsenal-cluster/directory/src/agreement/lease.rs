@@ -27,6 +27,13 @@ use super::command::Session;
 /// The interval between the heartbeats of a leader.
 pub(super) const HEARTBEAT: Duration = Duration::from_millis(150);
 
+/// The longest round trip between voters with which they work. Two heartbeats in a row and the pause between them
+/// must fit into [`LEADER_LEASE`], which all releases share.
+pub const ROUND_TRIP_MAX: Duration = Duration::from_millis(300);
+
+/// The time for the answer to a heartbeat: a round trip, and a sync that is under way.
+pub(super) const HEARTBEAT_ANSWERED_WITHIN: Duration = Duration::from_millis(450);
+
 /// The range of the election timeout. The library takes the longest one as the lease of the leader.
 pub(super) const ELECTION_MIN: Duration = Duration::from_millis(500);
 pub(super) const LEADER_LEASE: Duration = Duration::from_millis(750);
@@ -39,6 +46,11 @@ pub(super) const MARGIN: Duration = Duration::from_millis(100);
 
 /// The interval between renewals.
 pub(super) const RENEW_EVERY: Duration = Duration::from_millis(400);
+
+const _: () = assert!(
+    2 * ROUND_TRIP_MAX.as_millis() + HEARTBEAT.as_millis() <= LEADER_LEASE.as_millis(),
+    "a leader is confirmed in time"
+);
 
 /// The session of this node.
 #[derive(Debug)]
@@ -53,6 +65,7 @@ struct Held {
     session: Session,
     /// In the time of the machine, which goes on while it sleeps.
     until: Duration,
+    since: Duration,
 }
 
 impl OwnLease {
@@ -76,9 +89,18 @@ impl OwnLease {
         Some((*self.held())?.until.saturating_sub(self.now()))
     }
 
+    /// Returns the time for which the session has lasted; zero without one.
+    pub(super) fn age(&self) -> Duration {
+        let since = self.held().map(|held| held.since);
+        since.map_or(Duration::ZERO, |since| self.now().saturating_sub(since))
+    }
+
     /// Records that a request that was sent at this time was answered.
     pub(super) fn renewed(&self, session: Session, sent: Duration) {
-        *self.held() = Some(Held { session, until: sent + LEASE });
+        let mut held = self.held();
+        let since = held.filter(|held| held.session == session).map_or(sent, |held| held.since);
+        *held = Some(Held { session, until: sent + LEASE, since });
+        drop(held);
         self.tell(Some(session));
     }
 

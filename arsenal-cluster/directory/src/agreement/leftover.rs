@@ -29,7 +29,7 @@ impl Agreement {
             return Ok(self.is_stuck());
         }
         for era in unused {
-            let opened = self.storage.open(era).map_err(text)?;
+            let opened = self.open_store(era).await.map_err(text)?;
             let old = raft::state_of(era, &opened.content).map_err(text)?;
             drop(opened);
             let log = LogFacts::read(&old).map(|facts| facts.begun_by);

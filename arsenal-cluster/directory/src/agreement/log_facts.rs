@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::{command::RecordKey, state::Agreed};
 
 /// The kind of the records.
-const KIND: &str = "voters";
+pub(super) const KIND: &str = "voters";
 
 /// The facts about a log, which it has as a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -7,16 +7,18 @@ use std::{
     time::Duration,
 };
 
+use arsenal_core::locks::IgnorePoison as _;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
 use super::{
     Agreed, Agreement, LeaderAnswer, ToLeader,
     command::{Command, Expected, RecordKey, era_of, revision},
+    condition::StoreFailure,
     formation::{Situation, Step, VoterCard, is_settled, next_step},
     log_facts::LogFacts,
     raft,
-    storage::Opened,
+    storage::{Opened, Storage},
     voter::{Seat, Voter},
 };
 use crate::{
@@ -26,6 +28,9 @@ use crate::{
 
 /// The interval at which voters look for their next step, if nothing changes.
 const STEP_EVERY: Duration = Duration::from_millis(250);
+
+/// The time between two attempts to open a store that has failed.
+const REOPEN_EVERY: Duration = Duration::from_secs(1);
 
 /// The time for a leader to decide on a record.
 pub(super) const DECIDED_WITHIN: Duration = Duration::from_secs(2);
@@ -44,13 +49,40 @@ impl Agreement {
     ///
     /// # Errors
     ///
-    /// The store cannot be read; the error names its file.
+    /// The store cannot be read; the error names its file. A full disk is no error: the node follows the other voters
+    /// until it can vote.
     pub async fn start(&self, host: &Arc<dyn Host>) -> io::Result<()> {
-        if !host.voters().nodes.contains(&self.me.name) || self.voter().is_some() {
+        if !host.voters().nodes.contains(&self.me.name) {
+            *self.store_failure.lock().ignore_poison() = None;
             return Ok(());
         }
-        let (era, opened) = self.storage.open_newest()?;
-        self.open(host, era, opened).await
+        if self.voter().is_some() {
+            return Ok(());
+        }
+        let opened = async {
+            let (era, opened) = self.storage.apart(Storage::open_newest).await?;
+            self.open(host, era, opened).await
+        };
+        let Err(error) = opened.await else { return Ok(()) };
+        self.store_failed(error.to_string());
+        let is_full =
+            matches!(error.kind(), io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded);
+        if is_full { Ok(()) } else { Err(error) }
+    }
+
+    fn store_failed(&self, why: String) {
+        if self.store_error().as_ref() != Some(&why) {
+            tracing::error!(
+                error = why,
+                "this node cannot vote until its store can be opened again"
+            );
+        }
+        *self.store_failure.lock().ignore_poison() = Some(StoreFailure { why, at: Instant::now() });
+    }
+
+    /// Opens the store of an era without blocking the runtime.
+    pub(super) async fn open_store(&self, era: u16) -> io::Result<Opened> {
+        self.storage.apart(move |storage| storage.open(era)).await
     }
 
     async fn open(&self, host: &Arc<dyn Host>, era: u16, opened: Opened) -> io::Result<()> {
@@ -117,15 +149,21 @@ impl Agreement {
             error.to_string()
         }
         let (Some(voter), Some(own)) = (self.voter(), self.card()) else {
-            let is_ready = self.take_along(&**host).await?;
-            // The node became a voter while it was running.
+            let failed_at = self.store_failure.lock().ignore_poison().as_ref().map(|it| it.at);
+            let is_ready = match failed_at {
+                Some(at) => at.elapsed() >= REOPEN_EVERY,
+                // The node became a voter while it was running.
+                None => self.take_along(&**host).await?,
+            };
             return if is_ready { self.start(host).await.map_err(text) } else { Ok(()) };
         };
-        if voter.has_failed() {
-            tracing::error!("the store of the directory has failed; it is opened again");
+        if let Some(why) = voter.failure() {
+            self.store_failed(why);
             self.close(&voter).await;
-            let opened = self.storage.open(own.era).map_err(text)?;
-            return self.open(host, own.era, opened).await.map_err(text);
+            return Ok(());
+        }
+        if self.store_error().is_none() {
+            *self.store_failure.lock().ignore_poison() = None;
         }
         let chosen = host.voters();
         let mut cards = host.voter_cards();
@@ -145,6 +183,9 @@ impl Agreement {
             Step::Wait => {
                 if is_settled(&situation) {
                     self.tell_log(&voter, known, chosen.version).await;
+                } else if known.is_none() && situation.leads.is_some() {
+                    // Other voters were chosen at once. Without its facts, nobody would merge this log.
+                    self.tell_log(&voter, known, CONFIGURED).await;
                 }
                 self.take_along(&**host).await?;
             }
@@ -157,14 +198,14 @@ impl Agreement {
                 let agreed = voter.finish().await?;
                 self.close(&voter).await;
                 self.lease.end();
-                let mut opened = self.storage.open(era).map_err(text)?;
+                let mut opened = self.open_store(era).await.map_err(text)?;
                 let first = revision(era, raft::FIRST_INDEX);
                 let mut new = agreed.only_records(first);
                 if let Some(before) = known {
-                    new = new.with(first, LogFacts::includes(before.begun_by), INCLUDED);
+                    new = new.with(first, &LogFacts::includes(before.begun_by), INCLUDED);
                 }
                 let facts = LogFacts { begun_by: opened.store, list: 0 };
-                let new = new.with(first, LogFacts::key(), &facts.to_text());
+                let new = new.with(first, &LogFacts::key(), &facts.to_text());
                 let content = raft::first_content(&self.me.name, opened.store, &new);
                 opened.begin(content).await.map_err(text)?;
                 self.open(host, era, opened).await.map_err(text)?;
@@ -186,7 +227,7 @@ impl Agreement {
         tracing::info!(era, "the voters began a new log, which replaces that of this node");
         self.close(voter).await;
         self.lease.end();
-        self.open(host, era, self.storage.open(era)?).await
+        self.open(host, era, self.open_store(era).await?).await
     }
 
     /// Lets the log say who began it, and which voter list it follows.

@@ -4,7 +4,11 @@
 //! state; all other nodes follow one of them, so every node reads its own copy. To own strict names, a
 //! node needs a session with a lease, which ends on the node before the voters give its names away.
 
+mod answering;
 mod command;
+mod condition;
+mod digest;
+mod election;
 mod follow;
 mod formation;
 mod hearing;
@@ -13,6 +17,7 @@ mod leftover;
 mod log_facts;
 mod membership;
 mod raft;
+mod repair;
 mod session;
 mod shared;
 mod state;
@@ -31,6 +36,8 @@ use std::{
 };
 
 use arsenal_core::{
+    defect::Defect,
+    error::{Code, OperationError},
     locks::IgnorePoison as _,
     membership::{CallError, Ran},
     name::NodeName,
@@ -39,25 +46,32 @@ use arsenal_core::{
 use arsenal_network::{PeerId, uptime::Uptime};
 use serde::{Deserialize, Serialize};
 use tokio::{
-    sync::watch,
-    time::{Instant, sleep, timeout},
+    sync::{Semaphore, watch},
+    time::{Instant, sleep, timeout, timeout_at},
 };
 
-pub(crate) use self::follow::{Copied, Followed};
 pub use self::{
-    command::{Answer, Command, Expected, RecordKey, Revision, Session},
+    command::{Answer, COMMAND_BYTES_MAX, Command, Expected, RecordKey, Revision, Session},
+    condition::{CopyCondition, CopyRole, CopyTrouble},
     formation::VoterCard,
-    lease::LEASE,
+    lease::{LEASE, ROUND_TRIP_MAX},
     raft::VoterId,
+    repair::{DifferingRecord, HeldRecord, Repair},
     state::{Agreed, Owner, Record, SessionNode},
-    storage::{SimulatedDisk, Storage},
+    storage::{DiskImage, SimulatedDisk, Storage},
 };
 use self::{
+    condition::StoreFailure,
     follow::{CopyInUse, NEWS_WITHIN},
     formation::LOST_AFTER,
     lease::OwnLease,
+    raft::format::VoterAnswer,
     shared::{Decided, Shared},
     voter::Voter,
+};
+pub(crate) use self::{
+    follow::{Copied, Followed},
+    repair::Repaired,
 };
 use crate::{
     Host, Scope,
@@ -72,6 +86,14 @@ const REPEAT_AFTER: Duration = Duration::from_millis(50);
 
 /// The time for which the last answer of a voter shows that a node is up to date.
 const CURRENT_FOR: Duration = Duration::from_secs(1);
+
+/// The bytes of commands that one node has on their way, and what a short one counts as. Others wait, so that renewals
+/// and heartbeats find room on the path to the leader.
+const DECIDING_BYTES_MAX: usize = 4 << 20;
+const COMMAND_COUNTS_MIN: usize = 4 << 10;
+
+/// Maximum time for which a node waits until its own copy has a decision that it has asked for.
+const LEARNT_WITHIN: Duration = Duration::from_secs(1);
 
 /// A request to the leader of the voters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,6 +129,24 @@ pub struct Undecided {
     pub why: String,
 }
 
+impl From<Undecided> for OperationError {
+    /// Returns an error whose code says if the voters may still decide.
+    fn from(undecided: Undecided) -> Self {
+        let (code, next) = if undecided.ran == Ran::No {
+            (
+                Code::ClusterUnstable,
+                "try again in a few seconds; `cluster/findings` says what is wrong",
+            )
+        } else {
+            (
+                Code::DistributedTimeout,
+                "the change may still take effect: look, or repeat the request",
+            )
+        };
+        Self::new(code, undecided.to_string()).suggest(next)
+    }
+}
+
 /// The part of one node in the agreement.
 pub struct Agreement {
     me: PeerId,
@@ -116,6 +156,9 @@ pub struct Agreement {
     lease: OwnLease,
     /// `None` on a node that follows.
     voter: Mutex<Option<Arc<Voter>>>,
+    store_failure: Mutex<Option<StoreFailure>>,
+    /// The room for commands on their way, in bytes.
+    deciding: Semaphore,
     /// The leader that a voter told this node, and the time of its answer.
     told: Mutex<Option<(Option<NodeName>, Instant)>>,
     copy: Mutex<Option<CopyInUse>>,
@@ -137,6 +180,8 @@ impl Agreement {
             uptime,
             shared: Arc::new(Shared::new()),
             voter: Mutex::default(),
+            store_failure: Mutex::default(),
+            deciding: Semaphore::new(DECIDING_BYTES_MAX),
             told: Mutex::default(),
             copy: Mutex::default(),
             led_at: Mutex::new(Instant::now()),
@@ -147,8 +192,9 @@ impl Agreement {
 
     /// Takes part until the node ends.
     pub async fn run(&self, host: &Arc<dyn Host>) {
-        futures_util::future::join4(
+        futures_util::future::join5(
             self.keep_membership(host),
+            self.tend_voter(&**host),
             self.keep_session(&**host),
             self.end_silent_sessions(),
             self.follow(&**host),
@@ -223,7 +269,7 @@ impl Agreement {
     }
 
     /// Lets the voters decide on a command. The command is repeated until the time is over; all commands
-    /// may be repeated.
+    /// may be repeated. The copy of this node has the decision afterwards, unless the node has just lost the leader.
     ///
     /// # Errors
     ///
@@ -235,7 +281,13 @@ impl Agreement {
         time: Duration,
     ) -> Result<Answer, Undecided> {
         let until = Instant::now() + time;
-        let mut undecided = Undecided { ran: Ran::No, why: String::from("they have no leader") };
+        let refused = |why| Undecided { ran: Ran::No, why };
+        command.check_length().map_err(refused)?;
+        let bytes = u32::try_from(command.bytes().max(COMMAND_COUNTS_MIN)).unwrap_or(u32::MAX);
+        let Ok(_room) = timeout_at(until, self.deciding.acquire_many(bytes)).await else {
+            return Err(refused(String::from("too many changes are waiting")));
+        };
+        let mut undecided = refused(String::from("they have no leader"));
         loop {
             let left = until.saturating_duration_since(Instant::now());
             if left.is_zero() {
@@ -243,7 +295,10 @@ impl Agreement {
             }
             let request = ToLeader::Decide(command.clone());
             match timeout(left, self.ask_leader(host, request, left)).await {
-                Ok(Ok(LeaderAnswer::Decided(answer))) => return Ok(answer),
+                Ok(Ok(LeaderAnswer::Decided(answer))) => {
+                    self.learn(answer, until).await;
+                    return Ok(answer);
+                }
                 Ok(Ok(LeaderAnswer::Failed(why))) => {
                     undecided = Undecided { ran: Ran::Unknown, why };
                 }
@@ -255,6 +310,18 @@ impl Agreement {
                 }
             }
             sleep(REPEAT_AFTER.min(until.saturating_duration_since(Instant::now()))).await;
+        }
+    }
+
+    /// Waits until the copy of this node has a decision. Otherwise the node would contradict its own answer.
+    async fn learn(&self, answer: Answer, until: Instant) {
+        if let Answer::Done(revision) = answer
+            && !Defect::ArrivalEnded.is_present()
+        {
+            let mut revisions = self.subscribe();
+            let known = revisions.wait_for(|known| *known >= revision);
+            let _in_time =
+                timeout_at(until.min(Instant::now() + LEARNT_WITHIN), known).await.is_ok();
         }
     }
 
@@ -270,7 +337,7 @@ impl Agreement {
             tracing::warn!(%error, "strict names of this node are free after its lease");
         }
         if let Some(voter) = self.voter() {
-            voter.step_down().await;
+            voter.step_down(host, time).await;
         }
     }
 
@@ -283,11 +350,29 @@ impl Agreement {
         }
     }
 
-    /// Answers a message of the Raft library.
-    pub(crate) async fn answer_voter(&self, era: u16, store: u64, message: &[u8]) -> Vec<u8> {
+    /// Answers a message to the store of an era.
+    pub(crate) async fn answer_voter(
+        &self,
+        host: &dyn Host,
+        from: &PeerId,
+        to: (u16, u64),
+        message: &[u8],
+    ) -> Vec<u8> {
+        // Else this store would answer, by the address of its node, for one that is gone.
+        let voter = self.voter().filter(|voter| (voter.era(), voter.store()) == to);
+        let answer = match (voter, raft::decode(message)) {
+            (None, _) => Ok(VoterAnswer::Gone),
+            (Some(voter), Ok(message)) => voter.answer(host, from, message).await,
+            (Some(_), Err(error)) => Err(error.to_string()),
+        };
+        raft::encode(&answer.unwrap_or_else(VoterAnswer::Failed))
+    }
+
+    /// Returns the leader, as far as this node knows it.
+    fn leader(&self) -> Option<NodeName> {
         match self.voter() {
-            Some(voter) => voter.answer(era, store, message).await,
-            None => raft::encode(&raft::VoterAnswer::Gone),
+            Some(voter) => voter.leader(),
+            None => self.told().and_then(|(leader, _)| leader),
         }
     }
 
@@ -298,11 +383,7 @@ impl Agreement {
         request: ToLeader,
         within: Duration,
     ) -> Result<LeaderAnswer, CallError> {
-        let leader = match self.voter() {
-            Some(voter) => voter.leader(),
-            None => self.told().and_then(|(leader, _)| leader),
-        };
-        let leader = leader.ok_or(CallError::Unavailable)?;
+        let leader = self.leader().ok_or(CallError::Unavailable)?;
         if leader == self.me.name {
             return Ok(self.answer_leader(&self.me, request).await);
         }

@@ -7,10 +7,13 @@ use tokio::time::{sleep, timeout};
 
 use super::{
     Agreement, LOOK_EVERY, LeaderAnswer, REPEAT_AFTER, ToLeader,
-    command::{Answer, Command},
+    command::{Answer, Command, Session},
     lease::RENEW_EVERY,
 };
 use crate::Host;
+
+/// The time for a new session: a round trip to the leader, and its decision. The rest of the lease is for a renewal.
+const ENTERED_WITHIN: Duration = Duration::from_millis(1_100);
 
 impl Agreement {
     /// Keeps the session of this node, or begins a new one.
@@ -18,36 +21,46 @@ impl Agreement {
     pub(super) async fn keep_session(&self, host: &dyn Host) {
         loop {
             let sent = self.lease.now();
-            match self.lease.session() {
-                Some(session) => {
-                    let renewed = self.ask_leader(host, ToLeader::Renew(session), RENEW_EVERY);
-                    match timeout(RENEW_EVERY, renewed).await {
-                        Ok(Ok(LeaderAnswer::Renewed)) => self.lease.renewed(session, sent),
-                        Ok(Ok(LeaderAnswer::Ended)) => self.lease.end(),
-                        Ok(_) | Err(_) => {}
-                    }
-                }
-                None if self.is_leaving.load(Ordering::Relaxed) => {}
+            let (session, patience) = match self.lease.session() {
+                Some(session) => (self.renew(host, session).await, REPEAT_AFTER),
                 None => {
                     // Over, whatever the voters know. A new session has none of the old names.
                     self.lease.end();
-                    self.enter(host, sent).await;
+                    (self.enter(host).await, LOOK_EVERY)
                 }
+            };
+            // Without an answer it asks again soon: a new leader has to renew the lease before it is over.
+            let mut pause = patience;
+            if let Some(session) = session.filter(|_| !self.is_leaving.load(Ordering::Relaxed)) {
+                self.lease.renewed(session, sent);
+                pause = (sent + RENEW_EVERY).saturating_sub(self.lease.now());
             }
-            // The end of a lease is noticed in time.
-            let left = self.lease.time_left().unwrap_or(RENEW_EVERY);
-            sleep(RENEW_EVERY.min(left.max(REPEAT_AFTER))).await;
+            sleep(pause).await;
         }
     }
 
-    async fn enter(&self, host: &dyn Host, sent: Duration) {
+    /// Returns the session if the leader has renewed it.
+    async fn renew(&self, host: &dyn Host, session: Session) -> Option<Session> {
+        // The end of a lease is noticed in time.
+        let within = RENEW_EVERY.min(self.lease.time_left()?.max(REPEAT_AFTER));
+        let asked = self.ask_leader(host, ToLeader::Renew(session), within);
+        let answer = timeout(within, asked).await.ok()?.ok()?;
+        if answer == LeaderAnswer::Ended {
+            self.lease.end();
+        }
+        (answer == LeaderAnswer::Renewed).then_some(session)
+    }
+
+    /// Returns a new session.
+    async fn enter(&self, host: &dyn Host) -> Option<Session> {
+        if self.is_leaving.load(Ordering::Relaxed) {
+            return None;
+        }
         let PeerId { name, generation } = self.me.clone();
         let enter = ToLeader::Decide(Command::Enter { node: name, generation });
-        let entered = self.ask_leader(host, enter, RENEW_EVERY);
-        if let Ok(Ok(LeaderAnswer::Decided(Answer::Done(session)))) =
-            timeout(RENEW_EVERY, entered).await
-        {
-            self.lease.renewed(session, sent);
+        match timeout(ENTERED_WITHIN, self.ask_leader(host, enter, ENTERED_WITHIN)).await {
+            Ok(Ok(LeaderAnswer::Decided(Answer::Done(session)))) => Some(session),
+            Ok(_) | Err(_) => None,
         }
     }
 

@@ -10,12 +10,16 @@ use tokio::sync::watch;
 
 use super::{
     command::{Answer, Command, Revision, era_of},
+    digest::Digests,
     state::Agreed,
 };
 
 /// Number of decisions that are remembered for nodes that follow the voters. A node that is further
 /// behind gets a copy of the state.
 const REMEMBERED_MAX: usize = 4_096;
+
+/// The length of these decisions together.
+const REMEMBERED_BYTES_MAX: usize = 16 << 20;
 
 /// A command that was decided on, and its revision.
 pub(super) type Decision = (Revision, Command);
@@ -40,8 +44,28 @@ struct Current {
     agreed: Arc<Agreed>,
     revision: Revision,
     recent: VecDeque<Decision>,
+    recent_bytes: usize,
+    digests: Digests,
     /// The revision before the first recent one.
     remembered_after: Revision,
+}
+
+impl Current {
+    fn remember(&mut self, revision: Revision, command: Command) {
+        self.recent_bytes += command.bytes();
+        self.recent.push_back((revision, command));
+        while (self.recent.len() > REMEMBERED_MAX || self.recent_bytes > REMEMBERED_BYTES_MAX)
+            && let Some((first, command)) = self.recent.pop_front()
+        {
+            self.recent_bytes -= command.bytes();
+            self.remembered_after = first;
+        }
+    }
+
+    fn reach(&mut self, revision: Revision) {
+        self.revision = revision;
+        self.digests.note(revision, self.agreed.digest());
+    }
 }
 
 impl Shared {
@@ -56,13 +80,8 @@ impl Shared {
             return Answer::Nothing;
         }
         let answer = Arc::make_mut(&mut current.agreed).apply(revision, &command);
-        if current.recent.len() >= REMEMBERED_MAX
-            && let Some((first, _)) = current.recent.pop_front()
-        {
-            current.remembered_after = first;
-        }
-        current.recent.push_back((revision, command));
-        current.revision = revision;
+        current.remember(revision, command);
+        current.reach(revision);
         drop(current);
         self.changed.send_replace(revision);
         answer
@@ -71,7 +90,9 @@ impl Shared {
     /// Records that nothing was decided up to this revision.
     pub(super) fn reached(&self, revision: Revision) {
         let mut current = self.write();
-        current.revision = current.revision.max(revision);
+        if revision > current.revision {
+            current.reach(revision);
+        }
         self.changed.send_replace(current.revision);
     }
 
@@ -85,25 +106,29 @@ impl Shared {
 
     /// Replaces the whole state by a copy, as another log may have made it.
     pub(super) fn replace(&self, revision: Revision, agreed: Agreed) {
-        *self.write() = Current {
-            agreed: Arc::new(agreed.indexed()),
-            revision,
-            recent: VecDeque::new(),
-            remembered_after: revision,
-        };
+        let agreed = Arc::new(agreed.indexed());
+        let mut current = Current { agreed, remembered_after: revision, ..Current::default() };
+        current.reach(revision);
+        *self.write() = current;
         self.changed.send_replace(revision);
     }
 
-    /// Returns the decisions after a revision, at most so many; `None` if some are forgotten, or the
-    /// revision is of another era.
-    pub(super) fn since(&self, after: Revision, limit: usize) -> Option<Decided> {
+    /// Returns the decisions after a revision, the first one and as many more as fit into these bytes; `None` if some
+    /// are forgotten, or the revision is of another era.
+    pub(super) fn since(&self, after: Revision, bytes: usize) -> Option<Decided> {
         let current = self.read();
         if after < current.remembered_after || after > current.revision {
             return None;
         }
         let first = current.recent.partition_point(|(revision, _)| *revision <= after);
+        let mut taken = 0_usize;
+        let fits = |(_, command): &&Decision| {
+            let is_first = taken == 0;
+            taken += size_of::<Revision>() + command.bytes();
+            is_first || taken <= bytes
+        };
         let decisions: Vec<Decision> =
-            current.recent.iter().skip(first).take(limit).cloned().collect();
+            current.recent.range(first..).take_while(fits).cloned().collect();
         // Entries that decide nothing count, too, so that nobody asks for them again.
         let is_all = first + decisions.len() == current.recent.len();
         let last = decisions.last().map(|(revision, _)| *revision).filter(|_| !is_all);
@@ -114,6 +139,11 @@ impl Shared {
     pub(super) fn copy(&self) -> (Revision, Arc<Agreed>) {
         let current = self.read();
         (current.revision, Arc::clone(&current.agreed))
+    }
+
+    /// Returns some of the last revisions, with the digests of the state at each.
+    pub(super) fn digests(&self) -> Vec<(Revision, u64)> {
+        self.read().digests.all()
     }
 
     pub(super) fn revision(&self) -> Revision {

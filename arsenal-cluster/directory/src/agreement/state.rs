@@ -5,7 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use arsenal_core::{name::NodeName, process::ProcessName};
 use serde::{Deserialize, Serialize};
 
-use super::command::{Answer, Command, Expected, RecordKey, Revision, Session};
+use super::{
+    command::{Answer, Command, Expected, RecordKey, Revision, Session},
+    digest::StateDigest,
+};
 use crate::Scope;
 
 /// The owner of a strict name.
@@ -48,6 +51,8 @@ pub struct Agreed {
     /// The names by session, so that the end of a session costs what it had.
     #[serde(skip)]
     owned: BTreeMap<Session, NamesOfSession>,
+    #[serde(skip)]
+    digest: StateDigest,
 }
 
 impl Agreed {
@@ -56,6 +61,7 @@ impl Agreed {
         match command {
             Command::Enter { node, generation } => {
                 let node = SessionNode { node: node.clone(), generation: *generation };
+                self.digest.add(&(revision, &node));
                 self.sessions.insert(revision, node);
                 Answer::Done(revision)
             }
@@ -73,7 +79,8 @@ impl Agreed {
                 // Removed before: the command may have been repeated.
                 None => Answer::Done(revision),
                 Some(record) if !expected.allows(Some(record)) => Answer::Outdated,
-                Some(_) => {
+                Some(record) => {
+                    self.digest.remove(&(key, record));
                     self.records.remove(key);
                     Answer::Done(revision)
                 }
@@ -125,18 +132,23 @@ impl Agreed {
         &self.records
     }
 
+    /// Returns a digest of the whole state. Equal states have the same one.
+    pub const fn digest(&self) -> u64 {
+        self.digest.get()
+    }
+
     /// Returns the state at the beginning of a new log, without sessions and names.
     #[must_use]
     pub(super) fn only_records(mut self, revision: Revision) -> Self {
         // Else a record of another log could have the same revision.
         self.records.values_mut().for_each(|record| record.revision = revision);
-        Self { records: self.records, ..Self::default() }
+        Self { records: self.records, ..Self::default() }.indexed()
     }
 
     /// Adds a record, or replaces it.
     #[must_use]
-    pub(super) fn with(mut self, revision: Revision, key: RecordKey, value: &str) -> Self {
-        self.records.insert(key, Record { revision, value: value.into() });
+    pub(super) fn with(mut self, revision: Revision, key: &RecordKey, value: &str) -> Self {
+        self.put(revision, key, value, Expected::Anything);
         self
     }
 
@@ -144,8 +156,12 @@ impl Agreed {
     #[must_use]
     pub(super) fn indexed(mut self) -> Self {
         self.owned.clear();
+        self.digest = StateDigest::default();
+        self.sessions.iter().for_each(|session| self.digest.add(&session));
+        self.records.iter().for_each(|record| self.digest.add(&record));
         for (scope, names) in &self.names {
             for (name, owner) in names {
+                self.digest.add(&(scope, name, owner));
                 let owned = self.owned.entry(owner.session).or_default();
                 owned.insert((scope.clone(), name.clone()));
             }
@@ -154,9 +170,8 @@ impl Agreed {
     }
 
     fn end(&mut self, revision: Revision, session: Session) -> Answer {
-        if self.sessions.remove(&session).is_none() {
-            return Answer::NoSession;
-        }
+        let Some(node) = self.sessions.remove(&session) else { return Answer::NoSession };
+        self.digest.remove(&(session, node));
         for (scope, name) in self.owned.remove(&session).unwrap_or_default() {
             self.remove(&scope, &name);
         }
@@ -224,11 +239,16 @@ impl Agreed {
                 Some(_) | None => Answer::Outdated,
             };
         }
-        self.records.insert(key.clone(), Record { revision, value: value.into() });
+        let record = Record { revision, value: value.into() };
+        self.digest.add(&(key, &record));
+        if let Some(replaced) = self.records.insert(key.clone(), record) {
+            self.digest.remove(&(key, replaced));
+        }
         Answer::Done(revision)
     }
 
     fn give(&mut self, scope: &Scope, name: &ProcessName, owner: Owner) {
+        self.digest.add(&(scope, name, owner));
         self.names.entry(scope.clone()).or_default().insert(name.clone(), owner);
         let owned = self.owned.entry(owner.session).or_default();
         owned.insert((scope.clone(), name.clone()));
@@ -246,7 +266,9 @@ impl Agreed {
 
     fn remove(&mut self, scope: &Scope, name: &ProcessName) {
         if let Some(names) = self.names.get_mut(scope) {
-            names.remove(name.as_str());
+            if let Some(owner) = names.remove(name.as_str()) {
+                self.digest.remove(&(scope, name, owner));
+            }
             if names.is_empty() {
                 self.names.remove(scope);
             }

@@ -92,3 +92,24 @@ async fn a_file_of_a_newer_release_is_refused() {
     let refused = store(folder.path()).await.err().unwrap();
     assert!(refused.contains("1.redb") && refused.contains("newer release"), "{refused}");
 }
+
+#[tokio::test]
+async fn a_file_with_a_changed_byte_is_refused_with_the_way_out() {
+    let folder = TempDir::new().unwrap();
+    let opened = store(folder.path()).await.unwrap();
+    opened.disk.sync(vec![Change::Entry(1, b"blueprint counter".to_vec())]).await.unwrap();
+    drop(opened);
+    // Until the writer has closed the file cleanly.
+    let path = folder.path().join("1.redb");
+    while redb::Database::open(&path).is_err() {
+        tokio::task::yield_now().await;
+    }
+    let mut bytes = std::fs::read(&path).unwrap();
+    let places = (0..bytes.len()).filter(|at| bytes[*at..].starts_with(b"counter"));
+    for at in places.collect::<Vec<_>>() {
+        bytes[at] = b'm';
+    }
+    std::fs::write(&path, bytes).unwrap();
+    let refused = store(folder.path()).await.err().unwrap();
+    assert!(refused.contains("1.redb") && refused.contains("Move it away"), "{refused}");
+}

@@ -10,13 +10,12 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{defect::Defect, locks::IgnorePoison as _, name::NodeName};
+use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
 use arsenal_network::uptime::Uptime;
 use openraft::{
-    Config, EmptyNode, SnapshotPolicy,
+    EmptyNode,
     async_runtime::watch::WatchReceiver as _,
     errors::{ClientWriteError, RaftError},
-    raft::AppendEntriesResponse,
 };
 use tokio::{
     task::JoinSet,
@@ -25,24 +24,23 @@ use tokio::{
 
 use super::{
     LeaderAnswer, VoterId,
+    answering::IncomingSnapshot,
     command::{Command, revision},
+    condition::Progress,
+    election::HeardLeader,
     formation::Group,
     hearing::Hearing,
-    lease::{ELECTION_MIN, HEARTBEAT, LEADER_LEASE, LEASE, MARGIN},
+    lease::{LEADER_LEASE, LEASE, MARGIN},
     log_facts::LogFacts,
-    raft::{Log, Machine, Peers, Raft, Snapshot, ToVoter, VoterAnswer, decode, encode},
+    raft::{Log, Machine, Peers, Raft, config},
     shared::Shared,
     state::Agreed,
     storage::{FIRST_ERA, Opened},
 };
 use crate::Host;
 
-/// Number of decisions between two snapshots, and the number that is kept after one.
-const SNAPSHOT_EVERY: u64 = 5_000;
-const KEPT_AFTER_SNAPSHOT: u64 = 1_000;
-
-/// Maximum number of entries in one message.
-const ENTRIES_MAX: u64 = 256;
+/// The length of the log from which on it is replaced by a snapshot, however few entries it has.
+const LOG_BYTES_MAX: usize = 64 << 20;
 
 /// Maximum time for a new voter to catch up before other steps are considered.
 const TAUGHT_WITHIN: Duration = Duration::from_secs(5);
@@ -52,18 +50,23 @@ const HEARD_WITHIN: Duration = Duration::from_secs(1);
 
 /// A voter that takes part in the agreement.
 pub(super) struct Voter {
-    id: VoterId,
+    pub(super) id: VoterId,
     era: u16,
-    raft: Raft,
+    pub(super) raft: Raft,
     log: Log,
     machine: Machine,
     pub(super) shared: Arc<Shared>,
     pub(super) uptime: Uptime,
     pub(super) hearing: Mutex<Hearing>,
     /// The parts of a snapshot that have arrived.
-    incoming: Mutex<Vec<u8>>,
-    /// The last time at which a leader reached this voter.
-    heard_leader: Mutex<Option<Instant>>,
+    pub(super) incoming: Mutex<Option<IncomingSnapshot>>,
+    pub(super) heard_leader: Mutex<Option<HeardLeader>>,
+    pub(super) progress: Mutex<Progress>,
+    pub(super) started_at: Instant,
+    /// True once this voter has had all decisions of a leader.
+    pub(super) is_caught_up: AtomicBool,
+    /// True while this voter makes the copies equal.
+    pub(super) is_repairing: AtomicBool,
     /// The time since which this voter knows that the log of its era is settled.
     settled_at: Mutex<Option<Instant>>,
     /// True while this voter takes its records to another log.
@@ -93,6 +96,8 @@ impl Voter {
         let config = Arc::new(config().validate().map_err(io::Error::other)?);
         let raft = Raft::new(id.clone(), config, Peers { host, era }, log.clone(), machine.clone());
         let raft = raft.await.map_err(io::Error::other)?;
+        // The only voter waits for nobody.
+        raft.runtime_config().elect(raft.voter_ids().all(|voter| voter == id));
         let (hearing, incoming) = (Mutex::default(), Mutex::default());
         Ok(Self {
             id,
@@ -105,6 +110,10 @@ impl Voter {
             hearing,
             incoming,
             heard_leader: Mutex::default(),
+            progress: Mutex::default(),
+            started_at: Instant::now(),
+            is_caught_up: AtomicBool::new(false),
+            is_repairing: AtomicBool::new(false),
             settled_at: Mutex::default(),
             is_finishing: AtomicBool::new(false),
             _writing: opened.writing,
@@ -135,8 +144,8 @@ impl Voter {
         let is_heard = if leader == self.id {
             self.quorum_confirmed().is_some_and(|ago| ago < HEARD_WITHIN)
         } else {
-            let heard = *self.heard_leader.lock().ignore_poison();
-            heard.is_some_and(|at| at.elapsed() < HEARD_WITHIN)
+            let heard = self.heard_leader.lock().ignore_poison();
+            heard.as_ref().is_some_and(|heard| heard.at.elapsed() < HEARD_WITHIN)
         };
         is_heard.then_some(leader)
     }
@@ -155,6 +164,28 @@ impl Voter {
     pub(super) fn last_entry(&self) -> (u64, u64) {
         let last = self.log.last();
         last.map_or((0, 0), |last| (last.leader_id.term, last.index))
+    }
+
+    /// Returns the index of the last entry that is applied.
+    pub(super) fn applied_index(&self) -> u64 {
+        self.machine.applied_index().unwrap_or_default()
+    }
+
+    /// Replaces a log of few but large entries by a snapshot. The library counts only entries.
+    pub(super) async fn bound_log(&self) {
+        if self.log.bytes() <= LOG_BYTES_MAX {
+            return;
+        }
+        let (snapshot, purged) = {
+            let metrics = self.raft.metrics();
+            let metrics = metrics.borrow_watched();
+            (metrics.snapshot, metrics.purged)
+        };
+        // Triggers fail only if the library has given up.
+        drop(match snapshot.filter(|_| snapshot > purged) {
+            Some(snapshot) => self.raft.trigger().purge_log(snapshot.index).await,
+            None => self.raft.trigger().snapshot().await,
+        });
     }
 
     /// Decides on nothing more, and returns the records of all decisions so far. Entries that nobody has confirmed to
@@ -201,9 +232,9 @@ impl Voter {
         Some(Group { voters, learners: self.raft.learner_ids().collect() })
     }
 
-    /// Returns true if the library has given up, usually because of the disk.
-    pub(super) fn has_failed(&self) -> bool {
-        self.raft.metrics().borrow_watched().running_state.is_err()
+    /// Returns the reason for which the library has given up, usually an error of the disk.
+    pub(super) fn failure(&self) -> Option<String> {
+        self.raft.metrics().borrow_watched().running_state.as_ref().err().map(ToString::to_string)
     }
 
     /// Begins the log.
@@ -236,67 +267,6 @@ impl Voter {
         }
     }
 
-    /// Answers a message of the Raft library.
-    pub(super) async fn answer(&self, era: u16, store: u64, message: &[u8]) -> Vec<u8> {
-        // Else this store would answer, by the address of its node, for one that is gone.
-        if era != self.era || store != self.id.store {
-            return encode(&VoterAnswer::Gone);
-        }
-        let answer = match decode(message) {
-            Ok(message) => self.take(message).await,
-            Err(error) => Err(error.to_string()),
-        };
-        encode(&answer.unwrap_or_else(VoterAnswer::Failed))
-    }
-
-    async fn take(&self, message: ToVoter) -> Result<VoterAnswer, String> {
-        fn failed(error: impl std::fmt::Display) -> String {
-            error.to_string()
-        }
-        let raft = &self.raft;
-        match message {
-            ToVoter::Append(request) => {
-                let answer = raft.append_entries(request).await.map_err(failed)?;
-                if !matches!(answer, AppendEntriesResponse::HigherVote(_)) {
-                    self.hear_leader();
-                }
-                Ok(VoterAnswer::Append(answer))
-            }
-            ToVoter::Vote(request) => {
-                raft.vote(request).await.map(VoterAnswer::Vote).map_err(failed)
-            }
-            ToVoter::PreVote(request) => {
-                raft.pre_vote(request).await.map(VoterAnswer::Vote).map_err(failed)
-            }
-            ToVoter::Transfer(request) => {
-                let answer = raft.handle_transfer_leader(request).await;
-                answer.map(VoterAnswer::Transfer).map_err(failed)
-            }
-            ToVoter::Snapshot { vote, meta, offset, part, is_last } => {
-                self.hear_leader();
-                let data = {
-                    let mut incoming = self.incoming.lock().ignore_poison();
-                    incoming.truncate(usize::try_from(offset).unwrap_or(usize::MAX));
-                    if incoming.len() as u64 != offset {
-                        return Err(String::from("a part of the snapshot is missing"));
-                    }
-                    incoming.extend(part);
-                    if !is_last {
-                        return Ok(VoterAnswer::Part);
-                    }
-                    std::mem::take(&mut *incoming)
-                };
-                let snapshot = Snapshot { meta, snapshot: data };
-                let installed = raft.install_full_snapshot(vote, snapshot).await;
-                installed.map(VoterAnswer::Snapshot).map_err(failed)
-            }
-        }
-    }
-
-    fn hear_leader(&self) {
-        *self.heard_leader.lock().ignore_poison() = Some(Instant::now());
-    }
-
     /// Returns the term of this voter, if it leads, a quorum confirmed that a moment ago, and it knows
     /// all earlier decisions.
     pub(super) fn leads(&self) -> Option<u64> {
@@ -320,9 +290,14 @@ impl Voter {
     /// Decides on a command, if this voter leads.
     pub(super) async fn decide(&self, command: Command) -> LeaderAnswer {
         let is_refused = self.is_finishing.load(Ordering::Relaxed)
+            || self.is_repairing.load(Ordering::Relaxed)
             || (matches!(command, Command::Claim { .. }) && !self.may_grant());
         if is_refused {
             return LeaderAnswer::NotLeader(None);
+        }
+        // A node of an earlier release does not check this. The entry would stop all later ones.
+        if let Err(why) = command.check_length() {
+            return LeaderAnswer::Failed(why);
         }
         match self.raft.client_write(command).await {
             Ok(written) => LeaderAnswer::Decided(*written.response()),
@@ -331,47 +306,5 @@ impl Voter {
             }
             Err(error) => LeaderAnswer::Failed(error.to_string()),
         }
-    }
-
-    /// Lets another voter lead, because this node is about to end.
-    pub(super) async fn step_down(&self) {
-        let Ok(leader) = self.raft.as_leader() else { return };
-        drop(leader);
-        let others = self.raft.voter_ids().find(|id| *id != self.id);
-        if let Some(next) = others
-            && let Err(error) = self.raft.trigger().transfer_leader(next).await
-        {
-            tracing::debug!(%error, "the voters elect a new leader after this one has gone");
-        }
-    }
-}
-
-fn millis(time: Duration) -> u64 {
-    u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
-}
-
-fn config() -> Config {
-    Config {
-        cluster_name: String::from("arsenal"),
-        heartbeat_interval: millis(HEARTBEAT),
-        election_timeout_min: millis(ELECTION_MIN),
-        election_timeout_max: millis(LEADER_LEASE),
-        install_snapshot_timeout: 5_000,
-        snapshot_policy: SnapshotPolicy::LogsSinceLast(SNAPSHOT_EVERY),
-        max_in_snapshot_log_to_keep: KEPT_AFTER_SNAPSHOT,
-        replication_lag_threshold: SNAPSHOT_EVERY * 2,
-        enable_pre_vote: Some(true),
-        // A leader sends an entry before it has stored it. If it went on in its term after a crash, it
-        // would give the same index to another entry, and the copies would differ for good.
-        enable_leader_restore: Some(Defect::LeaderRestored.is_present()),
-        // The defaults are for thousands of writers.
-        api_channel_size: Some(1_024),
-        notification_channel_size: Some(1_024),
-        state_machine_channel_size: Some(64),
-        api_batch_capacity: ENTRIES_MAX,
-        max_append_entries: Some(ENTRIES_MAX),
-        log_stage_capacity: Some(16),
-        backoff: String::from("50ms 100ms ..400ms"),
-        ..Config::default()
     }
 }

@@ -12,50 +12,23 @@ use openraft::{
         TransferLeaderResponse, VoteRequest, VoteResponse,
     },
 };
-use serde::{Deserialize, Serialize};
 
 use super::{
     decode, encode,
-    type_config::{SnapshotMeta, Types, Vote, VoterId},
+    format::{SnapshotPart, ToVoter, VoterAnswer},
+    type_config::{Types, VoterId},
 };
 use crate::{
     Host,
     wire::{self, AskError, Reply, Request},
 };
 
-/// The longest part of a snapshot, well below the longest frame.
-const PART_BYTES: usize = 512 << 10;
+/// The bytes of entries, or of a copy of the state, in one message: half of a frame. A longer entry travels alone.
+pub(in crate::agreement) const MESSAGE_BYTES: usize = 512 << 10;
 
-/// A message of the Raft library to another voter.
-#[derive(Debug, Serialize, Deserialize)]
-pub(in crate::agreement) enum ToVoter {
-    Append(AppendEntriesRequest<Types>),
-    Vote(VoteRequest<Types>),
-    PreVote(VoteRequest<Types>),
-    Transfer(TransferLeaderRequest<Types>),
-    /// A part of a snapshot. The last one installs it.
-    Snapshot {
-        vote: Vote,
-        meta: SnapshotMeta,
-        offset: u64,
-        part: Vec<u8>,
-        is_last: bool,
-    },
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-pub(in crate::agreement) enum VoterAnswer {
-    Append(AppendEntriesResponse<Types>),
-    Vote(VoteResponse<Types>),
-    Transfer(TransferLeaderResponse<Types>),
-    Snapshot(SnapshotResponse<Types>),
-    /// More parts are to follow.
-    Part,
-    /// The voter is not there: its node has another store, or none.
-    Gone,
-    /// The voter cannot go on.
-    Failed(String),
-}
+/// The time for a voter to receive and store entries. The library would allow as much as for a heartbeat, and then send
+/// them to a slow disk again and again.
+const APPENDED_WITHIN: Duration = Duration::from_secs(2);
 
 /// Creates the clients of the other voters.
 #[derive(Clone)]
@@ -88,7 +61,6 @@ impl Peer {
         let unreachable = |why: &str| Unreachable::from_string(why.to_owned()).into();
         let Peers { host, era } = &self.peers;
         let Some(peer) = host.peer(&self.to.node) else { return Err(unreachable("no path")) };
-        // In bytes, because the types of the library would make those of all messages generic.
         let message = encode(message);
         let request = Request::Voter { era: *era, store: self.to.store, message };
         match wire::ask(&**host, &peer, &request, within).await {
@@ -115,10 +87,10 @@ impl RaftNetworkV2<Types> for Peer {
     async fn append_entries(
         &mut self,
         request: AppendEntriesRequest<Types>,
-        option: RPCOption,
+        _: RPCOption,
     ) -> Result<AppendEntriesResponse<Types>, RPCError<Types>> {
-        match self.ask(&ToVoter::Append(request), option.soft_ttl()).await? {
-            VoterAnswer::Append(response) => Ok(response),
+        match self.ask(&ToVoter::Append(request.into()), APPENDED_WITHIN).await? {
+            VoterAnswer::Append(response) => Ok(response.into()),
             other => Err(unexpected(&other)),
         }
     }
@@ -128,8 +100,8 @@ impl RaftNetworkV2<Types> for Peer {
         request: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        match self.ask(&ToVoter::Vote(request), option.soft_ttl()).await? {
-            VoterAnswer::Vote(response) => Ok(response),
+        match self.ask(&ToVoter::Vote(request.into()), option.hard_ttl()).await? {
+            VoterAnswer::Vote(response) => Ok(response.into()),
             other => Err(unexpected(&other)),
         }
     }
@@ -140,8 +112,8 @@ impl RaftNetworkV2<Types> for Peer {
         request: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        match self.ask(&ToVoter::PreVote(request), option.soft_ttl()).await? {
-            VoterAnswer::Vote(response) => Ok(response),
+        match self.ask(&ToVoter::PreVote(request.into()), option.hard_ttl()).await? {
+            VoterAnswer::Vote(response) => Ok(response.into()),
             other => Err(unexpected(&other)),
         }
     }
@@ -151,8 +123,8 @@ impl RaftNetworkV2<Types> for Peer {
         request: TransferLeaderRequest<Types>,
         option: RPCOption,
     ) -> Result<TransferLeaderResponse<Types>, RPCError<Types>> {
-        match self.ask(&ToVoter::Transfer(request), option.soft_ttl()).await? {
-            VoterAnswer::Transfer(response) => Ok(response),
+        match self.ask(&ToVoter::Transfer(request.into()), option.hard_ttl()).await? {
+            VoterAnswer::Transfer(response) => Ok(response.map_err(Into::into)),
             other => Err(unexpected(&other)),
         }
     }
@@ -164,21 +136,21 @@ impl RaftNetworkV2<Types> for Peer {
         _cancel: impl Future<Output = ReplicationClosed> + OptionalSend + 'static,
         option: RPCOption,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
-        let mut parts = snapshot.snapshot.chunks(PART_BYTES).peekable();
+        let mut parts = snapshot.snapshot.chunks(MESSAGE_BYTES).peekable();
         let mut offset = 0;
         loop {
             let part = parts.next().unwrap_or_default().to_vec();
             let sent = part.len() as u64;
-            let message = ToVoter::Snapshot {
-                vote: vote.clone(),
-                meta: snapshot.meta.clone(),
+            let message = ToVoter::Snapshot(SnapshotPart {
+                vote: vote.clone().into(),
+                head: snapshot.meta.clone().into(),
                 offset,
                 part,
                 is_last: parts.peek().is_none(),
-            };
+            });
             match self.ask(&message, option.soft_ttl()).await? {
                 VoterAnswer::Part => offset += sent,
-                VoterAnswer::Snapshot(response) => return Ok(response),
+                VoterAnswer::Snapshot(vote) => return Ok(SnapshotResponse { vote: vote.into() }),
                 other => return Err(unexpected(&other).into()),
             }
         }

@@ -7,9 +7,10 @@ use openraft::{EntryPayload, vote::RaftLeaderId as _};
 
 use super::{
     VoterId, decode, encode,
+    format::{Ballot, Position, StoredEntry, decode_snapshot, encode_snapshot},
     log::{PURGED, VOTE},
     machine::SNAPSHOT,
-    type_config::{Entry, LogId, Membership, SnapshotMeta, Vote},
+    type_config::{Entry, LogId, Members, Membership, Snapshot, SnapshotMeta, Vote},
 };
 use crate::agreement::{
     command::revision,
@@ -29,13 +30,13 @@ pub(in crate::agreement) fn first_content(
     let me = VoterId { node: node.clone(), store };
     let vote = Vote::new(1, me.clone());
     let last = LogId::new(vote.leader_id.to_committed(), FIRST_INDEX);
-    let members = openraft::Membership::new_with_defaults(vec![BTreeSet::from([me])], []);
+    let members = Members::new_with_defaults(vec![BTreeSet::from([me])], []);
     let last_membership = Membership::new(Some(last), members);
     let meta = SnapshotMeta { last_log_id: Some(last), last_membership };
     vec![
-        Change::Meta(SNAPSHOT, encode(&(&meta, encode(agreed)))),
-        Change::Meta(PURGED, encode(&last)),
-        Change::Meta(VOTE, encode(&vote)),
+        Change::Meta(SNAPSHOT, encode_snapshot(&Snapshot { meta, snapshot: encode(agreed) })),
+        Change::Meta(PURGED, encode(&Position::from(last))),
+        Change::Meta(VOTE, encode(&Ballot::from(vote))),
     ]
 }
 
@@ -43,13 +44,13 @@ pub(in crate::agreement) fn first_content(
 pub(in crate::agreement) fn state_of(era: u16, content: &Content) -> io::Result<Agreed> {
     let (mut agreed, mut after) = (Agreed::default(), None);
     if let Some(kept) = content.meta.get(SNAPSHOT) {
-        let (meta, snapshot): (SnapshotMeta, Vec<u8>) = decode(kept)?;
+        let Snapshot { meta, snapshot } = decode_snapshot(kept)?;
         agreed = decode::<Agreed>(&snapshot)?.indexed();
         after = meta.last_log_id.map(|last| last.index);
     }
     for (index, entry) in &content.log {
         if Some(*index) > after {
-            let entry: Entry = decode(entry)?;
+            let entry = Entry::from(decode::<StoredEntry>(entry)?);
             if let EntryPayload::Normal(command) = entry.payload {
                 agreed.apply(revision(era, *index), &command);
             }

@@ -16,7 +16,8 @@ use openraft::{
 };
 
 use super::{
-    decode, encode,
+    MESSAGE_BYTES, decode, encode,
+    format::{Ballot, Position, StoredEntry},
     type_config::{Entry, LogId, Types, Vote},
 };
 use crate::agreement::{
@@ -31,10 +32,25 @@ pub(super) const PURGED: &str = "purged";
 
 #[derive(Default)]
 struct State {
-    entries: BTreeMap<u64, Entry>,
+    /// The entries by index, with their lengths in bytes.
+    entries: BTreeMap<u64, (Entry, usize)>,
+    /// The sum of these lengths.
+    bytes: usize,
     vote: Option<Vote>,
     committed: Option<LogId>,
     purged: Option<LogId>,
+}
+
+impl State {
+    fn insert(&mut self, entry: Entry, bytes: usize) {
+        let replaced = self.entries.insert(entry.index(), (entry, bytes));
+        self.bytes = self.bytes + bytes - replaced.map_or(0, |(_, bytes)| bytes);
+    }
+
+    fn remove(&mut self, range: impl RangeBounds<u64>) {
+        let removed = self.entries.extract_if(range, |_, _| true);
+        self.bytes -= removed.map(|(_, (_, bytes))| bytes).sum::<usize>();
+    }
 }
 
 /// The log of a voter.
@@ -48,13 +64,19 @@ impl Log {
     /// Reads the log from disk.
     pub(in crate::agreement) fn open(disk: Disk, content: &Content) -> io::Result<Self> {
         let meta = |key: &str| content.meta.get(key);
-        let entries = content.log.iter().map(|(index, entry)| Ok((*index, decode(entry)?)));
-        let state = State {
-            entries: entries.collect::<io::Result<_>>()?,
-            vote: meta(VOTE).map(|bytes| decode(bytes)).transpose()?,
-            committed: meta(COMMITTED).map(|bytes| decode(bytes)).transpose()?.flatten(),
-            purged: meta(PURGED).map(|bytes| decode(bytes)).transpose()?,
+        let committed = meta(COMMITTED).map(|bytes| decode::<Option<Position>>(bytes));
+        let mut state = State {
+            vote: meta(VOTE).map(|bytes| decode::<Ballot>(bytes)).transpose()?.map(Into::into),
+            committed: committed.transpose()?.flatten().map(Into::into),
+            purged: meta(PURGED)
+                .map(|bytes| decode::<Position>(bytes))
+                .transpose()?
+                .map(Into::into),
+            ..State::default()
         };
+        for bytes in content.log.values() {
+            state.insert(decode::<StoredEntry>(bytes)?.into(), bytes.len());
+        }
         Ok(Self { state: Arc::new(Mutex::new(state)), disk })
     }
 
@@ -67,15 +89,20 @@ impl Log {
     /// Returns the id of the last entry.
     pub(in crate::agreement) fn last(&self) -> Option<LogId> {
         let state = self.state();
-        let last = state.entries.values().next_back().map(openraft::entry::RaftEntry::log_id);
+        let last = state.entries.values().next_back().map(|(entry, _)| entry.log_id());
         last.or(state.purged)
+    }
+
+    /// Returns the length of all entries.
+    pub(in crate::agreement) fn bytes(&self) -> usize {
+        self.state().bytes
     }
 
     /// Returns the commands after an index, also those that nobody has confirmed.
     pub(in crate::agreement) fn commands_after(&self, index: Option<u64>) -> Vec<(u64, Command)> {
         let state = self.state();
         let entries = state.entries.range(index.map_or(0, |index| index + 1)..);
-        let commands = entries.filter_map(|(index, entry)| match &entry.payload {
+        let commands = entries.filter_map(|(index, (entry, _))| match &entry.payload {
             EntryPayload::Normal(command) => Some((*index, command.clone())),
             EntryPayload::Blank | EntryPayload::Membership(_) => None,
         });
@@ -92,7 +119,18 @@ impl RaftLogReader<Types> for Log {
         &mut self,
         range: Range,
     ) -> io::Result<Vec<Entry>> {
-        Ok(self.state().entries.range(range).map(|(_, entry)| entry.clone()).collect())
+        Ok(self.state().entries.range(range).map(|(_, (entry, _))| entry.clone()).collect())
+    }
+
+    /// Returns the entries for one message: at least one, and no more than fit.
+    async fn limited_get_log_entries(&mut self, start: u64, end: u64) -> io::Result<Vec<Entry>> {
+        let (state, mut taken) = (self.state(), 0);
+        let fitting = state.entries.range(start..end).take_while(|(_, (_, bytes))| {
+            let is_first = taken == 0;
+            taken += bytes;
+            is_first || taken <= MESSAGE_BYTES
+        });
+        Ok(fitting.map(|(_, (entry, _))| entry.clone()).collect())
     }
 
     async fn read_vote(&mut self) -> io::Result<Option<Vote>> {
@@ -114,13 +152,14 @@ impl RaftLogStorage<Types> for Log {
 
     async fn save_vote(&mut self, vote: &Vote) -> io::Result<()> {
         self.state().vote = Some(vote.clone());
-        self.disk.sync(vec![Change::Meta(VOTE, encode(vote))]).await
+        self.disk.sync(vec![Change::Meta(VOTE, encode(&Ballot::from(vote.clone())))]).await
     }
 
     /// Does not wait for the disk. If the change is lost, the state is only behind until the voter hears
     /// a leader.
     async fn save_committed(&mut self, committed: Option<LogId>) -> io::Result<()> {
         self.state().committed.clone_from(&committed);
+        let committed = committed.map(Position::from);
         self.disk.write(vec![Change::Meta(COMMITTED, encode(&committed))], Done::Nobody).await;
         Ok(())
     }
@@ -142,9 +181,9 @@ impl RaftLogStorage<Types> for Log {
         {
             let mut state = self.state();
             for entry in entries {
-                let index = entry.index();
-                changes.push(Change::Entry(index, encode(&entry)));
-                state.entries.insert(index, entry);
+                let (index, bytes) = (entry.index(), encode(&StoredEntry::from(entry.clone())));
+                state.insert(entry, bytes.len());
+                changes.push(Change::Entry(index, bytes));
             }
         }
         self.disk.write(changes, Done::Log(flushed)).await;
@@ -153,16 +192,17 @@ impl RaftLogStorage<Types> for Log {
 
     async fn truncate_after(&mut self, last: Option<LogId>) -> io::Result<()> {
         let last = last.map(|id| id.index);
-        self.state().entries.split_off(&last.map_or(0, |last| last + 1));
+        self.state().remove(last.map_or(0, |last| last + 1)..);
         self.disk.sync(vec![Change::Truncate(last)]).await
     }
 
     async fn purge(&mut self, upto: LogId) -> io::Result<()> {
         {
             let mut state = self.state();
-            state.entries = state.entries.split_off(&(upto.index + 1));
+            state.remove(..=upto.index);
             state.purged = Some(upto);
         }
-        self.disk.sync(vec![Change::Meta(PURGED, encode(&upto)), Change::Purge(upto.index)]).await
+        let purged = Change::Meta(PURGED, encode(&Position::from(upto)));
+        self.disk.sync(vec![purged, Change::Purge(upto.index)]).await
     }
 }

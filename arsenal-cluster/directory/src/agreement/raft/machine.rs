@@ -15,6 +15,7 @@ use openraft::{
 
 use super::{
     decode, encode,
+    format::{decode_snapshot, encode_snapshot},
     type_config::{LogId, Membership, Snapshot, SnapshotMeta, Types},
 };
 use crate::agreement::{
@@ -34,6 +35,8 @@ pub(in crate::agreement) struct Machine {
     shared: Arc<Shared>,
     applied: Arc<Mutex<Applied>>,
     disk: Disk,
+    /// The last entry of the snapshot on disk. Locked while another one is written.
+    kept: Arc<tokio::sync::Mutex<Option<LogId>>>,
 }
 
 /// The position of the state in the log, for the library.
@@ -52,10 +55,11 @@ impl Machine {
         disk: Disk,
         content: &Content,
     ) -> io::Result<Self> {
-        let machine = Self { era, shared, applied: Arc::default(), disk };
-        if let Some(kept) = content.meta.get(SNAPSHOT) {
-            let (meta, snapshot): (SnapshotMeta, Vec<u8>) = decode(kept)?;
-            machine.restore(Snapshot { meta, snapshot })?;
+        let snapshot = content.meta.get(SNAPSHOT).map(|kept| decode_snapshot(kept)).transpose()?;
+        let kept = Arc::new(snapshot.as_ref().and_then(|it| it.meta.last_log_id).into());
+        let machine = Self { era, shared, applied: Arc::default(), disk, kept };
+        if let Some(snapshot) = snapshot {
+            machine.restore(snapshot)?;
         }
         Ok(machine)
     }
@@ -79,9 +83,16 @@ impl Machine {
         Ok(())
     }
 
-    async fn keep(&self, snapshot: &Snapshot) -> io::Result<()> {
-        let kept = encode(&(&snapshot.meta, &snapshot.snapshot));
-        self.disk.sync(vec![Change::Meta(SNAPSHOT, kept)]).await
+    /// Writes a snapshot. Returns false if one that the leader has sent meanwhile is newer: the log no longer has the
+    /// entries between the two.
+    async fn keep(&self, snapshot: &Snapshot) -> io::Result<bool> {
+        let mut kept = self.kept.lock().await;
+        if snapshot.meta.last_log_id < *kept {
+            return Ok(false);
+        }
+        self.disk.sync(vec![Change::Meta(SNAPSHOT, encode_snapshot(snapshot))]).await?;
+        *kept = snapshot.meta.last_log_id;
+        Ok(true)
     }
 
     fn applied(&self) -> MutexGuard<'_, Applied> {
@@ -128,6 +139,16 @@ impl RaftStateMachine<Types> for Machine {
         Ok(())
     }
 
+    /// Waits while the node knows more than this voter has applied, because it has followed the others: the state would
+    /// not be that of the position in the snapshot.
+    async fn try_create_snapshot_builder(&mut self, is_forced: bool) -> Option<Copy> {
+        let applied = revision(self.era, self.applied_index().unwrap_or_default());
+        if self.shared.revision() > applied && !is_forced {
+            return None;
+        }
+        Some(self.get_snapshot_builder().await)
+    }
+
     /// Takes the state now: entries are applied while the snapshot is encoded.
     async fn get_snapshot_builder(&mut self) -> Copy {
         let (_, agreed) = self.shared.copy();
@@ -161,8 +182,9 @@ impl RaftSnapshotBuilder<Types> for Copy {
 
     async fn build_snapshot(&mut self) -> io::Result<Snapshot> {
         let snapshot = Snapshot { meta: self.meta.clone(), snapshot: encode(&*self.agreed) };
-        self.machine.keep(&snapshot).await?;
-        self.machine.applied().snapshot = Some(snapshot.clone());
+        if self.machine.keep(&snapshot).await? {
+            self.machine.applied().snapshot = Some(snapshot.clone());
+        }
         Ok(snapshot)
     }
 }

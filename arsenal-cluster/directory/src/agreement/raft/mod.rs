@@ -1,12 +1,17 @@
 //! The agreement of the voters by the Raft library.
 
 mod calls;
+mod config;
 mod content;
+pub(super) mod format;
+#[cfg(test)]
+mod format_tests;
 mod log;
 mod machine;
 mod type_config;
 
-pub(super) use calls::{Peers, ToVoter, VoterAnswer};
+pub(super) use calls::{MESSAGE_BYTES, Peers};
+pub(super) use config::config;
 pub(super) use content::{FIRST_INDEX, first_content, state_of};
 pub(super) use log::Log;
 pub(super) use machine::Machine;
@@ -15,13 +20,13 @@ pub(super) use type_config::{Raft, Snapshot, Types};
 
 use std::io;
 
-use serde::{Serialize, de::DeserializeOwned};
+use serde::{Deserialize, Serialize};
 
 /// Encodes a value of ours for the disk or for a voter.
 pub(super) fn encode(value: &impl Serialize) -> Vec<u8> {
     postcard::to_stdvec(value).expect("no type here has an unknown length")
 }
 
-pub(super) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> io::Result<T> {
+pub(super) fn decode<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> io::Result<T> {
     postcard::from_bytes(bytes).map_err(io::Error::other)
 }

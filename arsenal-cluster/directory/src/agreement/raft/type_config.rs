@@ -38,6 +38,7 @@ openraft::declare_raft_types!(
 
 pub(in crate::agreement) type Entry = openraft::alias::EntryOf<Types>;
 pub(in crate::agreement) type LogId = openraft::alias::LogIdOf<Types>;
+pub(in crate::agreement) type Members = openraft::Membership<VoterId, openraft::EmptyNode>;
 pub(in crate::agreement) type Membership = openraft::alias::StoredMembershipOf<Types>;
 pub(in crate::agreement) type Raft = openraft::Raft<Types, Machine>;
 pub(in crate::agreement) type Snapshot = openraft::alias::SnapshotOf<Types, Vec<u8>>;

@@ -1,4 +1,7 @@
 //! The store of a real node: one file for each era, written by a thread of its own.
+//!
+//! Commits have redb's default durability: one sync, and checksums by which a commit that a crash has torn is rolled
+//! back. Nobody was told of such a commit. Two phases would only guard against forged checksums.
 
 use std::{collections::BTreeSet, fs, io, path::Path, thread};
 
@@ -16,6 +19,9 @@ const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("meta");
 /// The keys of the values that a file has from its creation.
 const FORMAT_KEY: &str = "format";
 const STORE_KEY: &str = "store";
+
+/// The memory for pages of the file. The voter reads it only at its start; redb's default is 1 GiB.
+const CACHE_BYTES: usize = 4 << 20;
 
 /// The extension of the files. Their names are the numbers of their eras.
 const EXTENSION: &str = "redb";
@@ -49,8 +55,19 @@ pub(super) fn retire(folder: &Path, era: u16) -> io::Result<()> {
 pub(super) fn open(folder: &Path, era: u16) -> io::Result<Opened> {
     fs::create_dir_all(folder).map_err(|error| named(folder, error))?;
     let path = folder.join(format!("{era}.{EXTENSION}"));
-    let mut database = Database::create(&path).map_err(|error| named(&path, error))?;
+    // After a clean shutdown, redb would trust the file without comparing its checksums.
+    let created = Database::builder()
+        .set_cache_size(CACHE_BYTES)
+        .set_check_integrity_on_open(true)
+        .create(&path);
+    let mut database = created.map_err(|error| named(&path, plain(error)))?;
     let (content, store) = read(&database).map_err(|error| named(&path, error))?;
+    // Otherwise a loss of power could take a new file away, with all that was synced in it.
+    for folder in folder.ancestors().take(2).filter(|folder| folder.is_dir()) {
+        fs::File::open(folder)
+            .and_then(|it| it.sync_all())
+            .map_err(|error| named(folder, error))?;
+    }
     let (disk, mut jobs) = Disk::new();
     let write = move || {
         let mut batch = Vec::new();
@@ -60,12 +77,14 @@ pub(super) fn open(folder: &Path, era: u16) -> io::Result<Opened> {
                 continue;
             }
             let (changes, done): (Vec<_>, Vec<Done>) = batch.drain(..).unzip();
-            let result = save(&mut database, changes).map_err(|error| error.to_string());
-            if let Err(error) = &result {
-                tracing::error!(path = %path.display(), %error, "failed to write the directory");
-            }
+            let result = save(&mut database, changes)
+                .map_err(|error| named(&path, plain(error)).to_string());
             for done in done {
                 done.tell(result.clone().map_err(io::Error::other));
+            }
+            if result.is_err() {
+                // After an error, redb refuses everything until the file is opened again.
+                return;
             }
         }
     };
@@ -73,19 +92,19 @@ pub(super) fn open(folder: &Path, era: u16) -> io::Result<Opened> {
     Ok(Opened { disk, content, store, writing: JoinSet::new() })
 }
 
-/// Reads a file. A new one gets its format and its store number first.
+/// Reads a file, and writes its content again. A new one gets its format and its store number first.
+///
+/// After a failed sync, Linux may go on showing pages that never reached the disk. The voter would confirm entries
+/// that it does not have after a loss of power. Writing them also proves that the disk works again.
 fn read(database: &Database) -> io::Result<(Content, u64)> {
-    let change = database.begin_write().map_err(io::Error::other)?;
-    let mut content = content(&change).map_err(io::Error::other)?;
+    let change = database.begin_write().map_err(plain)?;
+    let mut content = content(&change).map_err(plain)?;
     if content.meta.is_empty() {
-        let meta = |key, number: u64| Change::Meta(key, number.to_le_bytes().to_vec());
-        let changes = vec![meta(FORMAT_KEY, FORMAT.into()), meta(STORE_KEY, new_store()?)];
-        write(&change, changes.clone()).map_err(io::Error::other)?;
-        for change in changes {
-            content.apply(change);
+        for (key, number) in [(FORMAT_KEY, FORMAT.into()), (STORE_KEY, new_store()?)] {
+            content.apply(Change::Meta(key, number.to_le_bytes().to_vec()));
         }
     }
-    change.commit().map_err(io::Error::other)?;
+    write_content(&change, &content).map_err(plain)?;
     // Both are for this module only.
     let mut meta = |key: &str| content.meta.remove(key).and_then(|bytes| number(&bytes));
     match meta(FORMAT_KEY).ok_or(io::ErrorKind::InvalidData)? {
@@ -98,7 +117,19 @@ fn read(database: &Database) -> io::Result<(Content, u64)> {
         }
     }
     let store = meta(STORE_KEY).ok_or(io::ErrorKind::InvalidData)?;
+    change.commit().map_err(plain)?;
     Ok((content, store))
+}
+
+fn write_content(change: &WriteTransaction, content: &Content) -> Result<(), redb::Error> {
+    let (mut log, mut meta) = (change.open_table(LOG)?, change.open_table(META)?);
+    for (key, value) in &content.meta {
+        meta.insert(key.as_str(), value.as_slice())?;
+    }
+    for (index, entry) in &content.log {
+        log.insert(index, entry.as_slice())?;
+    }
+    Ok(())
 }
 
 fn content(change: &WriteTransaction) -> Result<Content, redb::Error> {
@@ -147,7 +178,25 @@ fn write(
     Ok(())
 }
 
+/// Converts an error of redb. That of a damaged file says what to do.
+fn plain(error: impl Into<redb::Error>) -> io::Error {
+    use io::ErrorKind::{InvalidData, UnexpectedEof};
+    let damage = match error.into() {
+        redb::Error::Io(error) if !matches!(error.kind(), InvalidData | UnexpectedEof) => {
+            return error;
+        }
+        error @ (redb::Error::Io(_) | redb::Error::Corrupted(_)) => error,
+        error => return io::Error::other(error),
+    };
+    let why = format!(
+        "the file is damaged ({damage}). Move it away and start the node again: it gets the data from the other \
+         voters. If there are none, restore a backup"
+    );
+    io::Error::new(InvalidData, why)
+}
+
 /// Adds the path to an error.
-fn named(path: &Path, error: impl std::fmt::Display) -> io::Error {
-    io::Error::other(format!("{}: {error}", path.display()))
+#[expect(clippy::needless_pass_by_value, reason = "for `map_err`")]
+fn named(path: &Path, error: io::Error) -> io::Error {
+    io::Error::new(error.kind(), format!("{}: {error}", path.display()))
 }

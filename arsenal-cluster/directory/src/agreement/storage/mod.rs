@@ -17,7 +17,7 @@ use tokio::{
     task::JoinSet,
 };
 
-pub use self::simulated::SimulatedDisk;
+pub use self::simulated::{DiskImage, SimulatedDisk};
 use super::raft::Types;
 
 /// The place where a node keeps what its voters agreed on.
@@ -83,6 +83,20 @@ pub(super) struct Disk(mpsc::Sender<Job>);
 const JOBS_MAX: usize = 1_024;
 
 impl Storage {
+    /// Does work on the storage, for files on another thread: a slow disk must not delay heartbeats.
+    pub(super) async fn apart<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&Self) -> io::Result<T> + Send + 'static,
+    ) -> io::Result<T> {
+        match self {
+            Self::Folder(_) => {
+                let storage = self.clone();
+                tokio::task::spawn_blocking(move || work(&storage)).await?
+            }
+            Self::Memory | Self::Simulated(_) => work(self),
+        }
+    }
+
     /// Returns the eras that have a store.
     pub(super) fn eras(&self) -> io::Result<BTreeSet<u16>> {
         match self {

@@ -1,0 +1,104 @@
+//! The answers of a voter to the messages of the other voters.
+
+use std::sync::atomic::Ordering;
+
+use arsenal_core::locks::IgnorePoison as _;
+use arsenal_network::PeerId;
+use tokio::time::Instant;
+
+use super::{
+    election::HeardLeader,
+    raft::{
+        Snapshot,
+        format::{
+            Append, Appended, Ballot, Candidacy, SnapshotHead, SnapshotPart, ToVoter, VoterAnswer,
+        },
+    },
+    voter::Voter,
+};
+use crate::Host;
+
+/// The parts of a snapshot that have arrived.
+pub(super) struct IncomingSnapshot {
+    /// Its leader and its description. Parts of two snapshots must not be mixed.
+    of: (Ballot, SnapshotHead),
+    bytes: Vec<u8>,
+}
+
+fn text(error: impl std::fmt::Display) -> String {
+    error.to_string()
+}
+
+impl Voter {
+    /// Answers a message of another voter.
+    pub(super) async fn answer(
+        &self,
+        host: &dyn Host,
+        from: &PeerId,
+        message: ToVoter,
+    ) -> Result<VoterAnswer, String> {
+        let allowed = |candidacy: Candidacy| {
+            let last = candidacy.last.map_or((0, 0), |last| (last.term, last.index));
+            let is_allowed = candidacy.is_transfer || self.may_elect(host, last);
+            is_allowed.then(|| candidacy.into()).ok_or("it waits for voters that may know more")
+        };
+        match message {
+            ToVoter::Append(append) => self.append(from, append).await.map(VoterAnswer::Append),
+            ToVoter::Vote(candidacy) => {
+                let voted = self.raft.vote(allowed(candidacy)?).await;
+                Ok(VoterAnswer::Vote(voted.map_err(text)?.into()))
+            }
+            ToVoter::PreVote(candidacy) => {
+                let voted = self.raft.pre_vote(allowed(candidacy)?).await;
+                Ok(VoterAnswer::Vote(voted.map_err(text)?.into()))
+            }
+            ToVoter::Transfer(transfer) => {
+                let answer = self.raft.handle_transfer_leader(transfer.into()).await;
+                Ok(VoterAnswer::Transfer(answer.map_err(text)?.map_err(Into::into)))
+            }
+            ToVoter::Snapshot(part) => {
+                self.hear_leader(from, None);
+                self.install(part).await
+            }
+        }
+    }
+
+    async fn append(&self, from: &PeerId, append: Append) -> Result<Appended, String> {
+        let committed = append.committed.filter(|committed| committed.term == append.vote.term);
+        let committed = committed.map(|committed| committed.index);
+        let appended = self.raft.append_entries(append.into()).await.map_err(text)?.into();
+        if !matches!(appended, Appended::HigherVote(_)) {
+            self.hear_leader(from, committed);
+        }
+        if appended == Appended::All && committed.is_some_and(|index| index <= self.applied_index())
+        {
+            self.is_caught_up.store(true, Ordering::Relaxed);
+        }
+        Ok(appended)
+    }
+
+    async fn install(&self, part: SnapshotPart) -> Result<VoterAnswer, String> {
+        let SnapshotPart { vote, head, offset, part, is_last } = part;
+        let of = (vote, head);
+        let mut bytes = match self.incoming.lock().ignore_poison().take() {
+            _ if offset == 0 => Vec::new(),
+            Some(known) if known.of == of && known.bytes.len() as u64 == offset => known.bytes,
+            Some(_) | None => return Err(String::from("a part of the snapshot is missing")),
+        };
+        bytes.extend(part);
+        if !is_last {
+            *self.incoming.lock().ignore_poison() = Some(IncomingSnapshot { of, bytes });
+            return Ok(VoterAnswer::Part);
+        }
+        let (vote, head) = of;
+        let snapshot = Snapshot { meta: head.into(), snapshot: bytes };
+        let installed = self.raft.install_full_snapshot(vote.into(), snapshot).await;
+        Ok(VoterAnswer::Snapshot(installed.map_err(text)?.vote.into()))
+    }
+
+    fn hear_leader(&self, from: &PeerId, committed: Option<u64>) {
+        let heard =
+            HeardLeader { from: from.clone(), at: Instant::now(), committed, has_stood: false };
+        *self.heard_leader.lock().ignore_poison() = Some(heard);
+    }
+}

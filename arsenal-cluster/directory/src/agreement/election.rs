@@ -1,0 +1,129 @@
+//! Leadership beyond what the Raft library does by itself: heartbeats, a quick succession, and caution after a start.
+
+use std::{sync::atomic::Ordering, time::Duration};
+
+use arsenal_core::locks::IgnorePoison as _;
+use arsenal_network::PeerId;
+use openraft::async_runtime::watch::WatchReceiver as _;
+use tokio::time::{Instant, sleep, timeout};
+
+use super::{
+    Agreement, VoterId,
+    lease::{HEARTBEAT, LEADER_LEASE},
+    voter::Voter,
+};
+use crate::Host;
+
+/// The time after its start for which a voter assumes that its store may be an old copy.
+const CAUTIOUS_FOR: Duration = Duration::from_secs(3);
+
+/// The time between the candidacies of two voters whose leader has gone: more than a message takes.
+const STANDS_LATER: Duration = Duration::from_millis(200);
+
+/// The time by which another voter may have heard the leader later.
+const HEARD_LATER: Duration = Duration::from_millis(20);
+
+/// The last message of a leader.
+#[derive(Clone, Debug)]
+pub(super) struct HeardLeader {
+    pub(super) from: PeerId,
+    pub(super) at: Instant,
+    /// The index of the last decision, if the leader has committed an entry of its own term.
+    pub(super) committed: Option<u64>,
+    /// True once this voter has stood to succeed it.
+    pub(super) has_stood: bool,
+}
+
+impl Agreement {
+    /// Does the regular work of the voter on this node.
+    #[expect(clippy::infinite_loop, reason = "ended with the tasks of the node")]
+    pub(super) async fn tend_voter(&self, host: &dyn Host) {
+        loop {
+            let mut pause = HEARTBEAT;
+            if let Some(voter) = self.voter() {
+                pause = voter.lead_or_stand(host).await;
+                voter.watch_progress();
+                voter.bound_log().await;
+            }
+            sleep(pause).await;
+        }
+    }
+}
+
+impl Voter {
+    /// Sends heartbeats, or stands for election if that is due. Returns the time until the next call.
+    async fn lead_or_stand(&self, host: &dyn Host) -> Duration {
+        let may_stand = self.may_elect(host, self.last_entry());
+        self.raft.runtime_config().elect(may_stand);
+        // Triggers fail only if the library has given up, which `keep_membership` handles.
+        if self.raft.is_leader() {
+            self.is_caught_up.store(true, Ordering::Relaxed);
+            drop(self.raft.trigger().heartbeat().await);
+            return HEARTBEAT;
+        }
+        let Some(due) = self.succession_due(host).filter(|_| may_stand) else { return HEARTBEAT };
+        let left = due.saturating_duration_since(Instant::now());
+        if !left.is_zero() {
+            return left.min(HEARTBEAT);
+        }
+        if let Some(heard) = &mut *self.heard_leader.lock().ignore_poison() {
+            heard.has_stood = true;
+        }
+        drop(self.raft.trigger().elect(true).await);
+        HEARTBEAT
+    }
+
+    /// Returns the time at which this voter stands, if the connection to the process of its leader has ended.
+    ///
+    /// The others vote once the lease of the leader is over. The library would wait for almost as long again, and
+    /// strict names would end meanwhile. A leader that only this voter has lost stays: the others refuse the pre-vote.
+    fn succession_due(&self, host: &dyn Host) -> Option<Instant> {
+        let heard = self.heard_leader.lock().ignore_poison().clone()?;
+        let leader = &heard.from.name;
+        // After a vote for another candidate, the library knows no leader.
+        let is_open = !heard.has_stood && self.last_leader().as_ref() == Some(leader);
+        if !is_open || host.peer(leader).as_ref() == Some(&heard.from) {
+            return None;
+        }
+        let stands_before =
+            |id: &VoterId| *id < self.id && id.node != *leader && host.peer(&id.node).is_some();
+        let rank = u32::try_from(self.raft.voter_ids().filter(stands_before).count()).ok()?;
+        Some(heard.at + LEADER_LEASE + HEARD_LATER + STANDS_LATER * rank)
+    }
+
+    /// Returns true if this voter may help a candidate with this last entry to lead.
+    ///
+    /// An old copy of a store lacks entries that it had confirmed, so it could elect a voter that lacks them, too. A
+    /// voter cannot tell if its store is such a copy. So until a leader has brought it up to date, it waits a moment
+    /// for all other voters, and elects only one with the longest log.
+    pub(super) fn may_elect(&self, host: &dyn Host, last_entry: (u64, u64)) -> bool {
+        if self.is_caught_up.load(Ordering::Relaxed) || self.started_at.elapsed() > CAUTIOUS_FOR {
+            return true;
+        }
+        let cards = host.voter_cards();
+        self.raft.voter_ids().filter(|id| *id != self.id).all(|id| {
+            let card = cards.get(&id.node);
+            card.is_some_and(|card| card.store != id.store || card.last_entry <= last_entry)
+        })
+    }
+
+    /// Lets the voter with the longest log lead, because this node is about to end. Waits at most for this time
+    /// until it does.
+    pub(super) async fn step_down(&self, host: &dyn Host, time: Duration) {
+        let progress = self.raft.metrics().borrow_watched().replication.clone();
+        let voters = self.members();
+        let others = progress.into_iter().flatten().filter(|(id, _)| {
+            *id != self.id && voters.contains(id) && host.peer(&id.node).is_some()
+        });
+        let Some((next, _)) = others.max_by_key(|(_, matched)| *matched) else { return };
+        let handed_over = async {
+            self.raft.trigger().transfer_leader(next).await.ok()?;
+            let is_other = |leader: &VoterId| *leader != self.id;
+            let wait = self.raft.wait(None);
+            wait.metrics(|now| now.current_leader.as_ref().is_some_and(is_other), "").await.ok()
+        };
+        if !matches!(timeout(time, handed_over).await, Ok(Some(_))) {
+            tracing::debug!("the voters elect a new leader after this one has gone");
+        }
+    }
+}

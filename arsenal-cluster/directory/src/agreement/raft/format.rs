@@ -1,0 +1,347 @@
+//! Format 1 of what voters store and send: postcard of the types in this file.
+//!
+//! The Raft library is built without serde, so an upgrade of it cannot change these bytes: it changes only the
+//! conversions here. The golden tests hold the bytes. A file names its format (`storage/file.rs`), and a message by
+//! its variant of [`Request`](crate::wire). A later format gets another variant, and may be sent only once all voters
+//! have announced it in their cards. A card that announces nothing stands for this format.
+
+use std::{collections::BTreeSet, io};
+
+use openraft::{
+    EntryPayload,
+    raft::{
+        AppendEntriesRequest, AppendEntriesResponse, TransferLeaderError, TransferLeaderRequest,
+        VoteRequest, VoteResponse,
+    },
+    vote::leader_id_std::CommittedLeaderId,
+};
+use serde::{Deserialize, Serialize};
+
+use super::{
+    decode, encode,
+    type_config::{
+        Entry, LogId, Members, Membership, Snapshot, SnapshotMeta, Types, Vote, VoterId,
+    },
+};
+use crate::{agreement::command::Command, wire::as_bytes};
+
+/// A message to another voter.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::agreement) enum ToVoter {
+    Append(Append),
+    Vote(Candidacy),
+    PreVote(Candidacy),
+    Transfer(Transfer),
+    Snapshot(SnapshotPart),
+}
+
+/// The answer of a voter.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::agreement) enum VoterAnswer {
+    Append(Appended),
+    Vote(Voted),
+    Transfer(Result<(), NotTransferred>),
+    /// The snapshot is installed, unless the voter has this later vote.
+    Snapshot(Ballot),
+    /// More parts are to follow.
+    Part,
+    /// The voter is not there: its node has another store, or none.
+    Gone,
+    /// The voter cannot go on.
+    Failed(String),
+}
+
+/// The id of an entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::agreement) struct Position {
+    pub(in crate::agreement) term: u64,
+    pub(in crate::agreement) index: u64,
+}
+
+/// A vote.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::agreement) struct Ballot {
+    pub(in crate::agreement) term: u64,
+    /// Always true.
+    has_candidate: bool,
+    candidate: VoterId,
+    is_committed: bool,
+}
+
+/// The members of a group: one set of voters, two while it changes, and all voters and learners.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct MemberSets {
+    voters: Vec<BTreeSet<VoterId>>,
+    all: BTreeSet<VoterId>,
+}
+
+/// An entry of the log.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct StoredEntry {
+    position: Position,
+    payload: Payload,
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+enum Payload {
+    Blank,
+    Command(Command),
+    Members(MemberSets),
+}
+
+/// The description of a snapshot.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::agreement) struct SnapshotHead {
+    last: Option<Position>,
+    members_since: Option<Position>,
+    members: MemberSets,
+    /// Always empty.
+    id: String,
+}
+
+/// A snapshot on disk.
+#[derive(Serialize, Deserialize)]
+struct StoredSnapshot<'a> {
+    head: SnapshotHead,
+    #[serde(serialize_with = "as_bytes::serialize")]
+    state: &'a [u8],
+}
+
+/// A part of a snapshot. The last one installs it.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::agreement) struct SnapshotPart {
+    pub(in crate::agreement) vote: Ballot,
+    pub(in crate::agreement) head: SnapshotHead,
+    pub(in crate::agreement) offset: u64,
+    #[serde(with = "as_bytes")]
+    pub(in crate::agreement) part: Vec<u8>,
+    pub(in crate::agreement) is_last: bool,
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::agreement) struct Append {
+    pub(in crate::agreement) vote: Ballot,
+    previous: Option<Position>,
+    entries: Vec<StoredEntry>,
+    pub(in crate::agreement) committed: Option<Position>,
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::agreement) enum Appended {
+    All,
+    Upto(Option<Position>),
+    Conflict,
+    HigherVote(Ballot),
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::agreement) struct Candidacy {
+    vote: Ballot,
+    pub(in crate::agreement) last: Option<Position>,
+    /// True if the leader has asked the candidate to succeed it.
+    pub(in crate::agreement) is_transfer: bool,
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::agreement) struct Voted {
+    vote: Ballot,
+    is_granted: bool,
+    last: Option<Position>,
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::agreement) struct Transfer {
+    from: Ballot,
+    to: VoterId,
+    last: Option<Position>,
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::agreement) enum NotTransferred {
+    VoteChanged { expected: Ballot, actual: Ballot },
+    LogNotFlushed { expected: Option<Position>, actual: Option<Position> },
+}
+
+pub(super) fn encode_snapshot(snapshot: &Snapshot) -> Vec<u8> {
+    encode(&StoredSnapshot { head: snapshot.meta.clone().into(), state: &snapshot.snapshot })
+}
+
+pub(super) fn decode_snapshot(bytes: &[u8]) -> io::Result<Snapshot> {
+    let StoredSnapshot { head, state } = decode(bytes)?;
+    Ok(Snapshot { meta: head.into(), snapshot: state.to_vec() })
+}
+
+/// Converts in both directions between a type of this format and one of the library.
+macro_rules! converts {
+    ($ours:ty, $theirs:ty, |$from_theirs:ident| $to_ours:expr, |$from_ours:ident| $to_theirs:expr) => {
+        impl From<$theirs> for $ours {
+            fn from($from_theirs: $theirs) -> Self {
+                $to_ours
+            }
+        }
+
+        impl From<$ours> for $theirs {
+            fn from($from_ours: $ours) -> Self {
+                $to_theirs
+            }
+        }
+    };
+}
+
+fn optional<From: Into<To>, To>(value: Option<From>) -> Option<To> {
+    value.map(Into::into)
+}
+
+converts!(Position, LogId, |id| Self { term: id.leader_id.term, index: id.index }, |position| {
+    Self::new(CommittedLeaderId::new(position.term), position.index)
+});
+
+converts!(
+    Ballot,
+    Vote,
+    |vote| Self {
+        term: vote.leader_id.term,
+        has_candidate: true,
+        candidate: vote.leader_id.voted_for,
+        is_committed: vote.committed,
+    },
+    |ballot| Self { committed: ballot.is_committed, ..Self::new(ballot.term, ballot.candidate) }
+);
+
+converts!(
+    MemberSets,
+    Members,
+    |members| Self {
+        voters: members.get_joint_config().clone(),
+        all: members.nodes().map(|(id, _)| id.clone()).collect(),
+    },
+    |sets| Self::new_with_defaults(sets.voters, sets.all)
+);
+
+converts!(
+    StoredEntry,
+    Entry,
+    |entry| Self {
+        position: entry.log_id.into(),
+        payload: match entry.payload {
+            EntryPayload::Blank => Payload::Blank,
+            EntryPayload::Normal(command) => Payload::Command(command),
+            EntryPayload::Membership(members) => Payload::Members(members.into()),
+        },
+    },
+    |entry| Self {
+        log_id: entry.position.into(),
+        payload: match entry.payload {
+            Payload::Blank => EntryPayload::Blank,
+            Payload::Command(command) => EntryPayload::Normal(command),
+            Payload::Members(members) => EntryPayload::Membership(members.into()),
+        },
+    }
+);
+
+converts!(
+    SnapshotHead,
+    SnapshotMeta,
+    |meta| Self {
+        last: optional(meta.last_log_id),
+        members_since: optional(*meta.last_membership.log_id()),
+        members: meta.last_membership.membership().clone().into(),
+        id: String::new(),
+    },
+    |head| Self {
+        last_log_id: optional(head.last),
+        last_membership: Membership::new(optional(head.members_since), head.members.into()),
+    }
+);
+
+converts!(
+    Append,
+    AppendEntriesRequest<Types>,
+    |request| Self {
+        vote: request.vote.into(),
+        previous: optional(request.prev_log_id),
+        entries: request.entries.into_iter().map(Into::into).collect(),
+        committed: optional(request.leader_commit),
+    },
+    |append| Self {
+        vote: append.vote.into(),
+        prev_log_id: optional(append.previous),
+        entries: append.entries.into_iter().map(Into::into).collect(),
+        leader_commit: optional(append.committed),
+    }
+);
+
+converts!(
+    Appended,
+    AppendEntriesResponse<Types>,
+    |response| match response {
+        AppendEntriesResponse::Success => Self::All,
+        AppendEntriesResponse::PartialSuccess(last) => Self::Upto(optional(last)),
+        AppendEntriesResponse::Conflict => Self::Conflict,
+        AppendEntriesResponse::HigherVote(vote) => Self::HigherVote(vote.into()),
+    },
+    |appended| match appended {
+        Appended::All => Self::Success,
+        Appended::Upto(last) => Self::PartialSuccess(optional(last)),
+        Appended::Conflict => Self::Conflict,
+        Appended::HigherVote(vote) => Self::HigherVote(vote.into()),
+    }
+);
+
+converts!(
+    Candidacy,
+    VoteRequest<Types>,
+    |request| Self {
+        vote: request.vote.into(),
+        last: optional(request.last_log_id),
+        is_transfer: request.leadership_transfer,
+    },
+    |candidacy| Self {
+        vote: candidacy.vote.into(),
+        last_log_id: optional(candidacy.last),
+        leadership_transfer: candidacy.is_transfer,
+    }
+);
+
+converts!(
+    Voted,
+    VoteResponse<Types>,
+    |response| Self {
+        vote: response.vote.into(),
+        is_granted: response.vote_granted,
+        last: optional(response.last_log_id),
+    },
+    |voted| Self {
+        vote: voted.vote.into(),
+        vote_granted: voted.is_granted,
+        last_log_id: optional(voted.last),
+    }
+);
+
+converts!(
+    Transfer,
+    TransferLeaderRequest<Types>,
+    |request| Self {
+        from: request.from_leader().clone().into(),
+        to: request.to_node_id().clone(),
+        last: optional(request.last_log_id().copied()),
+    },
+    |transfer| Self::new(transfer.from.into(), transfer.to, optional(transfer.last))
+);
+
+converts!(
+    NotTransferred,
+    TransferLeaderError<Types>,
+    |error| match error {
+        TransferLeaderError::VoteChanged { expected, actual } =>
+            Self::VoteChanged { expected: expected.into(), actual: actual.into() },
+        TransferLeaderError::LogNotFlushed { expected, actual } =>
+            Self::LogNotFlushed { expected: optional(expected), actual: optional(actual) },
+    },
+    |refusal| match refusal {
+        NotTransferred::VoteChanged { expected, actual } =>
+            Self::VoteChanged { expected: expected.into(), actual: actual.into() },
+        NotTransferred::LogNotFlushed { expected, actual } =>
+            Self::LogNotFlushed { expected: optional(expected), actual: optional(actual) },
+    }
+);

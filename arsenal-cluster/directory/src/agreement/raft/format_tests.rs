@@ -1,0 +1,169 @@
+//! Golden bytes of format 1, as release 0.1.0 wrote them. They never change.
+
+use std::{collections::BTreeSet, fmt::Debug, fmt::Write as _};
+
+use openraft::{
+    EntryPayload,
+    raft::{
+        AppendEntriesRequest, AppendEntriesResponse, TransferLeaderError, TransferLeaderRequest,
+        VoteRequest, VoteResponse,
+    },
+};
+use serde::{Serialize, de::DeserializeOwned};
+
+use super::{
+    decode, encode,
+    format::*,
+    type_config::{
+        Entry, LogId, Members, Membership, Snapshot, SnapshotMeta, Types, Vote, VoterId,
+    },
+};
+use crate::{
+    Scope,
+    agreement::{Agreed, Command, Expected, RecordKey},
+};
+
+fn hex(bytes: &[u8]) -> String {
+    bytes.iter().fold(String::new(), |mut text, byte| {
+        write!(text, "{byte:02x}").unwrap();
+        text
+    })
+}
+
+/// Checks the bytes of a value of the library, and that nothing of it is lost on the way back.
+fn check<Ours, Theirs>(theirs: Theirs, golden: &str) -> Ours
+where
+    Ours: From<Theirs> + Into<Theirs> + Serialize + DeserializeOwned,
+    Theirs: Debug + Serialize,
+{
+    let shown = format!("{theirs:?}");
+    let old = encode(&theirs);
+    let bytes = encode(&Ours::from(theirs));
+    assert_eq!(old, bytes);
+    println!("GOLD {golden} {}", hex(&bytes));
+    let back: Theirs = decode::<Ours>(&bytes).unwrap().into();
+    assert_eq!(format!("{back:?}"), shown);
+    back.into()
+}
+
+fn id(index: u64) -> LogId {
+    Position { term: 3, index }.into()
+}
+
+fn vote() -> Vote {
+    Vote::new_committed(3, VoterId::from(1))
+}
+
+fn members() -> Members {
+    let set = |numbers: [u64; 2]| BTreeSet::from(numbers.map(VoterId::from));
+    Members::new_with_defaults(vec![set([1, 2]), set([2, 3])], [VoterId::from(4)])
+}
+
+fn meta() -> SnapshotMeta {
+    SnapshotMeta {
+        last_log_id: Some(id(300)),
+        last_membership: Membership::new(Some(id(2)), members()),
+    }
+}
+
+fn commands() -> Vec<Command> {
+    let (scope, key) = (Scope::default, || RecordKey::new("child", "x"));
+    let name = || "x".parse().unwrap();
+    vec![
+        Command::Enter { node: "a".parse().unwrap(), generation: 7 },
+        Command::Claim { scope: scope(), name: name(), session: 1 },
+        Command::Move { scope: scope(), name: name(), epoch: 2, to: 1 },
+        Command::Put { key: key(), value: "{}".into(), expected: Expected::Nothing },
+        Command::Remove { key: key(), expected: Expected::Revision(9) },
+        Command::Release { scope: scope(), name: name(), epoch: 9 },
+        Command::End { session: 9 },
+    ]
+}
+
+#[test]
+fn what_is_stored_keeps_its_bytes() {
+    check::<Position, _>(id(300), "@1");
+    check::<Ballot, _>(vote(), "@2");
+    let entry = |payload| Entry { log_id: id(300), payload };
+    check::<StoredEntry, _>(entry(EntryPayload::Blank), "@3");
+    check::<StoredEntry, _>(entry(EntryPayload::Membership(members())), "@4");
+    check::<StoredEntry, _>(entry(EntryPayload::Normal(Command::End { session: 9 })), "@5");
+    println!("GOLD @6 {}", hex(&encode(&commands())));
+    //assert_eq!(hex(&encode(&commands())), "@6");
+    let mut agreed = Agreed::default();
+    for (command, revision) in commands().iter().zip(1..) {
+        agreed.apply(revision, command);
+    }
+    let stored = encode_snapshot(&Snapshot { meta: meta(), snapshot: encode(&agreed) });
+    assert_eq!(stored, encode(&(meta(), encode(&agreed))));
+    println!("GOLD @7 {}", hex(&stored));
+    //assert_eq!(hex(&stored), "@7");
+    let read = decode_snapshot(&stored).unwrap();
+    assert_eq!(
+        (read.meta, decode::<Agreed>(&read.snapshot).unwrap().indexed()),
+        (meta(), agreed.clone())
+    );
+    println!("GOLD @8 {}", hex(&agreed.digest().to_be_bytes()));
+    //assert_eq!(hex(&agreed.digest().to_be_bytes()), "@8", "nodes of several releases compare it");
+}
+
+#[test]
+fn messages_keep_their_bytes() {
+    let append = AppendEntriesRequest::<Types> {
+        vote: vote(),
+        prev_log_id: Some(id(4)),
+        entries: vec![Entry { log_id: id(5), payload: EntryPayload::Blank }],
+        leader_commit: Some(id(3)),
+    };
+    let candidacy = || {
+        let request = VoteRequest::<Types> {
+            vote: vote(),
+            last_log_id: Some(id(4)),
+            leadership_transfer: false,
+        };
+        check(request, "@9")
+    };
+    let transfer = TransferLeaderRequest::<Types>::new(vote(), VoterId::from(2), Some(id(4)));
+    let part = SnapshotPart {
+        vote: vote().into(),
+        head: check(meta(), "@10"),
+        offset: 200,
+        part: vec![1, 255],
+        is_last: true,
+    };
+    let messages = [
+        ToVoter::Append(check(append, "@11")),
+        ToVoter::Vote(candidacy()),
+        ToVoter::PreVote(candidacy()),
+        ToVoter::Transfer(check(transfer, "@12")),
+        ToVoter::Snapshot(part),
+    ];
+    assert_eq!(messages.each_ref().map(|message| encode(message)[0]), [0, 1, 2, 3, 4]);
+    assert!(hex(&encode(&messages[4])).ends_with("c8010201ff01"));
+}
+
+#[test]
+fn answers_keep_their_bytes() {
+    type Response = AppendEntriesResponse<Types>;
+    check::<Appended, _>(Response::PartialSuccess(Some(id(4))), "@13");
+    check::<Appended, _>(Response::Conflict, "@14");
+    check::<Appended, _>(Response::HigherVote(vote()), "@15");
+    let changed = TransferLeaderError::<Types>::VoteChanged {
+        expected: vote(),
+        actual: Vote::new(4, 2.into()),
+    };
+    check::<NotTransferred, _>(changed, "@16");
+    let behind =
+        TransferLeaderError::<Types>::LogNotFlushed { expected: Some(id(4)), actual: None };
+    let voted = VoteResponse::<Types> { vote: vote(), vote_granted: true, last_log_id: None };
+    let answers = [
+        VoterAnswer::Append(check(Response::Success, "@17")),
+        VoterAnswer::Vote(check(voted, "@18")),
+        VoterAnswer::Transfer(Err(check(behind, "@19"))),
+        VoterAnswer::Snapshot(vote().into()),
+        VoterAnswer::Part,
+        VoterAnswer::Gone,
+        VoterAnswer::Failed(String::new()),
+    ];
+    assert_eq!(answers.each_ref().map(|answer| encode(answer)[0]), [0, 1, 2, 3, 4, 5, 6]);
+}

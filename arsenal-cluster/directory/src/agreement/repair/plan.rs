@@ -1,0 +1,184 @@
+//! The differences between copies, and the commands that remove them. Pure.
+
+use std::collections::BTreeSet;
+
+use arsenal_core::name::NodeName;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::held::{HELD, HeldRecord};
+use crate::agreement::{
+    command::{Command, Expected, RecordKey, Session},
+    log_facts,
+    state::{Agreed, Record},
+};
+
+/// Maximum number of differing records that an answer lists.
+const LISTED_MAX: usize = 1_000;
+
+/// The differences between the copies of the voters.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct Repair {
+    /// True if the copies were made equal, false for a preview.
+    pub is_applied: bool,
+    /// The voters that were compared, the leader first.
+    pub voters: Vec<NodeName>,
+    /// Number of records that are missing somewhere or differ.
+    pub differing: usize,
+    /// These records, at most 1,000.
+    pub records: Vec<DifferingRecord>,
+    /// Nodes whose strict names the copies disagree about. Their strict children start again, without their state.
+    pub restarted: Vec<NodeName>,
+}
+
+/// A record that is not the same on all voters.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct DifferingRecord {
+    /// The kind of record.
+    pub kind: String,
+    /// Its name within its kind.
+    pub name: String,
+    /// The voters that lack it. If there are any, it is removed and held back.
+    pub missing_on: Vec<NodeName>,
+    /// The voters that have another value than the first one that has any. Their values are held back.
+    pub different_on: Vec<NodeName>,
+}
+
+/// The steps of a repair, in their order.
+#[derive(Debug, Default)]
+pub(super) struct Plan {
+    pub(super) repair: Repair,
+    /// The commands that hold versions back.
+    pub(super) holds: Vec<Command>,
+    /// The commands that make the records equal.
+    pub(super) fixes: Vec<Command>,
+    /// The sessions to end.
+    pub(super) sessions: BTreeSet<Session>,
+}
+
+/// Returns the plan for copies at one revision. That of the leader is the first.
+pub(super) fn plan(copies: &[(NodeName, Agreed)]) -> Plan {
+    let mut plan = Plan::default();
+    plan.repair.voters = copies.iter().map(|(node, _)| node.clone()).collect();
+    let states = || copies.iter().map(|(_, copy)| copy);
+    let keys: BTreeSet<&RecordKey> = states().flat_map(|copy| copy.all_records().keys()).collect();
+    for key in keys {
+        if !are_equal(states().map(|copy| copy.record(key))) {
+            let versions: Vec<_> =
+                copies.iter().map(|(node, copy)| (node, copy.record(key))).collect();
+            plan.equalise(key, &versions);
+        }
+    }
+    let mut restarted = BTreeSet::new();
+    for (session, of) in states().flat_map(Agreed::sessions) {
+        let parts = states().map(|copy| {
+            let names = copy.owned_by(*session).map(|of| (of, copy.owner(&of.0, &of.1)));
+            (copy.session(*session), names.collect::<Vec<_>>())
+        });
+        if !are_equal(parts) {
+            plan.sessions.insert(*session);
+            restarted.insert(of.node.clone());
+        }
+    }
+    plan.repair.restarted = restarted.into_iter().collect();
+    plan
+}
+
+fn are_equal<T: PartialEq>(mut all: impl Iterator<Item = T>) -> bool {
+    all.next().is_none_or(|first| all.all(|other| other == first))
+}
+
+impl Plan {
+    fn equalise(&mut self, key: &RecordKey, versions: &[(&NodeName, Option<&Record>)]) {
+        let values = || versions.iter().filter_map(|(_, record)| Some(&*(*record)?.value));
+        let Some(first) = values().next() else { return };
+        let nodes = |is_of: &dyn Fn(Option<&Record>) -> bool| -> Vec<NodeName> {
+            versions.iter().filter(|(_, it)| is_of(*it)).map(|(node, _)| (*node).clone()).collect()
+        };
+        let missing_on = nodes(&|record| record.is_none());
+        let different_on = nodes(&|record| record.is_some_and(|record| *record.value != *first));
+        // Nobody deletes the records of the log on purpose, and what is held back stays so.
+        let is_own = [log_facts::KIND, HELD].contains(&&*key.kind);
+        let stays = is_own || missing_on.is_empty();
+        let expected = Expected::Anything;
+        self.fixes.push(if stays {
+            Command::Put { key: key.clone(), value: first.into(), expected }
+        } else {
+            Command::Remove { key: key.clone(), expected }
+        });
+        let held: BTreeSet<&str> = values().filter(|value| !stays || *value != first).collect();
+        if is_own || held.is_empty() {
+            return;
+        }
+        self.holds.extend(held.into_iter().map(|value| HeldRecord::of(key.clone(), value).hold()));
+        self.repair.differing += 1;
+        if self.repair.records.len() < LISTED_MAX {
+            let (kind, name) = (key.kind.to_string(), key.name.to_string());
+            self.repair.records.push(DifferingRecord { kind, name, missing_on, different_on });
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use rand::{RngExt as _, SeedableRng as _, rngs::SmallRng};
+
+    use super::*;
+    use crate::Scope;
+
+    fn random_command(random: &mut SmallRng, revision: u64) -> Command {
+        let key = RecordKey::new("child", &format!("c:{}", random.random_range(0..6)));
+        let (scope, name) = (Scope::default(), key.name.replace(':', "").parse().unwrap());
+        let (earlier, value) = (random.random_range(0..revision), revision.to_string().into());
+        match random.random_range(0..8) {
+            0 => Command::Enter { node: "a".parse().unwrap(), generation: revision },
+            1 => Command::End { session: earlier },
+            2 | 3 => Command::Claim { scope, name, session: earlier },
+            4 => Command::Remove { key, expected: Expected::Anything },
+            5 => Command::Put { key, value, expected: Expected::Anything },
+            _ => Command::Put { key, value, expected: Expected::Nothing },
+        }
+    }
+
+    #[test]
+    fn copies_become_equal_and_no_value_is_lost() {
+        let mut repaired = 0;
+        for seed in 0..300 {
+            let mut random = SmallRng::seed_from_u64(seed);
+            let mut copies = ["a", "b", "c"].map(|node| (node.parse().unwrap(), Agreed::default()));
+            for revision in 1..30 {
+                let usual = random_command(&mut random, revision);
+                for (_, copy) in &mut copies {
+                    let other =
+                        random.random_bool(0.05).then(|| random_command(&mut random, revision));
+                    copy.apply(revision, other.as_ref().unwrap_or(&usual));
+                }
+            }
+            let before = copies.clone();
+            let digests =
+                |copies: &[(NodeName, Agreed)]| are_equal(copies.iter().map(|it| it.1.digest()));
+            assert_eq!(digests(&before), are_equal(before.iter().map(|it| &it.1)), "seed {seed}");
+            let Plan { repair, holds, fixes, sessions } = plan(&copies);
+            let ends = sessions.into_iter().map(|session| Command::End { session });
+            for (command, revision) in holds.into_iter().chain(fixes).chain(ends).zip(100..) {
+                for (_, copy) in &mut copies {
+                    copy.apply(revision, &command);
+                }
+            }
+            assert!(are_equal(copies.iter().map(|it| &it.1)) && digests(&copies), "seed {seed}");
+            let after = &copies[0].1;
+            assert_eq!(after.clone().indexed().digest(), after.digest(), "seed {seed}");
+            for (key, Record { value, .. }) in before.iter().flat_map(|it| it.1.all_records()) {
+                let is_held = after.held_after("").any(|it| it.key == *key && it.value == *value);
+                let is_live = after.record(key).is_some_and(|record| record.value == *value);
+                assert_ne!(is_held, is_live, "seed {seed}: {key:?}");
+                let was_everywhere = before.iter().all(|it| it.1.record(key).is_some());
+                assert_eq!(after.record(key).is_some(), was_everywhere, "seed {seed}: {key:?}");
+            }
+            repaired += repair.differing;
+        }
+        assert!(repaired > 100, "only {repaired} records differed");
+    }
+}
