@@ -10,6 +10,9 @@ use crate::{
 /// Refuses an operation that needs the majority if this node is not certain to be part of it. The
 /// operation did not run. The error contains the quorum.
 pub fn admit(spec: &OperationSpec, quorum: &Quorum) -> Result<(), OperationError> {
+    if spec.is_decided_by_voters && quorum.verdict == Verdict::Unstable {
+        return Ok(());
+    }
     match (spec.partition, reason(quorum.verdict)) {
         (Partition::Any, _) | (Partition::Majority, None) => Ok(()),
         (Partition::Majority, Some(_)) if Defect::NoGate.is_present() => Ok(()),

@@ -49,6 +49,7 @@ pub(crate) fn operation(name: &'static str, method: Method, path: &'static str) 
         target: Target::Here,
         require: Require::Any,
         partition: Partition::Any,
+        is_decided_by_voters: false,
         access: if method == Method::Get { Access::Read } else { Access::Operate },
         timeout: TIMEOUT_DEFAULT,
         status: 200,

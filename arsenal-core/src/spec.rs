@@ -41,6 +41,9 @@ pub struct OperationSpec {
     pub require: Require,
     /// The quorum verdicts with which the operation may run.
     pub partition: Partition,
+    /// Set if the voters decide on the change (`partition = voters`). They cannot do so on two sides, so the operation
+    /// need not wait until the majority is stable.
+    pub is_decided_by_voters: bool,
     /// The role that a caller needs.
     pub access: Access,
     /// The time limit; for a stream, that of its start.

@@ -45,7 +45,7 @@ use runtime_crate::RuntimeCrate;
 /// | `target = here \| any \| node(ARG) \| owner(ARG) \| all_nodes` | the nodes that it runs on | `here` |
 /// | `gather = FN` | combines the answers of all nodes, `fn(Vec<NodeAnswer<T>>) -> U` | an answer for each node; pages are merged |
 /// | `require = any \| majority \| all` | the number of nodes that must answer | `any` |
-/// | `partition = any \| majority` | the side of a network partition that it runs on | `majority` if it changes something on all nodes, else `any` |
+/// | `partition = any \| majority \| voters` | the side of a network partition that it runs on | `majority` if it changes something on all nodes, else `any` |
 /// | `access = read \| operate \| admin` | the role that a caller needs | `read` for GET, else `operate` |
 /// | `timeout = "2s"` | the time limit, after which the function is dropped at its next `.await` (`ms`, `s`, `m`) | `5s` |
 /// | `body_limit = "64KiB"` | maximum size of the body (`B`, `KiB`, `MiB`) | `1MiB` |

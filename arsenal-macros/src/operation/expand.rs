@@ -226,6 +226,7 @@ fn spec(operation: &Operation, gather: &TokenStream, rehearse: &TokenStream) -> 
     let target = operation.target.tokens(&operation.parameters);
     let (require, partition, access) =
         (own(operation.require), own(operation.partition), own(operation.access));
+    let is_decided_by_voters = operation.is_decided_by_voters;
     let requirements = (0..operation.states.len()).map(|index| {
         let marker = state_marker(index);
         quote! {
@@ -247,6 +248,7 @@ fn spec(operation: &Operation, gather: &TokenStream, rehearse: &TokenStream) -> 
             target: #target,
             require: __arsenal::Require::#require,
             partition: __arsenal::Partition::#partition,
+            is_decided_by_voters: #is_decided_by_voters,
             access: __arsenal::Access::#access,
             timeout: __arsenal::Duration::from_millis(#timeout_ms),
             status: #status,

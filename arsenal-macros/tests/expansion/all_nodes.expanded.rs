@@ -83,6 +83,7 @@ const _: () = {
         },
         require: __arsenal::Require::Majority,
         partition: __arsenal::Partition::Majority,
+        is_decided_by_voters: false,
         access: __arsenal::Access::Operate,
         timeout: __arsenal::Duration::from_millis(5000u64),
         status: 200u16,

@@ -201,6 +201,7 @@ const _: () = {
         },
         require: __arsenal::Require::Any,
         partition: __arsenal::Partition::Any,
+        is_decided_by_voters: false,
         access: __arsenal::Access::Admin,
         timeout: __arsenal::Duration::from_millis(2000u64),
         status: 201u16,

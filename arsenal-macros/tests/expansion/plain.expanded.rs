@@ -51,6 +51,7 @@ const _: () = {
         target: __arsenal::Target::Here,
         require: __arsenal::Require::Any,
         partition: __arsenal::Partition::Any,
+        is_decided_by_voters: false,
         access: __arsenal::Access::Read,
         timeout: __arsenal::Duration::from_millis(5000u64),
         status: 200u16,

@@ -27,7 +27,7 @@ const RANGES_MAX: usize = 50_000;
     "/api/v1/cluster/nodes/{node}/sandbox-shares",
     tag = "sandbox",
     target = node(node),
-    partition = majority,
+    partition = voters,
     status = 201,
     timeout = "30s",
     internal

@@ -36,7 +36,7 @@ pub async fn inspect_owned(
     "/api/v1/cluster/nodes/{node}/sandboxes/{sandbox}",
     tag = "sandbox",
     target = node(node),
-    partition = majority,
+    partition = voters,
     timeout = "30s",
     internal
 )]

@@ -10,7 +10,7 @@ use super::parse_id;
     post,
     "/api/v1/cluster/sandboxes/{id}/clone",
     tag = "sandbox",
-    partition = majority,
+    partition = voters,
     status = 201,
     timeout = "30s",
     idempotent

@@ -14,7 +14,7 @@ use arsenal_core::prelude::*;
     post,
     "/api/v1/cluster/sandboxes",
     tag = "sandbox",
-    partition = majority,
+    partition = voters,
     status = 201,
     timeout = "30s",
     rehearse = rehearse_create,

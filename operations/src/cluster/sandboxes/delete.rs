@@ -23,7 +23,7 @@ use super::parse_id;
     delete,
     "/api/v1/cluster/sandboxes/{id}",
     tag = "sandbox",
-    partition = majority,
+    partition = voters,
     timeout = "30s"
 )]
 pub async fn delete_sandbox(

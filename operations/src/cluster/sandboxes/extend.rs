@@ -10,7 +10,7 @@ use super::parse_id;
     post,
     "/api/v1/cluster/sandboxes/{id}/extend",
     tag = "sandbox",
-    partition = majority,
+    partition = voters,
     timeout = "30s",
     idempotent
 )]

@@ -13,7 +13,7 @@ use super::parse_id;
     post,
     "/api/v1/cluster/sandboxes/{id}/migrate",
     tag = "sandbox",
-    partition = majority,
+    partition = voters,
     timeout = "30s",
     idempotent
 )]

@@ -13,7 +13,7 @@ use super::parse_id;
     post,
     "/api/v1/cluster/sandboxes/{id}/reload",
     tag = "sandbox",
-    partition = majority,
+    partition = voters,
     timeout = "60s",
     idempotent
 )]

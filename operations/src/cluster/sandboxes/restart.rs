@@ -12,7 +12,7 @@ use super::parse_id;
     post,
     "/api/v1/cluster/sandboxes/{id}/restart",
     tag = "sandbox",
-    partition = majority,
+    partition = voters,
     timeout = "30s",
     idempotent
 )]

@@ -10,7 +10,7 @@ use arsenal_core::{error::Violation, prelude::*};
     post,
     "/api/v1/health/silences",
     tag = "silence",
-    partition = majority,
+    partition = voters,
     status = 201,
     timeout = "10s",
     idempotent

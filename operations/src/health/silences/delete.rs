@@ -8,7 +8,7 @@ use arsenal_core::prelude::*;
     delete,
     "/api/v1/health/silences/{silence}",
     tag = "silence",
-    partition = majority,
+    partition = voters,
     timeout = "10s",
     idempotent
 )]

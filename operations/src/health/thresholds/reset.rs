@@ -12,7 +12,7 @@ use arsenal_core::prelude::*;
     "/api/v1/health/thresholds/{name}",
     tag = "threshold",
     access = admin,
-    partition = majority,
+    partition = voters,
     timeout = "10s",
     idempotent
 )]
