@@ -34,6 +34,7 @@ pub mod supervisor;
 #[cfg(test)]
 #[path = "../actors/src/test_log.rs"]
 mod test_log;
+pub mod voters;
 
 pub use arsenal_actors::{blueprint, blueprint_catalogue, child_start, instrument, trace};
 pub use arsenal_core::clock::WallClock;

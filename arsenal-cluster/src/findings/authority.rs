@@ -6,7 +6,7 @@ use arsenal_core::{
 };
 
 use super::{
-    ClusterFacts, Finding, FindingCode, FindingLevel, next,
+    ClusterFacts, Finding, FindingCode, FindingLevel, next, voters,
     wording::{list, sentence},
 };
 
@@ -15,9 +15,7 @@ pub(super) fn detect(facts: &ClusterFacts) -> Vec<Finding> {
     let found = match quorum.verdict {
         Verdict::SplitBrain => split_brain(quorum),
         Verdict::Minority => minority(quorum),
-        Verdict::Solo | Verdict::Whole | Verdict::Majority if facts.has_no_leader => {
-            return vec![no_leader(quorum)];
-        }
+        Verdict::Majority if voters::have_no_leader(facts) => return Vec::new(),
         Verdict::Majority => return voters_left(facts).into_iter().collect(),
         Verdict::Solo | Verdict::Forming | Verdict::Whole | Verdict::Unstable => return Vec::new(),
     };
@@ -38,21 +36,6 @@ fn split_brain(quorum: &Quorum) -> Finding {
         ),
         next: vec![next::show_partitions(), next::plan_voters(&quorum.expected)],
         ..Finding::new(FindingCode::SplitBrain, FindingLevel::Critical, "")
-    }
-}
-
-fn no_leader(quorum: &Quorum) -> Finding {
-    Finding {
-        summary: String::from("The voters have no leader"),
-        nodes: quorum.expected.iter().cloned().collect(),
-        evidence: String::from("They reach each other, but have decided on nothing for seconds."),
-        meaning: String::from("Strict names, children and sandboxes cannot change."),
-        advice: String::from(
-            "If most voters have lost their data directories, choose them again: the newest copy \
-             that is left is kept. Otherwise, their logs say why they cannot write.",
-        ),
-        next: vec![next::plan_voters(&quorum.expected), next::show_partitions()],
-        ..Finding::new(FindingCode::NoLeader, FindingLevel::Critical, "")
     }
 }
 

@@ -59,7 +59,7 @@ impl NodeRuntime {
             shares: BTreeMap::new(),
             faults: Vec::new(),
             missing_children: self.missing_children(),
-            has_no_leader: self.directory().agreement().is_stuck(),
+            has_no_leader: self.has_no_leader(),
             asked_between_ms: None,
             clock_skew_ms: self.thresholds().get(ThresholdName::ClockSkewMs),
         }

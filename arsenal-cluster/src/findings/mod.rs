@@ -8,6 +8,7 @@
 
 mod authority;
 mod children;
+mod copies;
 mod deadlock;
 mod detector;
 mod disks;
@@ -26,6 +27,7 @@ mod peers;
 mod processes;
 mod purpose;
 mod readable;
+mod records;
 mod sandboxes;
 mod share;
 mod sides;
@@ -36,6 +38,7 @@ mod time;
 mod tools;
 mod trees;
 mod verdict;
+mod voters;
 mod wording;
 
 #[doc(hidden)]
@@ -51,8 +54,11 @@ pub use verdict::{ClusterHealth, HealthReason, HealthVerdict};
 type Detector = fn(&ClusterFacts) -> Vec<Finding>;
 
 /// All detectors; the order does not matter.
-const DETECTORS: [Detector; 18] = [
+const DETECTORS: [Detector; 21] = [
     authority::detect,
+    voters::detect,
+    copies::detect,
+    records::detect,
     sides::detect,
     nodes::detect,
     links::detect,

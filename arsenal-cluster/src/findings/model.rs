@@ -94,6 +94,12 @@ pub enum FindingCode {
     Minority,
     /// The voters reach each other, but have no leader.
     NoLeader,
+    /// The voters have a leader, but it cannot commit.
+    LeaderStalled,
+    /// Nodes lose their leases, because the round trips to voters are too long.
+    VotersTooFar,
+    /// The copies of what the voters decided are not equal.
+    CopiesDiffer,
     /// The nodes form groups that do not reach each other.
     Partition,
     /// A node does not answer, and no other node reaches it.
@@ -110,6 +116,12 @@ pub enum FindingCode {
     GossipFailing,
     /// A node cannot write to its data directory.
     StoreFailing,
+    /// A node does not get the decisions of the voters.
+    VoterBehind,
+    /// A record of the voters cannot be read.
+    RecordUnreadable,
+    /// A repair has held records back, which wait for an operator.
+    RecordsHeld,
     /// A component of a node failed too often and stays down.
     ToolFailed,
     /// A node runs out of memory.
@@ -205,6 +217,12 @@ impl FindingCode {
             Self::SplitBrain => "split_brain",
             Self::Minority => "minority",
             Self::NoLeader => "no_leader",
+            Self::LeaderStalled => "leader_stalled",
+            Self::VotersTooFar => "voters_too_far",
+            Self::CopiesDiffer => "copies_differ",
+            Self::VoterBehind => "voter_behind",
+            Self::RecordUnreadable => "record_unreadable",
+            Self::RecordsHeld => "records_held",
             Self::VoterMissing => "voter_missing",
             Self::Partition => "partition",
             Self::NodeDown => "node_down",

@@ -137,6 +137,24 @@ pub(super) fn plan_voters(voters: &BTreeSet<NodeName>) -> NextOperation {
     NextOperation::new(label, "cluster.resolve_partition", "POST", path, Some(body))
 }
 
+pub(super) fn plan_repair() -> NextOperation {
+    let path = "/cluster/voters/repair";
+    NextOperation::new("Preview the repair", "voter.repair", "POST", path, Some(Map::new()))
+}
+
+pub(super) fn list_held_records() -> NextOperation {
+    NextOperation::get("Show the records", "voter.list_held", "/cluster/voters/held")
+}
+
+pub(super) fn delete_record(kind: &str, name: &str) -> NextOperation {
+    let path = &format!("/supervisor/records?kind={}&name={}", encoded(kind), encoded(name));
+    NextOperation::new("Delete the record", "supervisor.delete_record", "DELETE", path, None)
+}
+
+pub(super) fn show_round_trips() -> NextOperation {
+    NextOperation::get("Show the round trips", "cluster.topology", "/cluster/topology")
+}
+
 pub(super) fn show_sandbox(sandbox: &SandboxId) -> NextOperation {
     let path = &format!("/cluster/sandboxes/{sandbox}");
     NextOperation::get("Show the sandbox", "sandbox.inspect", path)

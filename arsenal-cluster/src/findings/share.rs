@@ -24,6 +24,7 @@ use crate::{
     process::{ProcessName, ProcessTroubles, WaitingProcess},
     sandbox::{Sandbox, SandboxState, ShareState},
     supervisor::TroubledChild,
+    voters::CopyReport,
 };
 
 /// Maximum number of lost shares that a node reports, and of orphaned ones.
@@ -71,6 +72,9 @@ pub struct NodeShare {
     /// Problems that the detectors of the program found.
     #[serde(default, deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]
     pub own: Vec<Problem>,
+    /// The copy that the node has of what the voters decided.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub copy: Option<CopyReport>,
 }
 
 /// A share of a sandbox that ended with its node.
@@ -118,6 +122,7 @@ pub async fn share(context: &NodeContext) -> Result<NodeShare, OperationError> {
         nameless: runtime.nameless_processes(),
         orphans: orphans(runtime),
         own,
+        copy: Some(runtime.copy_report()),
     };
     runtime.set_trouble(!share.is_calm());
     Ok(share)
@@ -131,6 +136,7 @@ impl NodeShare {
             && self.failed_tools.is_empty()
             && self.own.is_empty()
             && self.disk_error.is_none()
+            && self.copy.as_ref().is_none_or(CopyReport::is_calm)
             && self.measured.is_calm()
     }
 }

@@ -53,7 +53,14 @@ pub struct HealthReason {
 impl Finding {
     /// Returns true if the cluster as a whole does not work.
     const fn is_of_whole(&self) -> bool {
-        matches!(self.code, FindingCode::SplitBrain | FindingCode::Minority | FindingCode::NoLeader)
+        matches!(
+            self.code,
+            FindingCode::SplitBrain
+                | FindingCode::Minority
+                | FindingCode::NoLeader
+                | FindingCode::LeaderStalled
+                | FindingCode::CopiesDiffer
+        )
     }
 
     /// Returns true if the nodes that it names do not work as a whole.
@@ -63,6 +70,7 @@ impl Finding {
             FindingCode::NodeDown
                 | FindingCode::NodeCutOff
                 | FindingCode::StoreFailing
+                | FindingCode::VoterBehind
                 | FindingCode::MemoryShort
                 | FindingCode::FilesShort
                 | FindingCode::DiskShort

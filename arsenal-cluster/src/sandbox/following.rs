@@ -357,7 +357,7 @@ impl NodeRuntime {
     }
 
     /// True if a member runs a release whose nodes do not follow the records of sandboxes.
-    pub(super) fn has_earlier_release(&self) -> bool {
+    pub(crate) fn has_earlier_release(&self) -> bool {
         let members = self.members();
         let mut facts = members.others().values().filter_map(|state| state.facts.as_ref());
         facts.any(|(facts, _)| !facts.node.follows_sandboxes)

@@ -22,6 +22,7 @@ mod children;
 mod eras;
 mod names;
 mod strict;
+mod voters;
 
 use std::{
     sync::Arc,

@@ -17,3 +17,4 @@ pub mod sandboxes;
 pub mod status;
 pub mod supervision_trees;
 pub mod topology;
+pub mod voters;

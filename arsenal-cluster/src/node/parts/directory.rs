@@ -28,7 +28,7 @@ use crate::{
     membership::Electorate,
     network::PeerId,
     node::{NodeRuntime, direct::DirectRoom, nameless::Nameless, registering::StrictNames},
-    process::{ClusterNames, NameListener, ProcessName},
+    process::{ClusterNames, Health, NameListener, ProcessName},
 };
 
 /// The directory of a node.
@@ -75,6 +75,13 @@ impl Component for DirectoryPart {
         let directory = self.directory.run(self.host(&node.runtime));
         join(directory, node.runtime.guard_strict_names()).await;
         Ok(())
+    }
+
+    fn health(&self) -> Health {
+        let error = self.directory.agreement().store_error();
+        error.map_or_else(Health::ok, |why| {
+            Health::critical(format!("this node cannot vote: {why}"))
+        })
     }
 
     fn is_urgent(&self) -> bool {
@@ -181,6 +188,21 @@ impl NodeRuntime {
         self.directory().agreement().decide(&*host, command, time).await
     }
 
+    /// Returns what the nodes that answer, and use the same list of voters, have told about their stores.
+    pub(crate) fn voter_cards(&self) -> BTreeMap<NodeName, VoterCard> {
+        let members = self.members();
+        let list = members.electorate();
+        let answering = members.others().iter().filter(|(_, state)| state.path.is_some());
+        let cards = answering.filter_map(|(node, state)| {
+            let (facts, _) = state.facts.as_ref()?;
+            let has_list =
+                facts.electorate.version == list.version && facts.electorate.voters == list.voters;
+            let told = facts.directory.as_deref().filter(|_| has_list)?;
+            Some((node.clone(), Told::read(told)?.voter?))
+        });
+        cards.collect()
+    }
+
     /// Hides the names of nodes that do not answer, and forgets those of nodes that have left or started anew.
     pub(in crate::node) fn show_names(&self) {
         self.directory().names().see(|peer| {
@@ -259,18 +281,7 @@ impl Host for RuntimeHost {
     }
 
     fn voter_cards(&self) -> BTreeMap<NodeName, VoterCard> {
-        let Some(runtime) = self.runtime() else { return BTreeMap::new() };
-        let members = runtime.members();
-        let list = members.electorate();
-        let answering = members.others().iter().filter(|(_, state)| state.path.is_some());
-        let cards = answering.filter_map(|(node, state)| {
-            let (facts, _) = state.facts.as_ref()?;
-            let has_list =
-                facts.electorate.version == list.version && facts.electorate.voters == list.voters;
-            let told = facts.directory.as_deref().filter(|_| has_list)?;
-            Some((node.clone(), Told::read(told)?.voter?))
-        });
-        cards.collect()
+        self.runtime().map(|runtime| runtime.voter_cards()).unwrap_or_default()
     }
 
     fn changes(&self) -> watch::Receiver<()> {

@@ -1,0 +1,82 @@
+//! `/api/v1/cluster/voters/held`
+
+use arsenal_cluster::{
+    node::RuntimeExt as _,
+    voters::{HeldChoice, HeldOutcome, HeldRow},
+};
+use arsenal_core::{error::Violation, prelude::*};
+
+/// Lists the records that a repair has held back.
+#[operation(get, "/api/v1/cluster/voters/held", name = "voter.list_held", access = admin)]
+pub async fn list_held(
+    context: NodeContext,
+    /// Maximum number of rows.
+    #[param(range(min = 1, max = 1000), default = 100)]
+    limit: u32,
+    /// The `next_cursor` of the previous page.
+    cursor: Option<Cursor>,
+) -> Result<Page<HeldRow>, OperationError> {
+    let limit = usize::try_from(limit).unwrap_or(usize::MAX);
+    let after = cursor.as_ref().map_or("", Cursor::as_str);
+    let rows = context.runtime()?.held_records(after, limit.saturating_add(1));
+    Ok(Page::take(rows, limit, |row| Cursor::new(row.id.clone())))
+}
+
+/// Puts records that a repair has held back into effect.
+///
+/// They are checked like those of a backup. If another version of a record is in effect, it stays held back, unless
+/// `replace` is set.
+#[operation(
+    post,
+    "/api/v1/cluster/voters/held/keep",
+    name = "voter.keep_held",
+    access = admin,
+    partition = voters,
+    timeout = "60s"
+)]
+pub async fn keep_held(
+    context: NodeContext,
+    /// The ids of the records.
+    #[param(length(min = 1, max = 1000))]
+    ids: Option<Vec<String>>,
+    /// All records that are held back.
+    #[param(default = false)]
+    all: bool,
+    /// Replaces the versions that are in effect.
+    #[param(default = false)]
+    replace: bool,
+) -> Result<HeldOutcome, OperationError> {
+    context.runtime()?.keep_held(&choice(ids, all)?, replace, context.time_left()).await
+}
+
+/// Forgets records that a repair has held back, for good.
+#[operation(
+    post,
+    "/api/v1/cluster/voters/held/drop",
+    name = "voter.drop_held",
+    access = admin,
+    partition = voters,
+    timeout = "60s"
+)]
+pub async fn drop_held(
+    context: NodeContext,
+    /// The ids of the records.
+    #[param(length(min = 1, max = 1000))]
+    ids: Option<Vec<String>>,
+    /// All records that are held back.
+    #[param(default = false)]
+    all: bool,
+) -> Result<HeldOutcome, OperationError> {
+    context.runtime()?.drop_held(&choice(ids, all)?, context.time_left()).await
+}
+
+fn choice(ids: Option<Vec<String>>, all: bool) -> Result<HeldChoice, OperationError> {
+    match (ids, all) {
+        (Some(ids), false) => Ok(HeldChoice::Ids(ids.into_iter().collect())),
+        (None, true) => Ok(HeldChoice::All),
+        (Some(_), true) | (None, false) => {
+            let message = "give either `ids` or `all`";
+            Err(OperationError::invalid_input([Violation::of_body("ids", message)]))
+        }
+    }
+}

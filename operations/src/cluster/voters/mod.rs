@@ -1,0 +1,4 @@
+//! `/api/v1/cluster/voters/…`
+
+pub mod held;
+pub mod repair;
