@@ -62,6 +62,12 @@ impl WallClock {
         Self { later: Some(&OF_MACHINE), ..Self::set(to) }
     }
 
+    /// Creates a clock that follows no machine, and that [`compare`](Self::compare) can set. For tests: its few bytes
+    /// are never freed.
+    pub fn adjustable(to: SystemTime) -> Self {
+        Self { later: Some(Box::leak(Box::default())), ..Self::set(to) }
+    }
+
     /// Sets the clock again if the machine's clock shows a different time.
     pub fn compare(&self, machine: SystemTime) {
         let now = Instant::now();

@@ -6,11 +6,12 @@ use std::{
     net::SocketAddr,
     path::PathBuf,
     sync::Arc,
+    time::SystemTime,
 };
 
 use arsenal_core::{
-    context::Services, hooks::Hooks, membership::Mode, name::NodeName, registry::Registry,
-    spec::Version, telemetry::MetricsSource,
+    clock::WallClock, context::Services, hooks::Hooks, membership::Mode, name::NodeName,
+    registry::Registry, spec::Version, telemetry::MetricsSource,
 };
 
 use arsenal_directory::agreement::Storage;
@@ -40,6 +41,8 @@ pub struct NodeBuilder {
     pub(super) is_observer: bool,
     pub(super) zone: Option<Zone>,
     pub(super) allows_faults: bool,
+    /// Creates the clock of a simulated node.
+    pub(super) simulated_clock: fn(SystemTime) -> WallClock,
     pub(super) mode: Mode,
     pub(super) uptime: Option<Uptime>,
     pub(super) states: Vec<StateFactory>,
@@ -78,6 +81,7 @@ impl NodeBuilder {
             is_observer: false,
             zone: None,
             allows_faults: false,
+            simulated_clock: WallClock::set,
             mode: Mode::Cluster,
             uptime: None,
             states: Vec::new(),
@@ -108,6 +112,13 @@ impl NodeBuilder {
     #[must_use]
     pub fn api_version(mut self, version: Version) -> Self {
         self.registry = self.registry.with_api_version(version);
+        self
+    }
+
+    /// Lets a test set the clock of a simulated node while it runs, with [`WallClock::compare`].
+    #[must_use]
+    pub fn adjustable_clock(mut self) -> Self {
+        self.simulated_clock = WallClock::adjustable;
         self
     }
 

@@ -153,8 +153,11 @@ impl NodeBuilder {
         let me = network.me().clone();
         let read_at = Reading::of(uptime);
         let started_at = read_at.instant();
-        let clock =
-            if self.is_simulated() { WallClock::set(now) } else { WallClock::of_machine(now) };
+        let clock = if self.is_simulated() {
+            (self.simulated_clock)(now)
+        } else {
+            WallClock::of_machine(now)
+        };
         let members = self.first_members(&me, started_at);
         let (is_simulated, store) = (self.is_simulated(), std::mem::take(&mut self.voter_store));
         let mut strategies = std::mem::take(&mut self.strategies);

@@ -5,7 +5,8 @@
 //! invariants of every run.
 //!
 //! ```sh
-//! cargo test -p arsenal-tests --test seeds                        # 300 seeds
+//! cargo test -p arsenal-tests --test seeds                        # a fifth of the seeds
+//! ARSENAL_SEEDS=all cargo test -p arsenal-tests --test seeds
 //! ARSENAL_SEEDS=1000..2000 cargo test -p arsenal-tests --test seeds every_seed_holds -- --nocapture
 //! ARSENAL_SEED=7 cargo test -p arsenal-tests --test seeds every_seed_holds -- --nocapture
 //! ```
@@ -19,6 +20,8 @@ use arsenal_operations as _;
 mod bounds;
 #[cfg(test)]
 mod child;
+#[cfg(test)]
+mod chosen;
 #[cfg(test)]
 mod clients;
 #[cfg(test)]
@@ -44,35 +47,25 @@ mod truth;
 
 #[cfg(test)]
 mod tests {
-    use std::{env, ops::Range, process::Command};
+    use std::{env, process::Command};
 
     use arsenal_core::defect::Defect;
 
     use super::{
         child::{Options, Report, in_child},
+        chosen::chosen_seeds,
         pool::{first_red, reports},
     };
 
-    /// The seeds that are run before a merge.
-    const SEEDS: Range<u64> = 0..300;
-
-    /// The seeds with sandboxes that are run before a merge.
-    const SANDBOX_SEEDS: Range<u64> = 0..12;
+    /// Number of seeds in the long run, and of those with sandboxes.
+    const SEEDS: u64 = 300;
+    const SANDBOX_SEEDS: u64 = 30;
 
     /// Returns the command that runs a seed again, with all events.
     fn replay(seed: u64) -> String {
         format!(
             "ARSENAL_SEED={seed} cargo test -p arsenal-tests --test seeds every_seed_holds -- --nocapture"
         )
-    }
-
-    /// Parses `ARSENAL_SEEDS` as `FIRST..LAST`. The last one is not run.
-    fn chosen_seeds(usual: Range<u64>) -> Range<u64> {
-        let Ok(text) = env::var("ARSENAL_SEEDS") else { return usual };
-        let range = text
-            .split_once("..")
-            .and_then(|(first, last)| Some(first.parse().ok()?..last.parse().ok()?));
-        range.expect("ARSENAL_SEEDS is FIRST..LAST, two numbers")
     }
 
     #[test]
@@ -139,7 +132,7 @@ mod tests {
     fn every_defect_turns_a_seed_red() {
         for defect in Defect::OF_MEMBERS {
             let options = Options { defect: Some(defect), ..Options::default() };
-            let red = first_red(SEEDS, options);
+            let red = first_red(0..SEEDS, options);
             let red = red.unwrap_or_else(|| panic!("no seed detects {}", defect.as_str()));
             println!("{}: seed {}: {}", defect.as_str(), red.seed, red.summary);
             let without = in_child(red.seed, Options::default());

@@ -6,8 +6,9 @@ use std::{env, fmt, process::Command, thread};
 use arsenal_core::defect::Defect;
 use tracing_subscriber::fmt::{format::Writer, time::FormatTime};
 
-use super::{counter, judge::judge, randomness, story::run};
+use super::{counter, judge::judge, ledger, randomness, story};
 
+const STORY: &str = "ARSENAL_CHILD_STORY";
 const SEED: &str = "ARSENAL_CHILD_SEED";
 const DEFECT: &str = "ARSENAL_CHILD_DEFECT";
 const PRINTS_LOG: &str = "ARSENAL_CHILD_PRINTS_LOG";
@@ -15,6 +16,15 @@ const PRINTS_LOG: &str = "ARSENAL_CHILD_PRINTS_LOG";
 /// Prefixes of the last line.
 const GREEN: &str = "green: ";
 const RED: &str = "RED: ";
+
+/// The kinds of runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Story {
+    /// Children through partitions.
+    Splits,
+    /// Acknowledged changes through faults of nodes, disks and clocks.
+    Ledger,
+}
 
 /// The result of a seed.
 pub(crate) struct Report {
@@ -25,9 +35,15 @@ pub(crate) struct Report {
 }
 
 /// Runs a seed in a separate process, and waits for its end.
-pub(crate) fn in_child(seed: u64, defect: Option<Defect>, prints_log: bool) -> Report {
+pub(crate) fn in_child(
+    story: Story,
+    seed: u64,
+    defect: Option<Defect>,
+    prints_log: bool,
+) -> Report {
     let mut command = Command::new(env::current_exe().expect("this test"));
     command.args(["--exact", "child", "--ignored", "--nocapture"]);
+    command.env(STORY, format!("{story:?}"));
     command.env(SEED, seed.to_string());
     command.env(DEFECT, defect.map_or("", Defect::as_str));
     command.env(PRINTS_LOG, if prints_log { "1" } else { "" });
@@ -72,9 +88,10 @@ pub(crate) fn child() {
             .with_ansi(false)
             .init();
     }
+    let is_ledger = env::var(STORY).is_ok_and(|story| story == format!("{:?}", Story::Ledger));
     let world = thread::spawn(move || {
         randomness::begin(seed);
-        run(seed)
+        if is_ledger { ledger::run(seed) } else { story::run(seed) }
     });
     let outcome = world.join().expect("a run without a panic");
     let log = &outcome.log;
@@ -82,8 +99,11 @@ pub(crate) fn child() {
         for (at, line) in &outcome.story {
             println!("{:>9.3} *** {line}", at.as_secs_f64());
         }
-        for event in log {
+        for event in log.iter().filter(|_| !is_ledger) {
             println!("{event}");
+        }
+        for problem in &outcome.problems {
+            println!("{problem}");
         }
     }
     let plot = &outcome.plot;

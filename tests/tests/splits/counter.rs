@@ -3,13 +3,16 @@
 use std::{
     fmt,
     sync::{
-        Mutex,
+        Arc, Mutex,
         atomic::{AtomicU64, Ordering},
     },
     time::Duration,
 };
 
-use arsenal_cluster::{child_start::ChildStart, prelude::*};
+use arsenal_cluster::{
+    child_start::ChildStart, node::Node, prelude::*, process::ProcessAddress,
+    simulation::SimulatedCluster,
+};
 use ractor::{Actor, ActorProcessingErr, ActorRef, RpcReplyPort};
 
 /// What a process did.
@@ -53,9 +56,28 @@ pub(crate) fn log() -> Vec<Event> {
     LOG.lock().unwrap().clone()
 }
 
+/// Asks all processes to act, each on its own node.
+pub(crate) fn poke(cluster: &SimulatedCluster) {
+    for slot in 0..cluster.world().len() {
+        let poke = |node: &Node| {
+            let runtime = Arc::clone(node.runtime());
+            async move {
+                for (_, local) in runtime.processes().names().list("", None, usize::MAX) {
+                    let id = ProcessAddress::Id(runtime.processes().id(local));
+                    if let Ok(cell) = runtime.processes().find(&id) {
+                        // It may be ending.
+                        drop(cell.send_message(Count::Poke));
+                    }
+                }
+            }
+        };
+        drop(cluster.begin(slot, poke));
+    }
+}
+
 /// The messages of a child.
 #[derive(Debug, ArsenalMessage)]
-#[message(cluster)]
+#[message(cluster, json)]
 pub(crate) enum Count {
     /// Lets the process report that it may act.
     Poke,
@@ -130,7 +152,10 @@ impl Actor for Counter {
 fn reporter(
     /// The name of the child.
     child: String,
+    /// Makes the record of the child larger.
+    padding: Option<String>,
 ) -> Result<Child, OperationError> {
+    drop(padding);
     let moved = ChildStart::current().state::<Counted>()?;
     Ok(Child::actor(Counter, moved.unwrap_or(Counted { child, process: 0, total: 0 })))
 }

@@ -6,10 +6,26 @@ use std::{
     time::Duration,
 };
 
-use super::{
-    counter::{Deed, Event},
-    story::Outcome,
-};
+use super::counter::{Deed, Event};
+
+/// The result of a run.
+pub(crate) struct Outcome {
+    /// The kind of the run, for people.
+    pub(crate) plot: String,
+    /// The children that should run in the end.
+    pub(crate) wanted: BTreeSet<String>,
+    /// The children of which only one process may act at any moment.
+    pub(crate) strict: BTreeSet<String>,
+    /// What was added to each child, and what it counted.
+    pub(crate) added: BTreeMap<String, u64>,
+    pub(crate) totals: BTreeMap<String, u64>,
+    pub(crate) ended_at: Duration,
+    pub(crate) story: Vec<(Duration, String)>,
+    /// What the processes reported while the cluster ran.
+    pub(crate) log: Vec<Event>,
+    /// What the run itself has found wrong.
+    pub(crate) problems: Vec<String>,
+}
 
 /// A broken rule.
 #[derive(Debug)]
@@ -26,15 +42,17 @@ impl fmt::Display for Violation {
 
 /// Returns all violations, the first one first.
 pub(crate) fn judge(outcome: &Outcome, log: &[Event]) -> Vec<Violation> {
-    let mut violations = at_the_end(outcome, log);
+    let at_the_end = outcome.problems.iter().cloned().chain(wrong_processes(&outcome.wanted, log));
+    let mut violations: Vec<Violation> =
+        at_the_end.map(|what| Violation { at: outcome.ended_at, what }).collect();
     violations.extend(outcome.strict.iter().flat_map(|child| one_at_a_time(child, log)));
     violations.extend(counted_once(outcome));
     violations.sort_by_key(|violation| violation.at);
     violations
 }
 
-/// After the last fault, each wanted child has one process, and nothing else runs.
-fn at_the_end(outcome: &Outcome, log: &[Event]) -> Vec<Violation> {
+/// Checks that each wanted child has one process, and that nothing else runs.
+pub(crate) fn wrong_processes(wanted: &BTreeSet<String>, log: &[Event]) -> Vec<String> {
     let mut running: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
     for event in log {
         let processes = running.entry(&event.child).or_default();
@@ -45,16 +63,15 @@ fn at_the_end(outcome: &Outcome, log: &[Event]) -> Vec<Violation> {
         }
     }
     let count = |child: &str| running.get(child).map_or(0, BTreeSet::len);
-    let violation = |what: String| Violation { at: outcome.ended_at, what };
-    let wanted = outcome.wanted.iter().filter_map(|child| match count(child) {
+    let missing = wanted.iter().filter_map(|child| match count(child) {
         1 => None,
-        0 => Some(violation(format!("{child} is lost"))),
-        more => Some(violation(format!("{child} has {more} processes"))),
+        0 => Some(format!("{child} is lost")),
+        more => Some(format!("{child} has {more} processes")),
     });
     let orphans = running
         .iter()
-        .filter(|(child, processes)| !outcome.wanted.contains(**child) && !processes.is_empty());
-    wanted.chain(orphans.map(|(child, _)| violation(format!("{child} is an orphan")))).collect()
+        .filter(|(child, processes)| !wanted.contains(**child) && !processes.is_empty());
+    missing.chain(orphans.map(|(child, _)| format!("{child} is an orphan"))).collect()
 }
 
 /// Once a process of a strict child has acted, no earlier one acts again.

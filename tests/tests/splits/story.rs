@@ -11,14 +11,17 @@ use arsenal_cluster::{
     handle::Handle,
     network::sim::LinkConditions,
     node::{Node, NodeBuilder, NodeRuntime},
-    process::{ProcessAddress, ProcessName},
+    process::ProcessName,
     simulation::{Place, SimulatedCluster},
     supervisor::{DesiredChild, new_child_name},
 };
 use arsenal_core::registry::Registry;
 use rand::{RngExt as _, SeedableRng as _, rngs::SmallRng};
 
-use super::counter::{self, Count, Event, set_time};
+use super::{
+    counter::{self, Count, poke, set_time},
+    judge::Outcome,
+};
 
 const SECOND: Duration = Duration::from_secs(1);
 
@@ -30,7 +33,7 @@ const PATIENCE: Duration = Duration::from_secs(40);
 
 /// The kind of a run.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Plot {
+struct Plot {
     nodes: usize,
     is_strict: bool,
     is_named: bool,
@@ -76,22 +79,6 @@ impl fmt::Display for Plot {
     }
 }
 
-/// The result of a run.
-pub(crate) struct Outcome {
-    pub(crate) plot: Plot,
-    /// The children that should run in the end.
-    pub(crate) wanted: BTreeSet<String>,
-    /// The children of which only one process may act at any moment.
-    pub(crate) strict: BTreeSet<String>,
-    /// What was added to each child, and what it counted.
-    pub(crate) added: BTreeMap<String, u64>,
-    pub(crate) totals: BTreeMap<String, u64>,
-    pub(crate) ended_at: Duration,
-    pub(crate) story: Vec<(Duration, String)>,
-    /// What the processes reported while the cluster ran.
-    pub(crate) log: Vec<Event>,
-}
-
 /// Runs a seed to its end, on this thread.
 pub(crate) fn run(seed: u64) -> Outcome {
     let mut random = SmallRng::seed_from_u64(seed);
@@ -104,6 +91,7 @@ pub(crate) fn run(seed: u64) -> Outcome {
 }
 
 struct Running {
+    plot: Plot,
     cluster: SimulatedCluster,
     random: SmallRng,
     outcome: Outcome,
@@ -130,7 +118,7 @@ impl Running {
             cluster.start(slot).expect("a node");
         }
         let outcome = Outcome {
-            plot,
+            plot: plot.to_string(),
             wanted: BTreeSet::new(),
             strict: BTreeSet::new(),
             added: BTreeMap::new(),
@@ -138,8 +126,9 @@ impl Running {
             ended_at: Duration::ZERO,
             story: Vec::new(),
             log: Vec::new(),
+            problems: Vec::new(),
         };
-        Self { cluster, random, outcome }
+        Self { plot, cluster, random, outcome }
     }
 
     fn say(&mut self, what: String) {
@@ -151,31 +140,13 @@ impl Running {
         let end = self.cluster.world().now() + time;
         while self.cluster.world().now() < end {
             set_time(self.cluster.world().now());
-            self.poke();
+            poke(&self.cluster);
             self.count();
             // In short steps, so that events have the right time.
             for _ in 0..10 {
                 self.cluster.world_mut().run(TICK / 10);
                 set_time(self.cluster.world().now());
             }
-        }
-    }
-
-    fn poke(&self) {
-        for slot in 0..self.cluster.world().len() {
-            let poke = |node: &Node| {
-                let runtime = Arc::clone(node.runtime());
-                async move {
-                    for (_, local) in runtime.processes().names().list("", None, usize::MAX) {
-                        let id = ProcessAddress::Id(runtime.processes().id(local));
-                        if let Ok(cell) = runtime.processes().find(&id) {
-                            // It may be ending.
-                            drop(cell.send_message(Count::Poke));
-                        }
-                    }
-                }
-            };
-            drop(self.cluster.begin(slot, poke));
         }
     }
 
@@ -215,9 +186,9 @@ impl Running {
             })
         });
         assert!(formed, "the cluster does not form");
-        let class = if self.outcome.plot.is_strict { "strict" } else { "eventual" };
+        let class = if self.plot.is_strict { "strict" } else { "eventual" };
         for number in 0..12 {
-            let named = self.outcome.plot.is_named.then(|| format!("child-{number}"));
+            let named = self.plot.is_named.then(|| format!("child-{number}"));
             let slot = self.random.random_range(0..self.cluster.world().len());
             let started = self.ask(slot, |node| async move {
                 let name = match named {
@@ -232,7 +203,7 @@ impl Running {
                 node.start_child(name.clone(), child, PATIENCE).await.map(|_| name)
             });
             let name = started.expect("an answer").expect("a child").to_string();
-            if self.outcome.plot.is_strict {
+            if self.plot.is_strict {
                 self.outcome.strict.insert(name.clone());
             }
             self.outcome.wanted.insert(name);
@@ -243,7 +214,7 @@ impl Running {
     /// Cuts and heals.
     fn quarrel(&mut self) {
         for _ in 0..self.random.random_range(1..=3) {
-            match self.outcome.plot.cut {
+            match self.plot.cut {
                 Cut::Full => {
                     self.part();
                     let time = self.random.random_range(1..=14);
