@@ -1,0 +1,1 @@
+"""Real nodes, with their network and disks."""

@@ -1,0 +1,1 @@
+"""The scenarios, and the clients and faults of which they are made."""
