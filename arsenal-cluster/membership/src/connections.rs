@@ -90,7 +90,7 @@ pub struct DialFailure {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<NodeName>,
     /// The error code: `connect`, `connect_timed_out`, `handshake_timed_out`, `handshake_closed`,
-    /// `other_secret`, `no_agent`, `own_name`, `outdated`, …
+    /// `other_secret`, `other_cluster`, `no_agent`, `own_name`, `outdated`, …
     pub code: String,
     /// The reason of the last failure, as text.
     pub reason: String,

@@ -4,7 +4,7 @@ use std::{io, net::SocketAddr, time::Duration};
 
 use tokio::time::Instant;
 
-use super::PeerId;
+use super::{ClusterName, PeerId};
 
 /// The failed dials of a wanted address since the last path to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,6 +85,19 @@ pub enum DialError {
     /// An operator cut the link to inject a fault, so the address is not dialled.
     #[error("an operator cut the link: see cluster/faults")]
     Cut,
+    /// The other side knows the secret, but belongs to a cluster with another name.
+    #[error(
+        "{peer} belongs to the cluster `{theirs}`, and this node to `{ours}`: correct \
+         --cluster-name, or the addresses in --join and --discover"
+    )]
+    OtherCluster {
+        /// The other side.
+        peer: PeerId,
+        /// The name of its cluster.
+        theirs: ClusterName,
+        /// The name of the cluster of this node.
+        ours: ClusterName,
+    },
 }
 
 impl DialError {
@@ -106,6 +119,7 @@ impl DialError {
             Self::CertificateRefused(_) => "certificate_refused",
             Self::CertificateName(_) => "certificate_name",
             Self::Cut => "cut",
+            Self::OtherCluster { .. } => "other_cluster",
         }
     }
 }

@@ -4,6 +4,7 @@
 //! [`sim`] between simulated nodes.
 
 mod attempt;
+mod cluster_name;
 mod control_message;
 mod dial_targets;
 mod dialler;
@@ -27,6 +28,7 @@ pub mod unplugged;
 pub mod uptime;
 
 pub use attempt::{Attempt, DialError};
+pub use cluster_name::{ClusterName, InvalidClusterName};
 pub use faulty::{CutChange, CutLink, FaultyNetwork};
 pub use peer::{InvalidPeerId, Peer, PeerId, WantedPeer};
 pub use refusals::{DroppedDatagrams, Refusals, RefusedConnections};

@@ -48,6 +48,9 @@ pub struct RefusedConnections {
     /// This node could not accept the connection, for instance because it had no file descriptor
     /// left.
     pub not_accepted: u64,
+    /// The other end knows the secret, but belongs to a cluster with another name.
+    #[serde(default)]
+    pub other_cluster: u64,
 }
 
 /// Numbers of dropped gossip packets, by reason.

@@ -5,7 +5,7 @@ use std::{net::SocketAddr, sync::Arc};
 use bytes::Bytes;
 use ractor::ActorCell;
 
-use super::{Attempt, Peer, PeerId, Refusals, WantedPeer};
+use super::{Attempt, ClusterName, Peer, PeerId, Refusals, WantedPeer};
 
 /// The maximum length of a frame: a page of 1 MiB, and room for the headers around it.
 pub const FRAME_BYTES_MAX: usize = (1 << 20) + (64 << 10);
@@ -22,6 +22,10 @@ pub trait Network: Send + Sync + 'static {
 
     /// Begins delivery. Must be called once, and before [`want`](Self::want).
     fn start(&self, sink: Arc<dyn Sink>);
+
+    /// Sets the name of the node's cluster. No new path comes up between two networks with
+    /// different names. By default the name is ignored, so a wrapper has to pass it on.
+    fn set_cluster_name(&self, _name: Option<ClusterName>) {}
 
     /// Replaces the whole set of peers to which a path is wanted.
     ///

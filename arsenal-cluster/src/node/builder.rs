@@ -23,6 +23,7 @@ use crate::{
     component::{AnyComponent, Component},
     discovery::Strategy,
     membership::{VoterStore, Zone},
+    network::ClusterName,
     sandbox::{SandboxId, SandboxLauncher},
     simulation::live::MakeBuilder,
     supervisor::{Place, Strategies},
@@ -40,6 +41,7 @@ pub struct NodeBuilder {
     pub(super) voter_store: VoterStore,
     pub(super) is_observer: bool,
     pub(super) zone: Option<Zone>,
+    pub(super) cluster_name: Option<ClusterName>,
     pub(super) allows_faults: bool,
     /// Creates the clock of a simulated node.
     pub(super) simulated_clock: fn(SystemTime) -> WallClock,
@@ -80,6 +82,7 @@ impl NodeBuilder {
             voter_store: VoterStore::default(),
             is_observer: false,
             zone: None,
+            cluster_name: None,
             allows_faults: false,
             simulated_clock: WallClock::set,
             mode: Mode::Cluster,
@@ -188,6 +191,15 @@ impl NodeBuilder {
     #[must_use]
     pub fn observer(mut self) -> Self {
         self.is_observer = true;
+        self
+    }
+
+    /// Sets the name of the cluster. Nodes with different names refuse each other. A node without a
+    /// name joins any cluster, and adopts its name. So does the node of a sandbox, whatever is set
+    /// here.
+    #[must_use]
+    pub fn cluster_name(mut self, name: ClusterName) -> Self {
+        self.cluster_name = Some(name);
         self
     }
 

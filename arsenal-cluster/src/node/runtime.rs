@@ -30,7 +30,7 @@ use crate::{
     discovery::{Discoveries, Discovery},
     endpoint::Endpoint,
     membership::{Chitchat, Electorate, EventLog, Gossip as _, Members, NodeCard, VoterStore},
-    network::{Down, FaultyNetwork, Network, Peer, PeerId},
+    network::{ClusterName, Down, FaultyNetwork, Network, Peer, PeerId},
     process::ProcessTable,
     trace::{SessionShare, Sessions, TracePlan, Traced, check_subject},
 };
@@ -43,6 +43,8 @@ const GONE_AFTER_DEATH: Duration = Duration::from_mins(10);
 pub struct NodeRuntime {
     pub(super) me: Peer,
     pub(crate) card: NodeCard,
+    /// The name of the cluster that the node was started with.
+    pub(super) cluster_name: Option<ClusterName>,
     pub(super) clock: WallClock,
     pub(super) uptime: Uptime,
     pub(super) root: OnceLock<ActorCell>,
@@ -72,6 +74,12 @@ impl NodeRuntime {
     /// Returns the id of this node, and the address at which it serves other nodes.
     pub fn me(&self) -> &Peer {
         &self.me
+    }
+
+    /// Returns the name of the cluster: the one that this node was started with, or else the one
+    /// that it has adopted from the other nodes.
+    pub fn cluster_name(&self) -> Option<ClusterName> {
+        self.cluster_name.clone().or_else(|| self.gossip()?.cluster_name())
     }
 
     /// Returns the wall clock.

@@ -151,6 +151,9 @@ impl NodeBuilder {
         now: SystemTime,
     ) -> (Arc<NodeRuntime>, Vec<AnyPart>) {
         let me = network.me().clone();
+        // The program of a sandbox belongs to the cluster of its host, whichever name it has built in.
+        let cluster_name = self.cluster_name.take().filter(|_| self.sandbox.is_none());
+        network.set_cluster_name(cluster_name.clone());
         let read_at = Reading::of(uptime);
         let started_at = read_at.instant();
         let clock = if self.is_simulated() {
@@ -186,6 +189,7 @@ impl NodeBuilder {
             voter_store: if is_simulated { store.on_virtual_time() } else { store },
             card: self.card(&me, clock.at(started_at)),
             me,
+            cluster_name,
             clock,
             uptime: uptime.clone(),
             root: OnceLock::new(),

@@ -4,6 +4,8 @@
 #[cfg(test)]
 mod bench;
 #[cfg(test)]
+mod cluster_names;
+#[cfg(test)]
 mod dns;
 #[cfg(test)]
 mod kubernetes;

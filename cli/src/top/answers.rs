@@ -9,6 +9,7 @@ use serde::Deserialize;
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Status {
+    pub cluster_name: Option<String>,
     pub quorum: Quorum,
 }
 

@@ -15,6 +15,9 @@ use serde::{Deserialize, Serialize};
 pub struct ClusterStatus {
     /// The node that answered.
     pub node: NodeName,
+    /// The name of the cluster; absent if no node was started with one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cluster_name: Option<String>,
     /// The cluster of the node: real or simulated.
     pub mode: Mode,
     /// The quorum verdict and the voters that it is based on.
@@ -35,6 +38,7 @@ pub async fn status(node: NodeContext) -> Result<ClusterStatus, OperationError> 
     let quorum = node.membership().quorum.clone();
     Ok(ClusterStatus {
         node: node.node().clone(),
+        cluster_name: runtime.cluster_name().map(|name| name.to_string()),
         mode: node.mode(),
         advice: runtime.advice(&quorum),
         quorum,

@@ -22,7 +22,7 @@ use std::{
 };
 
 use arsenal_core::locks::IgnorePoison as _;
-use arsenal_network::{Network, Peer, PeerId};
+use arsenal_network::{ClusterName, Network, Peer, PeerId};
 use bytes::Bytes;
 use chitchat::{
     ChitchatConfig, ChitchatHandle, ChitchatId, FailureDetectorConfig, NodeState, spawn_chitchat,
@@ -36,6 +36,7 @@ use tokio::{
 
 use super::{
     Gossip, Heard,
+    naming::{ADOPTED, CONFIGURED, Claim, Naming},
     socket::{Inbox, OnNetwork},
 };
 use crate::{facts::NodeFacts, members::FORGET_AFTER};
@@ -70,6 +71,8 @@ const RESTARTS_MAX: u32 = (1 << RESTART_BITS) - 1;
 /// The gossip of one node. Stops when it is dropped.
 pub struct Chitchat {
     me: Peer,
+    network: Arc<dyn Network>,
+    naming: Arc<Mutex<Naming>>,
     running: Arc<Mutex<Running>>,
     restarts: Arc<AtomicU32>,
     /// Notified when somebody requests a restart.
@@ -86,7 +89,18 @@ struct Running {
 impl Chitchat {
     /// Starts gossip on a network. Must be called inside a runtime.
     pub fn start(network: &Arc<dyn Network>, cluster: &str) -> Self {
+        Self::start_named(network, cluster, None)
+    }
+
+    /// Like [`Self::start`], for a node with the name of its cluster. `cluster` must be equal on all
+    /// nodes; `name` may be missing on some.
+    pub fn start_named(
+        network: &Arc<dyn Network>,
+        cluster: &str,
+        name: Option<ClusterName>,
+    ) -> Self {
         let me = network.me().clone();
+        let naming = Arc::new(Mutex::new(Naming::new(name)));
         let running = Arc::<Mutex<Running>>::default();
         let restarts = Arc::<AtomicU32>::default();
         let requested = Arc::<Notify>::default();
@@ -94,12 +108,19 @@ impl Chitchat {
         let supervised = Supervised {
             network: Arc::clone(network),
             cluster: cluster.to_owned(),
+            naming: Arc::clone(&naming),
             running: Arc::clone(&running),
             restarts: Arc::clone(&restarts),
             requested: Arc::clone(&requested),
         };
         supervising.spawn(supervised.keep_running());
-        Self { me, running, restarts, requested, supervising: Mutex::new(supervising) }
+        let (network, supervising) = (Arc::clone(network), Mutex::new(supervising));
+        Self { me, network, naming, running, restarts, requested, supervising }
+    }
+
+    /// Returns the name of the cluster: the one that this node was started with, or has adopted.
+    pub fn cluster_name(&self) -> Option<ClusterName> {
+        self.naming.lock().ignore_poison().name().cloned()
     }
 
     /// Restarts gossip, also if it waits after a failure.
@@ -111,6 +132,33 @@ impl Chitchat {
     /// True if gossip runs; false while it waits for a restart.
     pub fn is_running(&self) -> bool {
         self.running.lock().ignore_poison().handle.is_some()
+    }
+
+    /// Publishes the name of the cluster. As the first entry, it reaches other nodes before all
+    /// facts.
+    fn publish_name(&self, own: &mut NodeState) {
+        let naming = self.naming.lock().ignore_poison();
+        if naming.name().is_some() || own.get(naming.key()).is_some() {
+            own.set(naming.key(), naming.name().map_or("", ClusterName::as_str));
+        }
+    }
+
+    /// Adopts a name if this node has none, and ends the paths to nodes of other clusters: they may
+    /// have come up while one end had no name yet.
+    fn compare_names(&self, claims: &[Claim]) {
+        let before = self.cluster_name();
+        let foreign = self.naming.lock().ignore_poison().update(&self.me.id.name, claims);
+        let name = self.cluster_name();
+        if name != before {
+            let cluster = name.as_ref().map(ClusterName::as_str);
+            tracing::info!(cluster, "adopted the cluster name of the other nodes");
+            self.network.set_cluster_name(name);
+        }
+        for Claim { peer, name, .. } in foreign {
+            let cluster = name.as_ref().map(ClusterName::as_str);
+            tracing::warn!(%peer, cluster, "peer rejected: it belongs to another cluster (--cluster-name)");
+            self.network.reset(peer);
+        }
     }
 }
 
@@ -124,14 +172,26 @@ impl Gossip for Chitchat {
             };
             let chitchat = handle.chitchat();
             let mut chitchat = chitchat.lock().await;
+            self.publish_name(chitchat.self_node_state());
             for (key, value) in own {
                 // chitchat does not send unchanged values again.
                 chitchat.self_node_state().set(key, value);
             }
             let live: BTreeSet<ChitchatId> = chitchat.live_nodes().cloned().collect();
             let nodes = chitchat.node_states().iter();
-            let all = nodes.filter_map(|(id, state)| heard(id, state, live.contains(id)));
-            newest(all.filter(|heard| heard.id != self.me.id))
+            let all = nodes.filter_map(|(id, state)| {
+                let heard = heard(id, state, live.contains(id))?;
+                Some((claim(&heard, state), heard))
+            });
+            let all: Vec<_> = all.filter(|(_, heard)| heard.id != self.me.id).collect();
+            drop(chitchat);
+            let claims: Vec<Claim> = all.iter().filter_map(|(claim, _)| claim.clone()).collect();
+            self.compare_names(&claims);
+            let naming = self.naming.lock().ignore_poison();
+            // Heartbeats may arrive before the entries, and could be those of another cluster.
+            let known =
+                all.into_iter().filter(|(claim, _)| claim.is_some() || naming.name().is_none());
+            newest(known.map(|(_, heard)| heard).filter(|heard| !naming.is_foreign(&heard.id)))
         })
     }
 
@@ -167,6 +227,7 @@ impl Gossip for Chitchat {
 struct Supervised {
     network: Arc<dyn Network>,
     cluster: String,
+    naming: Arc<Mutex<Naming>>,
     running: Arc<Mutex<Running>>,
     restarts: Arc<AtomicU32>,
     requested: Arc<Notify>,
@@ -231,7 +292,8 @@ impl Supervised {
             catchup_callback: None,
             extra_liveness_predicate: None,
         };
-        let (transport, inbox) = OnNetwork::new(Arc::clone(&self.network));
+        let (transport, inbox) =
+            OnNetwork::new(Arc::clone(&self.network), Arc::clone(&self.naming));
         let handle = Arc::new(spawn_chitchat(config, Vec::new(), &transport).await?);
         *self.running.lock().ignore_poison() =
             Running { handle: Some(Arc::clone(&handle)), inbox: Some(inbox) };
@@ -261,6 +323,17 @@ fn heard(id: &ChitchatId, state: &NodeState, is_live: bool) -> Option<Heard> {
     let facts = NodeFacts::from_entries(&id.name, id.generation, |key| state.get(key));
     let address = state.chitchat_id().gossip_advertise_addr;
     Some(Heard { id, address, is_live, heartbeat: state.heartbeat().into(), facts })
+}
+
+/// Reads the name of the cluster that a node has published. Returns `None` until its first entry
+/// has arrived.
+fn claim(heard: &Heard, state: &NodeState) -> Option<Claim> {
+    state.key_values().next()?;
+    let read = |key| state.get(key)?.parse::<ClusterName>().ok();
+    let configured = read(CONFIGURED);
+    let is_configured = configured.is_some();
+    let name = configured.or_else(|| read(ADOPTED));
+    Some(Claim { peer: heard.id.clone(), is_live: heard.is_live, name, is_configured })
 }
 
 impl Drop for Chitchat {

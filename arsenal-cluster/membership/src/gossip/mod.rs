@@ -5,6 +5,7 @@
 //! It does not show whether this node can reach them: paths show that.
 
 mod chitchat;
+mod naming;
 mod socket;
 
 use std::{collections::BTreeMap, net::SocketAddr};

@@ -28,7 +28,8 @@ use self::{
     sink::FaultySink,
 };
 use super::{
-    Attempt, Down, FRAME_BYTES_MAX, Network, Peer, PeerId, Refusals, SendError, Sink, WantedPeer,
+    Attempt, ClusterName, Down, FRAME_BYTES_MAX, Network, Peer, PeerId, Refusals, SendError, Sink,
+    WantedPeer,
 };
 
 /// A network with links that can be cut.
@@ -177,6 +178,10 @@ impl Network for FaultyNetwork {
     fn start(&self, sink: Arc<dyn Sink>) {
         let above = Arc::clone(self.faults.sink.get_or_init(|| sink));
         self.below.start(Arc::new(FaultySink { above, faults: Arc::clone(&self.faults) }));
+    }
+
+    fn set_cluster_name(&self, name: Option<ClusterName>) {
+        self.below.set_cluster_name(name);
     }
 
     fn want(&self, peers: Vec<WantedPeer>) {

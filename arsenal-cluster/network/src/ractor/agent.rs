@@ -8,7 +8,12 @@ use ractor::{Actor, ActorCell, ActorId, ActorProcessingErr, ActorRef, Supervisio
 use ractor_cluster::node::{NodeEventSubscription, NodeServerSessionInformation};
 
 use super::{core::Core, events, external_server, message::AgentMessage};
-use crate::PeerId;
+use crate::{ClusterName, PeerId};
+
+/// The prefix of the process group by which an agent announces the name of its cluster. Groups are
+/// exchanged before a session is ready, so the name is known before any message. Earlier releases
+/// ignore groups that are not named after a peer.
+const CLUSTER_GROUP: &str = "cluster ";
 
 /// Returns the agents that were announced over the session with this number. An honest node has
 /// one.
@@ -32,6 +37,31 @@ pub(super) fn agents_of(session: u64) -> Vec<(PeerId, ActorCell)> {
 /// Returns the peer whose agents are in a group.
 pub(super) fn peer_of_agent(group: &str) -> Option<PeerId> {
     group.parse().ok()
+}
+
+/// Returns the name of the cluster that the agent behind a mirror has announced.
+pub(super) fn cluster_of(mirror: ActorId) -> Option<ClusterName> {
+    let scope = String::from(INTERNAL_GROUP_SCOPE);
+    pg::which_scoped_groups(&scope).into_iter().find_map(|group| {
+        let name = group.strip_prefix(CLUSTER_GROUP)?.parse().ok()?;
+        let members = pg::get_scoped_members(&scope, &group);
+        members.iter().any(|member| member.get_id() == mirror).then_some(name)
+    })
+}
+
+/// Announces another name of the cluster for the agent of this node.
+pub(super) fn announce_cluster(
+    agent: &ActorCell,
+    before: Option<&ClusterName>,
+    name: Option<&ClusterName>,
+) {
+    let group = |name| format!("{CLUSTER_GROUP}{name}");
+    if let Some(before) = before {
+        pg::leave_scoped(INTERNAL_GROUP_SCOPE.into(), group(before), vec![agent.clone()]);
+    }
+    if let Some(name) = name {
+        pg::join_scoped(INTERNAL_GROUP_SCOPE.into(), group(name), vec![agent.clone()]);
+    }
 }
 
 pub(super) struct Agent;

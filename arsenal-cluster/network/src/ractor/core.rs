@@ -17,7 +17,8 @@ use super::{
     shared_stream::shared, tls::ClusterTls,
 };
 use crate::{
-    Attempt, Down, Peer, PeerId, Sink, WantedPeer, dial_targets::DialTargets, paths::Paths,
+    Attempt, ClusterName, Down, Peer, PeerId, Sink, WantedPeer, dial_targets::DialTargets,
+    paths::Paths,
 };
 
 pub(super) struct Core {
@@ -43,6 +44,7 @@ pub(super) struct State {
     pub(super) lent: Lent<Arc<RactorLink>>,
     pub(super) wanted: DialTargets<Dialling>,
     pub(super) sink: Option<Arc<dyn Sink>>,
+    pub(super) cluster: Option<ClusterName>,
     pub(super) is_shut: bool,
 }
 
@@ -59,6 +61,7 @@ impl Core {
             lent: Lent::default(),
             wanted: DialTargets::default(),
             sink: None,
+            cluster: None,
             is_shut: false,
         };
         Self {

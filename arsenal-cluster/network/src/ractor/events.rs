@@ -19,8 +19,8 @@ use super::{
     sessions::Pending,
 };
 use crate::{
-    DialError, PeerId, control_message::ControlMessage, dialling::HANDSHAKE_MAX, hello::Hello,
-    name_claims::Drawn, steps::carry_out,
+    DialError, PeerId, cluster_name::admit, control_message::ControlMessage,
+    dialling::HANDSHAKE_MAX, hello::Hello, name_claims::Drawn, steps::carry_out,
 };
 
 pub(super) fn handle(core: &Core, message: AgentMessage) {
@@ -161,14 +161,20 @@ fn ready(core: &Core, session: &NodeServerSessionInformation) {
         let from = session.peer_addr.parse().ok();
         core.turned_away.count(reason, from, format_args!(": {refusal}"));
     }
+    // The dialler must learn the name of this cluster first. It then closes the session itself.
+    let is_left_open = session.is_server && matches!(refusal, DialError::OtherCluster { .. });
     if let Some(pending) = core.state().sessions.get_mut(id_of(session)) {
         pending.refusal = Some(refusal);
     }
-    session.actor.stop(Some(String::from("refused")));
+    if !is_left_open {
+        session.actor.stop(Some(String::from("refused")));
+    }
 }
 
 /// Begins a path to this peer. The error says why there will be no path.
 pub(super) fn begin(core: &Core, peer: PeerId, link: Arc<RactorLink>) -> Result<(), DialError> {
+    let ours = core.state().cluster.clone();
+    admit(&peer, ours.as_ref(), link.cluster().as_ref())?;
     let sink = core.state().sink.clone();
     let holder = sink.and_then(|sink| sink.holder(&peer));
     let mut state = core.state();

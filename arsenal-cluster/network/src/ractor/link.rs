@@ -15,11 +15,11 @@ use ractor_cluster::{NodeSessionMessage, node::NodeServerSessionInformation};
 use tokio::{runtime::Handle, task::yield_now};
 
 use super::{
-    agent::agents_of,
+    agent::{agents_of, cluster_of},
     outbox::{Outbox, Way, joined},
     shared_stream::Frames,
 };
-use crate::{PeerId, SendError, Sink, paths::Dialled};
+use crate::{ClusterName, PeerId, SendError, Sink, paths::Dialled};
 
 /// The link to the agent of a peer, through ractor's mirror of that agent. The mirror must never
 /// leave this type: `stop` or `kill` on a mirror ends the local proxy, leaves the remote actor
@@ -77,6 +77,11 @@ impl RactorLink {
     /// Adds the frames of the connection.
     pub(super) fn with_frames(self, frames: Option<Frames>) -> Self {
         Self { frames, ..self }
+    }
+
+    /// Returns the name of the cluster of the other end.
+    pub(super) fn cluster(&self) -> Option<ClusterName> {
+        cluster_of(self.mirror.get_id())
     }
 
     /// Notes what the metadata of a hello message say of the other end.

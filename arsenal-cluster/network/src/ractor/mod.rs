@@ -55,7 +55,8 @@ pub use self::{
     tls_errors::TlsError,
 };
 use super::{
-    Attempt, FRAME_BYTES_MAX, Network, Peer, PeerId, Refusals, SendError, Sink, WantedPeer,
+    Attempt, ClusterName, FRAME_BYTES_MAX, Network, Peer, PeerId, Refusals, SendError, Sink,
+    WantedPeer,
 };
 
 /// The maximum time that the actors of the network may take to end.
@@ -142,6 +143,11 @@ impl Network for RactorNetwork {
         if let Some(datagrams) = self.datagrams() {
             receiving.spawn_on(datagrams.keep_reading(sink), self.core.runtime());
         }
+    }
+
+    fn set_cluster_name(&self, name: Option<ClusterName>) {
+        let before = std::mem::replace(&mut self.core.state().cluster, name.clone());
+        agent::announce_cluster(&self.agent.get_cell(), before.as_ref(), name.as_ref());
     }
 
     fn want(&self, peers: Vec<WantedPeer>) {

@@ -19,9 +19,10 @@ pub(super) enum Reason {
     NotAccepted,
     ForeignDatagram,
     SkewedDatagram,
+    OtherCluster,
 }
 
-pub(super) const REASONS: [Reason; 13] = [
+pub(super) const REASONS: [Reason; 14] = [
     Reason::TooMany,
     Reason::NoTls,
     Reason::NotANode,
@@ -35,6 +36,7 @@ pub(super) const REASONS: [Reason; 13] = [
     Reason::NotAccepted,
     Reason::ForeignDatagram,
     Reason::SkewedDatagram,
+    Reason::OtherCluster,
 ];
 
 impl Reason {
@@ -46,6 +48,7 @@ impl Reason {
             DialError::NoAgent => Some(Self::NoAgent),
             DialError::OwnName(_) | DialError::NameHeld(_) => Some(Self::NameHeld),
             DialError::Outdated(_) => Some(Self::Outdated),
+            DialError::OtherCluster { .. } => Some(Self::OtherCluster),
             DialError::NoRandomness => Some(Self::NotAccepted),
             DialError::Connect(_)
             | DialError::ConnectTimedOut
@@ -82,6 +85,7 @@ impl fmt::Display for Reason {
             Self::NoAgent => "refused a connection: knows the secret, but is not an Arsenal node",
             Self::NameHeld => "refused a node of this cluster: its name is taken",
             Self::Outdated => "refused an older incarnation of a node",
+            Self::OtherCluster => "refused a node of another cluster",
             Self::NotAccepted => "cannot accept a connection",
             Self::ForeignDatagram => "dropped a datagram that no node of this cluster sealed",
             Self::SkewedDatagram => "dropped a datagram: replayed, or the clocks differ",

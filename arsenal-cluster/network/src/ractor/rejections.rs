@@ -87,6 +87,7 @@ impl Rejections {
                 name_held: count(Reason::NameHeld),
                 outdated: count(Reason::Outdated),
                 not_accepted: count(Reason::NotAccepted),
+                other_cluster: count(Reason::OtherCluster),
             },
             datagrams: DroppedDatagrams {
                 foreign: count(Reason::ForeignDatagram),
@@ -166,6 +167,7 @@ mod tests {
             name_held: 9,
             outdated: 10,
             not_accepted: 11,
+            other_cluster: 14,
         };
         assert_eq!(connections, expected);
         assert_eq!(datagrams, DroppedDatagrams { foreign: 12, skewed: 13 });

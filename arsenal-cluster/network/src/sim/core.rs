@@ -21,7 +21,8 @@ use super::{
     wire::Wire,
 };
 use crate::{
-    Attempt, DialError, Down, Peer, PeerId, Sink, WantedPeer,
+    Attempt, ClusterName, DialError, Down, Peer, PeerId, Sink, WantedPeer,
+    cluster_name::admit,
     dial_targets::DialTargets,
     dialling::HANDSHAKE_MAX,
     name_claims::Drawn,
@@ -52,6 +53,7 @@ pub(super) struct State {
     deadlines: VecDeque<(Instant, u64)>,
     arrived: VecDeque<SimParcel>,
     pub(super) sink: Option<Arc<dyn Sink>>,
+    pub(super) cluster: Option<ClusterName>,
 }
 
 /// One session, and the node at its other end.
@@ -77,6 +79,7 @@ impl Core {
             deadlines: VecDeque::new(),
             arrived: VecDeque::new(),
             sink: None,
+            cluster: None,
         };
         Arc::new(Self {
             me,
@@ -224,22 +227,28 @@ impl Core {
                     sink.frame(&from, bytes);
                 }
             }
-            SimParcel::Connect { session, from, slot } => {
+            SimParcel::Connect { session, from, cluster, slot } => {
                 // Both ends learn the identity of the other one, and each decides for itself
                 // whether to refuse.
-                let (me, own_slot) = (self.me.id.clone(), self.slot);
-                self.post(slot, &SimParcel::Accepted { session, from: me, slot: own_slot });
-                self.ready(from, Link { session, to: slot, dialled: None });
+                let (me, ours) = (self.me.id.clone(), self.state().cluster.clone());
+                let accepted =
+                    SimParcel::Accepted { session, from: me, cluster: ours, slot: self.slot };
+                self.post(slot, &accepted);
+                self.ready(from, cluster.as_ref(), Link { session, to: slot, dialled: None });
             }
             SimParcel::Connected { session } => self.came_to(session, Stage::Connected),
-            SimParcel::Accepted { session, from, slot } => {
+            SimParcel::Accepted { session, from, cluster, slot } => {
                 self.came_to(session, Stage::Connected);
                 let address = self.state().dials.get(&session).map(|dial| dial.address);
                 if address.is_none() {
                     // The dialler has given up.
                     self.post(slot, &SimParcel::Closed { session });
                 } else {
-                    self.ready(from, Link { session, to: slot, dialled: address });
+                    self.ready(
+                        from,
+                        cluster.as_ref(),
+                        Link { session, to: slot, dialled: address },
+                    );
                 }
             }
             SimParcel::ControlMessage { sender, note, .. } => {
@@ -267,8 +276,12 @@ impl Core {
     }
 
     /// Handles an established session: begins its path, or ends the session.
-    fn ready(&self, peer: PeerId, link: Link) {
+    fn ready(&self, peer: PeerId, cluster: Option<&ClusterName>, link: Link) {
         let (session, to) = (link.session, link.to);
+        let ours = self.state().cluster.clone();
+        if let Err(why) = admit(&peer, ours.as_ref(), cluster) {
+            return self.refuse_session(to, session, why);
+        }
         self.state().deadlines.push_back((Instant::now() + HANDSHAKE_MAX, session));
         let sink = self.state().sink.clone();
         if let Some(holder) = sink.and_then(|sink| sink.holder(&peer)) {
@@ -286,10 +299,14 @@ impl Core {
             }
         };
         if let Err(why) = begun {
-            tracing::debug!("refused a session: {why}");
-            self.post(to, &SimParcel::Closed { session });
-            self.came_to(session, Stage::Over(why));
+            self.refuse_session(to, session, why);
         }
+    }
+
+    fn refuse_session(&self, to: usize, session: u64, why: DialError) {
+        tracing::debug!("refused a session: {why}");
+        self.post(to, &SimParcel::Closed { session });
+        self.came_to(session, Stage::Over(why));
     }
 
     /// Returns true if the first of two sessions to one peer is kept, where neither is up yet. If

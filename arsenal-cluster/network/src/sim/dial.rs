@@ -66,8 +66,8 @@ impl Core {
             (wire.slot_at(address)?, wire.next())
         };
         self.state().dials.insert(session, Dial { address, to, stage: Stage::Connecting });
-        let from = self.me.id.clone();
-        self.post(to, &SimParcel::Connect { session, from, slot: self.slot });
+        let (from, cluster) = (self.me.id.clone(), self.state().cluster.clone());
+        self.post(to, &SimParcel::Connect { session, from, cluster, slot: self.slot });
         Some(session)
     }
 

@@ -32,8 +32,8 @@ pub use self::{
     wires::{Delivery, Wires},
 };
 use super::{
-    Attempt, DATAGRAM_BYTES_MAX, FRAME_BYTES_MAX, Network, Peer, PeerId, SendError, Sink,
-    WantedPeer,
+    Attempt, ClusterName, DATAGRAM_BYTES_MAX, FRAME_BYTES_MAX, Network, Peer, PeerId, SendError,
+    Sink, WantedPeer,
 };
 
 /// The network of one incarnation of a simulated node. Ends with the runtime in which it was
@@ -52,6 +52,10 @@ impl Network for SimNetwork {
         self.core.begin(sink);
         let work = Arc::clone(&self.core).work();
         self.tasks.lock().ignore_poison().spawn(work);
+    }
+
+    fn set_cluster_name(&self, name: Option<ClusterName>) {
+        self.core.state().cluster = name;
     }
 
     fn want(&self, peers: Vec<WantedPeer>) {

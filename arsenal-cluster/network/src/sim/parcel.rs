@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 
 use bytes::Bytes;
 
-use crate::{PeerId, control_message::ControlMessage, hello::Hello};
+use crate::{ClusterName, PeerId, control_message::ControlMessage, hello::Hello};
 
 /// A datagram, or a part of a path. Session numbers are never reused.
 #[derive(Clone, Debug)]
@@ -17,6 +17,7 @@ pub(super) enum SimParcel {
     Connect {
         session: u64,
         from: PeerId,
+        cluster: Option<ClusterName>,
         slot: usize,
     },
     /// The kernel of a frozen node accepted the connection.
@@ -27,6 +28,7 @@ pub(super) enum SimParcel {
     Accepted {
         session: u64,
         from: PeerId,
+        cluster: Option<ClusterName>,
         slot: usize,
     },
     /// No node listens at the dialled address.

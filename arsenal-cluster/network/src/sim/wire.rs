@@ -264,7 +264,7 @@ mod tests {
     fn dial(wire: &mut Wire) -> u64 {
         let session = wire.next();
         let from = "a#1".parse().unwrap();
-        wire.send(NOW, 0, 1, &SimParcel::Connect { session, from, slot: 0 });
+        wire.send(NOW, 0, 1, &SimParcel::Connect { session, from, cluster: None, slot: 0 });
         session
     }
 

@@ -10,7 +10,7 @@ use crate::{
     process::Health,
 };
 
-/// The name of the cluster in gossip messages. It separates programs that share a network.
+/// chitchat's id of every cluster, named or not. It separates programs that share a network.
 const CLUSTER: &str = "arsenal";
 
 /// The interval at which a restart is checked for its end.
@@ -39,7 +39,8 @@ impl Component for GossipPart {
                 sleep(LOOK_EVERY).await;
             }
         } else {
-            self.0.get_or_init(|| Chitchat::start(&node.runtime.network, CLUSTER));
+            let name = node.runtime.cluster_name.clone();
+            self.0.get_or_init(|| Chitchat::start_named(&node.runtime.network, CLUSTER, name));
         }
         Ok(())
     }

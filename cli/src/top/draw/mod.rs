@@ -72,6 +72,10 @@ fn header(pen: &mut Pen<'_>, model: &Model) {
     } else {
         words::headline(&data.status.quorum, &data.topology.nodes, &data.findings.all)
     };
+    let text = match &data.status.cluster_name {
+        Some(name) => format!("{name}: {text}"),
+        None => text,
+    };
     let end = match age {
         _ if link.lost.is_some() => format!("trying {}", short(link.server())),
         Some(age) if pen.columns() < 76 => format!("{}, {}", link.node, freshness(age)),

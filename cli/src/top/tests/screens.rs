@@ -54,6 +54,16 @@ fn the_first_actors_are_seen_while_a_problem_is_selected() {
 }
 
 #[test]
+fn the_name_of_the_cluster_comes_before_its_state() {
+    let mut view = View::of((80, 24), &json!([]), &actors());
+    view.answers(
+        Topic::Status,
+        &json!({ "cluster_name": "prod", "quorum": { "verdict": "whole" } }),
+    );
+    assert!(view.screen().lines().next().unwrap().contains("prod: "), "{}", view.screen());
+}
+
+#[test]
 fn a_calm_cluster() {
     for size in SIZES {
         compare("calm", &View::of(size, &json!([]), &actors()[3..]));

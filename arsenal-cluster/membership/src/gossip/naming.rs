@@ -1,0 +1,129 @@
+//! The name of the cluster, as one node knows it, and the nodes that belong to other clusters. Pure.
+//!
+//! A node without a name adopts that of the first named node that it hears of. It then labels its
+//! alerts like the others, and cannot connect two named clusters. Only configured names are
+//! adopted: otherwise the nodes would hand a name on for ever, and it could never be changed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use arsenal_core::name::NodeName;
+use arsenal_network::{ClusterName, PeerId};
+
+/// The gossip key of the name that a node was started with.
+pub(super) const CONFIGURED: &str = "cluster";
+
+/// The gossip key of the name that a node has adopted.
+pub(super) const ADOPTED: &str = "cluster_adopted";
+
+/// The name of the cluster that another node has published.
+#[derive(Clone, Debug)]
+pub(super) struct Claim {
+    pub(super) peer: PeerId,
+    pub(super) is_live: bool,
+    pub(super) name: Option<ClusterName>,
+    pub(super) is_configured: bool,
+}
+
+/// The name of the cluster on one node.
+#[derive(Debug, Default)]
+pub(super) struct Naming {
+    name: Option<ClusterName>,
+    is_configured: bool,
+    /// The nodes that were started with the adopted name. They stay here while they are down, so
+    /// that the alert about them has the name, too.
+    sources: BTreeSet<NodeName>,
+    /// The nodes of other clusters that gossip knows. A node of an earlier release passes them on.
+    foreign: BTreeSet<PeerId>,
+}
+
+impl Naming {
+    pub(super) fn new(configured: Option<ClusterName>) -> Self {
+        Self { is_configured: configured.is_some(), name: configured, ..Self::default() }
+    }
+
+    pub(super) const fn name(&self) -> Option<&ClusterName> {
+        self.name.as_ref()
+    }
+
+    /// Returns the gossip key under which this node publishes the name.
+    pub(super) const fn key(&self) -> &'static str {
+        if self.is_configured { CONFIGURED } else { ADOPTED }
+    }
+
+    pub(super) fn is_foreign(&self, peer: &PeerId) -> bool {
+        self.foreign.contains(peer)
+    }
+
+    /// Takes the claims of all other nodes, sorted by generation. Returns the claims that are newly
+    /// recognised as those of another cluster.
+    pub(super) fn update<'a>(&mut self, me: &NodeName, claims: &'a [Claim]) -> Vec<&'a Claim> {
+        if !self.is_configured {
+            self.adopt(me, claims);
+        }
+        let mut foreign: Vec<&Claim> = claims.iter().filter(|claim| self.refuses(claim)).collect();
+        let peers = foreign.iter().map(|claim| claim.peer.clone()).collect();
+        let known = std::mem::replace(&mut self.foreign, peers);
+        foreign.retain(|claim| !known.contains(&claim.peer));
+        foreign
+    }
+
+    fn adopt(&mut self, me: &NodeName, claims: &[Claim]) {
+        // An earlier run of this node says nothing about the present.
+        let own = claims.iter().filter(|claim| claim.peer.name != *me && !self.refuses(claim));
+        let newest: BTreeMap<&NodeName, &Claim> =
+            own.map(|claim| (&claim.peer.name, claim)).collect();
+        for (node, claim) in newest {
+            if !claim.is_configured {
+                self.sources.remove(node);
+            } else if claim.is_live && !self.refuses(claim) {
+                self.name.clone_from(&claim.name);
+                self.sources.insert(node.clone());
+            }
+        }
+        if self.sources.is_empty() {
+            self.name = None;
+        }
+    }
+
+    fn refuses(&self, claim: &Claim) -> bool {
+        ClusterName::conflict(self.name(), claim.name.as_ref()).is_some()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn claim(peer: &str, name: &str) -> Claim {
+        let name = name.parse().ok();
+        Claim { peer: peer.parse().unwrap(), is_live: true, is_configured: name.is_some(), name }
+    }
+
+    /// Returns the name of node `u` after these claims, and the peers that are newly foreign.
+    fn after(naming: &mut Naming, claims: &[Claim]) -> String {
+        let foreign = naming.update(&"u".parse().unwrap(), claims);
+        let foreign: Vec<String> = foreign.iter().map(|claim| claim.peer.to_string()).collect();
+        format!("{} {foreign:?}", naming.name().map_or("-", ClusterName::as_str))
+    }
+
+    #[test]
+    fn nodes_of_another_cluster_are_foreign_whoever_passes_them_on() {
+        let mut naming = Naming::new("prod".parse().ok());
+        let claims = [claim("a#1", "prod"), claim("a#2", "staging"), claim("old#1", "")];
+        assert_eq!(after(&mut naming, &claims), r#"prod ["a#2"]"#);
+        assert_eq!(after(&mut naming, &claims), "prod []");
+        assert_eq!(claims.map(|claim| naming.is_foreign(&claim.peer)), [false, true, false]);
+    }
+
+    #[test]
+    fn an_adopted_name_outlasts_its_node_and_ends_when_that_returns_without_it() {
+        let mut naming = Naming::new(None);
+        let adopter = Claim { is_configured: false, ..claim("b#1", "prod") };
+        assert_eq!(after(&mut naming, &[adopter.clone(), claim("u#1", "prod")]), "- []");
+        let both = [claim("a#1", "prod"), claim("s#1", "staging")];
+        assert_eq!(after(&mut naming, &both), r#"prod ["s#1"]"#);
+        assert_eq!(after(&mut naming, &both[1..]), "prod []");
+        let returned = [claim("a#1", "prod"), claim("a#2", ""), adopter];
+        assert_eq!(after(&mut naming, &returned), "- []");
+    }
+}

@@ -1,0 +1,85 @@
+//! The name of a cluster, and the rule by which nodes with different names refuse each other.
+
+use std::{fmt, str::FromStr, sync::Arc};
+
+use super::{DialError, PeerId};
+
+/// The maximum length of a name: that of a Kubernetes label.
+const NAME_BYTES_MAX: usize = 63;
+
+/// The name of a cluster, such as `production`.
+///
+/// 1 to 63 letters, digits, `-`, `_` and `.`, with a letter or digit at both ends. Cheap to clone.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ClusterName(Arc<str>);
+
+impl ClusterName {
+    /// Returns the name as text.
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+
+    /// Returns both names if they differ. A node without a name fits into every cluster, so that a
+    /// running cluster can be named one node at a time.
+    pub fn conflict<'a>(
+        ours: Option<&'a Self>,
+        theirs: Option<&'a Self>,
+    ) -> Option<(&'a Self, &'a Self)> {
+        ours.zip(theirs).filter(|(ours, theirs)| ours != theirs)
+    }
+}
+
+/// Refuses a peer of another cluster. This check comes before all others: two clusters often have
+/// the same node names, and a node that learns that its name is held stops deciding.
+pub(super) fn admit(
+    peer: &PeerId,
+    ours: Option<&ClusterName>,
+    theirs: Option<&ClusterName>,
+) -> Result<(), DialError> {
+    ClusterName::conflict(ours, theirs).map_or(Ok(()), |(ours, theirs)| {
+        let (peer, ours, theirs) = (peer.clone(), ours.clone(), theirs.clone());
+        Err(DialError::OtherCluster { peer, theirs, ours })
+    })
+}
+
+impl FromStr for ClusterName {
+    type Err = InvalidClusterName;
+
+    fn from_str(text: &str) -> Result<Self, InvalidClusterName> {
+        let is_edge = |letter: char| letter.is_ascii_alphanumeric();
+        let is_valid = text.len() <= NAME_BYTES_MAX
+            && text.starts_with(is_edge)
+            && text.ends_with(is_edge)
+            && text.chars().all(|letter| is_edge(letter) || "-_.".contains(letter));
+        if is_valid { Ok(Self(text.into())) } else { Err(InvalidClusterName) }
+    }
+}
+
+impl fmt::Display for ClusterName {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.0)
+    }
+}
+
+/// The error for a text that is not a valid cluster name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "is not a cluster name: 1 to 63 letters, digits, `-`, `_` and `.`, with a letter or digit at \
+     both ends"
+)]
+pub struct InvalidClusterName;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_cluster_is_named_like_a_label_of_kubernetes() {
+        for good in ["a", "prod-eu.1", "Shop_2", &"z".repeat(63)] {
+            assert_eq!(good.parse::<ClusterName>().unwrap().as_str(), good);
+        }
+        for bad in ["", "-a", "a.", "a b", "ä", "a#1", "<b>", &"z".repeat(64)] {
+            assert_eq!(bad.parse::<ClusterName>(), Err(InvalidClusterName), "{bad}");
+        }
+    }
+}
