@@ -2,9 +2,13 @@
 
 use std::{sync::Arc, time::Duration};
 
+use base64::{Engine as _, engine::general_purpose::STANDARD};
+use http::{HeaderValue, Request, Response, Uri, header::AUTHORIZATION};
+use percent_encoding::percent_decode_str;
 use tokio_rustls::rustls::crypto::aws_lc_rs;
 use ureq::{
-    Agent,
+    Agent, Body, SendBody,
+    middleware::MiddlewareNext,
     tls::{RootCerts, TlsConfig},
 };
 
@@ -24,6 +28,38 @@ pub(crate) fn agent() -> Agent {
         .max_redirects(0)
         .user_agent(concat!("arsenal/", env!("CARGO_PKG_VERSION")))
         .tls_config(tls)
+        .middleware(authorize)
         .build();
     config.new_agent()
+}
+
+/// Returns the address of an endpoint below the address of a service. The address may already end
+/// with the path of one of the `known` endpoints, because manuals show it both ways.
+pub(crate) fn below(service: &Uri, known: &[&str], path: &str) -> String {
+    let scheme = service.scheme_str().unwrap_or_default();
+    let authority = service.authority().map_or("", http::uri::Authority::as_str);
+    let base = service.path().trim_end_matches('/');
+    let base = known.iter().find_map(|known| base.strip_suffix(known)).unwrap_or(base);
+    let query = service.query().map(|query| format!("?{query}")).unwrap_or_default();
+    format!("{scheme}://{authority}{base}{path}{query}")
+}
+
+/// Sends the user and the password of an address. ureq would send them without decoding `%40`.
+fn authorize(
+    mut request: Request<SendBody<'_>>,
+    next: MiddlewareNext<'_>,
+) -> Result<Response<Body>, ureq::Error> {
+    if let Some(credentials) = credentials(request.uri()) {
+        request.headers_mut().entry(AUTHORIZATION).or_insert(credentials);
+    }
+    next.handle(request)
+}
+
+fn credentials(address: &Uri) -> Option<HeaderValue> {
+    let (both, _) = address.authority()?.as_str().rsplit_once('@')?;
+    let (user, password) = both.split_once(':').unwrap_or((both, ""));
+    let plain: Vec<u8> = percent_decode_str(&format!("{user}:{password}")).collect();
+    let mut value = HeaderValue::try_from(format!("Basic {}", STANDARD.encode(plain))).ok()?;
+    value.set_sensitive(true);
+    Some(value)
 }

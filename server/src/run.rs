@@ -330,7 +330,11 @@ fn notifier(config: &AlertConfig) -> Result<Option<Notifier>, StartError> {
     }
     let key = config.secret.as_deref().map(SigningKey::read).transpose();
     let key = key.map_err(|error| ConfigError::new(error.to_string()))?;
-    Ok(Some(Notifier::new(Targets { list: config.targets.clone(), key })))
+    Ok(Some(Notifier::new(Targets {
+        list: config.targets.clone(),
+        key,
+        labels: config.labels.clone(),
+    })))
 }
 
 /// Creates a simulated cluster and addresses requests to it. The real cluster is not affected.

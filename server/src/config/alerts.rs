@@ -1,12 +1,12 @@
 //! The systems that are notified of alerts.
 
-use std::path::PathBuf;
+use std::{collections::BTreeMap, path::PathBuf};
 
 use super::{
     settings::Settings,
     values::{PATH, path},
 };
-use crate::notify::{Target, TargetKind};
+use crate::notify::{Target, TargetKind, parse_label};
 
 /// The settings of notifications.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,17 +14,78 @@ pub(crate) struct AlertConfig {
     pub(crate) targets: Vec<Target>,
     /// The file with the secret that webhooks are signed with.
     pub(crate) secret: Option<PathBuf>,
+    /// The labels that all alerts get.
+    pub(crate) labels: BTreeMap<String, String>,
 }
 
 impl AlertConfig {
     pub(super) fn of(settings: &mut Settings) -> Self {
-        let mut targets = settings
-            .list_explained("alert-webhook", |text| Target::parse(TargetKind::Webhook, text));
-        targets.extend(
-            settings.list_explained("alertmanager", |text| {
-                Target::parse(TargetKind::Alertmanager, text)
-            }),
-        );
-        Self { targets, secret: settings.one("alert-secret-file", PATH, path) }
+        let kinds =
+            [("alert-webhook", TargetKind::Webhook), ("alertmanager", TargetKind::Alertmanager)];
+        let targets = kinds.into_iter().flat_map(|(key, kind)| {
+            settings.list_split(key, addresses, |text| Target::parse(kind, text))
+        });
+        Self {
+            targets: targets.collect(),
+            secret: settings.one("alert-secret-file", PATH, path),
+            labels: settings.list_explained("alert-label", parse_label).into_iter().collect(),
+        }
+    }
+}
+
+/// Splits a list of addresses. An address may contain commas, so only a comma before a scheme
+/// separates two of them.
+fn addresses(text: &str) -> Vec<String> {
+    let has_scheme = |piece: &str| {
+        let scheme = piece.trim_start().split_once("://");
+        scheme.is_some_and(|(scheme, _)| scheme.chars().all(|letter| letter.is_ascii_alphabetic()))
+    };
+    let pieces: Vec<&str> = text.split(',').collect();
+    let addresses = pieces.chunk_by(|_, next| !has_scheme(next)).map(|pieces| pieces.join(","));
+    let is_separator = |letter: char| letter == ',' || letter.is_whitespace();
+    addresses.map(|address| address.trim_matches(is_separator).to_owned()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::config::{
+        ServeFlags,
+        samples::{file, flags, load},
+    };
+
+    #[test]
+    fn an_address_may_contain_commas() {
+        let urls = |flags, environment: &[_]| {
+            let targets = load(flags, environment).unwrap().alerts.targets;
+            targets.iter().map(|target| target.url.to_string()).collect::<Vec<_>>()
+        };
+        let both = ["http://a/x?tags=a,b", "https://b/y?c,next=http://d"];
+        let file = file(&format!("alert-webhook = {both:?}"));
+        let config = Some(file.path().display().to_string());
+        assert_eq!(urls(ServeFlags { config, ..flags() }, &[]), both);
+        let list = both.join(", ") + ",";
+        assert_eq!(urls(flags(), &[("ARSENAL_ALERTMANAGER", &list)]), both);
+        for wrong in ["http://a,b.example", "http://a/x,ftp://b", ","] {
+            assert!(load(flags(), &[("ARSENAL_ALERT_WEBHOOK", wrong)]).is_err(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn labels_are_those_that_alertmanager_takes() {
+        let labels =
+            |text| load(flags(), &[("ARSENAL_ALERT_LABEL", text)]).map(|it| it.alerts.labels);
+        let taken = labels("team=shop, run_book = https://wiki/a?b=c").unwrap();
+        assert_eq!((&*taken["team"], &*taken["run_book"]), ("shop", "https://wiki/a?b=c"));
+        for (wrong, why) in [
+            ("team", "is not a label"),
+            ("team=", "is not a label"),
+            ("my-team=a", "is not a label"),
+            ("1st=a", "is not a label"),
+            ("severity=page", "Arsenal sets"),
+            ("cluster=a", "--cluster-name"),
+        ] {
+            let error = labels(wrong).unwrap_err().to_string();
+            assert!(error.contains(why), "{error}");
+        }
     }
 }

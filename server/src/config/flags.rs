@@ -11,6 +11,11 @@ pub(crate) struct ServeFlags {
     #[arg(long, value_name = "NAME")]
     pub(crate) name: Option<String>,
 
+    /// Name of the cluster, such as production; nodes with different names refuse each other
+    /// [default: the name of the joined cluster, if it has one]
+    #[arg(long, value_name = "NAME")]
+    pub(crate) cluster_name: Option<String>,
+
     /// Address for connections from other nodes [default: 127.0.0.1:7000]
     #[arg(long, value_name = "ADDRESS")]
     pub(crate) listen: Option<String>,
@@ -66,7 +71,7 @@ pub(crate) struct ServeFlags {
 
     /// Address that gets a request for each alert of the cluster; may be given several times. Set it on
     /// all nodes: the one that watches the cluster uses it
-    #[arg(long, value_name = "URL", value_delimiter = ',')]
+    #[arg(long, value_name = "URL")]
     pub(crate) alert_webhook: Vec<String>,
 
     /// File with the secret that these requests are signed with [default: not signed]
@@ -74,9 +79,14 @@ pub(crate) struct ServeFlags {
     pub(crate) alert_secret_file: Option<String>,
 
     /// Address of an Alertmanager that gets the alerts, such as `http://10.0.0.5:9093`; may be given
-    /// several times. Set it on all nodes
-    #[arg(long, value_name = "URL", value_delimiter = ',')]
+    /// several times. Set it on all nodes: each of them posts the alerts
+    #[arg(long, value_name = "URL")]
     pub(crate) alertmanager: Vec<String>,
+
+    /// Label of all alerts in Alertmanager and webhooks, such as team=shop; may be given several
+    /// times, or as a list separated by commas. Set the same on all nodes
+    #[arg(long, value_name = "KEY=VALUE", value_delimiter = ',')]
+    pub(crate) alert_label: Vec<String>,
 
     /// Cluster address of another node, with an IP address or a DNS name; may be given several
     /// times, or as a list separated by commas

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, path::PathBuf};
 use super::{ConfigError, ServeFlags, voters::VOTERS};
 
 /// The settings that every source supports, by the name of their long flag.
-pub(super) const KEYS: [&str; 40] = [
+pub(super) const KEYS: [&str; 42] = [
     "name",
     "listen",
     "advertise",
@@ -44,6 +44,8 @@ pub(super) const KEYS: [&str; 40] = [
     "alert-webhook",
     "alert-secret-file",
     "alertmanager",
+    "alert-label",
+    "cluster-name",
     "otlp",
     INSECURE_BIND,
 ];
@@ -87,6 +89,7 @@ impl Layer {
     pub(super) fn from_flags(flags: ServeFlags) -> Self {
         let texts = [
             ("name", flags.name),
+            ("cluster-name", flags.cluster_name),
             ("listen", flags.listen),
             ("advertise", flags.advertise),
             ("http", flags.http),
@@ -127,6 +130,7 @@ impl Layer {
             ("http-origin", flags.http_origin),
             ("alert-webhook", flags.alert_webhook),
             ("alertmanager", flags.alertmanager),
+            ("alert-label", flags.alert_label),
             (VOTERS, flags.voters),
         ];
         let texts = texts.into_iter().filter_map(|(key, text)| Some((key, vec![text?])));

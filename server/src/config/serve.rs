@@ -7,7 +7,9 @@ use std::{
     str::FromStr as _,
 };
 
-use arsenal_cluster::{membership::Zone, node::NodeBuilder, simulation::live::NODES_MAX};
+use arsenal_cluster::{
+    membership::Zone, network::ClusterName, node::NodeBuilder, simulation::live::NODES_MAX,
+};
 use arsenal_core::name::NodeName;
 use http::Uri;
 
@@ -16,7 +18,7 @@ use super::{
     discover::{Join, multicast_interface, name_server},
     layer::{Layer, variable},
     settings::Settings,
-    values::{LABEL, NODE_NAME, PATH, ZONE, address, label, path, switch},
+    values::{LABEL, NODE_NAME, PATH, ZONE, address, cluster_name, label, path, switch},
     voters::voters,
 };
 use crate::{
@@ -37,6 +39,8 @@ const NAME_SERVER: &str = "the address of a name server, such as 10.0.0.53 or 10
 pub(crate) struct ServeConfig {
     /// The name of the node.
     pub(crate) name: NodeName,
+    /// The name of the cluster.
+    pub(crate) cluster_name: Option<ClusterName>,
     /// The address for connections from other nodes.
     pub(crate) listen: SocketAddr,
     /// The address that other nodes connect to, if it differs from `listen`. Required if `listen`
@@ -106,6 +110,7 @@ impl ServeConfig {
         let data_dir = settings.one("data-dir", PATH, path);
         let (join, discover) = sought(settings);
         let config = Self {
+            cluster_name: settings.one_explained("cluster-name", cluster_name),
             listen,
             advertise: settings.one_explained("advertise", address),
             http: settings.one_explained("http", address).unwrap_or(HTTP_DEFAULT),
@@ -158,6 +163,9 @@ impl ServeConfig {
         }
         if self.allows_faults {
             builder = builder.allow_faults();
+        }
+        if let Some(name) = &self.cluster_name {
+            builder = builder.cluster_name(name.clone());
         }
         if let Some(zone) = &self.zone {
             builder = builder.zone(zone.clone());
@@ -322,6 +330,19 @@ mod tests {
         let error = load(ServeFlags { zone: None, ..flags }, &[("ARSENAL_ZONE", "a/b")]);
         let error = error.unwrap_err().to_string();
         assert!(error.contains("ARSENAL_ZONE: `a/b` is not a zone: 1 to 63"), "{error}");
+    }
+
+    #[test]
+    fn the_name_of_the_cluster_is_taken_from_each_source_and_checked() {
+        let file = file("cluster-name = 'f'");
+        let filed = ServeFlags { config: Some(file.path().display().to_string()), ..flags() };
+        let name = |flags, environment: &[_]| load(flags, environment).map(|it| it.cluster_name);
+        assert_eq!(name(flags(), &[]).unwrap(), None);
+        assert_eq!(name(filed.clone(), &[]).unwrap(), "f".parse().ok());
+        assert_eq!(name(filed, &[("ARSENAL_CLUSTER_NAME", "e")]).unwrap(), "e".parse().ok());
+        let wrong = ServeFlags { cluster_name: Some("a b".to_owned()), ..flags() };
+        let error = name(wrong, &[]).unwrap_err().to_string();
+        assert!(error.contains("--cluster-name: `a b` is not a cluster name"), "{error}");
     }
 
     #[test]

@@ -64,7 +64,18 @@ impl Settings {
         key: &str,
         parse: impl Fn(&str) -> Result<T, String>,
     ) -> Vec<T> {
-        let Some((spelled, items)) = self.items(key) else { return Vec::new() };
+        self.list_split(key, at_commas, parse)
+    }
+
+    /// Like `list_explained`, for values that may contain commas: `split` separates them.
+    pub(super) fn list_split<T>(
+        &mut self,
+        key: &str,
+        split: fn(&str) -> Vec<String>,
+        parse: impl Fn(&str) -> Result<T, String>,
+    ) -> Vec<T> {
+        let Some((spelled, texts)) = self.given(key) else { return Vec::new() };
+        let items: Vec<String> = texts.iter().flat_map(|text| split(text)).collect();
         if !items.is_empty() && items.iter().all(String::is_empty) {
             // An empty value usually comes from an unset variable in a script, not from a decision.
             self.mistakes.push(format!("{spelled}: is empty; remove the setting instead"));
@@ -83,8 +94,7 @@ impl Settings {
     /// the layer with the highest precedence spells it.
     pub(super) fn items(&self, key: &str) -> Option<(String, Vec<String>)> {
         let (spelled, texts) = self.given(key)?;
-        let items = texts.iter().flat_map(|text| text.split(','));
-        Some((spelled, items.map(|item| item.trim().to_owned()).collect()))
+        Some((spelled, texts.iter().flat_map(|text| at_commas(text)).collect()))
     }
 
     /// Records a mistake that results from a combination of values.
@@ -113,6 +123,10 @@ impl Settings {
             Some((layer.origin.spell(key), texts.clone()))
         })
     }
+}
+
+fn at_commas(text: &str) -> Vec<String> {
+    text.split(',').map(|item| item.trim().to_owned()).collect()
 }
 
 fn not(text: &str, expected: &str) -> String {

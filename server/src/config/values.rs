@@ -6,7 +6,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_cluster::membership::Zone;
+use arsenal_cluster::{membership::Zone, network::ClusterName};
 
 use super::settings::Settings;
 
@@ -55,6 +55,15 @@ pub(super) fn address(text: &str) -> Result<SocketAddr, String> {
     // Always selects the same address, and prefers IPv4, which every machine supports.
     found.sort_by_key(|address| (address.is_ipv6(), *address));
     found.first().copied().ok_or_else(|| format!("`{text}`: the host has no address"))
+}
+
+/// Parses the name of a cluster.
+///
+/// # Errors
+///
+/// Returns a description of the mistake that begins with the text.
+pub(super) fn cluster_name(text: &str) -> Result<ClusterName, String> {
+    text.parse().map_err(|error| format!("`{text}` {error}"))
 }
 
 /// Splits a label into its key and its value.

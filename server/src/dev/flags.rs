@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use arsenal_cluster::network::ClusterName;
 use clap::{Args, value_parser};
 
 /// The maximum for one terminal and one machine.
@@ -14,6 +15,10 @@ pub(crate) struct DevFlags {
     #[arg(long, env = "ARSENAL_NODES", default_value_t = 3, value_name = "COUNT",
           value_parser = value_parser!(u16).range(1..=NODES_MAX))]
     pub(crate) nodes: u16,
+
+    /// Name of the cluster
+    #[arg(long, env = "ARSENAL_CLUSTER_NAME", value_name = "NAME")]
+    pub(crate) cluster_name: Option<ClusterName>,
 
     /// HTTP port of the first node; the other nodes use the ports after it
     #[arg(long, env = "ARSENAL_HTTP_BASE", default_value_t = 4000, value_name = "PORT",

@@ -124,6 +124,7 @@ fn arguments(node: &NodePlan, all: &[NodePlan], folder: &Path, flags: &DevFlags)
         ("--data-dir", folder.join(node.name.as_str()).display().to_string()),
         ("--log", flags.log.to_string()),
     ];
+    pairs.extend(flags.cluster_name.iter().map(|name| ("--cluster-name", name.to_string())));
     if !others.is_empty() {
         pairs.push(("--join", others.join(",")));
     }

@@ -1,47 +1,119 @@
-//! Alerts in the form of Alertmanager's API, version 2. Pure.
+//! The requests to Alertmanager, in the form of its API, version 2. Pure.
+//!
+//! Its rules:
+//! * Labels alone identify an alert, and the last request for them counts. So only the newest alert
+//!   of each set of labels is posted, and every node may post it, as replicas of Prometheus do.
+//! * An alert ends at `endsAt`. So one that lasts is repeated, with an end in the future.
+//! * An alert with another label is another alert. So if the level rises, or the cluster gets a
+//!   name, the alert with the former labels is ended.
+//! * An alert that ends before it starts is refused.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, time::Duration};
 
 use arsenal_cluster::{alerts::Alert, health::time_of};
 use arsenal_core::name::NodeName;
-use serde::Serialize;
+use serde_json::{Value, json};
+use tokio::time::Instant;
+
+use super::labels::{Labels, OF_ALERT};
+
+/// The interval at which alerts that last are repeated.
+pub(super) const REPEAT_EVERY: Duration = Duration::from_mins(1);
 
 /// The time after which Alertmanager ends an alert that it no longer hears of, in ms: some repetitions may be lost.
 const ENDS_AFTER_MS: i64 = 4 * 60_000;
 
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Posted {
-    labels: BTreeMap<&'static str, String>,
-    annotations: BTreeMap<&'static str, String>,
-    starts_at: String,
-    ends_at: String,
+/// The alerts that one Alertmanager has taken from this node.
+#[derive(Debug, Default)]
+pub(super) struct Ledger {
+    alerts: BTreeMap<Labels, Alert>,
+    posted_at: Option<Instant>,
 }
 
-/// Returns the body of a request with all alerts.
-pub(super) fn body(alerts: &[Alert], now_ms: i64) -> String {
-    let posted: Vec<Posted> = alerts.iter().map(|alert| posted(alert, now_ms)).collect();
-    serde_json::to_string(&posted).expect("it has only text keys")
+impl Ledger {
+    /// Returns the body of the next request if one is due, and the ledger after its success.
+    pub(super) fn due(
+        &self,
+        alerts: &[Alert],
+        common: &Labels,
+        now_ms: i64,
+        now: Instant,
+    ) -> Option<(String, Self)> {
+        let alerts = newest(alerts, common, now_ms);
+        let is_known = |labels, alert| self.alerts.get(labels).map(version) == Some(version(alert));
+        let mut is_due = false;
+        let mut list = Vec::new();
+        for (labels, alert) in &alerts {
+            let is_news = !is_known(labels, alert);
+            is_due |= is_news;
+            // An end is not repeated: another node may know that the alert has come back.
+            if is_news || alert.is_firing {
+                list.push(posted(
+                    labels,
+                    alert,
+                    alert.ended_at_ms.unwrap_or(now_ms + ENDS_AFTER_MS),
+                ));
+            }
+        }
+        for (labels, alert) in &self.alerts {
+            if alert.is_firing && !alerts.contains_key(labels) {
+                is_due = true;
+                list.push(posted(labels, alert, now_ms));
+            }
+        }
+        is_due |= self.posted_at.is_none_or(|posted_at| now >= posted_at + REPEAT_EVERY);
+        (is_due && !list.is_empty())
+            .then(|| (Value::from(list).to_string(), Self { alerts, posted_at: Some(now) }))
+    }
 }
 
-fn posted(alert: &Alert, now_ms: i64) -> Posted {
+/// Returns true if Alertmanager is to know of an alert. One that ended long ago has ended there by
+/// itself.
+pub(super) fn is_current(alert: &Alert, now_ms: i64) -> bool {
+    alert.silenced_by.is_none()
+        && alert.ended_at_ms.is_none_or(|ended_at_ms| now_ms - ended_at_ms < ENDS_AFTER_MS)
+}
+
+/// Returns the newest alert of each set of labels.
+fn newest(alerts: &[Alert], common: &Labels, now_ms: i64) -> BTreeMap<Labels, Alert> {
+    let mut current: Vec<&Alert> = alerts.iter().filter(|one| is_current(one, now_ms)).collect();
+    current.sort_by_key(|alert| version(alert));
+    let mut newest = BTreeMap::new();
+    for alert in current {
+        newest.insert(labels(alert, common), alert.clone());
+    }
+    newest
+}
+
+/// Orders the states of alerts with the same labels. One that fires is the newest, whatever the
+/// clocks show.
+const fn version(alert: &Alert) -> (bool, i64) {
+    (alert.is_firing, alert.changed_at_ms)
+}
+
+/// Returns the labels of an alert. Everything that may change while it lasts is an annotation, except
+/// for its level: routes need it.
+fn labels(alert: &Alert, common: &Labels) -> Labels {
+    let (code, level) = (alert.finding.code.as_str(), alert.finding.level.as_str());
+    let own = [alert_name(code), alert.id.clone(), level.to_owned()];
+    common.clone().into_iter().chain(OF_ALERT.map(str::to_owned).into_iter().zip(own)).collect()
+}
+
+fn posted(labels: &Labels, alert: &Alert, ends_at_ms: i64) -> Value {
     let finding = &alert.finding;
-    // Labels identify an alert, so what may change while it lasts is an annotation. Only its level is a label, because
-    // routes need it: if it rises, Alertmanager has another alert, and ends the first one.
-    let labels = BTreeMap::from([
-        ("alertname", alert_name(finding.code.as_str())),
-        ("finding", alert.id.clone()),
-        ("severity", finding.level.as_str().to_owned()),
-    ]);
-    let annotations = BTreeMap::from([
-        ("summary", finding.summary.clone()),
-        ("description", format!("{}. {}", finding.evidence, finding.meaning)),
-        ("help", finding.advice.clone()),
-        ("nodes", NodeName::listed(&finding.nodes)),
-    ]);
     let time = |ms: i64| time_of(u32::try_from(ms / 1000).unwrap_or_default());
-    let ends_at_ms = alert.ended_at_ms.unwrap_or(now_ms + ENDS_AFTER_MS);
-    Posted { labels, annotations, starts_at: time(alert.fired_at_ms), ends_at: time(ends_at_ms) }
+    json!({
+        "labels": labels,
+        "annotations": {
+            "summary": finding.summary,
+            "description": format!("{}. {}", finding.evidence, finding.meaning),
+            "help": finding.advice,
+            "nodes": NodeName::listed(&finding.nodes),
+        },
+        // It may have been raised by a node whose clock is ahead.
+        "startsAt": time(alert.fired_at_ms.min(ends_at_ms)),
+        "endsAt": time(ends_at_ms),
+    })
 }
 
 /// Returns the name of the alert for a kind of finding: `ArsenalLinkCut` for `link_cut`.
@@ -56,11 +128,5 @@ fn alert_name(code: &str) -> String {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn names_are_those_of_the_alert_rules() {
-        assert_eq!(alert_name("link_cut"), "ArsenalLinkCut");
-    }
-}
+#[path = "alertmanager_tests.rs"]
+mod tests;

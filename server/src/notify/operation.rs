@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::{Notifier, TargetKind, sending::Post};
+use super::{Notifier, TargetKind, sending::Post, webhook};
 
 /// The result of a test notification.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -37,12 +37,13 @@ pub(crate) async fn test_alerts(context: NodeContext) -> Result<Vec<Delivery>, O
         return Err(error.suggest("start it with --alert-webhook or --alertmanager"));
     };
     let mut deliveries = Vec::new();
+    let labels = notifier.labels(context.runtime()?);
     for target in &notifier.targets.list {
         let id = format!("test-{}", context.request_id());
         let post = match target.kind {
             TargetKind::Webhook => {
                 let text = format!("Test: node {} can notify you of alerts.", context.node());
-                let body = json!({ "type": "test", "text": text }).to_string();
+                let body = webhook::addressed(json!({ "type": "test" }), &text, &labels);
                 Post::signed(target, id, body, notifier.targets.key.as_ref())
             }
             TargetKind::Alertmanager => Post::plain(target, String::from("[]")),

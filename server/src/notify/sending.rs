@@ -79,7 +79,8 @@ impl Sender {
         // The beginning is enough, and the status tells the most.
         let _read = answer.body_mut().as_reader().take(ANSWER_MAX).read_to_end(&mut text);
         let text = String::from_utf8_lossy(&text);
-        let text = text.lines().next().unwrap_or_default().trim();
+        // It goes into the log, which a terminal may show.
+        let text = text.lines().next().unwrap_or_default().trim().replace(char::is_control, " ");
         let separator = if text.is_empty() { "" } else { ": " };
         Err(Failure::Refused(format!("it answers {}{separator}{text}", answer.status())))
     }

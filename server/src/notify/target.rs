@@ -1,16 +1,21 @@
 //! The systems that are notified of alerts.
 
-use std::fmt;
+use std::{collections::BTreeMap, fmt};
 
 use http::Uri;
 
 use super::SigningKey;
+use crate::outgoing::below;
 
-/// The systems that are notified of alerts, and the key for webhooks.
+/// The path at which Alertmanager takes alerts.
+const ALERTS: &str = "/api/v2/alerts";
+
+/// The systems that are notified of alerts, the key for webhooks, and the labels of all alerts.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Targets {
     pub(crate) list: Vec<Target>,
     pub(crate) key: Option<SigningKey>,
+    pub(crate) labels: BTreeMap<String, String>,
 }
 
 /// A system that is notified of alerts. Its address may contain a secret, so it is never logged as a whole.
@@ -38,7 +43,7 @@ impl Target {
     pub(crate) fn parse(kind: TargetKind, text: &str) -> Result<Self, String> {
         let url: Uri = text.parse().map_err(|error| format!("is not an address: {error}"))?;
         match (url.scheme_str(), url.host()) {
-            (Some("http" | "https"), Some(_)) => Ok(Self { kind, url }),
+            (Some("http" | "https"), Some(host)) if !host.contains(',') => Ok(Self { kind, url }),
             _ => Err(String::from(
                 "is not an address with http:// or https://, such as https://hooks.example.org/arsenal",
             )),
@@ -49,9 +54,7 @@ impl Target {
     pub(super) fn endpoint(&self) -> String {
         match self.kind {
             TargetKind::Webhook => self.url.to_string(),
-            TargetKind::Alertmanager => {
-                format!("{}/api/v2/alerts", self.url.to_string().trim_end_matches('/'))
-            }
+            TargetKind::Alertmanager => below(&self.url, &[ALERTS, "/api/v2"], ALERTS),
         }
     }
 }
@@ -88,5 +91,15 @@ mod tests {
         for wrong in ["hooks.example", "ftp://a", "http://", "a b"] {
             assert!(Target::parse(TargetKind::Webhook, wrong).is_err(), "{wrong}");
         }
+    }
+
+    #[test]
+    fn the_address_of_alertmanager_may_be_that_of_its_api_or_its_page() {
+        let endpoint =
+            |text: &str| Target::parse(TargetKind::Alertmanager, text).unwrap().endpoint();
+        for end in ["", "/api/v2", "/api/v2/alerts", "/api/v2/alerts/", "/#/alerts"] {
+            assert_eq!(endpoint(&format!("http://am:9093{end}")), "http://am:9093/api/v2/alerts");
+        }
+        assert_eq!(endpoint("https://u:p@am/x?org=1"), "https://u:p@am/x/api/v2/alerts?org=1");
     }
 }

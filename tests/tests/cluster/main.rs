@@ -3,6 +3,8 @@
 #[cfg(test)]
 mod activity;
 #[cfg(test)]
+mod alertmanager;
+#[cfg(test)]
 mod allocations;
 #[cfg(test)]
 mod bad_input;
@@ -18,6 +20,8 @@ mod children;
 mod client;
 #[cfg(test)]
 mod closing;
+#[cfg(test)]
+mod cluster_name;
 #[cfg(test)]
 mod collector;
 #[cfg(test)]

@@ -75,6 +75,30 @@ fn nodes_of_two_releases_form_one_cluster() {
 }
 
 #[test]
+fn a_node_of_a_release_joins_a_named_cluster_and_does_not_mix_it_with_another() {
+    for state in states() {
+        let (mut prod, test) = (Cluster::planned(2), Cluster::planned(1));
+        let _released = start_released(&prod, "b", &state);
+        prod.start_node_with("a", &["--cluster-name", "prod"]);
+        prod.until_whole();
+        until("the released node receives the gossip of a named one", || {
+            let seen = prod.seen("b", "a");
+            if seen["version"].is_string() { Ok(()) } else { Err(seen.to_string()) }
+        });
+
+        let line = test.command_line("a").replace("--name a", "--name s").replace("--voters a", "");
+        let line = format!("exec {line} --cluster-name test --join {}", prod.address("b"));
+        let _stranger = Process::start_line(&line, test.folder(), "stranger");
+        until("a has learned of s through b", || {
+            let log = prod.process("a").output();
+            if log.contains("it belongs to another cluster") { Ok(()) } else { Err(log) }
+        });
+        let topology = prod.node("a").get("/api/v1/cluster/topology").ok(200);
+        assert_eq!(topology["nodes"].as_array().unwrap().len(), 2, "{topology}");
+    }
+}
+
+#[test]
 fn data_of_a_release_is_read() {
     for state in states() {
         let cluster = Cluster::planned(1);

@@ -1,0 +1,86 @@
+//! The requests that Alertmanager gets while alerts come and go.
+
+use arsenal_cluster::findings::FindingLevel;
+
+use super::*;
+use crate::notify::{labels::common, samples::alert};
+
+/// An Alertmanager that takes every request.
+struct Manager {
+    ledger: Ledger,
+    common: Labels,
+    began: Instant,
+}
+
+impl Manager {
+    fn new() -> Self {
+        Self { ledger: Ledger::default(), common: Labels::new(), began: Instant::now() }
+    }
+
+    fn posted(&mut self, alerts: &[Alert], second: u32) -> Vec<Value> {
+        let now = self.began + Duration::from_secs(second.into());
+        let due = self.ledger.due(alerts, &self.common, i64::from(second) * 1000, now);
+        let Some((body, ledger)) = due else { return Vec::new() };
+        self.ledger = ledger;
+        serde_json::from_str(&body).unwrap()
+    }
+
+    /// Returns the level, the start and the end of each posted alert, in minutes and seconds.
+    fn times(&mut self, alerts: &[Alert], second: u32) -> Vec<String> {
+        let line = |one: &Value| {
+            let time = |key: &str| one[key].as_str().unwrap().replace("1970-01-01T00:", "");
+            let level = one["labels"]["severity"].as_str().unwrap();
+            format!("{level} {} {}", time("startsAt"), time("endsAt")).replace('Z', "")
+        };
+        self.posted(alerts, second).iter().map(line).collect()
+    }
+}
+
+#[test]
+fn an_alert_that_comes_back_is_not_hidden_by_its_earlier_end() {
+    let mut manager = Manager::new();
+    let (ended, again) = (alert(10, Some(50)), alert(60, None));
+    assert_eq!(manager.times(&[alert(10, None)], 10), ["critical 00:10 04:10"]);
+    assert_eq!(manager.times(std::slice::from_ref(&ended), 50), ["critical 00:10 00:50"]);
+    assert_eq!(manager.times(&[again, ended.clone()], 60), ["critical 01:00 05:00"]);
+    assert_eq!(manager.times(&[alert(60, Some(90)), ended], 90), ["critical 01:00 01:30"]);
+}
+
+#[test]
+fn an_alert_that_lasts_is_repeated_and_an_end_is_not() {
+    let mut manager = Manager::new();
+    let notified = [Alert { notified_at_ms: Some(0), ..alert(0, None) }];
+    let seconds = (0..200).filter(|second| !manager.posted(&notified, *second).is_empty());
+    assert_eq!(seconds.collect::<Vec<_>>(), [0, 60, 120, 180]);
+    let ended = [alert(0, Some(200))];
+    let seconds = (200..600).filter(|second| !manager.posted(&ended, *second).is_empty());
+    assert_eq!(seconds.collect::<Vec<_>>(), [200]);
+}
+
+#[test]
+fn the_former_labels_end_when_the_level_rises_or_a_silence_begins() {
+    let mut manager = Manager::new();
+    let mut warning = alert(10, None);
+    warning.finding.level = FindingLevel::Warning;
+    assert_eq!(manager.times(&[warning], 10), ["warning 00:10 04:10"]);
+    let risen = manager.times(&[alert(10, None)], 20);
+    assert_eq!(risen, ["critical 00:10 04:20", "warning 00:10 00:20"]);
+    let silenced = Alert { silenced_by: Some(String::from("1")), ..alert(10, None) };
+    assert_eq!(manager.times(&[silenced], 30), ["critical 00:10 00:30"]);
+}
+
+#[test]
+fn an_alert_never_ends_before_it_starts() {
+    assert_eq!(Manager::new().times(&[alert(600, None)], 0), ["critical 04:00 04:00"]);
+}
+
+#[test]
+fn only_a_name_or_a_setting_adds_labels() {
+    let mut manager = Manager::new();
+    let mut labels =
+        json!({ "alertname": "ArsenalNodeDown", "finding": "node_down:c", "severity": "critical" });
+    assert_eq!(manager.posted(&[alert(0, None)], 0)[0]["labels"], labels);
+    manager.common = common(&[("team".into(), "shop".into())].into(), "prod".parse().ok());
+    (labels["team"], labels["cluster"]) = (json!("shop"), json!("prod"));
+    assert_eq!(manager.posted(&[alert(0, None)], 1)[0]["labels"], labels);
+}

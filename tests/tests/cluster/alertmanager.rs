@@ -1,0 +1,122 @@
+//! Alerts in a real Alertmanager, and the pages that it sends for them.
+
+use std::{fs, process::Command};
+
+use serde_json::{Value, json};
+
+use crate::harness::{Client, Cluster, Process, Receiver, ports::Ports, until};
+
+/// Debian's name of the program.
+const ALERTMANAGER: &str = "prometheus-alertmanager";
+
+/// Sends a page of its own for each alert, at once.
+const CONFIGURATION: &str = "
+route: {receiver: pager, group_by: ['...'], group_wait: 0s, group_interval: 1s}
+receivers: [{name: pager, webhook_configs: [{url: 'http://PAGER'}]}]";
+
+struct Alertmanager {
+    client: Client,
+    pager: Receiver,
+    _process: Process,
+    _ports: Ports,
+}
+
+impl Alertmanager {
+    /// Starts it in the directory of a cluster; `None` if it is not installed.
+    fn start(cluster: &Cluster) -> Option<Self> {
+        if Command::new(ALERTMANAGER).arg("--version").output().is_err() {
+            assert!(std::env::var("CI").is_err(), "{ALERTMANAGER} is not installed");
+            eprintln!("SKIPPED: {ALERTMANAGER} is not installed");
+            return None;
+        }
+        let (pager, ports, folder) = (Receiver::start(0), Ports::take(), cluster.folder());
+        fs::write(folder.join("manager.yml"), CONFIGURATION.replace("PAGER", &pager.address))
+            .unwrap();
+        let client = Client::new(ports.http(0), "");
+        let line = format!(
+            "exec {ALERTMANAGER} --config.file={0}/manager.yml --storage.path={0}/manager \
+             --web.listen-address={1} --cluster.listen-address=",
+            folder.display(),
+            client.address()
+        );
+        let process = Process::start_line(&line, folder, "manager");
+        until("Alertmanager is ready", || {
+            client.request("GET", "/-/ready").try_send().map_err(|_not| process.output())
+        });
+        Some(Self { client, pager, _process: process, _ports: ports })
+    }
+
+    /// Waits until the pages about a finding are these, each with its cluster and its status.
+    #[track_caller]
+    fn until_paged(&self, finding: &str, expected: &[&str]) {
+        until(&format!("the pages are {expected:?}"), || {
+            let pages = self.pager.taken().into_iter().map(|page| page.json());
+            let pages = pages.filter(|page| page["commonLabels"]["finding"] == finding);
+            let line =
+                |page: Value| format!("{} {}", page["commonLabels"]["cluster"], page["status"]);
+            let pages: Vec<String> = pages.map(|page| line(page).replace('"', "")).collect();
+            if pages == expected { Ok(()) } else { Err(format!("{pages:?}")) }
+        });
+    }
+}
+
+/// Lets alerts fire and end with the next look.
+fn be_impatient(node: &Client) {
+    for name in ["alert_after_s", "alert_ends_after_s"] {
+        let request = node.request("PUT", &format!("/api/v1/health/thresholds/{name}"));
+        request.with_token().json(&json!({ "warning": 0, "critical": 0 })).send().ok(200);
+    }
+}
+
+#[test]
+fn a_node_that_dies_twice_pages_twice() {
+    let mut cluster = Cluster::planned(3);
+    let Some(manager) = Alertmanager::start(&cluster) else { return };
+    // The node that watches has no Alertmanager, and the one that has it was given no name.
+    let address = format!("http://{}/api/v2/alerts", manager.client.address());
+    cluster.start_node_with("a", &["--cluster-name", "prod"]);
+    cluster.start_node_with("b", &["--alertmanager", &address, "--alert-label", "team=shop"]);
+    cluster.start_node("c");
+    cluster.until_whole();
+    be_impatient(cluster.node("a"));
+
+    cluster.kill("c");
+    manager.until_paged("node_down:c", &["prod firing"]);
+    cluster.start_node("c");
+    manager.until_paged("node_down:c", &["prod firing", "prod resolved"]);
+    cluster.kill("c");
+    manager.until_paged("node_down:c", &["prod firing", "prod resolved", "prod firing"]);
+    let active = manager.client.get("/api/v2/alerts?filter=finding%3D%22node_down:c%22").json();
+    let labels = json!({
+        "alertname": "ArsenalNodeDown", "finding": "node_down:c", "severity": "critical",
+        "cluster": "prod", "team": "shop",
+    });
+    assert_eq!(active[0]["labels"], labels, "{active}");
+}
+
+#[test]
+fn two_named_clusters_do_not_end_each_others_alerts() {
+    let mut clusters = [Cluster::planned(1), Cluster::planned(1)];
+    let Some(manager) = Alertmanager::start(&clusters[0]) else { return };
+    let address = format!("http://{}", manager.client.address());
+    for (cluster, name) in clusters.iter_mut().zip(["prod", "staging"]) {
+        cluster.start_node_with("a", &["--cluster-name", name, "--alertmanager", &address]);
+        cluster.until_whole();
+        be_impatient(cluster.node("a"));
+    }
+    let [prod, staging] = clusters.each_ref().map(|cluster| cluster.node("a"));
+    let set = |node: &Client, is_late: bool| {
+        node.post("/api/v1/test/late", &json!({ "is_late": is_late })).ok(200)
+    };
+    let finding = "custom:late_orders:packing";
+    set(prod, true);
+    manager.until_paged(finding, &["prod firing"]);
+    set(staging, true);
+    manager.until_paged(finding, &["prod firing", "staging firing"]);
+    set(staging, false);
+    manager.until_paged(finding, &["prod firing", "staging firing", "staging resolved"]);
+    let active = manager.client.get("/api/v2/alerts?filter=alertname%3DArsenalCustom").json();
+    let active: Vec<_> =
+        active.as_array().unwrap().iter().map(|one| &one["labels"]["cluster"]).collect();
+    assert_eq!(active, ["prod"]);
+}
