@@ -82,4 +82,4 @@ pub use panics::locate_panics;
 pub use readings::{OperationReading, readings};
 pub use run::refused;
 pub(crate) use run::{Run, StreamRun, stream_lost};
-pub use trace_context::{SpanId, TraceContext, TraceId};
+pub use trace_context::{SpanId, TraceContext, TraceId, sample_new_traces};

@@ -1,9 +1,20 @@
 //! The position of an invocation in a trace: its W3C Trace Context, in the format of `traceparent`.
 
-use std::fmt;
+use std::{fmt, sync::OnceLock};
 
 use super::trace_ids;
 use crate::digits::write_hex_bytes;
+
+/// The rule for traces that begin in this process. Like the subscriber of `tracing`, it belongs to
+/// the process.
+static SAMPLER: OnceLock<Box<dyn Fn(u128) -> bool + Send + Sync>> = OnceLock::new();
+
+/// Sets the function that decides by its id if a trace that begins in this process is sampled. The
+/// decision travels with the trace to other nodes. Only the first call counts; without one, all are
+/// sampled.
+pub fn sample_new_traces(is_sampled: impl Fn(u128) -> bool + Send + Sync + 'static) {
+    SAMPLER.get_or_init(|| Box::new(is_sampled));
+}
 
 /// The trace that an invocation belongs to, and the span that requested the invocation.
 ///
@@ -32,7 +43,8 @@ impl TraceContext {
     #[expect(clippy::new_without_default, reason = "each trace is different")]
     pub fn new() -> Self {
         let trace_id = trace_ids::trace_id();
-        Self { trace_id, span_id: 0, is_sampled: true, is_from_outside: false }
+        let is_sampled = SAMPLER.get().is_none_or(|is_sampled| is_sampled(trace_id));
+        Self { trace_id, span_id: 0, is_sampled, is_from_outside: false }
     }
 
     /// Returns the trace of a request: the one in its `traceparent` if that is valid, otherwise a

@@ -5,11 +5,17 @@
 
 mod client;
 mod measurements;
+mod sampling;
 mod spans;
 
-use std::{sync::Arc, time::Duration};
+use std::{
+    env,
+    sync::{Arc, Mutex, OnceLock},
+    time::Duration,
+};
 
-use arsenal_cluster::node::NodeRuntime;
+use arsenal_cluster::{network::ClusterName, node::NodeRuntime};
+use arsenal_core::locks::IgnorePoison as _;
 use http::Uri;
 use opentelemetry::KeyValue;
 use opentelemetry_otlp::{
@@ -18,11 +24,13 @@ use opentelemetry_otlp::{
 use opentelemetry_sdk::{
     Resource,
     metrics::{PeriodicReader, SdkMeterProvider},
+    resource::{EnvResourceDetector, TelemetryResourceDetector},
     trace::{BatchSpanProcessor, SpanProcessor as _},
 };
 
 use self::client::Client;
 pub(crate) use self::spans::Spans;
+use crate::outgoing::below;
 
 /// The interval at which measurements are sent.
 const MEASURED_EVERY: Duration = Duration::from_secs(10);
@@ -30,38 +38,37 @@ const MEASURED_EVERY: Duration = Duration::from_secs(10);
 /// The longest time to wait for the collector when the process ends.
 const FINISH_MAX: Duration = Duration::from_secs(2);
 
+/// The paths of the collector.
+const TRACES: &str = "/v1/traces";
+const METRICS: &str = "/v1/metrics";
+
 /// The connection to a collector. Dropping it sends what waits.
 #[derive(Debug)]
 pub(crate) struct Otlp {
-    spans: Arc<BatchSpanProcessor>,
-    meters: SdkMeterProvider,
+    node: String,
+    /// The exporters until the node has started: only then is the name of its cluster known.
+    waiting: Mutex<Option<(SpanExporter, MetricExporter)>>,
+    spans: Arc<OnceLock<BatchSpanProcessor>>,
+    meters: OnceLock<SdkMeterProvider>,
 }
 
 impl Otlp {
-    /// Connects to a collector, such as `http://127.0.0.1:4318`.
+    /// Prepares the connection to a collector, such as `http://127.0.0.1:4318`.
     pub(crate) fn start(collector: &Uri, node: &str) -> anyhow::Result<Self> {
-        let address = collector.to_string();
-        let at = |path: &str| format!("{}/v1/{path}", address.trim_end_matches('/'));
+        let at = |path| below(collector, &[TRACES, METRICS], path);
         let client = Arc::new(Client::default());
         let spans = SpanExporter::builder()
             .with_http()
             .with_shared_http_client(Arc::clone(&client) as _)
-            .with_endpoint(at("traces"))
+            .with_endpoint(at(TRACES))
             .build()?;
         let metrics = MetricExporter::builder()
             .with_http()
             .with_shared_http_client(client)
-            .with_endpoint(at("metrics"))
+            .with_endpoint(at(METRICS))
             .build()?;
-        let instance = KeyValue::new("service.instance.id", node.to_owned());
-        let resource =
-            Resource::builder().with_service_name("arsenal").with_attribute(instance).build();
-        let mut processor = BatchSpanProcessor::builder(spans).build();
-        processor.set_resource(&resource);
-        let reader = PeriodicReader::builder(metrics).with_interval(MEASURED_EVERY).build();
-        let meters =
-            SdkMeterProvider::builder().with_resource(resource).with_reader(reader).build();
-        Ok(Self { spans: Arc::new(processor), meters })
+        let waiting = Mutex::new(Some((spans, metrics)));
+        Ok(Self { node: node.to_owned(), waiting, spans: Arc::default(), meters: OnceLock::new() })
     }
 
     /// Returns the part that takes the spans from the log.
@@ -69,16 +76,42 @@ impl Otlp {
         Spans::new(Arc::clone(&self.spans))
     }
 
-    /// Sends the measurements of a node from now on.
+    /// Sends the spans and the measurements of a node from now on.
     pub(crate) fn measure(&self, runtime: &Arc<NodeRuntime>) {
-        measurements::send(&self.meters, &Arc::downgrade(runtime));
+        let Some((spans, metrics)) = self.waiting.lock().ignore_poison().take() else { return };
+        let resource = resource(&self.node, runtime.cluster_name());
+        let mut processor = BatchSpanProcessor::builder(spans).build();
+        processor.set_resource(&resource);
+        self.spans.get_or_init(|| processor);
+        let reader = PeriodicReader::builder(metrics).with_interval(MEASURED_EVERY).build();
+        let meters =
+            SdkMeterProvider::builder().with_resource(resource).with_reader(reader).build();
+        measurements::send(self.meters.get_or_init(|| meters), &Arc::downgrade(runtime));
     }
+}
+
+/// Returns the attributes of this node. Those of the environment win, as in every SDK.
+fn resource(node: &str, cluster: Option<ClusterName>) -> Resource {
+    // Node names repeat between clusters, and an instance is unique only within its namespace.
+    let named = cluster.into_iter().flat_map(|name| {
+        ["service.namespace", "arsenal.cluster.name"]
+            .map(|key| KeyValue::new(key, name.to_string()))
+    });
+    let resource = Resource::builder_empty()
+        .with_service_name("arsenal")
+        .with_attribute(KeyValue::new("service.instance.id", node.to_owned()))
+        .with_attributes(named)
+        .with_detector(Box::new(TelemetryResourceDetector))
+        .with_detector(Box::new(EnvResourceDetector::new()));
+    // The SDK's detector for this variable would fall back to `unknown_service`.
+    let service = env::var("OTEL_SERVICE_NAME").ok().filter(|name| !name.is_empty());
+    resource.with_attributes(service.map(|name| KeyValue::new("service.name", name))).build()
 }
 
 impl Drop for Otlp {
     fn drop(&mut self) {
         // The collector may be gone. Nothing else can be done about it here.
-        let _sent = self.spans.shutdown_with_timeout(FINISH_MAX);
-        let _sent = self.meters.shutdown_with_timeout(FINISH_MAX);
+        let _sent = self.spans.get().map(|spans| spans.shutdown_with_timeout(FINISH_MAX));
+        let _sent = self.meters.get().map(|meters| meters.shutdown_with_timeout(FINISH_MAX));
     }
 }

@@ -1,6 +1,10 @@
 //! Takes the spans of operations from `tracing`, and passes them on with their own ids.
 
-use std::{fmt, sync::Arc, time::SystemTime};
+use std::{
+    fmt,
+    sync::{Arc, OnceLock},
+    time::SystemTime,
+};
 
 use arsenal_core::telemetry::{SpanId as OwnSpanId, TraceContext};
 use opentelemetry::{
@@ -17,6 +21,7 @@ use tracing::{
 };
 use tracing_subscriber::{Layer, layer::Context, registry::LookupSpan};
 
+use super::sampling::Sampling;
 use crate::run::now;
 
 /// The target of the spans.
@@ -24,7 +29,11 @@ const TARGET: &str = "arsenal::operation";
 
 /// The layer that takes the spans.
 #[derive(Debug)]
-pub(crate) struct Spans(Arc<BatchSpanProcessor>);
+pub(crate) struct Spans {
+    /// Set when the node has started.
+    processor: Arc<OnceLock<BatchSpanProcessor>>,
+    sampling: Sampling,
+}
 
 /// A span that has not ended.
 struct Open {
@@ -44,8 +53,8 @@ struct Fields {
 }
 
 impl Spans {
-    pub(super) fn new(processor: Arc<BatchSpanProcessor>) -> Self {
-        Self(processor)
+    pub(super) fn new(processor: Arc<OnceLock<BatchSpanProcessor>>) -> Self {
+        Self { processor, sampling: Sampling::start() }
     }
 }
 
@@ -71,25 +80,29 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for Spans {
 
     fn on_close(&self, id: Id, context: Context<'_, S>) {
         let open = context.span(&id).and_then(|span| span.extensions_mut().remove::<Open>());
-        if let Some(data) = open.and_then(Open::end) {
-            self.0.on_end(data);
+        if let Some(processor) = self.processor.get()
+            && let Some(data) = open.and_then(|open| open.end(&self.sampling))
+        {
+            processor.on_end(data);
         }
     }
 }
 
 impl Open {
-    fn end(self) -> Option<SpanData> {
+    /// Returns the span if it is to be sent.
+    fn end(self, sampling: &Sampling) -> Option<SpanData> {
         let Fields { name, trace, parent, kind, is_error, further } = self.fields;
         let trace = trace?;
-        let span_context = SpanContext::new(
-            TraceId::from_hex(&trace.trace_id().to_string()).ok()?,
-            span_id(trace.span_id()?)?,
-            TraceFlags::SAMPLED,
-            false,
-            TraceState::default(),
-        );
+        let trace_id = TraceId::from_hex(&trace.trace_id().to_string()).ok()?;
+        let context = |span, is_sampled| {
+            let flags = TraceFlags::default().with_sampled(is_sampled);
+            SpanContext::new(trace_id, span, flags, false, TraceState::default())
+        };
+        if !sampling.takes(trace_id, parent.map(|parent| context(parent, trace.is_sampled()))) {
+            return None;
+        }
         Some(SpanData {
-            span_context,
+            span_context: context(span_id(trace.span_id()?)?, true),
             parent_span_id: parent.unwrap_or(SpanId::INVALID),
             parent_span_is_remote: false,
             span_kind: kind.unwrap_or(SpanKind::Internal),

@@ -9,7 +9,7 @@ use opentelemetry_proto::tonic::{
 use prost::Message;
 use serde_json::json;
 
-use crate::harness::{Cluster, Receiver, until};
+use crate::harness::{Cluster, Process, Receiver, until};
 
 const TRACE: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
 const PARENT: &str = "00f067aa0ba902b7";
@@ -24,11 +24,15 @@ fn sent<T: Message + Default>(collector: &Receiver, path: &str) -> Vec<T> {
     all.map(|one| T::decode(&*one.body).unwrap()).collect()
 }
 
-fn spans(collector: &Receiver) -> Vec<Span> {
+fn all_spans(collector: &Receiver) -> Vec<Span> {
     let sent = sent::<ExportTraceServiceRequest>(collector, "post /v1/traces ");
     let scopes =
         sent.into_iter().flat_map(|one| one.resource_spans).flat_map(|one| one.scope_spans);
-    scopes.flat_map(|scope| scope.spans).filter(|span| hex(&span.trace_id) == TRACE).collect()
+    scopes.flat_map(|scope| scope.spans).collect()
+}
+
+fn spans(collector: &Receiver) -> Vec<Span> {
+    all_spans(collector).into_iter().filter(|span| hex(&span.trace_id) == TRACE).collect()
 }
 
 #[test]
@@ -69,4 +73,46 @@ fn a_collector_gets_one_trace_of_all_nodes_and_their_measurements() {
         let nodes: BTreeSet<_> = resources.map(|resource| format!("{resource:?}")).collect();
         if nodes.len() == 2 { Ok(()) } else { Err(format!("{nodes:?}")) }
     });
+}
+
+#[test]
+fn the_caller_and_the_environment_decide_what_is_sent_and_under_which_name() {
+    let collector = Receiver::start(0);
+    let cluster = Cluster::planned(2);
+    let start = |node| {
+        let line = format!(
+            "OTEL_SERVICE_NAME=shop OTEL_TRACES_SAMPLER=parentbased_always_off exec {} \
+             --cluster-name prod --otlp http://{}/v1/traces",
+            cluster.command_line(node),
+            collector.address
+        );
+        Process::start_line(&line, cluster.folder(), node)
+    };
+    let mut nodes = ["a", "b"].map(start);
+    cluster.until_whole();
+    let unsampled = format!("00-{}-{PARENT}-00", "1".repeat(32));
+    for parent in ["", &unsampled, &format!("00-{TRACE}-{PARENT}-01")] {
+        let request = cluster.node("b").request("POST", "/api/v1/test/note").with_token();
+        request.header("traceparent", parent).json(&json!({ "text": "hello" })).send().ok(200);
+    }
+    // A node sends all that waits before it ends.
+    for node in &mut nodes {
+        node.signal("TERM");
+        assert_eq!(node.exit_code(), Some(0));
+    }
+    until("the sampled trace arrives", || {
+        if spans(&collector).len() >= 3 { Ok(()) } else { Err(format!("{:?}", spans(&collector))) }
+    });
+    assert_eq!(all_spans(&collector), spans(&collector));
+    let sent = sent::<ExportTraceServiceRequest>(&collector, "post /v1/traces ");
+    let attributes = &sent[0].resource_spans[0].resource.as_ref().unwrap().attributes;
+    for (key, value) in
+        [("service.name", "shop"), ("service.namespace", "prod"), ("arsenal.cluster.name", "prod")]
+    {
+        let found = attributes.iter().find(|attribute| attribute.key == key);
+        assert!(
+            format!("{found:?}").contains(&format!("StringValue({value:?})")),
+            "{attributes:?}"
+        );
+    }
 }
