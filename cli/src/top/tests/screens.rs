@@ -55,7 +55,7 @@ fn the_first_actors_are_seen_while_a_problem_is_selected() {
 
 #[test]
 fn the_name_of_the_cluster_comes_before_its_state() {
-    let mut view = View::of((80, 24), &json!([]), &actors());
+    let mut view = View::new(80, 24);
     view.answers(
         Topic::Status,
         &json!({ "cluster_name": "prod", "quorum": { "verdict": "whole" } }),
