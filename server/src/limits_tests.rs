@@ -9,6 +9,7 @@ use arsenal_cluster::{
     node::GRACE_DEFAULT,
     sandbox::{CHILDREN_MAX, PROCESSES_MAX, SANDBOXES_MAX},
     simulation::live::NODES_MAX,
+    supervisor::{MOVES_MAX, MOVES_OF_LEAVING_MAX, UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX},
     trace::{DURATION_MS_MAX, EVENTS_MAX},
 };
 use arsenal_core::limits::{
@@ -86,6 +87,16 @@ fn rows() -> Vec<[String; 3]> {
             &format!("of at most {CHILDREN_MAX} kinds"),
         ),
         row("time for the processes of a leaving node to stop", &time(GRACE_DEFAULT), "`grace_ms`"),
+        row(
+            "children that move away from a node at a time",
+            &number(MOVES_MAX),
+            &format!("{MOVES_OF_LEAVING_MAX} if it leaves or is drained"),
+        ),
+        row(
+            "children that a node keeps without the voters",
+            &number(UNCONFIRMED_MAX),
+            &format!("{} together", bytes(UNCONFIRMED_BYTES_MAX)),
+        ),
         row(
             "duration of a trace",
             &time(Duration::from_millis(DURATION_MS_MAX.into())),

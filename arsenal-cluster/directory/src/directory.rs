@@ -86,6 +86,8 @@ impl Directory {
     /// Answers a request of a peer; `None` if this release does not know it.
     pub async fn answer(&self, host: &dyn Host, from: &PeerId, request: Bytes) -> Option<Bytes> {
         let reply = match wire::decode(&request)? {
+            // Its names were forgotten, and its children may run elsewhere. Without an answer, it sends no more.
+            Request::Names(_) if host.has_left(from) => return None,
             Request::Names(update) => {
                 let (reply, lost) = self.names.receive(from, update);
                 for name in &lost {

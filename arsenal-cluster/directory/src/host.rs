@@ -29,6 +29,11 @@ pub trait Host: Send + Sync + 'static {
     /// Returns the peer with this name, if it answers.
     fn peer(&self, node: &NodeName) -> Option<PeerId>;
 
+    /// True if a peer has announced its departure. It may still answer.
+    fn has_left(&self, _peer: &PeerId) -> bool {
+        false
+    }
+
     /// Returns the nodes whose majority decides.
     fn voters(&self) -> VoterList;
 

@@ -156,6 +156,7 @@ mod tests {
                 labels: BTreeMap::new(),
                 follows_sandboxes: true,
                 sandbox: None,
+                blueprints: None,
             },
             processes: ProcessCounts {
                 total: 9,

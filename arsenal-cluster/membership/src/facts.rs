@@ -81,6 +81,9 @@ pub struct NodeCard {
     /// The sandbox that the node runs, if another node started it for that alone.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<SandboxId>,
+    /// The names of the blueprints of the node; absent if it does not publish them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub blueprints: Option<std::sync::Arc<BTreeSet<String>>>,
 }
 
 /// The quorum verdict of a node, as it publishes it.

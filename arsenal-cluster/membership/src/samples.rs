@@ -35,6 +35,7 @@ pub(crate) fn facts(text: &str, electorate: Electorate) -> NodeFacts {
             zone: None,
             follows_sandboxes: true,
             sandbox: None,
+            blueprints: None,
         },
         processes: ProcessCounts::default(),
         resources: Resources::default(),

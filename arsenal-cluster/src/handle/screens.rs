@@ -73,14 +73,10 @@ impl Screen for Fence {
             runtime.directory().agreement().may_act(scope, name) == Some(epoch)
         };
         let epoch = self.epoch_of_child.load(Ordering::Relaxed);
-        let may = !self.is_over.load(Ordering::Relaxed)
+        // If a late renewal brings the same epoch back, no other process has had the name meanwhile.
+        !self.is_over.load(Ordering::Relaxed)
             && (epoch == 0 || may_act(&supervisor::scope(), &self.found_as.1, epoch))
-            && runtime.owns_strict_names_of(self.local);
-        // Once over, it stays so: another process may have acted since.
-        if !may {
-            self.close();
-        }
-        may
+            && runtime.owns_strict_names_of(self.local)
     }
 
     fn close(&self) {

@@ -12,7 +12,10 @@ use ractor::{Message, MessagingErr, message::SerializedMessage};
 use tokio::time::{Instant, sleep};
 
 use super::{Delivered, Delivery, Recipient, Unreached};
-use crate::node::{DirectAnswer, DirectRequest, NodeRuntime};
+use crate::{
+    instrument::records,
+    node::{DirectAnswer, DirectRequest, NodeRuntime},
+};
 
 /// The time for which a process that moves, or is being restarted, is looked for.
 const LOOKED_FOR: Duration = Duration::from_secs(2);
@@ -53,6 +56,11 @@ pub(super) async fn send<M: Message>(
     })
 }
 
+/// Returns the time for which a process is looked for. A message that is passed on has no sender who could repeat it.
+const fn looked_for(is_passed_on: bool) -> Duration {
+    if is_passed_on { ACCEPTED_WITHIN } else { LOOKED_FOR }
+}
+
 impl NodeRuntime {
     /// Returns the recipient that an actor in a sandbox means with a name; `None` if it is the same for all.
     pub(super) fn in_sandbox(&self, recipient: &Recipient) -> Option<Recipient> {
@@ -66,25 +74,29 @@ impl NodeRuntime {
     }
 
     /// Returns the process of a recipient. A name without a process may get one in a moment.
-    /// `is_elsewhere` leaves out the processes of this node, which have refused the message.
+    /// `is_passed_on` leaves out the processes of this node that refuse messages.
     async fn locate(
         &self,
         recipient: &Recipient,
-        is_elsewhere: bool,
+        is_passed_on: bool,
     ) -> Result<ProcessId, Unreached> {
         let (scope, name) = match recipient {
             Recipient::Process(id) => return Ok(id.clone()),
             Recipient::Name(scope, name) => (scope, name),
         };
         let names = self.directory().names();
-        let until = Instant::now() + LOOKED_FOR;
+        let until = Instant::now() + looked_for(is_passed_on);
+        let refuses = |process: &ProcessId| {
+            process.node == self.me().id.name
+                && records::get(process.local).is_some_and(|record| record.is_screened_off())
+        };
         loop {
-            if !is_elsewhere && let Some((process, _)) = names.first(scope, name) {
+            if !is_passed_on && let Some((process, _)) = names.first(scope, name) {
                 return Ok(process);
             }
-            if is_elsewhere {
+            if is_passed_on {
                 let found = names.find(scope, name).into_iter().map(|entry| entry.process);
-                let other = found.into_iter().find(|process| process.node != self.me().id.name);
+                let other = found.into_iter().find(|process| !refuses(process));
                 if let Some(process) = other {
                     return Ok(process);
                 }
@@ -114,7 +126,7 @@ impl NodeRuntime {
         let request = DirectRequest::Deliver(delivery);
         let within = reply_within.or_else(|| port.as_ref()?.get_timeout());
         let within = within.unwrap_or(ACCEPTED_WITHIN);
-        let until = Instant::now() + within.min(LOOKED_FOR);
+        let until = Instant::now() + within.min(looked_for(is_passed_on));
         loop {
             let process = self.locate(recipient, is_passed_on).await?;
             match self.deliver_to(&process, recipient, &request, within).await? {

@@ -123,8 +123,11 @@ impl NodeRuntime {
         let expires_at = members.holds_until();
         *self.view.write().ignore_poison() = Leased { view, expires_at, read_at };
         drop(members);
-        if is_news {
+        // Also without news: names may have been on their way when their node was lost or left.
+        if is_news || !arsenal_core::defect::Defect::LeftChildrenKept.is_present() {
             self.show_names();
+        }
+        if is_news {
             self.members_changed.send_replace(());
         }
     }

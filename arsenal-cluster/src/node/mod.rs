@@ -9,6 +9,7 @@ mod context;
 mod convergence;
 mod counting;
 mod current;
+pub(crate) mod deciding;
 mod direct;
 mod draining;
 mod election;

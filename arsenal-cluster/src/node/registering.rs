@@ -22,7 +22,7 @@ use tokio::{
     time::{Instant, sleep, timeout},
 };
 
-use super::NodeRuntime;
+use super::{NodeRuntime, deciding::undecided_error};
 use crate::{handle::Fence, instrument::records, supervisor};
 
 /// The interval at which the owned names are compared with what the voters agreed on.
@@ -116,7 +116,7 @@ impl NodeRuntime {
     /// # Errors
     ///
     /// `conflict` if another process has the name; `cluster_unstable` if the voters do not decide on a strict
-    /// one.
+    /// one, and `distributed_timeout` if they may have.
     pub async fn register_name(
         self: &Arc<Self>,
         cell: &ActorCell,
@@ -229,7 +229,7 @@ impl NodeRuntime {
             unstable(String::from("this node has no lease of the voters, which strict names need"))
         })?;
         let claim = Command::Claim { scope: scope.clone(), name: name.clone(), session };
-        match self.decide(claim, time).await {
+        match self.decide_and_apply(claim, time).await {
             Ok(Answer::Done(epoch)) => Ok(epoch),
             Ok(Answer::Taken { session, .. }) => {
                 let owner = agreement.look(|agreed| agreed.session(session).cloned());
@@ -238,7 +238,7 @@ impl NodeRuntime {
                 Err(OperationError::conflict(detail))
             }
             Ok(_) => Err(unstable(String::from("the lease of this node has just ended"))),
-            Err(undecided) => Err(unstable(undecided.to_string())),
+            Err(undecided) => Err(undecided_error(&undecided)),
         }
     }
 

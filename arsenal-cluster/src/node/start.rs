@@ -39,7 +39,7 @@ use crate::{
     process::{ProcessTable, Supervisor},
     sandbox::Sandboxes,
     simulation::live::Simulations,
-    supervisor::ClusterSupervisor,
+    supervisor::{ClusterSupervisor, with_blueprints},
     trace::{SessionNode, Sessions},
 };
 
@@ -173,7 +173,10 @@ impl NodeBuilder {
             discoveries: Discoveries::new(&me, &self.join, strategies, started_at),
             simulations: Simulations::new(self.simulated_nodes.take(), simulated_actors),
             sessions: Sessions::new(SessionNode { node: name.clone(), generation, clock }),
-            supervisor: ClusterSupervisor::new(std::mem::take(&mut self.strategies_of_children)),
+            supervisor: ClusterSupervisor::new(
+                std::mem::take(&mut self.strategies_of_children),
+                &self.storage,
+            ),
             health: HealthMonitor::new(self.data_folder.take()),
             directory: DirectoryPart::new(&me.id, std::mem::take(&mut self.storage), uptime),
             sandboxes: Sandboxes::new(self.sandbox_launcher.take()),
@@ -187,7 +190,7 @@ impl NodeBuilder {
             network,
             faulty,
             voter_store: if is_simulated { store.on_virtual_time() } else { store },
-            card: self.card(&me, clock.at(started_at)),
+            card: with_blueprints(self.card(&me, clock.at(started_at)), &blueprints),
             me,
             cluster_name,
             clock,
@@ -252,6 +255,7 @@ impl NodeBuilder {
             labels: self.labels.clone(),
             follows_sandboxes: self.sandbox.is_none(),
             sandbox: self.sandbox.clone(),
+            blueprints: None,
         }
     }
 

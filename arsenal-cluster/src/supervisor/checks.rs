@@ -4,6 +4,7 @@ use std::{collections::BTreeSet, time::Duration};
 
 use arsenal_core::{
     error::{Code, OperationError, Violation},
+    limits::RECORD_BYTES_MAX,
     membership::NodeStatus,
     name::NodeName,
     process::ProcessName,
@@ -12,13 +13,10 @@ use arsenal_directory::Scope;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
-use tokio::time::{Instant, sleep};
+use tokio::time::Instant;
 
 use super::{ChildReport, ChildRow, ChildState, DesiredChild, placement::fits};
 use crate::{node::NodeRuntime, process::check_arguments};
-
-/// The interval at which the effect of a request is looked for.
-const LOOK_EVERY: Duration = Duration::from_millis(10);
 
 /// A child that would move.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -87,6 +85,10 @@ impl NodeRuntime {
         if fits(&child.desired, node, candidate) {
             return Ok(());
         }
+        if !candidate.has_blueprint(&child.desired) {
+            let detail = format!("node `{node}` has no blueprint `{}`", child.desired.blueprint);
+            return Err(OperationError::conflict(detail));
+        }
         Err(OperationError::conflict(format!("the placement of `{name}` excludes node `{node}`")))
     }
 
@@ -148,6 +150,7 @@ impl NodeRuntime {
         time: Duration,
     ) -> Result<ChildRow, OperationError> {
         let until = Instant::now() + time;
+        let mut watcher = self.supervisor().watchers.watch(name);
         let mut is_checked = false;
         loop {
             let is_over = Instant::now() >= until;
@@ -163,7 +166,7 @@ impl NodeRuntime {
                 }
                 is_checked = row.is_some();
             }
-            sleep(LOOK_EVERY).await;
+            watcher.changed(until).await;
         }
     }
 
@@ -225,8 +228,9 @@ impl NodeRuntime {
     pub async fn ended_child(&self, name: &ProcessName, time: Duration) {
         let until = Instant::now() + time;
         let names = self.directory().names();
+        let mut watcher = self.supervisor().watchers.watch(name);
         while names.first(&super::scope(), name).is_some() && Instant::now() < until {
-            sleep(LOOK_EVERY).await;
+            watcher.changed(until).await;
         }
     }
 
@@ -242,6 +246,7 @@ impl NodeRuntime {
         time: Duration,
     ) -> Result<ChildRow, OperationError> {
         let until = Instant::now() + time;
+        let mut watcher = self.supervisor().watchers.watch(name);
         loop {
             let row = self.child(name).ok_or_else(|| {
                 OperationError::not_found(format!("the supervisor has no child `{name}`"))
@@ -255,7 +260,7 @@ impl NodeRuntime {
                 let why = why.unwrap_or_else(|| String::from("it is still moving"));
                 return Err(OperationError::conflict(format!("`{name}` has not moved yet: {why}")));
             }
-            sleep(LOOK_EVERY).await;
+            watcher.changed(until).await;
         }
     }
 
@@ -276,6 +281,29 @@ impl NodeRuntime {
         })
         .collect()
     }
+}
+
+/// Checks that the voters may keep a new child.
+///
+/// # Errors
+///
+/// `invalid_input` if its record is larger than [`RECORD_BYTES_MAX`].
+pub fn check_child_size(child: &DesiredChild) -> Result<(), OperationError> {
+    let labels: usize =
+        child.placement.labels.iter().map(|(key, value)| key.len() + value.len()).sum();
+    let record = serde_json::to_string(child).expect("it has only text keys");
+    check_record_size(if labels > record.len() / 2 { "labels" } else { "arguments" }, &record)
+}
+
+/// Checks the size of a new record, and blames a parameter for it.
+pub(super) fn check_record_size(parameter: &str, record: &str) -> Result<(), OperationError> {
+    let bytes = record.len();
+    if bytes <= RECORD_BYTES_MAX {
+        return Ok(());
+    }
+    let message =
+        format!("the record would have {bytes} bytes; the voters keep at most {RECORD_BYTES_MAX}");
+    Err(OperationError::invalid_input([Violation::of_body(parameter, message)]))
 }
 
 /// Returns a new name for a child.

@@ -1,10 +1,6 @@
 //! Compares the children that should run with those that do.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    sync::Arc,
-    time::Duration,
-};
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use arsenal_core::{
     membership::{Cluster as _, Verdict},
@@ -12,12 +8,15 @@ use arsenal_core::{
     process::ProcessName,
 };
 use arsenal_directory::agreement::{Command, Revision};
+use tokio::time::Instant;
 
 use super::{
     ChildClass, DesiredChild, Strategy, TakeChild,
     duty::{Duty, Holder, Surroundings, duty},
     own::{OwnChild, Phase},
+    placement::fits,
     run::{Outcome, Run, TaskEnd},
+    wanted::Claim,
 };
 use crate::{
     child_start::{ChildStart, StartReason},
@@ -31,23 +30,22 @@ const DECIDED_WITHIN: Duration = Duration::from_secs(1);
 /// Maximum time for another node to take a child.
 const TAKEN_WITHIN: Duration = Duration::from_secs(5);
 
+/// The time for which a child is not started after its claim was given up. If it has moved, the claim of its new
+/// node may arrive here later than the end of the old one.
+const VACANT_FOR: Duration = Duration::from_secs(1);
+
 impl Run {
     /// Compares all children.
     pub(super) fn compare_all(&mut self) {
         if !self.is_ready() {
             return;
         }
-        let names: BTreeSet<ProcessName> = if self.is_leaving {
-            self.own.keys().cloned().collect()
-        } else {
-            self.wanted.keys().chain(self.own.keys()).cloned().collect()
-        };
-        for name in &names {
-            // The first ones go first. Looking at all of them after each move would take too long.
-            if self.is_leaving && !self.may_move_more() {
-                break;
-            }
-            self.compare_one(name);
+        let wanted =
+            self.wanted.keys().filter(|name| !self.is_leaving || self.own.contains_key(*name));
+        let former = self.own.keys().chain(self.spent.keys());
+        let former = former.filter(|name| !self.wanted.contains_key(*name));
+        for name in wanted.chain(former).cloned().collect::<Vec<_>>() {
+            self.compare_one(&name);
         }
     }
 
@@ -58,22 +56,20 @@ impl Run {
         }
     }
 
-    /// Lets further children move, after others have arrived.
-    pub(super) fn move_more(&mut self) {
-        if self.is_leaving || !self.rebalanced.is_empty() {
-            self.compare_all();
-        }
-    }
-
-    /// False while this node does not know enough: it would start children that run somewhere else.
+    /// False while this node does not know enough: it would start children that run somewhere else. Also false
+    /// once the node ends.
     fn is_ready(&self) -> bool {
         let view = self.runtime.view();
         let names = self.runtime.directory().names();
         view.quorum.verdict != Verdict::Forming
+            && !self.is_ending()
             && self.runtime.directory_peers().iter().all(|peer| names.digest_of(peer).is_some())
     }
 
     fn compare_one(&mut self, name: &ProcessName) {
+        if self.release_spent(name) {
+            return;
+        }
         let Some(wanted) = self.wanted.get(name) else {
             let is_over = |own: &OwnChild| own.known_at <= self.revision;
             if self.own.get(name).is_some_and(is_over) {
@@ -81,6 +77,9 @@ impl Run {
             }
             return;
         };
+        if wanted.revision.is_none() {
+            return self.keep(name);
+        }
         let child = Arc::clone(&wanted.child);
         if child.placement.strategy != Strategy::default() {
             self.update_loads();
@@ -93,11 +92,58 @@ impl Run {
         }
         let found =
             if self.own.contains_key(name) { (Holder::Here, None) } else { self.holder(name) };
-        self.fulfil(name, &child, found, None);
+        if !self.may_have_moved(name, &found) {
+            self.fulfil(name, &child, found, None);
+        }
+    }
+
+    /// Runs an unconfirmed child here, if it fits. No other node knows that it should run.
+    pub(super) fn keep(&mut self, name: &ProcessName) {
+        let Some(wanted) = self.wanted.get(name).filter(|wanted| wanted.revision.is_none()) else {
+            return;
+        };
+        let me = &self.runtime.me().id.name;
+        if self.nodes.get(me).is_some_and(|here| fits(&wanted.child, me, here))
+            && !self.own.contains_key(name)
+            && self.holder(name).0 == Holder::Nobody
+        {
+            let child = Arc::clone(&wanted.child);
+            self.run(name, OwnChild::new(child, 0, ChildStart::default(), self.revision));
+        }
+    }
+
+    /// True if the claim to an eventual child was given up a moment ago, and no other one has arrived yet.
+    fn may_have_moved(&mut self, name: &ProcessName, found: &(Holder, Option<NodeName>)) -> bool {
+        let Some(wanted) = self.wanted.get_mut(name) else { return false };
+        wanted.claim = match (found, wanted.claim) {
+            ((Holder::Here | Holder::Elsewhere, _), _) => Claim::Held,
+            // Its node was lost.
+            ((Holder::Nobody, Some(_)), _) => Claim::Never,
+            ((Holder::Nobody, None), Claim::Held) => Claim::Vacant(Instant::now()),
+            ((Holder::Nobody, None), claim) => claim,
+        };
+        matches!(wanted.claim, Claim::Vacant(since) if since.elapsed() < VACANT_FOR)
+    }
+
+    /// Gives the name of a strict child back that has ended here. Returns true while the copy of this node still
+    /// shows that epoch: the voters may have given the name to another node, so no process may start with it.
+    pub(super) fn release_spent(&mut self, name: &ProcessName) -> bool {
+        let Some(&epoch) = self.spent.get(name) else { return false };
+        let agreement = self.runtime.directory().agreement();
+        let owner = agreement.look(|agreed| agreed.owner(&self.scope, name));
+        if owner.is_none_or(|owner| owner.epoch != epoch) {
+            self.spent.remove(name);
+            return false;
+        }
+        if agreement.may_act(&self.scope, name).is_some() {
+            let release = Command::Release { scope: self.scope.clone(), name: name.clone(), epoch };
+            self.ask_voters(name, release);
+        }
+        true
     }
 
     /// Returns the node with the claim to an eventual child, and the lost node that had it.
-    pub(super) fn holder(&self, name: &ProcessName) -> (Holder, Option<NodeName>) {
+    fn holder(&self, name: &ProcessName) -> (Holder, Option<NodeName>) {
         let names = self.runtime.directory().names();
         if names.first(&self.scope, name).is_some() {
             return (Holder::Elsewhere, None);
@@ -190,17 +236,16 @@ impl Run {
             return;
         };
         let Some(session) = sessions.get(&chosen).copied() else { return };
-        if !self.asked.contains(name) {
+        let claim = Command::Claim { scope: self.scope.clone(), name: name.clone(), session };
+        if self.ask_voters(name, claim) {
             self.on_the_way.insert(name.clone(), chosen);
         }
-        let claim = Command::Claim { scope: self.scope.clone(), name: name.clone(), session };
-        self.ask_voters(name, claim);
     }
 
-    /// Lets the voters decide, once at a time for each child.
-    pub(super) fn ask_voters(&mut self, name: &ProcessName, command: Command) {
-        if !self.asked.insert(name.clone()) {
-            return;
+    /// Lets the voters decide, once at a time for each child. Returns false if that has to wait.
+    pub(super) fn ask_voters(&mut self, name: &ProcessName, command: Command) -> bool {
+        if !self.begin_request(name) {
+            return false;
         }
         let (runtime, name) = (Arc::clone(&self.runtime), name.clone());
         self.tasks.spawn(async move {
@@ -209,6 +254,7 @@ impl Run {
             }
             TaskEnd { name, number: 0, outcome: Outcome::Asked }
         });
+        true
     }
 
     /// Lets another node run a child that nobody runs.
@@ -220,7 +266,7 @@ impl Run {
         to: &NodeName,
     ) {
         let Some(peer) = self.runtime.directory_host().peer(to) else { return };
-        if !self.asked.insert(name.clone()) {
+        if !self.begin_request(name) {
             return;
         }
         self.on_the_way.insert(name.clone(), to.clone());

@@ -1,28 +1,18 @@
 //! The supervisor as a component of each node.
 
-use std::{
-    collections::BTreeMap,
-    pin::pin,
-    sync::{Arc, MutexGuard},
-};
+use std::sync::MutexGuard;
 
 use arsenal_core::{locks::IgnorePoison as _, process::ProcessName};
-use arsenal_directory::agreement::RecordKey;
-use futures_util::{
-    FutureExt as _, StreamExt as _,
-    future::{Either, join, poll_immediate, select},
-    stream::FuturesUnordered,
-};
-use ractor::message::SerializedMessage;
+use arsenal_directory::agreement::{RecordKey, Storage};
+use futures_util::future::join3;
 use tokio::sync::{Mutex, mpsc};
 
 use super::{
-    CHILD, DesiredChild, Strategies, TroubledChild, health::Missing, requests::Request, run::Run,
-    scope,
+    CHILD, Strategies, TroubledChild, forwarding::Forwarding, health::Missing, requests::Request,
+    run::Run, scope, unconfirmed::Unconfirmed, watchers::Watchers,
 };
 use crate::{
     component::{Component, ComponentError, ComponentNode},
-    handle::Recipient,
     node::NodeRuntime,
 };
 
@@ -36,33 +26,26 @@ pub(crate) struct ClusterSupervisor {
     pub(super) requests: mpsc::Sender<Request>,
     /// Held while the component runs.
     incoming: Mutex<mpsc::Receiver<Request>>,
-    /// Messages for children that have moved.
-    late: mpsc::UnboundedSender<Late>,
-    late_incoming: Mutex<mpsc::UnboundedReceiver<Late>>,
+    pub(super) forwarding: Forwarding,
+    pub(super) unconfirmed: Unconfirmed,
+    pub(super) watchers: Watchers,
     missing: std::sync::Mutex<Missing>,
-    provisional: std::sync::Mutex<Provisional>,
     troubles: std::sync::Mutex<Vec<TroubledChild>>,
 }
 
-/// The children that only this node knows until the voters decide again.
-pub(super) type Provisional = BTreeMap<ProcessName, Arc<DesiredChild>>;
-
-/// A message that a process did not handle before it moved.
-type Late = (Recipient, SerializedMessage);
-
 impl ClusterSupervisor {
-    #[expect(clippy::disallowed_methods, reason = "holds what was in the mailboxes of processes")]
-    pub(crate) fn new(strategies: Strategies) -> Self {
+    pub(crate) fn new(strategies: Strategies, storage: &Storage) -> Self {
         let (requests, incoming) = mpsc::channel(REQUESTS_MAX);
-        let (late, late_incoming) = mpsc::unbounded_channel();
-        let (incoming, late_incoming) = (Mutex::new(incoming), Mutex::new(late_incoming));
-        let (missing, provisional) = (std::sync::Mutex::default(), std::sync::Mutex::default());
-        let troubles = std::sync::Mutex::default();
-        Self { strategies, requests, incoming, late, late_incoming, missing, provisional, troubles }
-    }
-
-    pub(super) fn provisional(&self) -> MutexGuard<'_, Provisional> {
-        self.provisional.lock().ignore_poison()
+        Self {
+            strategies,
+            requests,
+            incoming: Mutex::new(incoming),
+            forwarding: Forwarding::new(),
+            unconfirmed: Unconfirmed::new(storage),
+            watchers: Watchers::default(),
+            missing: std::sync::Mutex::default(),
+            troubles: std::sync::Mutex::default(),
+        }
     }
 
     pub(super) fn troubles(&self) -> MutexGuard<'_, Vec<TroubledChild>> {
@@ -71,32 +54,6 @@ impl ClusterSupervisor {
 
     pub(super) fn missing(&self) -> MutexGuard<'_, Missing> {
         self.missing.lock().ignore_poison()
-    }
-
-    /// Sends messages on to the processes that have moved, each process in its order.
-    async fn forward(&self, runtime: &Arc<NodeRuntime>) {
-        let mut late = self.late_incoming.lock().await;
-        let mut forwarding = FuturesUnordered::new();
-        loop {
-            let next = pin!(late.recv());
-            match select(next, forwarding.next()).await {
-                Either::Left((Some((to, message)), _)) => {
-                    let mut forward = Arc::clone(runtime).forward(to, message).boxed();
-                    // Sent with the first poll. Only the reply is waited for together.
-                    if poll_immediate(&mut forward).await.is_none() {
-                        forwarding.push(forward);
-                    }
-                }
-                Either::Left((None, _)) => return,
-                Either::Right((Some(()), _)) => {}
-                Either::Right((None, next)) => match next.await {
-                    Some((to, message)) => {
-                        forwarding.push(Arc::clone(runtime).forward(to, message).boxed());
-                    }
-                    None => return,
-                },
-            }
-        }
     }
 }
 
@@ -109,10 +66,14 @@ impl Component for ClusterSupervisor {
         &["directory"]
     }
 
+    async fn start(&self, _node: &ComponentNode) -> Result<(), ComponentError> {
+        Ok(self.unconfirmed.load().await?)
+    }
+
     async fn run(&self, node: &ComponentNode) -> Result<(), ComponentError> {
-        let mut incoming = self.incoming.lock().await;
-        let run = Run::new(node.runtime());
-        join(run.go_on(&mut incoming), self.forward(node.runtime())).await;
+        let (runtime, mut incoming) = (node.runtime(), self.incoming.lock().await);
+        let supervising = Run::new(runtime).go_on(&mut incoming);
+        join3(supervising, self.forwarding.run(runtime), self.unconfirmed.run(runtime)).await;
         Ok(())
     }
 }
@@ -120,12 +81,6 @@ impl Component for ClusterSupervisor {
 impl NodeRuntime {
     pub(super) fn supervisor(&self) -> &ClusterSupervisor {
         self.part::<ClusterSupervisor>()
-    }
-
-    /// Sends a message on to whoever has a name now, because the process that got it may not handle it.
-    pub(crate) fn redirect(&self, to: Recipient, message: SerializedMessage) {
-        // The node may be ending.
-        let _gone = self.supervisor().late.send((to, message));
     }
 
     /// True if the supervisor runs a child with this name, so that it has a process again in a moment.

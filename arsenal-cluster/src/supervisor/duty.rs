@@ -1,12 +1,12 @@
 //! What a node has to do for a child. Pure: nodes that see the same cluster come to fitting answers.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use arsenal_core::{name::NodeName, process::ProcessName};
 
 use super::{
-    Candidate, DesiredChild, Strategies, Strategy,
-    placement::{by_hash, fits},
+    DesiredChild, Strategies, Strategy,
+    placement::{ChildNodes, by_hash, fits},
 };
 
 /// The cluster as one node sees it when it looks for its duties.
@@ -16,7 +16,7 @@ pub(super) struct Surroundings<'a> {
     /// All nodes that are alive, even if this node does not reach them.
     pub(super) alive: &'a BTreeSet<NodeName>,
     /// Those of them that may run children.
-    pub(super) nodes: &'a BTreeMap<NodeName, Candidate>,
+    pub(super) nodes: &'a ChildNodes,
     pub(super) strategies: &'a Strategies,
     /// True if children stay where they are, unless their node must not run them.
     pub(super) is_paused: bool,
@@ -81,14 +81,9 @@ pub(super) fn duty(
 }
 
 /// False if a move would only exchange the loads of two nodes.
-fn is_better(
-    nodes: &BTreeMap<NodeName, Candidate>,
-    me: &NodeName,
-    other: &NodeName,
-    child: &DesiredChild,
-) -> bool {
+fn is_better(nodes: &ChildNodes, me: &NodeName, other: &NodeName, child: &DesiredChild) -> bool {
     let Strategy(strategy) = &child.placement.strategy;
-    let load = |node| nodes.get(node).map_or(0, |candidate| candidate.children);
+    let load = |node| nodes.get(node).map_or(0, |known| known.candidate.children);
     strategy != "least_loaded"
         || child.preferred_node.as_ref() == Some(other)
         || load(other) + 1 < load(me)
@@ -96,11 +91,14 @@ fn is_better(
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use super::{
+        super::{Candidate, placement::ChildNode},
+        *,
+    };
 
     struct Cluster {
         alive: BTreeSet<NodeName>,
-        nodes: BTreeMap<NodeName, Candidate>,
+        nodes: ChildNodes,
         is_paused: bool,
         is_rebalanced: bool,
     }
@@ -113,7 +111,8 @@ mod tests {
             let alive = parts.clone().map(|(name, _)| name.parse().unwrap()).collect();
             let nodes = parts.filter_map(|(name, children)| {
                 let children = children.parse().ok()?;
-                Some((name.parse().unwrap(), Candidate { children, ..Candidate::default() }))
+                let candidate = Candidate { children, ..Candidate::default() };
+                Some((name.parse().unwrap(), ChildNode { candidate, blueprints: None }))
             });
             Self { alive, nodes: nodes.collect(), is_paused: false, is_rebalanced: false }
         }

@@ -24,15 +24,17 @@ impl Run {
         let names = self.runtime.directory().names();
         // The state comes first in a report.
         let running = format!("{{\"state\":\"{}\"", ChildState::Running.as_str());
-        let runs = |name: &ProcessName| {
-            let entry = names.find(&self.scope, name).into_iter().next();
-            entry.and_then(|entry| entry.value).is_some_and(|value| value.starts_with(&running))
+        let unreached = self.runtime.members().unreachable();
+        let runs = |name: &ProcessName, child| match names.find(&self.scope, name).first() {
+            Some(entry) => entry.value.as_ref().is_some_and(|value| value.starts_with(&running)),
+            // The cut link is a finding of its own, and the nodes that reach both ends see the child.
+            None => self.runtime.unseen_holder((name, child), &unreached, &self.nodes).is_some(),
         };
         let now = Instant::now();
         let mut missing = self.runtime.supervisor().missing();
         missing.retain(|name, _| self.wanted.contains_key(name));
-        for name in self.wanted.keys() {
-            if runs(name) {
+        for (name, wanted) in &self.wanted {
+            if runs(name, &wanted.child) {
                 missing.remove(name);
             } else {
                 missing.entry(name.clone()).or_insert(now);
@@ -42,8 +44,8 @@ impl Run {
 }
 
 impl NodeRuntime {
-    /// Returns the children that have not run for a while, each with the time since which (RFC 3339). All nodes see
-    /// the same ones.
+    /// Returns the children that have not run for a while, each with the time since which (RFC 3339). All nodes that
+    /// reach each other see the same ones.
     pub fn missing_children(&self) -> Vec<(String, ChildRow)> {
         let now = Instant::now();
         let missing = self.supervisor().missing().clone();

@@ -62,13 +62,14 @@ impl Run {
             ChildClass::Eventual => NameClass::Eventual,
             ChildClass::Strict => NameClass::Strict,
         };
+        // A child that was claimed before is as old as it was. If it has moved, it wins against its source.
+        let age = (own.stamp > 0).then(|| own.stamp - u64::from(own.is_arriving));
         let new = NewName {
             scope: self.scope.clone(),
             name: name.clone(),
             class,
             local: NO_PROCESS,
-            // A child that moves is as old as it was.
-            stamp: own.start.epoch.or_else(|| own.is_arriving.then(|| own.stamp.saturating_sub(1))),
+            stamp: own.start.epoch.or(age),
             value: Some(own.report(since, id).into()),
         };
         match self.runtime.directory().names().register(new) {
@@ -98,7 +99,7 @@ impl Run {
         if self.own.get(&name).is_none_or(|own| own.number != number) {
             if let Outcome::Launched(Ok(cell)) = outcome {
                 // Nobody waits for it any more.
-                cell.kill();
+                self.kill_process(&cell);
             }
             return;
         }
@@ -116,7 +117,6 @@ impl Run {
             Outcome::Left(Moved::Gone(to)) => {
                 tracing::info!(%name, %to, "a child has moved");
                 self.forget(&name);
-                self.move_more();
             }
             Outcome::Left(Moved::Stayed { why, epoch }) => {
                 tracing::info!(%name, %why, "a child was not moved");
@@ -144,6 +144,9 @@ impl Run {
         if let Some(error) = self.early_ends.remove(&local) {
             self.ended(local, error);
         }
+        if self.is_leaving {
+            self.compare(name);
+        }
     }
 
     /// Records that a process has ended. `error` is set if it failed.
@@ -156,16 +159,22 @@ impl Run {
             self.early_ends.insert(local, error);
             return;
         };
+        let is_ending = self.is_ending();
         let Some(own) = self.own.get_mut(&name) else { return };
         match own.phase {
+            // The child has neither failed nor finished. Another node takes it over.
+            Phase::Running(_) if is_ending => {
+                own.phase = Phase::Stopping;
+                return self.report(&name);
+            }
             Phase::Running(_) => {}
+            // It counts if the child stays.
+            Phase::Leaving(_) => {
+                own.end_in_move = Some((local, error));
+                return;
+            }
             // Whoever ends it reports it.
-            Phase::Starting
-            | Phase::Waiting
-            | Phase::GaveUp
-            | Phase::Done
-            | Phase::Leaving(_)
-            | Phase::Stopping => {
+            Phase::Starting | Phase::Waiting | Phase::GaveUp | Phase::Done | Phase::Stopping => {
                 return;
             }
         }
@@ -230,7 +239,9 @@ impl Run {
     /// Asks the voters to forget a child that is done.
     pub(super) fn remove_done(&mut self, name: &ProcessName) {
         let key = RecordKey::new(CHILD, name.as_str());
-        self.ask_voters(name, Command::Remove { key, expected: Expected::Anything });
+        if let Some(revision) = self.wanted.get(name).and_then(|wanted| wanted.revision) {
+            self.ask_voters(name, Command::Remove { key, expected: Expected::Revision(revision) });
+        }
     }
 
     /// Stops the process of a child in order.
@@ -262,12 +273,19 @@ impl Run {
         if let Some(own) = self.own.get(name)
             && let Phase::Running(cell) | Phase::Leaving(cell) = &own.phase
         {
-            if let Some(record) = records::get(cell.get_id().pid()) {
-                record.close_screen();
-            }
-            cell.kill();
+            self.kill_process(cell);
         }
         self.forget(name);
+    }
+
+    fn kill_process(&self, cell: &ActorCell) {
+        let local = cell.get_id().pid();
+        if let Some(record) = records::get(local) {
+            record.close_screen();
+        }
+        cell.kill();
+        // The next process of the child may start before this one has ended.
+        self.runtime.processes().names().forget(local);
     }
 
     /// Gives up the responsibility for a child.
@@ -281,11 +299,9 @@ impl Run {
             return;
         }
         self.runtime.directory().names().unregister(&self.scope, name);
-        if let (ChildClass::Strict, Some(epoch)) = (own.child.class, own.start.epoch)
-            && self.runtime.directory().agreement().may_act(&self.scope, name) == Some(epoch)
-        {
-            let (scope, name) = (self.scope.clone(), name.clone());
-            self.ask_voters(&name.clone(), Command::Release { scope, name, epoch });
+        if let Some(epoch) = own.start.epoch {
+            self.spent.insert(name.clone(), epoch);
+            self.release_spent(name);
         }
     }
 
@@ -318,7 +334,9 @@ impl Run {
                 self.launch(name, number);
                 self.report(name);
             }
-            Phase::Starting | Phase::Done | Phase::Leaving(_) | Phase::Stopping => {}
+            // It counts if the child stays.
+            Phase::Leaving(_) => own.is_to_restart = true,
+            Phase::Starting | Phase::Done | Phase::Stopping => {}
         }
     }
 }

@@ -15,8 +15,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    CHILD, Candidate, ChildClass, ChildReport, ChildState, DesiredChild, Redistribution,
-    placement::unmet, scope,
+    CHILD, ChildClass, ChildReport, ChildState, DesiredChild, Redistribution,
+    placement::{ChildNodes, unmet},
+    scope,
 };
 use crate::node::NodeRuntime;
 
@@ -39,6 +40,10 @@ pub struct ChildRow {
     /// The reason for which it does not run; absent if it does.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub why_not_running: Option<String>,
+    /// True if the voters do not have the child yet: only the answering node has stored it, and hands it to them
+    /// as soon as they decide again.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_unconfirmed: bool,
 }
 
 /// The supervisor as a whole.
@@ -57,17 +62,19 @@ pub struct SupervisorState {
 impl NodeRuntime {
     /// Returns a child.
     pub fn child(&self, name: &ProcessName) -> Option<ChildRow> {
+        // Read first: a child leaves these only after the voters have it.
+        let unconfirmed = self.supervisor().unconfirmed.get(name);
         let key = arsenal_directory::agreement::RecordKey::new(CHILD, name.as_str());
         let value = self
             .directory()
             .agreement()
             .look(|agreed| agreed.record(&key).map(|record| record.value.clone()));
-        let desired = match value {
-            Some(value) => serde_json::from_str(&value).ok()?,
-            None => DesiredChild::clone(&**self.supervisor().provisional().get(name)?),
+        let desired = match &value {
+            Some(value) => serde_json::from_str(value).ok()?,
+            None => DesiredChild::clone(&*unconfirmed?),
         };
         let (_, nodes) = self.child_nodes(&self.redistribution(), false);
-        Some(self.child_row(name.clone(), desired, &nodes))
+        Some(self.child_row(name.clone(), desired, value.is_none(), &nodes))
     }
 
     /// Returns at most `limit` children for which the predicate holds, in order, after a name.
@@ -78,23 +85,26 @@ impl NodeRuntime {
         is_wanted: impl Fn(&ChildRow) -> bool,
     ) -> Vec<ChildRow> {
         let (_, nodes) = self.child_nodes(&self.redistribution(), false);
+        let is_later = |name: &str| after.is_none_or(|after| name > after);
+        let mut unconfirmed = self.supervisor().unconfirmed.children().clone();
+        unconfirmed.retain(|name, _| is_later(name.as_str()));
         // Copied, because decisions wait for whoever looks.
-        let records: Vec<(ProcessName, Box<str>)> = self.directory().agreement().look(|agreed| {
-            let rows = agreed.records(CHILD).filter(|(name, _)| after.is_none_or(|it| *name > it));
-            rows.filter_map(|(name, row)| Some((name.parse().ok()?, row.value.clone()))).collect()
+        let mut records: BTreeMap<ProcessName, Option<Box<str>>> =
+            self.directory().agreement().look(|agreed| {
+                let rows = agreed.records(CHILD).filter(|(name, _)| is_later(name));
+                rows.filter_map(|(name, row)| Some((name.parse().ok()?, Some(row.value.clone()))))
+                    .collect()
+            });
+        for name in unconfirmed.keys() {
+            records.entry(name.clone()).or_default();
+        }
+        let rows = records.into_iter().filter_map(|(name, value)| {
+            let child = match &value {
+                Some(value) => serde_json::from_str(value).ok()?,
+                None => DesiredChild::clone(&unconfirmed.get(&name)?.child),
+            };
+            Some(self.child_row(name, child, value.is_none(), &nodes))
         });
-        let mut children: BTreeMap<ProcessName, DesiredChild> = BTreeMap::new();
-        for (name, child) in &*self.supervisor().provisional() {
-            if after.is_none_or(|after| name.as_str() > after) {
-                children.insert(name.clone(), DesiredChild::clone(child));
-            }
-        }
-        for (name, value) in records {
-            if let Ok(child) = serde_json::from_str(&value) {
-                children.insert(name, child);
-            }
-        }
-        let rows = children.into_iter().map(|(name, child)| self.child_row(name, child, &nodes));
         rows.filter(|row| is_wanted(row)).take(limit).collect()
     }
 
@@ -118,10 +128,16 @@ impl NodeRuntime {
             let report = serde_json::from_str::<ChildReport>(value);
             report.is_ok_and(|report| report.state == ChildState::Running)
         };
-        let running = rows.iter().filter(|row| row.value.as_deref().is_some_and(is_running));
+        let mut running: Vec<&ProcessName> = rows
+            .iter()
+            .filter(|row| row.value.as_deref().is_some_and(is_running))
+            .map(|row| &row.name)
+            .collect();
+        // A child that moves has two claims for a moment.
+        running.dedup();
         SupervisorState {
             children,
-            running: running.count(),
+            running: running.len(),
             redistribution: self.redistribution(),
             revision: agreement.revision(),
         }
@@ -131,7 +147,8 @@ impl NodeRuntime {
         &self,
         name: ProcessName,
         desired: DesiredChild,
-        nodes: &BTreeMap<NodeName, Candidate>,
+        is_unconfirmed: bool,
+        nodes: &ChildNodes,
     ) -> ChildRow {
         let desired_node = self.supervisor().strategies.choose(&name, &desired, nodes);
         let entry = self.directory().names().find(&scope(), &name).into_iter().next();
@@ -139,8 +156,17 @@ impl NodeRuntime {
         let report: Option<ChildReport> = report.and_then(|text| serde_json::from_str(text).ok());
         let node = entry.map(|entry| entry.process.node);
         let unmet = desired_node.is_none().then(|| unmet(&desired, nodes));
+        let unmet = unmet.or_else(|| {
+            let unreached = report.is_none().then(|| self.members().unreachable())?;
+            match self.unseen_holder((&name, &desired), &unreached, nodes) {
+                Some(node) => {
+                    Some(format!("it may run on node `{node}`, which this node does not reach"))
+                }
+                None => is_unconfirmed.then(|| String::from("the voters do not have it yet")),
+            }
+        });
         let why_not_running = self.why_not_running(&name, &desired, unmet, report.as_ref());
-        ChildRow { name, desired, desired_node, node, report, why_not_running }
+        ChildRow { name, desired, desired_node, node, report, why_not_running, is_unconfirmed }
     }
 
     fn why_not_running(

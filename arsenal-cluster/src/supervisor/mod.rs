@@ -11,6 +11,7 @@ mod checks;
 mod compare;
 mod component;
 mod duty;
+mod forwarding;
 mod health;
 mod launch;
 mod lifecycle;
@@ -20,17 +21,20 @@ mod moving;
 mod own;
 mod placement;
 mod requests;
+mod room;
 mod run;
 mod surroundings;
 mod transfer;
 mod troubles;
+mod unconfirmed;
 mod wanted;
+mod watchers;
 
 use arsenal_directory::Scope;
 
 pub use self::{
     backup::{Backup, BackupRecord, Restored},
-    checks::{PlannedMove, new_child_name},
+    checks::{PlannedMove, check_child_size, new_child_name},
     listing::{ChildRow, SupervisorState},
     model::{
         ChildClass, ChildReport, ChildState, DesiredChild, MAX_RESTARTS_DEFAULT,
@@ -38,13 +42,16 @@ pub use self::{
         Strategy,
     },
     placement::{Candidate, Candidates, Place},
+    room::{MOVES_MAX, MOVES_OF_LEAVING_MAX},
     troubles::{ChildTrouble, TroubledChild},
+    unconfirmed::{UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX},
 };
 pub(crate) use self::{
     budget::Budget,
     component::ClusterSupervisor,
     moving::{TakeAnswer, TakeChild},
     placement::{Strategies, mixed},
+    surroundings::with_blueprints,
 };
 
 /// The kinds of records of the supervisor.

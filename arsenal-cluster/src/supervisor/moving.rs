@@ -33,6 +33,9 @@ const STATE_WITHIN: Duration = Duration::from_secs(2);
 /// The longest time that messages may wait meanwhile. A process that is paused for longer resumes.
 const PAUSED_MAX: Duration = Duration::from_mins(1);
 
+/// The time for a process that has moved to pass on its messages, before its time to stop begins.
+const PASSED_ON_WITHIN: Duration = Duration::from_secs(1);
+
 /// The interval at which an unclear move is looked at.
 const LOOK_EVERY: Duration = Duration::from_millis(250);
 
@@ -97,7 +100,7 @@ impl Leaving {
     pub(super) async fn go(self) -> Moved {
         let record = records::get(self.cell.get_id().pid());
         if let Some(record) = &record {
-            record.pause(PAUSED_MAX);
+            record.halt(Some(Instant::now() + PAUSED_MAX));
         }
         let state = match &record {
             Some(record) => self.state(record).await,
@@ -110,7 +113,7 @@ impl Leaving {
         if let Moved::Gone(_) = &moved {
             self.pass_on(record.as_deref()).await;
         } else if let Some(record) = &record {
-            record.resume();
+            record.halt(None);
         }
         moved
     }
@@ -174,7 +177,7 @@ impl Leaving {
                 };
                 let (scope, name) = (scope(), self.name.clone());
                 let renew = Command::Move { scope, name, epoch: self.stamp, to: session };
-                match self.runtime.decide(renew, TAKEN_WITHIN).await {
+                match self.runtime.decide_and_apply(renew, TAKEN_WITHIN).await {
                     Ok(Answer::Done(epoch)) => {
                         if let Some(record) = records::get(self.cell.get_id().pid()) {
                             record.renew_screen(epoch);
@@ -224,13 +227,14 @@ impl Leaving {
             let runtime = Arc::downgrade(&self.runtime);
             record.screen(MovedAway { runtime, name: self.name.clone() });
             record.close_screen();
+            record.halt(None);
             record.resume();
         }
         // From now on, its name means the process on the other node.
         self.runtime.processes().names().forget(self.cell.get_id().pid());
         // An error means that it is ending already.
         let _ends_already = self.cell.drain();
-        let patience = Duration::from_millis(self.child.shutdown_ms.into());
+        let patience = PASSED_ON_WITHIN + Duration::from_millis(self.child.shutdown_ms.into());
         if self.cell.wait(Some(patience)).await.is_err() {
             self.cell.kill();
         }

@@ -7,7 +7,7 @@ use arsenal_directory::agreement::Revision;
 use ractor::ActorCell;
 use tokio::{sync::oneshot, time::Instant};
 
-use super::{ChildReport, ChildState, DesiredChild, TakeAnswer, budget::Budget};
+use super::{ChildReport, ChildState, DesiredChild, TakeAnswer, budget::Budget, run::End};
 use crate::child_start::ChildStart;
 
 /// A child that this node is responsible for.
@@ -31,6 +31,8 @@ pub(super) struct OwnChild {
     pub(super) misplaced_since: Option<Instant>,
     /// True if its process ends because somebody asked for a restart.
     pub(super) is_to_restart: bool,
+    /// The end of its process, if that was reported during a move.
+    pub(super) end_in_move: Option<End>,
     /// Told once the process runs.
     pub(super) answer: Option<(oneshot::Sender<TakeAnswer>, Instant)>,
 }
@@ -71,6 +73,7 @@ impl OwnChild {
             last_error: None,
             misplaced_since: None,
             is_to_restart: false,
+            end_in_move: None,
             answer: None,
         }
     }

@@ -19,6 +19,23 @@ pub struct Candidate {
     pub children: usize,
 }
 
+/// A node that may run children, as the supervisor knows it.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ChildNode {
+    pub(super) candidate: Candidate,
+    /// Its blueprints; `None` if they are not known, so that it may have any.
+    pub(super) blueprints: Option<Arc<BTreeSet<String>>>,
+}
+
+/// The nodes that may run children.
+pub(super) type ChildNodes = BTreeMap<NodeName, ChildNode>;
+
+impl ChildNode {
+    pub(super) fn has_blueprint(&self, child: &DesiredChild) -> bool {
+        self.blueprints.as_ref().is_none_or(|names| names.contains(&child.blueprint))
+    }
+}
+
 /// The nodes that a child may run on.
 pub type Candidates<'a> = BTreeMap<&'a NodeName, &'a Candidate>;
 
@@ -69,10 +86,11 @@ impl Strategies {
         &self,
         name: &ProcessName,
         child: &DesiredChild,
-        nodes: &BTreeMap<NodeName, Candidate>,
+        nodes: &ChildNodes,
     ) -> Option<NodeName> {
+        let fitting = nodes.iter().filter(|(node, known)| fits(child, node, known));
         let fitting: Candidates<'_> =
-            nodes.iter().filter(|(node, candidate)| fits(child, node, candidate)).collect();
+            fitting.map(|(node, known)| (node, &known.candidate)).collect();
         if let Some(preferred) = child.preferred_node.as_ref()
             && fitting.contains_key(preferred)
         {
@@ -85,8 +103,13 @@ impl Strategies {
     }
 }
 
+/// True if a node can run a child.
+pub(super) fn fits(child: &DesiredChild, node: &NodeName, known: &ChildNode) -> bool {
+    allows(child, node, &known.candidate) && known.has_blueprint(child)
+}
+
 /// True if the placement of a child allows a node.
-pub(super) fn fits(child: &DesiredChild, node: &NodeName, candidate: &Candidate) -> bool {
+fn allows(child: &DesiredChild, node: &NodeName, candidate: &Candidate) -> bool {
     let placement = &child.placement;
     let has = |(key, value): (&String, &String)| candidate.labels.get(key) == Some(value);
     (placement.nodes.is_empty() || placement.nodes.contains(node))
@@ -94,11 +117,15 @@ pub(super) fn fits(child: &DesiredChild, node: &NodeName, candidate: &Candidate)
 }
 
 /// Returns the condition of a placement that no node meets, as text.
-pub(super) fn unmet(child: &DesiredChild, nodes: &BTreeMap<NodeName, Candidate>) -> String {
+pub(super) fn unmet(child: &DesiredChild, nodes: &ChildNodes) -> String {
+    let placed = || nodes.iter().filter(|(node, known)| allows(child, node, &known.candidate));
+    if placed().next().is_some() && !placed().any(|(_, known)| known.has_blueprint(child)) {
+        return format!("no live node of its placement has the blueprint `{}`", child.blueprint);
+    }
     let Placement { nodes: allowed, labels, .. } = &child.placement;
     let allows = |node: &NodeName| allowed.is_empty() || allowed.contains(node);
     let left: Vec<&Candidate> =
-        nodes.iter().filter(|(node, _)| allows(node)).map(|(_, candidate)| candidate).collect();
+        nodes.iter().filter(|(node, _)| allows(node)).map(|(_, known)| &known.candidate).collect();
     if left.is_empty() && !allowed.is_empty() {
         return format!("no node of its placement can run it now: {}", listed(allowed));
     }
@@ -166,11 +193,12 @@ impl fmt::Debug for Strategies {
 mod tests {
     use super::*;
 
-    fn nodes(text: &str) -> BTreeMap<NodeName, Candidate> {
+    fn nodes(text: &str) -> ChildNodes {
         let one = |entry: &str| {
             let (name, children) = entry.split_once(':').unwrap();
             let labels = [(String::from("disk"), name.repeat(2))].into();
-            (name.parse().unwrap(), Candidate { labels, children: children.parse().unwrap() })
+            let candidate = Candidate { labels, children: children.parse().unwrap() };
+            (name.parse().unwrap(), ChildNode { candidate, blueprints: None })
         };
         text.split_whitespace().map(one).collect()
     }
@@ -180,7 +208,7 @@ mod tests {
         serde_json::from_str(&text).unwrap()
     }
 
-    fn choose(child: &DesiredChild, nodes: &BTreeMap<NodeName, Candidate>, name: &str) -> String {
+    fn choose(child: &DesiredChild, nodes: &ChildNodes, name: &str) -> String {
         let chosen = Strategies::default().choose(&name.parse().unwrap(), child, nodes);
         chosen.map_or_else(String::new, |node| node.to_string())
     }

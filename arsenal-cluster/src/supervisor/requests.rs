@@ -4,20 +4,23 @@ use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use arsenal_core::{
     error::{Code, OperationError},
-    membership::{Cluster as _, Verdict},
+    membership::{Cluster as _, Ran, Verdict},
     partition::refusal,
     process::ProcessName,
 };
-use arsenal_directory::agreement::{Answer, Command, Expected, RecordKey};
+use arsenal_directory::agreement::{Answer, Command, Expected, RecordKey, Undecided};
 use tokio::{
     sync::oneshot,
     time::{Instant, timeout},
 };
 
 use super::{
-    CHILD, ChildClass, DesiredChild, REDISTRIBUTION, Redistribution, SETTING, TakeAnswer, TakeChild,
+    CHILD, ChildClass, DesiredChild, REDISTRIBUTION, Redistribution, SETTING, TakeAnswer,
+    TakeChild,
+    checks::{check_child_size, check_record_size},
+    unconfirmed::Accepted,
 };
-use crate::node::NodeRuntime;
+use crate::node::{NodeRuntime, deciding::undecided_error};
 
 /// Maximum time for an answer of voters that have no majority.
 const HOPED_FOR: Duration = Duration::from_millis(200);
@@ -27,8 +30,8 @@ const HOPED_FOR: Duration = Duration::from_millis(200);
 pub(super) enum Request {
     /// To run a child, until this time at the latest.
     Take { take: TakeChild, until: Instant, answer: oneshot::Sender<TakeAnswer> },
-    /// To keep a child that the voters cannot decide on now, and to tell them as soon as they can.
-    Keep { name: ProcessName, child: Arc<DesiredChild> },
+    /// To look at a child that has become unconfirmed, or is no longer so.
+    Read { name: ProcessName },
     /// To restart the process of a child that runs here.
     Restart { name: ProcessName },
     /// To move all children to other nodes, because this one is about to end.
@@ -37,21 +40,27 @@ pub(super) enum Request {
 
 impl NodeRuntime {
     /// Adds a child to those that the cluster runs. Returns false if the voters cannot decide now, so that
-    /// only this node knows the child until they can.
+    /// only this node has stored the child until they can.
     ///
     /// # Errors
     ///
-    /// `conflict` if there is another child with the name; `cluster_unstable` if the voters do not decide
-    /// on a strict child.
+    /// `invalid_input` if the child is too large; `conflict` if there is another child with the name;
+    /// `cluster_unstable` if the voters do not decide on a child that this node cannot keep without them, and
+    /// `distributed_timeout` if they may have.
     pub async fn start_child(
         self: &Arc<Self>,
         name: ProcessName,
         child: DesiredChild,
         time: Duration,
     ) -> Result<bool, OperationError> {
+        check_child_size(&child)?;
         if child.class == ChildClass::Strict {
             self.check_majority()?;
         }
+        if self.supervisor().unconfirmed.get(&name).is_some() {
+            return Err(name_taken(&name));
+        }
+        let known_at = self.directory().agreement().revision();
         let value = serde_json::to_string(&child).expect("it has only text keys").into();
         let key = RecordKey::new(CHILD, name.as_str());
         let put = Command::Put { key, value, expected: Expected::Nothing };
@@ -61,28 +70,66 @@ impl NodeRuntime {
             if is_minority && child.class == ChildClass::Eventual { HOPED_FOR } else { time };
         match self.decide(put, time).await {
             Ok(Answer::Done(_)) => Ok(true),
-            Ok(_) => {
-                let detail = format!("there is another child `{name}`");
-                Err(OperationError::conflict(detail)
-                    .suggest(format!("end it first: DELETE /api/v1/supervisor/children/{name}")))
-            }
-            Err(undecided) if child.class == ChildClass::Strict => {
-                Err(OperationError::new(Code::ClusterUnstable, undecided.to_string()))
-            }
-            Err(_undecided) => {
-                let child = Arc::new(child);
-                self.supervisor().provisional().insert(name.clone(), Arc::clone(&child));
-                self.ask_supervisor(Request::Keep { name, child }).await?;
-                Ok(false)
+            Ok(_) => Err(name_taken(&name)),
+            Err(undecided) if child.class == ChildClass::Strict => Err(undecided_error(&undecided)),
+            Err(undecided) => {
+                let accepted = Accepted { child: Arc::new(child), known_at };
+                self.keep_child(name, accepted, &undecided).await
             }
         }
+    }
+
+    /// Stores and runs an eventual child that the voters have not decided on. Returns true if they have after all.
+    async fn keep_child(
+        &self,
+        name: ProcessName,
+        accepted: Accepted,
+        undecided: &Undecided,
+    ) -> Result<bool, OperationError> {
+        if let Some(known) = self.child(&name) {
+            let is_same = known.desired == *accepted.child;
+            return if is_same { Ok(!known.is_unconfirmed) } else { Err(name_taken(&name)) };
+        }
+        // A node that leaves may never return.
+        if let Some(leaving) = self.refusal_of_leaving() {
+            return Err(if undecided.ran == Ran::No {
+                leaving
+            } else {
+                undecided_error(undecided)
+            });
+        }
+        if !self.supervisor().unconfirmed.add(&name, accepted).await? {
+            let why = format!(
+                "{}, and this node has no room for more children without them",
+                undecided.why
+            );
+            return Err(undecided_error(&Undecided { ran: undecided.ran, why }));
+        }
+        self.ask_supervisor(Request::Read { name }).await?;
+        Ok(false)
+    }
+
+    /// Waits until the voters have a child that this node has accepted without them. Otherwise a change could be
+    /// undone when the child is handed to them.
+    async fn confirmed(&self, name: &ProcessName, until: Instant) -> Result<(), OperationError> {
+        let mut watcher = self.supervisor().watchers.watch(name);
+        while self.supervisor().unconfirmed.get(name).is_some() {
+            self.check_majority()?;
+            if Instant::now() >= until {
+                let detail = format!("the voters do not have the child `{name}` yet");
+                let error = OperationError::new(Code::ClusterUnstable, detail);
+                return Err(error.suggest("try again in a few seconds"));
+            }
+            watcher.changed(until).await;
+        }
+        Ok(())
     }
 
     /// Changes a child, as one step.
     ///
     /// # Errors
     ///
-    /// `not_found`, and `cluster_unstable` if the voters do not decide.
+    /// `not_found`; `cluster_unstable` if the voters do not decide, and `distributed_timeout` if they may have.
     pub async fn change_child(
         self: &Arc<Self>,
         name: &ProcessName,
@@ -91,6 +138,7 @@ impl NodeRuntime {
     ) -> Result<(), OperationError> {
         let key = RecordKey::new(CHILD, name.as_str());
         let until = Instant::now() + time;
+        self.confirmed(name, until).await?;
         loop {
             let record = self.directory().agreement().look(|agreed| agreed.record(&key).cloned());
             let record = record.ok_or_else(|| no_child(name))?;
@@ -112,18 +160,20 @@ impl NodeRuntime {
     ///
     /// # Errors
     ///
-    /// `not_found`, and `cluster_unstable` if the voters do not decide.
+    /// `not_found`; `cluster_unstable` if the voters do not decide, and `distributed_timeout` if they may have.
     pub async fn terminate_child(
         self: &Arc<Self>,
         name: &ProcessName,
         time: Duration,
     ) -> Result<(), OperationError> {
         let key = RecordKey::new(CHILD, name.as_str());
+        let until = Instant::now() + time;
+        self.confirmed(name, until).await?;
         if self.directory().agreement().look(|agreed| agreed.record(&key).is_none()) {
             return Err(no_child(name));
         }
         let remove = Command::Remove { key, expected: Expected::Anything };
-        self.decided(remove, Instant::now() + time).await.map(drop)
+        self.decided(remove, until).await.map(drop)
     }
 
     /// Returns how the supervisor moves children.
@@ -139,7 +189,8 @@ impl NodeRuntime {
     ///
     /// # Errors
     ///
-    /// `cluster_unstable` if the voters do not decide.
+    /// `invalid_input` if the settings get too large; `cluster_unstable` if the voters do not decide, and
+    /// `distributed_timeout` if they may have.
     pub async fn change_redistribution(
         self: &Arc<Self>,
         time: Duration,
@@ -153,8 +204,14 @@ impl NodeRuntime {
                 .agreement()
                 .look(|agreed| agreed.record(&key).map(|record| record.revision));
             let mut settings = self.redistribution();
+            let drained = settings.drained.len();
             change(&mut settings);
-            let value = serde_json::to_string(&settings).expect("it has only text keys").into();
+            let value: Box<str> =
+                serde_json::to_string(&settings).expect("it has only text keys").into();
+            // Nothing else lets the record grow, and one that is too large must be able to shrink.
+            if settings.drained.len() > drained {
+                check_record_size("node", &value)?;
+            }
             let expected = known.map_or(Expected::Nothing, Expected::Revision);
             let put = Command::Put { key: key.clone(), value, expected };
             if self.decided(put, until).await? != Answer::Outdated {
@@ -168,7 +225,7 @@ impl NodeRuntime {
     ///
     /// # Errors
     ///
-    /// `not_found`, and `cluster_unstable` if the voters do not decide.
+    /// `not_found`; `cluster_unstable` if the voters do not decide, and `distributed_timeout` if they may have.
     pub async fn restart_child(
         self: &Arc<Self>,
         name: &ProcessName,
@@ -190,9 +247,14 @@ impl NodeRuntime {
     /// that end with it: no other node fits, or they did not move in this time.
     pub(crate) async fn leave_children(&self, within: Duration) -> BTreeSet<ProcessName> {
         let (answer, answered) = oneshot::channel();
-        if self.ask_supervisor(Request::Leave { answer }).await.is_ok() {
-            let _in_time = timeout(within, answered).await.map(drop);
-        }
+        let leaving = async {
+            if self.ask_supervisor(Request::Leave { answer }).await.is_ok() {
+                let _failed = answered.await;
+            }
+            // The children need the messages that waited for them here.
+            self.supervisor().forwarding.until_idle().await;
+        };
+        let _in_time = timeout(within, leaving).await;
         self.own_children()
     }
 
@@ -208,7 +270,7 @@ impl NodeRuntime {
     /// True if this node has the claim to a child.
     pub(crate) fn has_child(&self, name: &str) -> bool {
         let Ok(name) = name.parse::<ProcessName>() else { return false };
-        self.own_children().contains(&name)
+        self.own_claim(&name).is_some()
     }
 
     /// Returns the children that this node has the claims to.
@@ -216,7 +278,7 @@ impl NodeRuntime {
         self.own_claims().into_keys().collect()
     }
 
-    async fn ask_supervisor(&self, request: Request) -> Result<(), OperationError> {
+    pub(super) async fn ask_supervisor(&self, request: Request) -> Result<(), OperationError> {
         let sent = self.supervisor().requests.send(request).await;
         sent.map_err(|_closed| OperationError::internal().because("the supervisor has ended"))
     }
@@ -228,10 +290,7 @@ impl NodeRuntime {
     ) -> Result<Answer, OperationError> {
         self.check_majority()?;
         let left = until.saturating_duration_since(Instant::now());
-        self.decide(command, left).await.map_err(|undecided| {
-            let error = OperationError::new(Code::ClusterUnstable, undecided.to_string());
-            error.suggest("try again in a few seconds; `cluster/partitions` shows the voters")
-        })
+        self.decide(command, left).await.map_err(|undecided| undecided_error(&undecided))
     }
 
     /// Checks that the voters may decide now. While the cluster forms, or its majority is not stable yet, they are waited
@@ -250,6 +309,11 @@ impl NodeRuntime {
         let left = until.saturating_duration_since(Instant::now());
         let _in_time = timeout(left, later).await.map(drop);
     }
+}
+
+pub(super) fn name_taken(name: &ProcessName) -> OperationError {
+    OperationError::conflict(format!("there is another child `{name}`"))
+        .suggest(format!("end it first: DELETE /api/v1/supervisor/children/{name}"))
 }
 
 fn no_child(name: &ProcessName) -> OperationError {

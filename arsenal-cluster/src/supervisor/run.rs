@@ -12,15 +12,17 @@ use ractor::ActorCell;
 use tokio::{
     sync::{OnceCell, mpsc, oneshot},
     task::JoinSet,
-    time::{Instant, sleep},
+    time::{Instant, sleep_until},
 };
 
 use super::{
-    Candidate, DesiredChild, Redistribution,
+    Redistribution,
     moving::Moved,
     own::{OwnChild, Phase},
+    placement::ChildNodes,
     requests::Request,
     scope,
+    wanted::{Claim, Wanted},
 };
 use crate::node::{NodeRuntime, SpawnError};
 
@@ -82,16 +84,7 @@ impl Drop for Parent {
 }
 
 /// The end of a process: its local number, and the error if it failed.
-type End = (u64, Option<String>);
-
-/// A child that should run.
-#[derive(Clone, Debug)]
-pub(super) struct Wanted {
-    pub(super) child: Arc<DesiredChild>,
-    pub(super) revision: Revision,
-    /// True if the voters do not know it yet.
-    pub(super) is_provisional: bool,
-}
+pub(super) type End = (u64, Option<String>);
 
 /// The supervisor of a node while it runs.
 pub(super) struct Run {
@@ -109,10 +102,15 @@ pub(super) struct Run {
     pub(super) early_ends: BTreeMap<u64, Option<String>>,
     /// The children that another node or the voters were asked for.
     pub(super) asked: BTreeSet<ProcessName>,
+    /// The children that wait for room among those, and among the moves.
+    pub(super) to_ask: BTreeSet<ProcessName>,
+    pub(super) to_move: BTreeSet<ProcessName>,
+    /// The epochs of strict children that have ended here, until this node knows that they are over.
+    pub(super) spent: BTreeMap<ProcessName, Revision>,
     /// The nodes that children were sent to, until it is known that they have arrived.
     pub(super) on_the_way: BTreeMap<ProcessName, NodeName>,
     pub(super) alive: BTreeSet<NodeName>,
-    pub(super) nodes: BTreeMap<NodeName, Candidate>,
+    pub(super) nodes: ChildNodes,
     pub(super) redistribution: Redistribution,
     /// The children that are to be on the node that their placement prefers.
     pub(super) rebalanced: BTreeSet<ProcessName>,
@@ -144,6 +142,9 @@ impl Run {
             ends,
             early_ends: BTreeMap::new(),
             asked: BTreeSet::new(),
+            to_ask: BTreeSet::new(),
+            to_move: BTreeSet::new(),
+            spent: BTreeMap::new(),
             on_the_way: BTreeMap::new(),
             alive: BTreeSet::new(),
             nodes: BTreeMap::new(),
@@ -165,6 +166,8 @@ impl Run {
         let mut sessions = directory.agreement().sessions();
         let mut members = runtime.members_changed.subscribe();
         let mut compared_at = Instant::now();
+        self.see_nodes();
+        self.read_all();
         loop {
             // Biased, so that a simulated world repeats.
             tokio::select! {
@@ -182,16 +185,16 @@ impl Run {
                         self.compare_all();
                     }
                 }
-                () = sleep(COMPARE_EVERY) => {}
+                () = sleep_until(compared_at + COMPARE_EVERY) => {}
             }
             if compared_at.elapsed() >= COMPARE_EVERY {
-                compared_at = Instant::now();
                 self.see_nodes();
-                self.tell_voters();
                 self.check();
                 self.look_for_troubles();
                 self.compare_all();
+                compared_at = Instant::now();
             }
+            self.fill_room();
             self.finish_leaving();
         }
     }
@@ -211,11 +214,11 @@ impl Run {
     /// Updates the numbers of children, so that several that start or move together are spread.
     pub(super) fn update_loads(&mut self) {
         let counts = self.runtime.directory().names().count_by_node(&self.scope);
-        for (node, candidate) in &mut self.nodes {
+        for (node, known) in &mut self.nodes {
             let arriving = self.on_the_way.values().filter(|to| *to == node).count();
             let leaving = if *node == self.runtime.me().id.name { self.moving } else { 0 };
             let count = counts.get(node).copied().unwrap_or_default() + arriving;
-            candidate.children = count.saturating_sub(leaving);
+            known.candidate.children = count.saturating_sub(leaving);
         }
     }
 
@@ -223,49 +226,53 @@ impl Run {
     fn named(&mut self, event: Option<NameEvent>) {
         match event {
             Some(NameEvent::Left(entry)) => {
+                self.runtime.supervisor().watchers.wake(&entry.name);
                 if entry.process.node != self.runtime.me().id.name {
                     self.compare(&entry.name);
                 }
             }
             Some(NameEvent::Conflict(lost)) => {
                 let name = &lost.lost.name;
-                let is_leaving =
-                    self.own.get(name).is_some_and(|own| matches!(own.phase, Phase::Leaving(_)));
-                // The other node has it because it was moved there. Its messages are passed on.
-                if !is_leaving {
+                if self.kill_unclaimed(name) {
                     tracing::info!(%name, kept_by = %lost.kept.process.node, "two nodes ran a child");
-                    self.kill(name);
                 }
             }
             Some(NameEvent::Missed(_)) => {
-                self.kill_unclaimed();
+                for name in self.own.keys().cloned().collect::<Vec<_>>() {
+                    self.kill_unclaimed(&name);
+                }
                 self.compare_all();
             }
-            Some(NameEvent::Joined(_)) | None => {}
+            Some(NameEvent::Joined(entry)) => {
+                self.runtime.supervisor().watchers.wake(&entry.name);
+                if let Some(wanted) = self.wanted.get_mut(&entry.name) {
+                    wanted.claim = Claim::Held;
+                }
+            }
+            None => {}
         }
     }
 
-    /// Ends the processes whose claims another node has taken while nobody listened.
-    fn kill_unclaimed(&mut self) {
-        let names = Arc::clone(self.runtime.directory().names());
-        let is_lost = |(name, own): &(&ProcessName, &OwnChild)| {
-            !own.is_arriving
-                && !matches!(own.phase, Phase::Leaving(_))
-                && names.own_entry(&self.scope, name).is_none()
-        };
-        let lost = self.own.iter().filter(is_lost).map(|(name, _)| name.clone());
-        for name in lost.collect::<Vec<_>>() {
-            self.kill(&name);
+    /// Ends a child whose claim another node has taken. Returns true if it did.
+    fn kill_unclaimed(&mut self, name: &ProcessName) -> bool {
+        // A move takes the claim, too. Its end shows which node has the child.
+        let stays = |own: &OwnChild| !own.is_arriving && !matches!(own.phase, Phase::Leaving(_));
+        let is_lost =
+            self.own.get(name).is_some_and(stays) && self.runtime.own_claim(name).is_none();
+        if is_lost {
+            self.kill(name);
         }
+        is_lost
     }
 
     fn requested(&mut self, request: Request) {
         match request {
             Request::Take { take, until, answer } => self.take(take, until, answer),
-            Request::Keep { name, child } => {
-                let wanted = Wanted { child, revision: 0, is_provisional: true };
-                self.wanted.entry(name.clone()).or_insert(wanted);
+            Request::Read { name } => {
+                self.read_one(&name);
+                // Also while the cluster forms.
                 self.keep(&name);
+                self.compare(&name);
             }
             Request::Restart { name } => self.restart(&name),
             Request::Leave { answer } => {
@@ -274,6 +281,11 @@ impl Run {
                 self.compare_all();
             }
         }
+    }
+
+    /// True once the time for the children of a leaving node to move is over. Those that are left end with the node.
+    pub(super) fn is_ending(&self) -> bool {
+        self.is_leaving && self.leaving.as_ref().is_none_or(oneshot::Sender::is_closed)
     }
 
     /// Reports when all children have gone to other nodes, or cannot.

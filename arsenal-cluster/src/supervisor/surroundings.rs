@@ -1,13 +1,18 @@
 //! The nodes as the supervisor sees them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{collections::BTreeSet, sync::Arc};
 
-use arsenal_core::{membership::NodeStatus, name::NodeName};
+use arsenal_core::{membership::NodeStatus, name::NodeName, process::ProcessName};
 use arsenal_directory::Told;
 
-use super::{Candidate, Redistribution, scope};
+use super::{
+    Candidate, DesiredChild, Redistribution,
+    placement::{ChildNode, ChildNodes, fits},
+    scope,
+};
 use crate::{
-    membership::{MemberState, NodeCard},
+    blueprint_catalogue::BlueprintCatalogue,
+    membership::{MemberState, NodeCard, VALUE_BYTES_MAX},
     network::PeerId,
     node::NodeRuntime,
 };
@@ -21,15 +26,19 @@ impl NodeRuntime {
         &self,
         settings: &Redistribution,
         is_leaving: bool,
-    ) -> (BTreeSet<NodeName>, BTreeMap<NodeName, Candidate>) {
+    ) -> (BTreeSet<NodeName>, ChildNodes) {
         let loads = self.directory().names().count_by_node(&scope());
         let candidate = |node: &NodeName, card: &NodeCard| {
             let zone = card.zone.iter().map(|zone| (ZONE.to_owned(), zone.to_string()));
             let labels = card.labels.clone().into_iter().chain(zone).collect();
-            Candidate { labels, children: loads.get(node).copied().unwrap_or_default() }
+            let children = loads.get(node).copied().unwrap_or_default();
+            ChildNode {
+                candidate: Candidate { labels, children },
+                blueprints: card.blueprints.clone(),
+            }
         };
         let me = &self.me().id.name;
-        let (mut alive, mut nodes) = (BTreeSet::from([me.clone()]), BTreeMap::new());
+        let (mut alive, mut nodes) = (BTreeSet::from([me.clone()]), ChildNodes::new());
         if !is_leaving {
             nodes.insert(me.clone(), candidate(me, &self.card));
         }
@@ -45,6 +54,19 @@ impl NodeRuntime {
         (alive, nodes)
     }
 
+    /// Returns a node that may run a child unseen: other nodes reach it, but this one does not.
+    pub(super) fn unseen_holder(
+        &self,
+        (name, child): (&ProcessName, &DesiredChild),
+        unreached: &BTreeSet<NodeName>,
+        nodes: &ChildNodes,
+    ) -> Option<NodeName> {
+        let last = self.directory().names().hidden_holder(&scope(), name);
+        let can_run = |node: &&NodeName| nodes.get(*node).is_some_and(|it| fits(child, node, it));
+        last.filter(|node| unreached.contains(node))
+            .or_else(|| unreached.iter().find(can_run).cloned())
+    }
+
     /// Returns the nodes with a directory that answer.
     pub(super) fn directory_peers(&self) -> Vec<PeerId> {
         let members = self.members();
@@ -56,6 +78,14 @@ impl NodeRuntime {
         };
         with_directory.map(id).collect()
     }
+}
+
+/// Adds the blueprints of a node to its card, unless gossip could then not carry the card.
+pub(crate) fn with_blueprints(card: NodeCard, blueprints: &BlueprintCatalogue) -> NodeCard {
+    let names = blueprints.iter().map(|spec| spec.name.to_owned()).collect();
+    let longer = NodeCard { blueprints: Some(Arc::new(names)), ..card.clone() };
+    let fits = serde_json::to_vec(&longer).is_ok_and(|json| json.len() <= VALUE_BYTES_MAX);
+    if fits { longer } else { card }
 }
 
 /// True for a node that still runs, but takes no more children.

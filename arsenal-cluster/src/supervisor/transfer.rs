@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_core::{membership::Ran, name::NodeName, process::ProcessName};
+use arsenal_core::{defect::Defect, membership::Ran, name::NodeName, process::ProcessName};
 use arsenal_directory::agreement::{Answer, Command, Revision};
 use serde_json::value::RawValue;
 use tokio::{sync::oneshot, time::Instant};
@@ -15,9 +15,6 @@ use super::{
 };
 use crate::child_start::{ChildStart, StartReason};
 
-/// Maximum number of children that move to other nodes at the same time.
-const MOVES_MAX: usize = 8;
-
 /// Maximum time for one answer of the voters on the move of a child.
 const ASKED_WITHIN: Duration = Duration::from_secs(2);
 
@@ -27,14 +24,13 @@ const DECIDED_WITHIN: Duration = Duration::from_secs(30);
 impl Run {
     /// Moves a child to another node.
     pub(super) fn leave(&mut self, name: &ProcessName, to: &NodeName) {
-        if !self.may_move_more() {
+        let Some(OwnChild { phase: Phase::Running(cell), .. }) = self.own.get(name) else { return };
+        let cell = cell.clone();
+        if !self.begin_move(name) {
             return;
         }
         let Some(own) = self.own.get_mut(name) else { return };
-        let Phase::Running(cell) = &own.phase else { return };
-        let cell = cell.clone();
         own.phase = Phase::Leaving(cell.clone());
-        self.moving += 1;
         self.on_the_way.insert(name.clone(), to.clone());
         let leaving = Leaving {
             runtime: Arc::clone(&self.runtime),
@@ -52,10 +48,6 @@ impl Run {
         self.report(name);
     }
 
-    pub(super) const fn may_move_more(&self) -> bool {
-        self.moving < MOVES_MAX
-    }
-
     /// Goes on with a child that was not moved.
     pub(super) fn stayed(&mut self, name: &ProcessName, why: &str, epoch: Option<Revision>) {
         self.rebalanced.remove(name);
@@ -67,11 +59,22 @@ impl Run {
             own.phase = Phase::Running(cell.clone());
             own.last_error = Some(format!("it was not moved: {why}"));
         }
-        if epoch.is_some() {
-            // Others have to see the claim with its new epoch.
-            self.claim(name);
+        let (end, is_to_restart) = (own.end_in_move.take(), own.is_to_restart);
+        // Others have to see a new epoch. And the claim may have gone meanwhile: to the target, or to an older
+        // process from the other side of a partition.
+        let is_unclaimed =
+            self.runtime.own_claim(name).is_none() && !Defect::MovedChildTwice.is_present();
+        if (epoch.is_some() || is_unclaimed) && !self.claim(name) {
+            tracing::info!(%name, "two nodes ran a child");
+            return self.kill(name);
         }
         self.report(name);
+        if let Some((local, error)) = end {
+            self.by_local.insert(local, name.clone());
+            self.ended(local, error);
+        } else if is_to_restart {
+            self.restart(name);
+        }
     }
 
     /// Takes a child from another node.
@@ -126,7 +129,8 @@ impl Run {
             let epoch = loop {
                 let Some(to) = runtime.directory().agreement().session() else { break None };
                 let (scope, name) = (scope.clone(), name.clone());
-                let decide = runtime.decide(Command::Move { scope, name, epoch, to }, ASKED_WITHIN);
+                let decide = runtime
+                    .decide_and_apply(Command::Move { scope, name, epoch, to }, ASKED_WITHIN);
                 match decide.await {
                     Ok(Answer::Done(epoch)) => break Some(epoch),
                     Ok(_) => break None,

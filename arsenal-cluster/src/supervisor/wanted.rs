@@ -3,15 +3,29 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use arsenal_core::process::ProcessName;
-use arsenal_directory::agreement::{Command, Expected, RecordKey};
+use arsenal_directory::agreement::{Command, RecordKey, Revision};
+use tokio::time::Instant;
 
-use super::{
-    CHILD, DesiredChild,
-    duty::Holder,
-    own::OwnChild,
-    run::{Run, Wanted},
-};
-use crate::child_start::ChildStart;
+use super::{CHILD, DesiredChild, own::Phase, run::Run};
+
+/// A child that should run.
+#[derive(Clone, Debug)]
+pub(super) struct Wanted {
+    pub(super) child: Arc<DesiredChild>,
+    /// The revision of its record; `None` while it is unconfirmed.
+    pub(super) revision: Option<Revision>,
+    pub(super) claim: Claim,
+}
+
+/// The claim to a child, as far as this node has seen it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Claim {
+    /// No node has had one, or that node was lost.
+    Never,
+    Held,
+    /// It is gone since this time.
+    Vacant(Instant),
+}
 
 impl Run {
     /// Takes in what the voters decided since the last time.
@@ -55,57 +69,59 @@ impl Run {
     }
 
     /// Reads all children from the agreed state.
-    fn read_all(&mut self) {
+    pub(super) fn read_all(&mut self) {
         let runtime = Arc::clone(&self.runtime);
         let agreement = runtime.directory().agreement();
         self.revision = agreement.revision();
-        let known = agreement.look(|agreed| {
+        let mut known = agreement.look(|agreed| {
             let names = agreed.records(CHILD).map(|(name, _)| name.parse().ok());
             names.flatten().collect::<BTreeSet<ProcessName>>()
         });
-        self.wanted.retain(|name, wanted| wanted.is_provisional || known.contains(name));
+        known.extend(self.wanted.keys().cloned());
+        known.extend(runtime.supervisor().unconfirmed.children().keys().cloned());
         for name in &known {
             self.read_one(name);
         }
         self.read_settings();
     }
 
-    fn read_one(&mut self, name: &ProcessName) {
+    /// Reads one child from the agreed state, or else from the unconfirmed ones.
+    pub(super) fn read_one(&mut self, name: &ProcessName) {
+        let supervisor = self.runtime.supervisor();
+        supervisor.watchers.wake(name);
+        // Read first: a child leaves these only after the voters have it.
+        let unconfirmed = supervisor.unconfirmed.get(name);
         let key = RecordKey::new(CHILD, name.as_str());
-        let agreement = self.runtime.directory().agreement();
-        let known = self.wanted.get(name).map(|wanted| wanted.revision);
-        let record = agreement.look(|agreed| {
+        let known = self.wanted.get(name).and_then(|wanted| wanted.revision);
+        let record = self.runtime.directory().agreement().look(|agreed| {
             let record = agreed.record(&key)?;
             // Most records have not changed.
             Some((Some(record.revision) != known).then(|| record.clone()))
         });
-        match record {
-            Some(Some(record)) => match serde_json::from_str(&record.value) {
-                Ok(child) => {
-                    let child: Arc<DesiredChild> = Arc::new(child);
-                    let before = self.own.get_mut(name);
-                    let before =
-                        before.map(|own| std::mem::replace(&mut own.child, Arc::clone(&child)));
-                    let is_to_restart = before.is_some_and(|before| {
-                        before.restart_requests < child.restart_requests
-                            || before.blueprint != child.blueprint
-                            || before.arguments != child.arguments
-                    });
-                    let revision = record.revision;
-                    let wanted = Wanted { child, revision, is_provisional: false };
-                    self.wanted.insert(name.clone(), wanted);
-                    if is_to_restart {
-                        self.restart(name);
-                    }
-                }
+        match (record, unconfirmed) {
+            (Some(Some(record)), _) => match serde_json::from_str(&record.value) {
+                Ok(child) => self.want(name, Arc::new(child), Some(record.revision)),
                 Err(error) => tracing::error!(%name, %error, "a child cannot be read"),
             },
-            Some(None) => {}
-            None => {
-                if self.wanted.get(name).is_some_and(|wanted| !wanted.is_provisional) {
-                    self.wanted.remove(name);
-                }
-            }
+            (Some(None), _) => {}
+            (None, Some(child)) => self.want(name, child, None),
+            (None, None) => drop(self.wanted.remove(name)),
+        }
+    }
+
+    fn want(&mut self, name: &ProcessName, child: Arc<DesiredChild>, revision: Option<Revision>) {
+        let claim = self.wanted.get(name).map_or(Claim::Never, |wanted| wanted.claim);
+        self.wanted.insert(name.clone(), Wanted { child: Arc::clone(&child), revision, claim });
+        let Some(own) = self.own.get_mut(name) else { return };
+        let before = std::mem::replace(&mut own.child, Arc::clone(&child));
+        if matches!(own.phase, Phase::Done) && before.created_at != child.created_at {
+            // The name has a new child, which must not be removed in place of the one that is done.
+            self.stop(name, "it is done");
+        } else if before.restart_requests < child.restart_requests
+            || before.blueprint != child.blueprint
+            || before.arguments != child.arguments
+        {
+            self.restart(name);
         }
     }
 
@@ -118,36 +134,6 @@ impl Run {
             self.redistribution = new;
             self.see_nodes();
             self.compare_all();
-        }
-    }
-
-    /// Runs a child here that only this node knows.
-    pub(super) fn keep(&mut self, name: &ProcessName) {
-        let Some(wanted) = self.wanted.get(name).filter(|wanted| wanted.is_provisional) else {
-            return;
-        };
-        let child = Arc::clone(&wanted.child);
-        if !self.own.contains_key(name) && self.holder(name).0 == Holder::Nobody {
-            self.run(name, OwnChild::new(child, 0, ChildStart::default(), self.revision));
-        }
-    }
-
-    /// Tells the voters of the children that only this node knows.
-    pub(super) fn tell_voters(&mut self) {
-        let unknown = self.wanted.iter().filter(|(_, wanted)| wanted.is_provisional);
-        let unknown: Vec<_> =
-            unknown.map(|(name, it)| (name.clone(), Arc::clone(&it.child))).collect();
-        for (name, child) in unknown {
-            let key = RecordKey::new(CHILD, name.as_str());
-            if self.runtime.directory().agreement().look(|agreed| agreed.record(&key).is_some()) {
-                // Known by now, perhaps as another node wanted it.
-                self.runtime.supervisor().provisional().remove(&name);
-                self.wanted.remove(&name);
-                self.read_one(&name);
-                continue;
-            }
-            let value = serde_json::to_string(&*child).expect("it has only text keys").into();
-            self.ask_voters(&name, Command::Put { key, value, expected: Expected::Nothing });
         }
     }
 }

@@ -18,10 +18,12 @@ struct Counter;
 
 #[derive(Debug, ArsenalMessage)]
 #[message(cluster)]
-enum Count {
+pub(super) enum Count {
     Add(u64),
     Total(RpcReplyPort<u64>),
     Fail(String),
+    /// Waits for so many seconds, and then fails.
+    Hang(u64),
 }
 
 #[derive(Debug, serde::Serialize, serde::Deserialize, schemars::JsonSchema, ArsenalState)]
@@ -52,6 +54,10 @@ impl Actor for Counter {
             Count::Add(more) => counted.total += more,
             Count::Total(reply) => reply.send(counted.total)?,
             Count::Fail(why) => return Err(why.into()),
+            Count::Hang(seconds) => {
+                tokio::time::sleep(Duration::from_secs(seconds)).await;
+                return Err("it has hung".into());
+            }
         }
         Ok(())
     }
@@ -64,11 +70,11 @@ fn tally() -> Result<Child, OperationError> {
     Ok(Child::actor(Counter, counted.unwrap_or(Counted { total: 0 })))
 }
 
-fn child(more: &str) -> DesiredChild {
+pub(super) fn child(more: &str) -> DesiredChild {
     serde_json::from_str(&format!(r#"{{"blueprint": "tally"{more}}}"#)).unwrap()
 }
 
-fn start(cluster: &mut SimulatedCluster, name: &str, more: &str) {
+pub(super) fn start(cluster: &mut SimulatedCluster, name: &str, more: &str) {
     let (name, child) = (name.parse().unwrap(), child(more));
     let started =
         ask(cluster, 0, |node| async move { node.start_child(name, child, PATIENCE).await });
@@ -76,7 +82,7 @@ fn start(cluster: &mut SimulatedCluster, name: &str, more: &str) {
 }
 
 /// Returns the nodes on which a child runs, by what each node itself runs.
-fn running(cluster: &SimulatedCluster, name: &str) -> Vec<usize> {
+pub(super) fn running(cluster: &SimulatedCluster, name: &str) -> Vec<usize> {
     let runs = |slot: &usize| {
         let node = cluster.world().node(*slot)?;
         node.runtime().processes().names().find(&name.parse().unwrap())
@@ -84,11 +90,11 @@ fn running(cluster: &SimulatedCluster, name: &str) -> Vec<usize> {
     (0..cluster.world().len()).filter(|slot| runs(slot).is_some()).collect()
 }
 
-fn all_run_once(cluster: &SimulatedCluster, names: &[String]) -> bool {
+pub(super) fn all_run_once(cluster: &SimulatedCluster, names: &[String]) -> bool {
     names.iter().all(|name| running(cluster, name).len() == 1)
 }
 
-fn add(
+pub(super) fn add(
     cluster: &mut SimulatedCluster,
     slot: usize,
     name: &str,

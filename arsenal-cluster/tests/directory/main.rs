@@ -18,11 +18,14 @@
 
 #![expect(clippy::unwrap_used, reason = "a test")]
 
+mod child_findings;
 mod children;
 mod eras;
+mod handover;
 mod names;
 mod strict;
 mod voters;
+mod unconfirmed;
 
 use std::{
     sync::Arc,
@@ -51,10 +54,19 @@ fn cluster_with(
     count: usize,
     voters: impl Fn(&str) -> Vec<&'static str> + Send + 'static,
 ) -> SimulatedCluster {
+    cluster_of(seed, count, move |node, builder| {
+        builder.voters(voters(node).into_iter().map(|name| name.parse().unwrap()))
+    })
+}
+
+/// Starts nodes `a`, `b`, …, each with its own settings.
+fn cluster_of(
+    seed: u64,
+    count: usize,
+    set: impl Fn(&str, NodeBuilder) -> NodeBuilder + Send + 'static,
+) -> SimulatedCluster {
     let make = move |place: &Place<'_>| {
-        let voters = voters(place.name.as_str());
-        let voters = voters.into_iter().map(|name| name.parse().unwrap());
-        let builder = NodeBuilder::new(Registry::default()).voters(voters);
+        let builder = set(place.name.as_str(), NodeBuilder::new(Registry::default()));
         builder.join(place.addresses.iter().copied())
     };
     let usual = LinkConditions::default();

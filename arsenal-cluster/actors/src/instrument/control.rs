@@ -50,6 +50,8 @@ pub(crate) struct Control {
 struct Asked {
     /// End of the current pause. Messages are held back until then.
     paused_until: Option<Instant>,
+    /// The same for a move to another node. Operators neither see nor end this pause.
+    halted_until: Option<Instant>,
     /// Set if the actor stops and must not wait for the end of a pause. Messages that are held back
     /// are no longer handled.
     is_stopping: bool,
@@ -99,10 +101,22 @@ impl Record {
         let control = self.control();
         let mut asked = control.asked();
         let until = asked.paused_until.take();
-        self.set(Flag::Paused, false);
+        self.set(Flag::Paused, asked.held_until().is_some());
         drop(asked);
         control.changed.notify_waiters();
         until.is_some_and(|until| until > Instant::now())
+    }
+
+    /// Holds back messages until this time while the actor moves; `None` ends that. A pause is
+    /// independent of it.
+    #[doc(hidden)]
+    pub fn halt(&self, until: Option<Instant>) {
+        let control = self.control();
+        let mut asked = control.asked();
+        asked.halted_until = until;
+        self.set(Flag::Paused, asked.held_until().is_some());
+        drop(asked);
+        control.changed.notify_waiters();
     }
 
     /// Returns the end of the current pause; `None` if the actor is not paused.
@@ -238,7 +252,7 @@ impl Record {
                 if asked.is_stopping {
                     return Held::Dropped;
                 }
-                match asked.paused_until {
+                match asked.held_until() {
                     Some(until) => until,
                     None => return Held::Released,
                 }
@@ -252,10 +266,16 @@ impl Record {
     /// Ends a pause that has expired, unless it was extended.
     fn over(&self, until: Instant) {
         let mut asked = self.control().asked();
-        if asked.paused_until.is_some_and(|now| now <= until) {
-            asked.paused_until = None;
+        if asked.held_until().is_some_and(|now| now <= until) {
+            (asked.paused_until, asked.halted_until) = (None, None);
             self.set(Flag::Paused, false);
         }
+    }
+}
+
+impl Asked {
+    fn held_until(&self) -> Option<Instant> {
+        self.paused_until.max(self.halted_until)
     }
 }
 

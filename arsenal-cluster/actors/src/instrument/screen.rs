@@ -46,6 +46,12 @@ impl Record {
         }
     }
 
+    /// True if the screen of the actor lets it handle no message now.
+    #[doc(hidden)]
+    pub fn is_screened_off(&self) -> bool {
+        self.screen.get().is_some_and(|screen| !screen.may_handle())
+    }
+
     /// Returns the message if the actor may handle it. Otherwise redirects it.
     pub(super) fn screened<M: Message>(&self, message: M) -> Option<M> {
         let Some(screen) = self.screen.get().filter(|screen| !screen.may_handle()) else {

@@ -58,7 +58,7 @@ pub use self::{
     raft::VoterId,
     repair::{DifferingRecord, HeldRecord, Repair},
     state::{Agreed, Owner, Record, SessionNode},
-    storage::{DiskImage, SimulatedDisk, Storage},
+    storage::{DiskImage, LocalStore, SimulatedDisk, Storage},
 };
 use self::{
     condition::StoreFailure,

@@ -7,6 +7,7 @@ use std::{
 };
 
 use arsenal_core::{
+    defect::Defect,
     error::OperationError,
     membership::{CallError, NodeStatus},
     name::NodeName,
@@ -272,6 +273,14 @@ impl Host for RuntimeHost {
         let members = runtime.members();
         let state = members.others().get(node).filter(|state| state.path.is_some())?;
         Some(PeerId { name: node.clone(), generation: state.generation })
+    }
+
+    fn has_left(&self, peer: &PeerId) -> bool {
+        let Some(runtime) = self.runtime() else { return false };
+        let has_left = runtime.members().others().get(&peer.name).is_some_and(|state| {
+            state.generation == peer.generation && state.status == NodeStatus::Left
+        });
+        has_left && !Defect::LeftChildrenKept.is_present()
     }
 
     fn voters(&self) -> VoterList {

@@ -7,7 +7,7 @@ use arsenal_cluster::{
     process::ProcessName,
     supervisor::{
         ChildClass, ChildRow, DesiredChild, MAX_RESTARTS_DEFAULT, MAX_SECONDS_DEFAULT, Placement,
-        RestartPolicy, SHUTDOWN_MS_DEFAULT, Strategy, new_child_name,
+        RestartPolicy, SHUTDOWN_MS_DEFAULT, Strategy, check_child_size, new_child_name,
     },
 };
 use arsenal_core::prelude::*;
@@ -54,8 +54,8 @@ pub struct NewChild {
 /// Starts a child that the cluster keeps running: if its node is lost, another one takes over.
 ///
 /// The response says on which node it runs. Without a majority of the voters, only `eventual` children can be
-/// started; the others learn of them afterwards. A child outlives a restart of all nodes if the voters have data
-/// folders.
+/// started: the node stores such a child, answers with `is_unconfirmed`, and hands it to the voters later. A child
+/// outlives a restart of all nodes if they have data folders.
 #[operation(
     post,
     "/api/v1/supervisor/children",
@@ -97,8 +97,9 @@ async fn rehearse_start(
         None => new_child_name(&child.blueprint)?,
     };
     runtime.check_child_name(&name)?;
-    let node = runtime.node_for_child(&name, &desired(child, String::new()));
-    Ok(node.into_iter().collect())
+    let desired = desired(child, runtime.clock().now());
+    check_child_size(&desired)?;
+    Ok(runtime.node_for_child(&name, &desired).into_iter().collect())
 }
 
 fn desired(child: NewChild, created_at: String) -> DesiredChild {

@@ -49,12 +49,13 @@ impl Kind {
     /// Processes that are restarted again and again are reported by their failures.
     fn of(record: &Record, vitals: Vitals, now: u64) -> Option<Self> {
         let has = |wanted| vitals.symptoms().any(|(symptom, _)| symptom == wanted);
-        if has(Symptom::Paused) {
-            return Some(Self::Paused);
-        }
+        // A pause begins only after the running handler, and its end would not help.
         if has(Symptom::HandlingTime) {
             let handling = record.handling(now)?;
             return Some(Self::Stuck(handling.message, handling.waits));
+        }
+        if has(Symptom::Paused) {
+            return Some(Self::Paused);
         }
         (has(Symptom::MailboxDepth) || has(Symptom::OldestMessage)).then_some(Self::Behind)
     }

@@ -3,6 +3,7 @@
 //! Each takes changes in order and says when they are durable. Everything that waits is written at once.
 
 mod file;
+mod local;
 mod simulated;
 
 use std::{
@@ -17,7 +18,7 @@ use tokio::{
     task::JoinSet,
 };
 
-pub use self::simulated::{DiskImage, SimulatedDisk};
+pub use self::{local::LocalStore, simulated::{DiskImage, SimulatedDisk}};
 use super::raft::Types;
 
 /// The place where a node keeps what its voters agreed on.
@@ -102,7 +103,7 @@ impl Storage {
         match self {
             Self::Memory => Ok(BTreeSet::new()),
             Self::Folder(folder) => file::eras(folder),
-            Self::Simulated(disk) => Ok(disk.eras()),
+            Self::Simulated(disk) => Ok(disk.eras().split_off(&FIRST_ERA)),
         }
     }
 
