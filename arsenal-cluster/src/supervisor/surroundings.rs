@@ -67,11 +67,15 @@ impl NodeRuntime {
             .or_else(|| unreached.iter().find(can_run).cloned())
     }
 
-    /// Returns the nodes with a directory that answer.
+    /// Returns the nodes that answer, and have a directory or may have one.
     pub(super) fn directory_peers(&self) -> Vec<PeerId> {
         let members = self.members();
         let answering = members.others().iter().filter(|(_, state)| state.path.is_some());
-        let with_directory = answering.filter(|(_, state)| supervising(state).is_some());
+        // A path can be up before gossip has brought the facts of its node.
+        let is_new =
+            |state: &MemberState| state.facts.is_none() && state.status != NodeStatus::Left;
+        let with_directory =
+            answering.filter(|(_, state)| is_new(state) || supervising(state).is_some());
         let id = |(name, state): (&NodeName, &MemberState)| PeerId {
             name: name.clone(),
             generation: state.generation,

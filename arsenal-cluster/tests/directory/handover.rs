@@ -120,22 +120,16 @@ fn slow(cluster: &SimulatedCluster, one: usize, other: usize, ms: u64) {
 /// Starts four nodes. Node `d` does not vote, and gets the decisions later than the answers of the leader.
 fn cluster_with_laggard(seed: u64) -> SimulatedCluster {
     let mut cluster = cluster(seed, 4);
-    // It follows the first voter, which therefore must not lead.
     form(&mut cluster);
-    while leader(&cluster) == 0 {
-        cluster.world_mut().freeze(0);
-        cluster.world_mut().run(1_700 * SECOND / 1_000);
-        cluster.world_mut().thaw(0);
-        cluster.world_mut().run(3 * SECOND);
-        form(&mut cluster);
-    }
-    for voter in (0..3).filter(|voter| *voter != leader(&cluster)) {
-        slow(&cluster, voter, 3, 60);
-    }
-    // So that it does not follow the leader either.
+    // It follows another voter from now on.
     let leads = leader(&cluster);
+    cluster.world().links().cut(&[leads], &[3]);
+    cluster.world_mut().run(3 * SECOND);
+    cluster.world().links().heal();
+    cluster.world_mut().run(2 * SECOND);
+    form(&mut cluster);
     for voter in (0..3).filter(|voter| *voter != leads) {
-        slow(&cluster, voter, leads, 20);
+        slow(&cluster, voter, 3, 60);
     }
     cluster
 }
@@ -280,17 +274,7 @@ fn children_that_did_not_move_in_time_are_taken_over() {
         assert!(cluster.run_until(PATIENCE, |cluster| running(cluster, name) == [2]));
         names.push(name.to_owned());
     }
-    // No answer to a move arrives in time.
-    for name in
-        names.iter().filter(|name| running(&cluster, name) == [2]).cloned().collect::<Vec<_>>()
-    {
-        if name.starts_with("child") {
-            ask(&mut cluster, 2, |_| async move {
-                Handle::named(name.parse().unwrap()).send(Count::Hang(60)).await
-            })
-            .unwrap();
-        }
-    }
+    // They can go nowhere.
     drain_only(&mut cluster, &[0, 1]);
     leave(&mut cluster, 2, SECOND);
     drain_only(&mut cluster, &[]);
