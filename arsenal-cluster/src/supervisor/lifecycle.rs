@@ -159,14 +159,8 @@ impl Run {
             self.early_ends.insert(local, error);
             return;
         };
-        let is_ending = self.is_ending();
         let Some(own) = self.own.get_mut(&name) else { return };
         match own.phase {
-            // The child has neither failed nor finished. Another node takes it over.
-            Phase::Running(_) if is_ending => {
-                own.phase = Phase::Stopping;
-                return self.report(&name);
-            }
             Phase::Running(_) => {}
             // It counts if the child stays.
             Phase::Leaving(_) => {

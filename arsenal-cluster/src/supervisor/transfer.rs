@@ -5,21 +5,31 @@ use std::{sync::Arc, time::Duration};
 use arsenal_core::{defect::Defect, membership::Ran, name::NodeName, process::ProcessName};
 use arsenal_directory::agreement::{Answer, Command, Revision};
 use serde_json::value::RawValue;
-use tokio::{sync::oneshot, time::Instant};
+use tokio::{
+    sync::oneshot,
+    time::{Instant, sleep},
+};
 
 use super::{
     ChildClass, DesiredChild, TakeAnswer, TakeChild,
     moving::Leaving,
     own::{OwnChild, Phase},
     run::{Outcome, Run, TaskEnd},
+    scope,
 };
-use crate::child_start::{ChildStart, StartReason};
+use crate::{
+    child_start::{ChildStart, StartReason},
+    node::NodeRuntime,
+};
 
 /// Maximum time for one answer of the voters on the move of a child.
 const ASKED_WITHIN: Duration = Duration::from_secs(2);
 
 /// Maximum time until it is known what they have decided.
 const DECIDED_WITHIN: Duration = Duration::from_secs(30);
+
+/// The interval at which a node looks if it has a lease again.
+const LOOK_EVERY: Duration = Duration::from_millis(50);
 
 impl Run {
     /// Moves a child to another node.
@@ -122,23 +132,10 @@ impl Run {
 
     /// Takes a strict child from another node. The voters decide who has it, so that comes first.
     fn take_strict(&mut self, name: ProcessName, own: OwnChild) {
-        let (runtime, epoch, scope) = (Arc::clone(&self.runtime), own.stamp, self.scope.clone());
+        let (runtime, epoch) = (Arc::clone(&self.runtime), own.stamp);
         let number = self.adopt(&name, own);
         self.tasks.spawn(async move {
-            let until = Instant::now() + DECIDED_WITHIN;
-            let epoch = loop {
-                let Some(to) = runtime.directory().agreement().session() else { break None };
-                let (scope, name) = (scope.clone(), name.clone());
-                let decide = runtime
-                    .decide_and_apply(Command::Move { scope, name, epoch, to }, ASKED_WITHIN);
-                match decide.await {
-                    Ok(Answer::Done(epoch)) => break Some(epoch),
-                    Ok(_) => break None,
-                    // Perhaps they have decided. Then this node has the only copy of the state.
-                    Err(undecided) if undecided.ran != Ran::No && Instant::now() < until => {}
-                    Err(_undecided) => break None,
-                }
-            };
+            let epoch = take_name(&runtime, &name, epoch).await;
             TaskEnd { name, number, outcome: Outcome::Owned(epoch) }
         });
     }
@@ -172,4 +169,41 @@ impl Run {
         });
         !is_late && self.claim(name)
     }
+}
+
+/// Lets the voters move the name of a strict child to this node. Returns the epoch with which the node may act now.
+async fn take_name(
+    runtime: &Arc<NodeRuntime>,
+    name: &ProcessName,
+    mut epoch: Revision,
+) -> Option<Revision> {
+    let agreement = runtime.directory().agreement();
+    let until = Instant::now() + DECIDED_WITHIN;
+    // Once the voters may have decided, this node has the only copy of the state.
+    let mut may_own = false;
+    while Instant::now() < until {
+        let Some(to) = agreement.session() else {
+            if !may_own {
+                return None;
+            }
+            sleep(LOOK_EVERY).await;
+            continue;
+        };
+        let command = Command::Move { scope: scope(), name: name.clone(), epoch, to };
+        match runtime.decide_and_apply(command, ASKED_WITHIN).await {
+            Ok(Answer::Done(new)) => {
+                if agreement.may_act(&scope(), name) == Some(new)
+                    || Defect::ArrivalEnded.is_present()
+                {
+                    return Some(new);
+                }
+                // The lease has ended meanwhile. No process has acted, so the next session can have the state.
+                epoch = new;
+            }
+            Err(undecided) if may_own || undecided.ran != Ran::No => {}
+            Ok(_) | Err(_) => return None,
+        }
+        may_own = true;
+    }
+    None
 }

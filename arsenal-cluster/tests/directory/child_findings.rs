@@ -1,14 +1,12 @@
 //! What the nodes report about children.
 
-use arsenal_cluster::{
-    handle::Handle, process::ProcessTrouble, simulation::SimulatedCluster, supervisor::ChildState,
-};
+use arsenal_cluster::{handle::Handle, process::ProcessTrouble, simulation::SimulatedCluster};
 
 use super::{
     PATIENCE, ask,
     children::{Count, all_run_once, running, start},
     cluster,
-    handover::{SECOND, counters, leader, look, prefer},
+    handover::{SECOND, counters, is_moving, leader, look, prefer},
 };
 
 #[test]
@@ -37,12 +35,8 @@ fn a_hung_child_that_is_to_move_is_stuck_and_never_paused() {
     })
     .unwrap();
     prefer(&mut cluster, "hung", 1);
-    let is_moving = |cluster: &SimulatedCluster| {
-        let row = look(cluster, 0, |node| node.child(&"hung".parse().unwrap())).unwrap();
-        row.report.is_some_and(|report| report.state == ChildState::Moving)
-    };
     let troubles = |cluster: &mut SimulatedCluster| {
-        assert!(cluster.run_until(PATIENCE, is_moving));
+        assert!(cluster.run_until(PATIENCE, |cluster| is_moving(cluster, 0, "hung")));
         cluster.world_mut().run(SECOND / 10);
         let found =
             ask(cluster, 0, |node| async move { node.processes().troubles().await.unwrap() });

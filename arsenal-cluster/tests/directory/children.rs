@@ -22,7 +22,7 @@ pub(super) enum Count {
     Add(u64),
     Total(RpcReplyPort<u64>),
     Fail(String),
-    /// Waits for so many seconds, and then fails.
+    /// Waits for so many seconds.
     Hang(u64),
 }
 
@@ -54,10 +54,7 @@ impl Actor for Counter {
             Count::Add(more) => counted.total += more,
             Count::Total(reply) => reply.send(counted.total)?,
             Count::Fail(why) => return Err(why.into()),
-            Count::Hang(seconds) => {
-                tokio::time::sleep(Duration::from_secs(seconds)).await;
-                return Err("it has hung".into());
-            }
+            Count::Hang(seconds) => tokio::time::sleep(Duration::from_secs(seconds)).await,
         }
         Ok(())
     }

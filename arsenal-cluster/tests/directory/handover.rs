@@ -9,7 +9,7 @@ use arsenal_cluster::{
     node::{GRACE_DEFAULT, NameRequest, NodeRuntime},
     process::ProcessAddress,
     simulation::{SimulatedCluster, ended},
-    supervisor::{DesiredChild, Redistribution},
+    supervisor::{ChildState, DesiredChild, Redistribution},
 };
 use futures_util::future::join_all;
 
@@ -98,6 +98,11 @@ pub(super) fn prefer(cluster: &mut SimulatedCluster, name: &str, slot: usize) {
     });
 }
 
+pub(super) fn is_moving(cluster: &SimulatedCluster, slot: usize, name: &str) -> bool {
+    let row = look(cluster, slot, |node| node.child(&name.parse().unwrap())).unwrap();
+    row.report.is_some_and(|report| report.state == ChildState::Moving)
+}
+
 fn drain_only(cluster: &mut SimulatedCluster, slots: &[usize]) {
     let nodes: Vec<_> =
         slots.iter().map(|slot| cluster.world().name(*slot).unwrap().clone()).collect();
@@ -168,20 +173,12 @@ fn strict_children_keep_their_state_on_a_node_that_learns_of_moves_late() {
     let names = counters(&mut cluster, 40, 1);
     for (drained, free) in [(&[0, 1, 2][..], &[3][..]), (&[3], &[0, 1, 2])] {
         drain_only(&mut cluster, drained);
-        let mut came_back = false;
-        let mut has_left = vec![false; names.len()];
         let have_moved = |cluster: &SimulatedCluster| {
-            for (name, has_left) in names.iter().zip(&mut has_left) {
-                let is_there = running(cluster, name).iter().any(|slot| drained.contains(slot));
-                came_back |= *has_left && is_there;
-                *has_left |= !is_there;
-            }
             names
                 .iter()
                 .all(|name| matches!(running(cluster, name)[..], [slot] if free.contains(&slot)))
         };
         assert!(cluster.run_until(PATIENCE, have_moved));
-        assert!(!came_back, "a child was started with an epoch that was over");
         cluster.world_mut().run(2 * SECOND);
         assert_eq!(miscounted(&mut cluster, 0, &names, 1), [""; 0]);
     }
@@ -295,16 +292,54 @@ fn children_that_did_not_move_in_time_are_taken_over() {
 }
 
 #[test]
-fn a_child_that_fails_during_a_move_is_restarted() {
+fn a_child_that_ends_during_a_move_that_fails_is_restarted() {
     let mut cluster = cluster(115, 3);
     start(&mut cluster, "frail", r#", "preferred_node": "a""#);
     assert!(cluster.run_until(PATIENCE, |cluster| running(cluster, "frail") == [0]));
-    ask(&mut cluster, 0, |_| async {
-        Handle::named("frail".parse().unwrap()).send(Count::Hang(1)).await
-    })
-    .unwrap();
-    prefer(&mut cluster, "frail", 1);
-    assert!(cluster.run_until(PATIENCE, |cluster| running(cluster, "frail") == [1]));
+    let target = if leader(&cluster) == 1 { 2 } else { 1 };
+    cluster.world_mut().freeze(target);
+    prefer(&mut cluster, "frail", target);
+    cluster.world_mut().run(SECOND / 10);
+    assert!(is_moving(&cluster, 0, "frail"));
+    ask(&mut cluster, 0, |node| async move {
+        node.processes().find(&ProcessAddress::Name("frail".parse().unwrap())).unwrap().kill();
+    });
+    assert!(cluster.run_until(PATIENCE, |cluster| running(cluster, "frail").is_empty()));
+    cluster.world_mut().kill(target);
+    assert!(cluster.run_until(PATIENCE, |cluster| running(cluster, "frail") == [0]));
+}
+
+#[test]
+fn a_strict_child_does_not_start_again_on_a_node_that_learns_late_that_it_has_gone() {
+    let mut cluster = cluster_with_laggard(117);
+    start(&mut cluster, "nomad", r#", "class": "strict", "preferred_node": "d""#);
+    assert!(cluster.run_until(PATIENCE, |cluster| running(cluster, "nomad") == [3]));
+    let leads = leader(&cluster);
+    prefer(&mut cluster, "nomad", leads);
+    assert!(cluster.run_until(PATIENCE, |cluster| is_moving(cluster, 3, "nomad")));
+    for voter in (0..3).filter(|voter| *voter != leads) {
+        cluster.world().links().stall(voter, 3);
+    }
+    assert!(cluster.run_until(SECOND, |cluster| running(cluster, "nomad") == [leads]));
+    assert!(!cluster.run_until(3 * SECOND, |cluster| running(cluster, "nomad") != [leads]));
+}
+
+#[test]
+fn a_node_that_hears_of_a_new_claim_late_does_not_start_the_child() {
+    let mut cluster = cluster_with_laggard(118);
+    let leads = leader(&cluster);
+    drain_only(&mut cluster, &[(leads + 1) % 3, (leads + 2) % 3, 3]);
+    cluster.world_mut().run(SECOND);
+    let names = counters(&mut cluster, 16, usize::MAX);
+    drain_only(&mut cluster, &[]);
+    cluster.world_mut().run(SECOND);
+    for name in &names {
+        prefer(&mut cluster, name, (leads + 1) % 3);
+        assert!(
+            !cluster.run_until(SECOND / 4, |cluster| running(cluster, name).contains(&3)),
+            "{name}"
+        );
+    }
 }
 
 #[test]
