@@ -113,7 +113,8 @@ impl Run {
         let claim = self.wanted.get(name).map_or(Claim::Never, |wanted| wanted.claim);
         self.wanted.insert(name.clone(), Wanted { child: Arc::clone(&child), revision, claim });
         let Some(own) = self.own.get_mut(name) else { return };
-        let before = std::mem::replace(&mut own.child, Arc::clone(&child));
+        let before = std::mem::replace(&mut own.child, child);
+        let child = &own.child;
         if matches!(own.phase, Phase::Done) && before.created_at != child.created_at {
             // The name has a new child, which must not be removed in place of the one that is done.
             self.stop(name, "it is done");
