@@ -114,7 +114,9 @@ class Nodes:
         self.log = tempfile.TemporaryFile()
         command = [program("instrumentation", "crowd"), "dev", "--nodes", str(count), "--ephemeral", "--no-demo",
                    "--http-base", str(HTTP), "--listen-base", str(LISTEN)]
-        self.session = subprocess.Popen(command, stdout=self.log, stderr=self.log, stdin=subprocess.DEVNULL)
+        # The default depends on the memory of the machine.
+        environment = {**os.environ, "ARSENAL_MAX_ACTORS": "2000000"}
+        self.session = subprocess.Popen(command, stdout=self.log, stderr=self.log, stdin=subprocess.DEVNULL, env=environment)
         self.token = None
         wait_until(self.is_formed, 120)
         wait_until(lambda: self.ask(f"{API}/cluster/processes?limit=1")["nodes"]["answered"] == count, 120)

@@ -6,8 +6,11 @@ use arsenal_cluster::{
     discovery::{ADDRESSES_MAX, SEED_FILE_BYTES_MAX},
     membership::{MEMBERS_MAX, VOTERS_MAX},
     network::FRAME_BYTES_MAX,
-    node::GRACE_DEFAULT,
-    sandbox::{CHILDREN_MAX, PROCESSES_MAX, SANDBOXES_MAX},
+    node::{ACTOR_BYTES, GRACE_DEFAULT},
+    sandbox::{
+        ARGUMENTS_BYTES_MAX, CHILDREN_MAX, LABEL_BYTES_MAX, LABELS_MAX, PROCESSES_MAX,
+        SANDBOXES_MAX,
+    },
     simulation::live::NODES_MAX,
     supervisor::{MOVES_MAX, MOVES_OF_LEAVING_MAX, UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX},
     trace::{DURATION_MS_MAX, EVENTS_MAX},
@@ -85,6 +88,17 @@ fn rows() -> Vec<[String; 3]> {
             "processes of a sandbox",
             &number(PROCESSES_MAX),
             &format!("of at most {CHILDREN_MAX} kinds"),
+        ),
+        row(
+            "labels of a sandbox",
+            &number(LABELS_MAX),
+            &format!("{} each", bytes(LABEL_BYTES_MAX)),
+        ),
+        row("arguments of all processes of a sandbox", &bytes(ARGUMENTS_BYTES_MAX), ""),
+        row(
+            "actors that are started through a node",
+            &format!("one for each {} of memory", bytes(ACTOR_BYTES)),
+            "`--max-actors`",
         ),
         row("time for the processes of a leaving node to stop", &time(GRACE_DEFAULT), "`grace_ms`"),
         row(

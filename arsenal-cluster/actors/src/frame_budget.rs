@@ -6,6 +6,12 @@ use serde::Serialize;
 /// headroom, that is a frame.
 pub(crate) const ROWS_BYTES_MAX: usize = 700 << 10;
 
+/// Returns the number of leading rows that fit into a frame. The first one always counts.
+pub fn rows_that_fit<T: Serialize>(rows: &[T]) -> usize {
+    let mut budget = FrameBudget::new(FirstRow::Always);
+    rows.iter().take_while(|row| budget.takes(row)).count()
+}
+
 /// The treatment of a first row that is too large on its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum FirstRow {

@@ -1,11 +1,16 @@
 //! The summaries of a node on disk, so that its history outlives a restart.
 
 use std::{
-    fmt, io,
+    fmt,
+    io::{self, ErrorKind},
+    panic,
     path::{Path, PathBuf},
 };
 
-use redb::{Database, ReadableDatabase as _, ReadableTable as _, TableDefinition};
+use redb::{
+    Database, DatabaseError, ReadableDatabase as _, ReadableTable as _, StorageError,
+    TableDefinition,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -42,14 +47,27 @@ struct Stored {
 }
 
 impl Store {
-    /// Opens a file. It is created if it does not exist.
+    /// Opens a file, and checks all of it. It is created if it does not exist. After an error of any other function,
+    /// the store has to be dropped and opened again.
     ///
     /// # Errors
     ///
-    /// The file cannot be used. The error names it.
+    /// The file cannot be used. The error names it, and has the kind `InvalidData` if the file is damaged.
     pub fn open(path: &Path) -> io::Result<Self> {
-        let database = Database::builder().set_cache_size(CACHE_BYTES).create(path);
-        let database = database.map_err(|error| named(path, error))?;
+        let open = || {
+            let mut database = Database::builder().set_cache_size(CACHE_BYTES).create(path)?;
+            // After a clean shutdown, redb compares no checksum by itself. A file that it has repaired is sound.
+            database.check_integrity()?;
+            Ok(database)
+        };
+        // redb trusts the pages that it reads before the check, and panics at some damaged ones.
+        let opened = panic::catch_unwind(open).unwrap_or_else(|_panic| {
+            Err(StorageError::Corrupted(String::from("its structure cannot be read")).into())
+        });
+        let database = opened.map_err(|error| {
+            let kind = if is_damage(&error) { ErrorKind::InvalidData } else { ErrorKind::Other };
+            io::Error::new(kind, named(path, error))
+        })?;
         Ok(Self { database, path: path.to_owned() })
     }
 
@@ -166,6 +184,15 @@ fn decode(at: u32, bytes: &[u8]) -> Option<Summary> {
     }
     let Stored { operations, handlers, .. } = stored;
     Some(Summary { at, mean, min, max, operations, handlers })
+}
+
+/// True if the content of the file is wrong, so that another attempt would fail, too.
+fn is_damage(error: &DatabaseError) -> bool {
+    let DatabaseError::Storage(error) = error else { return false };
+    if let StorageError::Io(error) = error {
+        return matches!(error.kind(), ErrorKind::InvalidData | ErrorKind::UnexpectedEof);
+    }
+    matches!(error, StorageError::Corrupted(_))
 }
 
 fn named(path: &Path, error: impl fmt::Display) -> io::Error {

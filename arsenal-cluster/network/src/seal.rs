@@ -13,7 +13,8 @@ use chacha20poly1305::{
 
 /// The maximum difference between the clocks of the sender and of this node, in seconds. A replayed
 /// datagram is accepted for as long.
-const CLOCK_SKEW_MAX_SECONDS: u64 = 60;
+#[doc(hidden)]
+pub const CLOCK_SKEW_MAX_SECONDS: u64 = 60;
 
 const NONCE_BYTES: usize = 24;
 const TIME_BYTES: usize = 8;

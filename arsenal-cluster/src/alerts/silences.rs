@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_core::error::{Code, OperationError};
+use arsenal_core::error::OperationError;
 use arsenal_directory::agreement::{Command, Expected, RecordKey};
 
 use super::Silence;
@@ -93,8 +93,6 @@ impl NodeRuntime {
         time: Duration,
     ) -> Result<(), OperationError> {
         let decided = self.decide(command, time).await;
-        decided
-            .map(drop)
-            .map_err(|undecided| OperationError::new(Code::ClusterUnstable, undecided.to_string()))
+        decided.map(drop).map_err(|error| crate::sandbox::undecided(&error))
     }
 }

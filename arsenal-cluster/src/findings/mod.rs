@@ -47,7 +47,7 @@ pub use detector::{Problem, detector};
 pub use facts::ClusterFacts;
 pub use model::{Finding, FindingCode, FindingLevel, Findings, LookedAt, NextOperation};
 pub(crate) use readable::readable;
-pub use share::{LostShare, NodeShare, share};
+pub use share::{LostShare, NodeShare, StoppedShare, share};
 pub use verdict::{ClusterHealth, HealthReason, HealthVerdict};
 
 /// The function that detects one kind of problem.

@@ -154,6 +154,8 @@ pub enum FindingCode {
     ProcessUnwell,
     /// Processes of a sandbox ended with their node.
     SandboxLost,
+    /// Processes of a sandbox do not run, and do not start by themselves.
+    SandboxStopped,
     /// Processes of a sandbox go on without it.
     SandboxOrphaned,
     /// A child of the cluster runs on the wrong node.
@@ -248,6 +250,7 @@ impl FindingCode {
             Self::RestartsShort => "restarts_short",
             Self::ProcessUnwell => "process_unwell",
             Self::SandboxLost => "sandbox_lost",
+            Self::SandboxStopped => "sandbox_stopped",
             Self::SandboxOrphaned => "sandbox_orphaned",
             Self::ChildMisplaced => "child_misplaced",
             Self::NodeDiffers => "node_differs",

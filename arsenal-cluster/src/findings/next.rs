@@ -160,6 +160,13 @@ pub(super) fn show_sandbox(sandbox: &SandboxId) -> NextOperation {
     NextOperation::get("Show the sandbox", "sandbox.inspect", path)
 }
 
+/// Returns the operation that restarts the processes of a sandbox on one node, or on all.
+pub(super) fn restart_sandbox(sandbox: &SandboxId, node: Option<&NodeName>) -> NextOperation {
+    let path = &format!("/cluster/sandboxes/{sandbox}/restart");
+    let body = node.map(|node| (String::from("node"), json!(node))).into_iter().collect();
+    NextOperation::new("Restart the processes", "sandbox.restart", "POST", path, Some(body))
+}
+
 pub(super) fn delete_sandbox(sandbox: &SandboxId) -> NextOperation {
     let path = &format!("/cluster/sandboxes/{sandbox}");
     NextOperation::new("Delete the sandbox", "sandbox.delete", "DELETE", path, None)

@@ -17,6 +17,7 @@ use super::{
 };
 use crate::{
     health::{Series, judging::peers::unlike_peers},
+    network::seal::CLOCK_SKEW_MAX_SECONDS,
     topology::NodeInfo,
 };
 
@@ -36,9 +37,10 @@ const UPGRADE: Duration = Duration::from_mins(10);
 
 pub(super) fn detect(facts: &ClusterFacts) -> Vec<Finding> {
     let mut found = unlike(facts);
-    found.extend(clocks(facts));
+    let clocks = clocks(facts);
+    found.extend(unheard(facts, &clocks));
+    found.extend(clocks);
     found.extend(versions(facts));
-    found.extend(unheard(facts));
     found
 }
 
@@ -117,9 +119,11 @@ fn clocks(facts: &ClusterFacts) -> Vec<Finding> {
             },
             evidence: format!("{node} is {} {direction} the others", span(apart)),
             measure: Some(String::from("apart_ms")),
-            meaning: String::from(
-                "Times in logs, events and findings of these nodes cannot be compared.",
-            ),
+            meaning: String::from(if refuses_gossip(clock.abs_diff(usual), uncertain) {
+                "The nodes refuse each other's gossip, and times in their logs and findings cannot be compared."
+            } else {
+                "Times in logs, events and findings of these nodes cannot be compared."
+            }),
             advice: String::from(
                 "See if the time service (chrony, systemd-timesyncd) runs on the machine.",
             ),
@@ -164,8 +168,24 @@ fn versions(facts: &ClusterFacts) -> Option<Finding> {
     Some(found)
 }
 
-/// Finds nodes whose gossip does not arrive, although their connections work.
-fn unheard(facts: &ClusterFacts) -> Option<Finding> {
+/// True if nodes whose clocks were read so many ms apart may take each other's datagrams for replayed ones.
+const fn refuses_gossip(apart: u64, uncertain: u64) -> bool {
+    apart.saturating_add(uncertain) >= CLOCK_SKEW_MAX_SECONDS * 1_000
+}
+
+/// Finds nodes whose gossip does not arrive, although their connections work. A wrong clock among `clocks` has the same
+/// effect, and is the finding then.
+fn unheard(facts: &ClusterFacts, clocks: &[Finding]) -> Option<Finding> {
+    let (begin, end) = facts.asked_between_ms.unwrap_or_default();
+    let is_skewed = |(deaf, silent): &(&NodeName, &NodeName)| {
+        let clocks = [deaf, silent].map(|node| facts.shares.get(*node)?.clock_ms);
+        let [Some(one), Some(other)] = clocks else { return false };
+        refuses_gossip(one.abs_diff(other), begin.abs_diff(end))
+    };
+    let is_explained = |pair: &(&NodeName, &NodeName)| {
+        let mut wrong = clocks.iter().flat_map(|finding| &finding.nodes);
+        is_skewed(pair) && wrong.any(|node| node == pair.0 || node == pair.1)
+    };
     let is_up = |name: &NodeName| {
         facts.nodes.iter().any(|node| node.name == *name && node.status == NodeStatus::Up)
     };
@@ -173,7 +193,7 @@ fn unheard(facts: &ClusterFacts) -> Option<Finding> {
         .shares
         .iter()
         .flat_map(|(deaf, share)| share.unheard.iter().map(move |silent| (deaf, silent)))
-        .filter(|(_, silent)| is_up(silent))
+        .filter(|pair| is_up(pair.1) && !is_explained(pair))
         .collect();
     // A node that is neither heard nor hears is one problem, not one of each other node.
     let mut left = pairs.clone();
@@ -198,7 +218,11 @@ fn unheard(facts: &ClusterFacts) -> Option<Finding> {
         meaning: String::from(
             "Processes and versions of these nodes are not known, and a failure is noticed late.",
         ),
-        advice: String::from("Allow UDP between the nodes, on the port of --listen."),
+        advice: String::from(if pairs.iter().all(is_skewed) {
+            "Correct the clocks: nodes refuse the gossip of a node whose clock differs by more than a minute."
+        } else {
+            "Allow UDP between the nodes, on the port of --listen."
+        }),
         next: vec![next::show_connections(), next::show_tool("gossip")],
         ..Finding::new(FindingCode::GossipFailing, FindingLevel::Critical, first.as_str())
     };

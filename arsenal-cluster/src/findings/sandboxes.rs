@@ -1,11 +1,11 @@
-//! Detects sandboxes that lost processes with their node, or whose processes do not end.
+//! Detects sandboxes that lost processes with their node, or whose processes do not start or do not end.
 
 use std::collections::BTreeMap;
 
 use arsenal_core::{membership::NodeStatus, name::NodeName};
 
 use super::{
-    ClusterFacts, Finding, FindingCode, FindingLevel, LostShare, next,
+    ClusterFacts, Finding, FindingCode, FindingLevel, LostShare, StoppedShare, next,
     wording::{count, many},
 };
 
@@ -15,7 +15,37 @@ pub(super) fn detect(facts: &ClusterFacts) -> Vec<Finding> {
         by_node.entry(&lost.node).or_default().push(lost);
     }
     let lost = by_node.into_iter().filter_map(|(node, lost)| describe(facts, node, &lost));
-    lost.chain(orphaned(facts)).collect()
+    lost.chain(stopped(facts)).chain(orphaned(facts)).collect()
+}
+
+/// Describes the processes that do not start by themselves, by sandbox.
+fn stopped(facts: &ClusterFacts) -> impl Iterator<Item = Finding> {
+    let mut by_sandbox: BTreeMap<_, Vec<&StoppedShare>> = BTreeMap::new();
+    for stopped in facts.shares.values().flat_map(|share| &share.stopped) {
+        by_sandbox.entry(&stopped.sandbox).or_default().push(stopped);
+    }
+    by_sandbox.into_iter().filter_map(|(id, stopped)| {
+        let StoppedShare { name, node, reason, .. } = stopped.first()?;
+        let nodes: Vec<NodeName> = stopped.iter().filter_map(|one| one.node.clone()).collect();
+        let only = node.as_ref().filter(|_| stopped.len() == 1);
+        Some(Finding {
+            summary: format!("Processes of sandbox {name} do not run"),
+            evidence: match node {
+                Some(node) => format!("Stopped on {node}: {reason}"),
+                None => format!("Not placed: {reason}"),
+            },
+            nodes,
+            meaning: String::from("They do not start by themselves while the cause lasts."),
+            advice: String::from(if node.is_some() {
+                "Remove the cause, for example with `sandbox scale`, and restart the sandbox. Or delete it."
+            } else {
+                "Start a node that has the names and labels that the sandbox asks for. `sandbox restart` replaces the \
+                 names of nodes that are not in the cluster."
+            }),
+            next: vec![next::show_sandbox(id), next::restart_sandbox(id, only), next::delete_sandbox(id)],
+            ..Finding::new(FindingCode::SandboxStopped, FindingLevel::Warning, &id.to_string())
+        })
+    })
 }
 
 /// Describes the shares that nobody can use any more, by node.
@@ -70,6 +100,15 @@ fn describe(facts: &ClusterFacts, node: &NodeName, lost: &[&LostShare]) -> Optio
         next: vec![next::show_sandbox(&first.sandbox), next::delete_sandbox(&first.sandbox)],
         ..Finding::new(FindingCode::SandboxLost, FindingLevel::Warning, node.as_str())
     };
+    if !facts.nodes.iter().any(|known| known.name == *node) {
+        found.evidence =
+            format!("{} belong to {node}, which is not in the cluster", many(processes, "process"));
+        found.advice = format!(
+            "Start the node, or run the processes on other nodes: with `sandbox restart --node {node}`, or with \
+             `sandbox migrate --from {node}`."
+        );
+        found.next.insert(1, next::restart_sandbox(&first.sandbox, Some(node)));
+    }
     found.number("sandboxes", lost.len());
     found.number("processes", processes);
     Some(found)

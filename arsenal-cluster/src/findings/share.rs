@@ -4,7 +4,7 @@
 use arsenal_core::{
     context::NodeContext,
     error::OperationError,
-    membership::{Cluster as _, NodeStatus},
+    membership::{Cluster as _, MembershipView, NodeStatus},
     name::NodeName,
     process::SandboxId,
 };
@@ -20,9 +20,10 @@ use crate::{
     component::{ComponentState, ComponentStatus},
     directory::Scope,
     health::MeasuredTroubles,
+    instrument::shortened,
     node::{NamelessProcess, NodeRuntime, RuntimeExt as _},
     process::{ProcessName, ProcessTroubles, WaitingProcess},
-    sandbox::{Sandbox, SandboxState, ShareState},
+    sandbox::{Sandbox, SandboxState, Share, ShareState},
     supervisor::TroubledChild,
     voters::CopyReport,
 };
@@ -69,6 +70,9 @@ pub struct NodeShare {
     /// Shares that nobody can use any more, at most 100.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub orphans: Vec<SandboxId>,
+    /// Processes of sandboxes that do not start by themselves, at most 100 groups.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub stopped: Vec<StoppedShare>,
     /// Problems that the detectors of the program found.
     #[serde(default, deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]
     pub own: Vec<Problem>,
@@ -90,6 +94,20 @@ pub struct LostShare {
     pub processes: u32,
 }
 
+/// Processes of a sandbox that their node has given up, or that have no node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct StoppedShare {
+    /// The sandbox.
+    pub sandbox: SandboxId,
+    /// The name of the sandbox, for people.
+    pub name: String,
+    /// The node that has given them up; absent if no node fits them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub node: Option<NodeName>,
+    /// The reason for which they do not run.
+    pub reason: String,
+}
+
 /// Collects the problems of this node.
 ///
 /// # Errors
@@ -105,7 +123,9 @@ pub async fn share(context: &NodeContext) -> Result<NodeShare, OperationError> {
     }
     let own = own_problems(context).await;
     let sandboxes = runtime.sandboxes_after(None, usize::MAX);
-    let lost = sandboxes.iter().flat_map(lost_shares).take(LOST_MAX).collect();
+    let view = runtime.view();
+    let lost = sandboxes.iter().flat_map(|sandbox| lost_shares(sandbox, &view));
+    let lost = lost.take(LOST_MAX).collect();
     let mut failed_tools = runtime.components().list();
     failed_tools.retain(|tool| tool.state == ComponentState::Failed);
     failed_tools.truncate(FAILED_TOOLS_MAX);
@@ -121,6 +141,7 @@ pub async fn share(context: &NodeContext) -> Result<NodeShare, OperationError> {
         children: runtime.troubled_children(),
         nameless: runtime.nameless_processes(),
         orphans: orphans(runtime),
+        stopped: stopped(runtime, &sandboxes),
         own,
         copy: Some(runtime.copy_report()),
     };
@@ -152,16 +173,37 @@ fn resolve(runtime: &NodeRuntime, waiting: &mut WaitingProcess) {
     }
 }
 
-fn lost_shares(sandbox: &Sandbox) -> impl Iterator<Item = LostShare> {
+fn lost_shares(sandbox: &Sandbox, view: &MembershipView) -> impl Iterator<Item = LostShare> {
     // A failed one has ended everywhere, and says why.
     let runs = sandbox.state != SandboxState::Failed;
-    let lost = sandbox.shares.iter().filter(move |share| runs && share.state == ShareState::Lost);
+    // No other finding is about a node that the cluster has forgotten, or has never had.
+    let is_lost = |share: &Share| {
+        share.state == ShareState::Lost || view.member(share.node.as_str()).is_none()
+    };
+    let lost =
+        sandbox.shares.iter().filter(move |share| runs && share.processes > 0 && is_lost(share));
     lost.map(|share| LostShare {
         sandbox: sandbox.id.clone(),
         name: sandbox.name.clone(),
         node: share.node.clone(),
         processes: share.processes,
     })
+}
+
+/// Returns the shares that this node has given up, and the processes of these sandboxes that have no node.
+fn stopped(runtime: &NodeRuntime, sandboxes: &[Sandbox]) -> Vec<StoppedShare> {
+    let me = &runtime.me().id.name;
+    let given_up = runtime.shares().stopped().into_iter().map(|(sandbox, name, reason)| {
+        let node = Some(me.sandbox_host().unwrap_or_else(|| me.clone()));
+        let name = name.unwrap_or_else(|| sandbox.to_string());
+        StoppedShare { sandbox, name, node, reason: shortened(&reason) }
+    });
+    let running = sandboxes.iter().filter(|sandbox| sandbox.state != SandboxState::Failed);
+    let unplaced = running.filter_map(|sandbox| {
+        let (name, reason) = (sandbox.name.clone(), sandbox.unplaced()?);
+        Some(StoppedShare { sandbox: sandbox.id.clone(), name, node: None, reason })
+    });
+    given_up.chain(unplaced).take(LOST_MAX).collect()
 }
 
 fn unheard(runtime: &NodeRuntime) -> Vec<NodeName> {

@@ -8,6 +8,8 @@ use sysinfo::{
 };
 use tokio::time::Instant;
 
+use super::memory_limits::control_group;
+
 /// Reads what the operating system knows. Values between two readings need a second one.
 #[derive(Debug)]
 pub(super) struct Machine {
@@ -70,12 +72,12 @@ fn read_process(system: &mut System, had_read: bool, values: &mut Values) {
     values.set(Series::OpenFilesPercent, share);
 }
 
-/// Returns the used memory in percent of what the container has or, without a limit, the machine. Memory that the
+/// Returns the used memory in percent of what the control group has or, without a limit, the machine. Memory that the
 /// system would free for others does not count.
 fn memory_percent(system: &mut System) -> Option<f64> {
     system.refresh_memory_specifics(MemoryRefreshKind::nothing().with_ram());
     let total = system.total_memory();
-    let (used, total) = match system.cgroup_limits() {
+    let (used, total) = match control_group(system) {
         Some(limits) if limits.total_memory < total => (limits.rss, limits.total_memory),
         Some(_) | None => (total.saturating_sub(system.available_memory()), total),
     };

@@ -1,8 +1,11 @@
 //! What a node knows about its own health: measurements, their history, and what is wrong in them.
 
+mod clocks;
 mod deviations;
 mod history;
+mod history_file;
 mod machine;
+mod memory_limits;
 mod monitor;
 mod operations;
 mod pace;
@@ -29,7 +32,9 @@ pub use self::{
     thresholds::{ThresholdName, ThresholdRow, Thresholds},
     time::{read_time, time_of},
 };
-pub(crate) use self::{machine::as_f64, monitor::HealthMonitor, thresholds::THRESHOLD};
+pub(crate) use self::{
+    machine::as_f64, memory_limits::MemoryLimits, monitor::HealthMonitor, thresholds::THRESHOLD,
+};
 pub use arsenal_health::{
     history::{Aggregate, Line, Range},
     judging,

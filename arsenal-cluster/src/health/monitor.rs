@@ -2,6 +2,7 @@
 
 use std::{
     collections::BTreeMap,
+    io,
     mem::take,
     path::PathBuf,
     sync::{Arc, Mutex, MutexGuard, OnceLock, Weak},
@@ -17,7 +18,6 @@ use arsenal_core::{
 use arsenal_health::{
     history::{History, Summary},
     series::{Series, Values},
-    store::Store,
     timings::Timings,
 };
 use futures_util::future::join;
@@ -29,7 +29,9 @@ use tokio::{
 
 use super::{
     MeasuredTroubles, Moment, SamplingRate, TopBy,
+    clocks::Clocks,
     deviations::{Deviations, durations, p99},
+    history_file::HistoryFile,
     machine::Machine,
     operations::OperationWatch,
     pace::Pace,
@@ -46,8 +48,8 @@ use crate::{
     process::{Health, ProcessQuery, SortKey},
 };
 
-/// The file in the folder of the node.
-const FILE: &str = "history.redb";
+/// The time for which the component reports that it has replaced a damaged history.
+const DAMAGE_SHOWN_FOR: Duration = Duration::from_hours(1);
 
 /// The interval at which summaries are written to disk.
 const WRITE_EVERY: Duration = Duration::from_secs(30);
@@ -92,7 +94,9 @@ pub(crate) struct HealthMonitor {
     pace: Mutex<Pace>,
     /// Woken when somebody begins to watch.
     watched: Notify,
-    store: OnceLock<Arc<Store>>,
+    /// `None` if the node has no folder.
+    file: Option<Arc<Mutex<HistoryFile>>>,
+    pub(super) clocks: Clocks,
     rewind: Mutex<Rewind>,
     runtime: OnceLock<Weak<NodeRuntime>>,
 }
@@ -104,6 +108,8 @@ pub(super) struct State {
     deviations: Deviations,
     /// The reason for which the history is not written.
     disk_error: Option<String>,
+    /// The last damage of the file, and the time at which it was found.
+    damage: Option<(String, Instant)>,
     /// Summaries of ten seconds and of a minute that are not written yet.
     unwritten: (Vec<Summary>, Vec<Summary>),
 }
@@ -111,7 +117,8 @@ pub(super) struct State {
 impl HealthMonitor {
     /// Creates the monitor. It keeps the history in a folder, if there is one.
     pub(crate) fn new(folder: Option<PathBuf>) -> Self {
-        Self { folder, ..Self::default() }
+        let file = folder.as_deref().map(|folder| Arc::new(Mutex::new(HistoryFile::new(folder))));
+        Self { folder, file, ..Self::default() }
     }
 
     pub(super) fn state(&self) -> MutexGuard<'_, State> {
@@ -140,33 +147,33 @@ impl HealthMonitor {
 
     /// Returns a text that was stored under a name.
     pub(crate) fn note(&self, name: &str) -> Option<String> {
-        self.store.get()?.note(name).ok().flatten()
+        self.file.as_ref()?.lock().ignore_poison().note(name)
     }
 
-    /// Opens the file of the history, and reads it.
-    async fn open(&self, runtime: &Arc<NodeRuntime>) {
-        let Some(folder) = self.folder.as_ref().filter(|_| self.store.get().is_none()) else {
-            return;
-        };
-        let path = folder.join(FILE);
-        let now = second(runtime);
-        let opened = runtime.run_blocking(move || {
-            let store = Store::open(&path)?;
-            let history = store.read(now)?;
-            std::io::Result::Ok((store, history))
+    /// Works on the file of the history, and records its state. Returns `None` after an error, and without a file.
+    async fn with_file<T: Send + 'static>(
+        &self,
+        runtime: &NodeRuntime,
+        work: impl FnOnce(&mut HistoryFile) -> io::Result<T> + Send + 'static,
+    ) -> Option<T> {
+        let file = Arc::clone(self.file.as_ref()?);
+        let done = runtime.run_blocking(move || {
+            let mut file = file.lock().ignore_poison();
+            (work(&mut file), file.damage.take())
         });
-        match opened.await {
-            Ok(Ok((store, (tens, minutes)))) => {
-                self.state().history.restore(tens, minutes);
-                let _only_once = self.store.set(Arc::new(store));
-            }
-            Ok(Err(error)) => {
-                tracing::error!(%error, "the history of measurements is kept in memory only");
-                self.state().disk_error = Some(error.to_string());
-            }
-            // The node is about to end.
-            Err(_) => {}
+        let (done, damage) = match done.await {
+            Ok(done) => done,
+            Err(error) => (Err(io::Error::other(error.to_string())), None),
+        };
+        if let Some(damage) = damage {
+            tracing::error!("{damage}");
+            self.state().damage = Some((damage, Instant::now()));
         }
+        if let Err(error) = &done {
+            tracing::error!(%error, "the history of measurements was not written");
+        }
+        self.state().disk_error = done.as_ref().err().map(ToString::to_string);
+        done.ok()
     }
 
     /// Takes one sample. Returns the summaries that are to be written.
@@ -199,8 +206,15 @@ impl Component for HealthMonitor {
     }
 
     async fn start(&self, node: &ComponentNode) -> Result<(), ComponentError> {
-        self.runtime.get_or_init(|| Arc::downgrade(&node.runtime));
-        self.open(&node.runtime).await;
+        // A restart of the component keeps the history in memory.
+        if self.runtime.set(Arc::downgrade(&node.runtime)).is_ok() {
+            let now = second(&node.runtime);
+            if let Some((tens, minutes)) =
+                self.with_file(&node.runtime, move |file| file.read(now)).await
+            {
+                self.state().history.restore(tens, minutes);
+            }
+        }
         Ok(())
     }
 
@@ -216,9 +230,13 @@ impl Component for HealthMonitor {
     }
 
     fn health(&self) -> Health {
-        match &self.state().disk_error {
-            None => Health::ok(),
-            Some(error) => Health::warning(format!("the history is not written: {error}")),
+        let state = self.state();
+        match (&state.disk_error, &state.damage) {
+            (Some(error), _) => Health::warning(format!("the history is not written: {error}")),
+            (None, Some((damage, at))) if at.elapsed() < DAMAGE_SHOWN_FOR => {
+                Health::warning(damage.clone())
+            }
+            (None, _) => Health::ok(),
         }
     }
 }
@@ -248,7 +266,7 @@ impl HealthMonitor {
             }
             let (ten, minute) = self.sample(node, &mut sampler, read, late);
             due = now + self.rate().every();
-            if self.store.get().is_none() {
+            if self.file.is_none() {
                 continue;
             }
             self.state().unwritten.0.extend(ten);
@@ -262,14 +280,8 @@ impl HealthMonitor {
 
     /// Writes what is new in the history.
     async fn write(&self, runtime: &NodeRuntime) {
-        let Some(store) = self.store.get().cloned() else { return };
         let (tens, minutes) = take(&mut self.state().unwritten);
-        let written = runtime.run_blocking(move || store.write(&tens, &minutes)).await;
-        let error = written.ok().and_then(Result::err).map(|error| error.to_string());
-        if let Some(error) = &error {
-            tracing::error!(%error, "the history of measurements was not written");
-        }
-        self.state().disk_error = error;
+        self.with_file(runtime, move |file| file.write(tens, minutes)).await;
     }
 
     /// Remembers what the node sees of the cluster, until the node ends. This takes a small part of the time,
@@ -299,11 +311,7 @@ impl HealthMonitor {
 impl NodeRuntime {
     /// Stores a text under a name, so that it outlives a restart of the node.
     pub(crate) async fn keep_note(&self, name: &'static str, text: String) {
-        let Some(store) = self.health_monitor().store.get().cloned() else { return };
-        let written = self.run_blocking(move || store.set_note(name, &text)).await;
-        if let Ok(Err(error)) = written {
-            tracing::error!(%error, "{name} were not stored");
-        }
+        self.health_monitor().with_file(self, move |file| file.set_note(name, text)).await;
     }
 
     /// Returns what this node saw at a moment of the last 15 minutes (RFC 3339).

@@ -58,6 +58,7 @@ pub struct NodeBuilder {
     pub(super) data_folder: Option<PathBuf>,
     pub(super) labels: BTreeMap<String, String>,
     pub(super) strategies_of_children: Strategies,
+    pub(super) actors_max: Option<usize>,
     pub(super) sandbox: Option<SandboxId>,
     pub(super) sandbox_launcher: Option<Arc<dyn SandboxLauncher>>,
 }
@@ -98,6 +99,7 @@ impl NodeBuilder {
             data_folder: None,
             labels: BTreeMap::new(),
             strategies_of_children: Strategies::default(),
+            actors_max: None,
             sandbox: None,
             sandbox_launcher: None,
         }
@@ -221,6 +223,15 @@ impl NodeBuilder {
     #[must_use]
     pub fn placement(mut self, name: &str, rule: impl Place) -> Self {
         self.strategies_of_children.add(name, rule);
+        self
+    }
+
+    /// Sets the maximum number of actors that are started through the node, with the instrumented actors that these
+    /// start. By default, there is one for each [`ACTOR_BYTES`](super::ACTOR_BYTES) of the memory that the process may
+    /// use. Actors that the program spawns by itself do not count, and are never refused.
+    #[must_use]
+    pub fn max_actors(mut self, most: usize) -> Self {
+        self.actors_max = Some(most);
         self
     }
 

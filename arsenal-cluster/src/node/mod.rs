@@ -1,5 +1,6 @@
 //! A node: all parts of one member of a cluster.
 
+mod actor_budget;
 mod adoption;
 mod agent;
 mod background;
@@ -32,6 +33,7 @@ mod start;
 mod tests;
 mod views;
 
+pub use actor_budget::ACTOR_BYTES;
 #[cfg(test)]
 pub(crate) use background::BACKGROUND_MAX;
 pub use builder::NodeBuilder;

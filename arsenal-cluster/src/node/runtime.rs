@@ -29,6 +29,7 @@ use crate::{
     component::{Component, Components},
     discovery::{Discoveries, Discovery},
     endpoint::Endpoint,
+    instrument::ActorQuota,
     membership::{Chitchat, Electorate, EventLog, Gossip as _, Members, NodeCard, VoterStore},
     network::{ClusterName, Down, FaultyNetwork, Network, Peer, PeerId},
     process::ProcessTable,
@@ -64,6 +65,7 @@ pub struct NodeRuntime {
     pub(super) background: Mutex<JoinSet<()>>,
     pub(super) departure: Departure,
     pub(super) processes: Arc<ProcessTable>,
+    pub(crate) actor_quota: Arc<ActorQuota>,
     pub(super) blueprints: BlueprintCatalogue,
     /// The state of the node's own components, by type.
     pub(super) parts: Services,

@@ -58,7 +58,8 @@ impl NodeRuntime {
         name: Option<ProcessName>,
         child: Child,
     ) -> Result<ProcessId, SpawnError> {
-        let cell = child.spawn(supervisor.clone()).await.map_err(SpawnError::Start)?;
+        let spawned = self.quota_below(supervisor).spawning(child.spawn(supervisor.clone()));
+        let cell = spawned.await.map_err(SpawnError::Start)?;
         let local = cell.get_id().pid();
         self.processes.started(local, Some(supervisor.get_id().pid()));
         // A supervisor of the program does not report the end of its children, and a process that

@@ -177,12 +177,13 @@ impl NodeBuilder {
                 std::mem::take(&mut self.strategies_of_children),
                 &self.storage,
             ),
-            health: HealthMonitor::new(self.data_folder.take()),
+            health: HealthMonitor::new(self.data_folder.clone()),
             directory: DirectoryPart::new(&me.id, std::mem::take(&mut self.storage), uptime),
-            sandboxes: Sandboxes::new(self.sandbox_launcher.take()),
+            sandboxes: Sandboxes::new(self.sandbox_launcher.take(), self.data_folder.as_deref()),
         });
         let runtime = NodeRuntime {
             processes: Arc::new(processes),
+            actor_quota: Arc::new(self.actor_quota(is_simulated)),
             events: Arc::new(EventLog::new(name.clone(), generation)),
             activity: Arc::new(Activity::new(name.clone(), generation, clock)),
             components: Components::new(name, clock),

@@ -7,9 +7,10 @@ use arsenal_core::{
     decode::read_answer,
     error::{Code, OperationError},
     locks::IgnorePoison as _,
+    membership::Ran,
 };
 use arsenal_directory::agreement::{
-    Agreed, Agreement, Answer, Command, Expected, Record, RecordKey, Revision,
+    Agreed, Agreement, Answer, Command, Expected, Record, RecordKey, Revision, Undecided,
 };
 use serde_json::json;
 use tokio::time::{Instant, timeout};
@@ -75,7 +76,11 @@ impl AgreedSandboxes {
         if self.by_id.get(&id).is_some_and(|known| known.revision == revision) {
             return;
         }
-        match read_answer(record.value.as_bytes()) {
+        match read_answer::<Sandbox>(record.value.as_bytes()) {
+            // Its changes would be written to another record.
+            Ok(sandbox) if sandbox.id != id => {
+                tracing::warn!(sandbox = %id, other = %sandbox.id, "a sandbox cannot be read: it has another id");
+            }
             Ok(sandbox) => {
                 self.by_id.insert(id, AgreedSandbox { revision, sandbox: Arc::new(sandbox) });
             }
@@ -87,6 +92,16 @@ impl AgreedSandboxes {
 
 fn key(id: &SandboxId) -> RecordKey {
     RecordKey::new(SANDBOX, &id.to_string())
+}
+
+/// Returns the error for a command that the voters have not decided on. Only `cluster_unstable` promises that they never
+/// will.
+pub(crate) fn undecided(undecided: &Undecided) -> OperationError {
+    if undecided.ran == Ran::No {
+        return OperationError::new(Code::ClusterUnstable, undecided.to_string());
+    }
+    OperationError::new(Code::DistributedTimeout, undecided.to_string())
+        .suggest("they may still decide: read the state before you repeat the request")
 }
 
 impl NodeRuntime {
@@ -110,19 +125,27 @@ impl NodeRuntime {
         self.directory().agreement().look(|agreed| agreed.record(&key(id)).is_some())
     }
 
-    /// Lets the voters keep the record of a new sandbox. Returns its revision; `None` if they do not decide now.
-    pub(super) async fn agree_on_sandbox(self: &Arc<Self>, sandbox: &Sandbox) -> Option<Revision> {
+    /// Lets the voters keep the record of a new sandbox. Returns its revision.
+    pub(super) async fn agree_on_sandbox(
+        self: &Arc<Self>,
+        sandbox: &Sandbox,
+    ) -> Result<Revision, Undecided> {
         // An earlier answer may have been lost.
         let known = || self.agreed_sandbox(&sandbox.id).map(|known| known.revision);
         if let Some(revision) = known() {
-            return Some(revision);
+            return Ok(revision);
         }
         match self.decide(put(sandbox, Expected::Nothing), DECIDED_WITHIN).await {
             Ok(Answer::Done(revision)) => {
                 self.learn(revision).await;
-                Some(revision)
+                Ok(revision)
             }
-            Ok(_) | Err(_) => known(),
+            // They have it, and another node has changed it already.
+            Ok(_) => known().ok_or_else(|| Undecided {
+                ran: Ran::Unknown,
+                why: String::from("this node has not received their decision"),
+            }),
+            Err(undecided) => known().ok_or(undecided),
         }
     }
 
@@ -146,7 +169,7 @@ impl NodeRuntime {
     ///
     /// # Errors
     ///
-    /// `cluster_unstable` if they know it, and do not decide in time; `conflict` if the record has changed.
+    /// That of [`undecided`]; `conflict` if the record has changed.
     pub(super) async fn forget_sandbox(
         self: &Arc<Self>,
         id: &SandboxId,
@@ -160,8 +183,9 @@ impl NodeRuntime {
             Ok(_) if is_certain => {
                 Err(OperationError::conflict(format!("`{id}` has changed meanwhile")))
             }
-            Err(undecided) if self.is_agreed_sandbox(id) => {
-                Err(OperationError::new(Code::ClusterUnstable, undecided.to_string()))
+            // Nodes of an earlier release keep their sandboxes without the voters.
+            Err(error) if self.is_agreed_sandbox(id) || !self.has_earlier_release() => {
+                Err(undecided(&error))
             }
             _ => Ok(()),
         }
@@ -199,12 +223,12 @@ impl NodeRuntime {
         Ok(created)
     }
 
-    /// Changes the record of a sandbox as one step. Returns the changed record; the unchanged one if `change` does
-    /// nothing.
+    /// Changes the record of a sandbox as one step. Returns the changed record. It is also written if `change` does
+    /// nothing, because only the voters know if the copy of this node is current.
     ///
     /// # Errors
     ///
-    /// `not_found`; the error of `change`; `cluster_unstable` if the voters do not decide in time.
+    /// `not_found`; the error of `change`, or of [`undecided`].
     pub(super) async fn change_sandbox(
         self: &Arc<Self>,
         id: &SandboxId,
@@ -212,13 +236,12 @@ impl NodeRuntime {
         change: impl Fn(&mut Sandbox) -> Result<(), OperationError> + Send,
     ) -> Result<AgreedSandbox, OperationError> {
         let until = Instant::now() + time;
+        // A write whose answer was lost is repeated, and refused if another one has followed it.
+        let mut may_have_run = false;
         loop {
             let known = self.agreed_sandbox(id).ok_or_else(|| self.not_agreed(id))?;
             let mut sandbox = Sandbox::clone(&known.sandbox);
             change(&mut sandbox)?;
-            if sandbox == *known.sandbox {
-                return Ok(known);
-            }
             let put = put(&sandbox, Expected::Revision(known.revision));
             let left = until.saturating_duration_since(Instant::now());
             match self.decide(put, left).await {
@@ -226,14 +249,18 @@ impl NodeRuntime {
                     return Ok(AgreedSandbox { revision, sandbox: Arc::new(sandbox) });
                 }
                 // Another node has changed it, which this node learns in a moment.
-                Ok(_) if !left.is_zero() => tokio::time::sleep(LOOK_EVERY).await,
+                Ok(_) if !left.is_zero() => {
+                    may_have_run = true;
+                    tokio::time::sleep(LOOK_EVERY).await;
+                }
                 Ok(_) => {
                     let detail = format!("other requests change `{id}` at the same time");
                     return Err(OperationError::conflict(detail));
                 }
-                Err(undecided) => {
-                    return Err(OperationError::new(Code::ClusterUnstable, undecided.to_string()));
+                Err(error) if may_have_run => {
+                    return Err(undecided(&Undecided { ran: Ran::Unknown, ..error }));
                 }
+                Err(error) => return Err(undecided(&error)),
             }
         }
     }

@@ -1,7 +1,10 @@
 //! Changes of a sandbox that users ask for. Any node can make them: the record changes as one step, and the nodes
 //! follow it.
 
-use std::{sync::Arc, time::Duration};
+use std::{
+    sync::Arc,
+    time::{Duration, UNIX_EPOCH},
+};
 
 use arsenal_core::{
     context::NodeContext,
@@ -12,9 +15,9 @@ use futures_util::future::join_all;
 use serde_json::json;
 
 use super::{
-    Assigned, Count, PROCESSES_MAX, Sandbox, SandboxId, SandboxState, Share,
+    Assigned, Count, PROCESSES_MAX, Sandbox, SandboxId, SandboxState, Share, bounds,
     definition::total,
-    duty::{SeenNodes, placed, plan_of, shares_of},
+    duty::{SeenNodes, placed, plan_of, room, shares_of},
     placement::{Plan, ranges},
     settling::{inspect, settled},
 };
@@ -22,6 +25,9 @@ use crate::node::{NodeRuntime, RuntimeExt as _};
 
 /// The part of the time of a request in which the voters decide. The rest is for the nodes to follow.
 const DECIDED_WITHIN: Duration = Duration::from_secs(5);
+
+/// The difference from the time of the cluster, in ms, up to which a node uses its own clock. Reading the others takes time.
+const CLOCK_APART_MAX_MS: u64 = 2_000;
 
 /// Some processes of a sandbox that are to move.
 #[derive(Clone, Debug)]
@@ -40,7 +46,7 @@ pub struct SandboxMove {
 ///
 /// # Errors
 ///
-/// `not_found`; `invalid_input` if the sandbox has no such child, or would have too many processes.
+/// `not_found`; `invalid_input` if the sandbox has no such child, or would have too many processes or bytes.
 pub async fn scale(
     context: &NodeContext,
     id: &SandboxId,
@@ -49,7 +55,7 @@ pub async fn scale(
 ) -> Result<Sandbox, OperationError> {
     let nodes = context.runtime()?.seen_nodes();
     change(context, id, |sandbox| {
-        let index = child_index(sandbox, child)?;
+        let (index, before) = (child_index(sandbox, child)?, sandbox.wanted());
         if let Some(child) = sandbox.children.get_mut(index) {
             child.count = count;
         }
@@ -60,7 +66,7 @@ pub async fn scale(
             return Err(OperationError::invalid_input([Violation::of_body("count", message)]));
         }
         sandbox.shares = placed(sandbox, &nodes);
-        Ok(())
+        if sandbox.wanted() > before { bounds::check_record("count", sandbox) } else { Ok(()) }
     })
     .await
 }
@@ -99,8 +105,9 @@ pub async fn migrate(
 ) -> Result<Sandbox, OperationError> {
     let nodes = context.runtime()?.seen_nodes();
     change(context, id, |sandbox| {
-        sandbox.shares = moved(sandbox, request, &nodes)?;
-        Ok(())
+        let before = sandbox.clone();
+        sandbox.shares = moved(&before, request, &nodes)?;
+        bounds::check_move(&before, sandbox)
     })
     .await
 }
@@ -119,8 +126,10 @@ fn moved(
     if from == to {
         return Err(OperationError::conflict(format!("they are on node `{to}` already")));
     }
+    // Processes may belong to a node that the cluster has forgotten, or has never had.
+    let has_share = sandbox.shares.iter().any(|share| share.node == *from);
     for node in [from, to] {
-        if !nodes.contains_key(node) {
+        if !(nodes.contains_key(node) || (node == from && has_share)) {
             return Err(OperationError::not_found(format!("no node `{node}`")));
         }
     }
@@ -149,7 +158,9 @@ fn moved(
         let detail = format!("`{}` has no such processes on node `{from}`", sandbox.id);
         return Err(OperationError::conflict(detail));
     }
-    plan.insert(from.clone(), stays);
+    if nodes.contains_key(from) || !stays.is_empty() {
+        plan.insert(from.clone(), stays);
+    }
     plan.entry(to.clone()).or_default().extend(moves);
     Ok(shares_of(sandbox, plan, nodes))
 }
@@ -190,8 +201,11 @@ pub async fn extend(
     id: &SandboxId,
     seconds: Option<u32>,
 ) -> Result<Sandbox, OperationError> {
-    let expires_at = seconds.map(|seconds| context.runtime().map(|it| it.in_seconds(seconds)));
-    let expires_at = expires_at.transpose()?;
+    let runtime = context.runtime()?;
+    if seconds.is_some() {
+        runtime.read_cluster_time(context).await;
+    }
+    let expires_at = seconds.map(|seconds| runtime.in_seconds(seconds));
     change(context, id, |sandbox| {
         sandbox.expires_at.clone_from(&expires_at);
         sandbox.time_to_live_s = seconds;
@@ -201,7 +215,7 @@ pub async fn extend(
 }
 
 /// Restarts processes of a sandbox: all, or those on one node, of one blueprint, or with one name. A sandbox that has
-/// failed starts again as a whole.
+/// failed starts again as a whole. Processes whose node is not in the cluster start on other nodes.
 ///
 /// # Errors
 ///
@@ -213,10 +227,11 @@ pub async fn restart(
     only: Option<&str>,
 ) -> Result<Sandbox, OperationError> {
     let sandbox = inspect(context, id).await?;
+    let nodes = context.runtime()?.seen_nodes();
     if sandbox.state == SandboxState::Failed {
-        let nodes = context.runtime()?.seen_nodes();
         return change(context, id, |sandbox| {
             (sandbox.state, sandbox.reason) = (SandboxState::Running, None);
+            unpin(sandbox, &nodes);
             sandbox.shares = replaced(sandbox, &nodes);
             Ok(())
         })
@@ -227,6 +242,8 @@ pub async fn restart(
     if let Some(node) = node.filter(|_| shares.is_empty()) {
         return Err(OperationError::not_found(format!("`{id}` has no share on node `{node}`")));
     }
+    let (shares, strangers): (Vec<_>, Vec<_>) =
+        shares.into_iter().partition(|node| nodes.contains_key(*node));
     let calls = shares.into_iter().map(|node| async move {
         let request = json!({ "node": node, "sandbox": id, "only": only });
         let restarted = context.invoke::<u32>("sandbox.restart_share", &request).await;
@@ -245,7 +262,29 @@ pub async fn restart(
     if let Some(only) = only.filter(|_| restarted == 0) {
         return Err(OperationError::not_found(format!("`{id}` has no process `{only}`")));
     }
-    inspect(context, id).await
+    if only.is_some() || (strangers.is_empty() && sandbox.unplaced().is_none()) {
+        return inspect(context, id).await;
+    }
+    change(context, id, |sandbox| {
+        unpin(sandbox, &nodes);
+        sandbox.shares.retain(|share| !strangers.contains(&&share.node));
+        sandbox.shares = placed(sandbox, &nodes);
+        Ok(())
+    })
+    .await
+}
+
+/// Replaces each list of nodes of a sandbox that names no member of the cluster: by no list, or for a child by the nodes
+/// that the sandbox may use. Pure.
+fn unpin(sandbox: &mut Sandbox, nodes: &SeenNodes) {
+    let is_foreign = |named: &mut Vec<NodeName>| !named.iter().any(|node| nodes.contains_key(node));
+    sandbox.nodes.take_if(is_foreign);
+    let fitting: Vec<NodeName> = room(sandbox, nodes).into_keys().collect();
+    for named in sandbox.children.iter_mut().filter_map(|child| child.nodes.as_mut()) {
+        if is_foreign(named) && !fitting.is_empty() {
+            named.clone_from(&fitting);
+        }
+    }
 }
 
 /// Returns the shares of a failed sandbox that starts again: without the nodes that are lost. Pure.
@@ -297,10 +336,20 @@ impl NodeRuntime {
         Err(OperationError::new(Code::Conflict, detail))
     }
 
-    /// Returns the time in so many seconds (RFC 3339).
+    /// Returns the time in so many seconds (RFC 3339). If the clocks were read lately, and that of this node is wrong, it
+    /// is the time of the cluster.
     pub(super) fn in_seconds(&self, seconds: u32) -> String {
-        self.clock().at(tokio::time::Instant::now() + Duration::from_secs(seconds.into()))
+        let own = self.clock().millis();
+        let usual = self.cluster_time().map(|time| time.not_passed_ms);
+        let now = usual.filter(|usual| usual.abs_diff(own) > CLOCK_APART_MAX_MS).unwrap_or(own);
+        written(now.saturating_add(i64::from(seconds) * 1_000))
     }
+}
+
+/// Returns a time in ms since 1970 as `expires_at` has it.
+pub(super) fn written(ms: i64) -> String {
+    let time = UNIX_EPOCH + Duration::from_millis(ms.try_into().unwrap_or_default());
+    humantime::format_rfc3339_millis(time).to_string()
 }
 
 #[cfg(test)]

@@ -1,12 +1,15 @@
 //! The sandboxes of a node as a component.
 
-use std::sync::{Arc, Mutex};
+use std::{
+    path::Path,
+    sync::{Arc, Mutex},
+};
 
 use futures_util::future::join;
 
 use super::{
     Cleanups, Records, SandboxLauncher, Shares, agreed::AgreedSandboxes, following::follow,
-    janitor::janitor,
+    janitor::janitor, share::StartMarks,
 };
 use crate::{
     component::{Component, ComponentError, ComponentNode},
@@ -14,18 +17,19 @@ use crate::{
 };
 
 /// The sandboxes as this node knows them, and the shares that it runs.
-#[derive(Default)]
 pub(crate) struct Sandboxes {
     records: Records,
     shares: Shares,
     cleanups: Cleanups,
+    pub(super) marks: StartMarks,
     pub(super) agreed: Mutex<AgreedSandboxes>,
     pub(super) launcher: Option<Arc<dyn SandboxLauncher>>,
 }
 
 impl Sandboxes {
-    pub(crate) fn new(launcher: Option<Arc<dyn SandboxLauncher>>) -> Self {
-        Self { launcher, ..Self::default() }
+    pub(crate) fn new(launcher: Option<Arc<dyn SandboxLauncher>>, folder: Option<&Path>) -> Self {
+        let (records, shares, cleanups, agreed) = Default::default();
+        Self { records, shares, cleanups, marks: StartMarks::read(folder), agreed, launcher }
     }
 }
 

@@ -9,12 +9,12 @@ use std::{
 use arsenal_core::{
     context::NodeContext,
     error::{Code, Failure, OperationError, Violation, ViolationPlace},
-    membership::{MembershipView, NodeStatus},
+    membership::{MembershipView, NodeStatus, Ran},
     name::NodeName,
     spec::Target,
     target,
 };
-use arsenal_directory::agreement::Revision;
+use arsenal_directory::agreement::{Revision, Undecided};
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use tokio::time::{Instant, sleep};
 
@@ -22,9 +22,11 @@ use super::{
     Isolation, NodeLoss, PROCESSES_MAX, PlacementStrategy, RestartRules, Sandbox, SandboxChild,
     SandboxDefinition, SandboxId, SandboxLimits, SandboxProgram, SandboxState, Share, ShareRequest,
     ShareStarted,
+    agreed::undecided,
+    bounds,
     definition::total,
     delete::delete,
-    duty::{room, shares_of},
+    duty::{SeenNodes, room, shares_of},
     following::{children_of, rules},
     leftovers::Leftovers,
     placement::{Plan, Room, adjust},
@@ -62,9 +64,10 @@ pub async fn create(
         }
         return Err(undecided);
     }
-    if let Some(leaving) = runtime.refusal_of_leaving() {
-        // The shutdown of this node may have listed its sandboxes already, so it would miss this
-        // one.
+    if let Some(leaving) = runtime.refusal_of_leaving()
+        && runtime.sandboxes().contains(&sandbox.id)
+    {
+        // The voters do not keep it, and the shutdown of this node may have listed its sandboxes already.
         drop(delete(context, &sandbox.id).await);
         return Err(leaving);
     }
@@ -96,8 +99,11 @@ async fn checked(
     mut definition: SandboxDefinition,
 ) -> Result<SandboxDefinition, OperationError> {
     let runtime = context.runtime()?;
-    check_definition(runtime, &definition)?;
+    check_new(runtime, &definition)?;
     check_names(context, &definition)?;
+    if definition.time_to_live_s.is_some() {
+        runtime.read_cluster_time(context).await;
+    }
     definition.program = checked_program(runtime, definition.program).await?;
     Ok(definition)
 }
@@ -107,20 +113,26 @@ async fn checked(
 ///
 /// # Errors
 ///
-/// `cluster_unstable` if they do not decide in time.
+/// That of [`undecided`] if they do not decide in time.
 async fn agreed(
     context: &NodeContext,
     sandbox: &Sandbox,
 ) -> Result<Option<Revision>, OperationError> {
     let runtime = context.runtime()?;
     // If the request ends before they decide, the janitor tells them.
-    runtime.sandboxes().insert(sandbox.clone());
+    let _requested = runtime.sandboxes().insert(sandbox.clone());
+    let mut ran = Ran::No;
     let until = Instant::now() + DECIDED_WITHIN.min(context.time_left() / 2);
     loop {
-        let revision = runtime.agree_on_sandbox(sandbox).await;
-        if revision.is_some() {
-            runtime.sandboxes().agreed(&sandbox.id);
-            return Ok(revision);
+        let error = match runtime.agree_on_sandbox(sandbox).await {
+            Ok(revision) => {
+                runtime.sandboxes().agreed(&sandbox.id);
+                return Ok(Some(revision));
+            }
+            Err(error) => error,
+        };
+        if error.ran != Ran::No {
+            ran = Ran::Unknown;
         }
         if runtime.has_earlier_release() {
             return Ok(None);
@@ -128,9 +140,8 @@ async fn agreed(
         if Instant::now() >= until {
             // They may still have heard of it. The janitor lets them forget it.
             runtime.sandboxes().delete(&sandbox.id);
-            let detail =
-                "the voters did not decide on the sandbox in time; its processes are ended";
-            return Err(OperationError::new(Code::ClusterUnstable, detail));
+            let why = format!("{}; the processes of the sandbox are ended", error.why);
+            return Err(undecided(&Undecided { ran, why }));
         }
         sleep(ASK_EVERY).await;
     }
@@ -147,8 +158,18 @@ fn planned_as_possible(
     // They get their processes as soon as they are back.
     let named = definition.nodes.iter().flatten().filter(|node| all.contains_key(*node));
     nodes.extend(named.map(|node| (node.clone(), 0)));
-    let shares = shares_of(&sandbox, plan(&sandbox, &nodes), &all);
-    Ok(Sandbox { shares, ..sandbox })
+    planned(&sandbox, plan(&sandbox, &nodes), &all)
+}
+
+/// Returns the record of a new sandbox with a plan.
+///
+/// # Errors
+///
+/// `invalid_input` if it is too large.
+fn planned(sandbox: &Sandbox, plan: Plan, nodes: &SeenNodes) -> Result<Sandbox, OperationError> {
+    let planned = Sandbox { shares: shares_of(sandbox, plan, nodes), ..sandbox.clone() };
+    bounds::check_record("children", &planned)?;
+    Ok(planned)
 }
 
 /// Returns the nodes that would get processes of a new sandbox.
@@ -162,7 +183,7 @@ pub fn nodes_for_sandbox(
     is_best_effort: bool,
 ) -> Result<Vec<NodeName>, OperationError> {
     let runtime = context.runtime()?;
-    check_definition(runtime, definition)?;
+    check_new(runtime, definition)?;
     check_names(context, definition)?;
     if is_best_effort {
         let shares = planned_as_possible(context, definition)?.shares;
@@ -171,6 +192,7 @@ pub fn nodes_for_sandbox(
     let sandbox = new_sandbox(context, definition)?;
     let nodes = choose_nodes(runtime, definition, &context.membership())?;
     let mut plan = whole_plan(&sandbox, &nodes)?;
+    planned(&sandbox, plan.clone(), &runtime.seen_nodes())?;
     plan.retain(|_, assigned| !assigned.is_empty());
     Ok(plan.into_keys().collect())
 }
@@ -205,6 +227,7 @@ async fn start_somewhere(
         let mut nodes = choose_nodes(runtime, definition, &context.membership())?;
         nodes.retain(|node, _| !gone.contains(node));
         let plan = whole_plan(&sandbox, &nodes)?;
+        planned(&sandbox, plan.clone(), &all)?;
         let error = match start(context, &sandbox, &plan).await {
             Ok(started) => {
                 let mut shares =
@@ -293,7 +316,7 @@ fn new_sandbox(
     })
 }
 
-/// Checks a definition before anything starts.
+/// Checks a definition before anything starts, except for the limits on the size of new sandboxes.
 ///
 /// # Errors
 ///
@@ -302,8 +325,20 @@ pub fn check_definition(
     runtime: &NodeRuntime,
     definition: &SandboxDefinition,
 ) -> Result<(), OperationError> {
+    check_with(runtime, definition, Vec::new())
+}
+
+/// Checks the definition of a new sandbox.
+fn check_new(runtime: &NodeRuntime, definition: &SandboxDefinition) -> Result<(), OperationError> {
+    check_with(runtime, definition, bounds::of_definition(definition))
+}
+
+fn check_with(
+    runtime: &NodeRuntime,
+    definition: &SandboxDefinition,
+    mut violations: Vec<Violation>,
+) -> Result<(), OperationError> {
     runtime.check_room_for_sandbox()?;
-    let mut violations = Vec::new();
     check_children(runtime, &definition.children, "/children", 1, &mut violations);
     let total = total(&definition.children);
     if total > PROCESSES_MAX {

@@ -45,7 +45,7 @@ pub struct SandboxDefinition {
     /// The limits on each node.
     #[param(default = SandboxLimits::default())]
     pub limits: SandboxLimits,
-    /// Labels of the sandbox, by which `sandbox.list` can select it.
+    /// Labels of the sandbox, by which `sandbox.list` can select it: at most 64, of 1 KiB each.
     #[param(default = BTreeMap::new())]
     pub labels: BTreeMap<String, String>,
     /// Time in seconds after which the sandbox is deleted; never if absent.
@@ -183,7 +183,7 @@ impl Default for RestartRules {
 /// The limits of a sandbox on each of its nodes. An absent one does not apply.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Parameters)]
 pub struct SandboxLimits {
-    /// Number of actors, including those that its processes start. If there are more, all of them end.
+    /// Number of actors, including those that its processes start. One more does not start, and all of them end.
     #[param(range(min = 1))]
     pub actors: Option<u32>,
     /// Number of messages that its actors handle in a second. If there are more, they have to wait.

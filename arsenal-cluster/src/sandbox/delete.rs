@@ -4,13 +4,13 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use arsenal_core::{context::NodeContext, error::OperationError, name::NodeName};
-use arsenal_directory::agreement::{Expected, Revision};
+use arsenal_directory::agreement::{Command, Expected, RecordKey, Revision};
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use serde_json::json;
 
 use super::{
-    SandboxDeleted, SandboxId, ShareStopped, janitor::is_gone, leftovers::Leftovers,
-    share::STOP_WITHIN,
+    SANDBOX, SandboxDeleted, SandboxId, ShareStopped, janitor::is_gone, leftovers::Leftovers,
+    share::STOP_WITHIN, undecided,
 };
 use crate::node::RuntimeExt as _;
 
@@ -29,8 +29,7 @@ pub async fn delete_orphaned(
 ) -> Result<SandboxDeleted, OperationError> {
     context.runtime()?.forget_sandbox(id, Expected::Anything, DECIDED_WITHIN).await?;
     let view = context.membership();
-    let up = view.members.iter().filter(|member| member.status.is_callable());
-    let up = up.map(|member| member.name.clone()).collect();
+    let up = callable(context);
     let Ended { mut deleted, answered } = end_shares(context, id, up, STOP_WITHIN).await;
     if answered.is_empty() && deleted.pending.is_empty() {
         let detail = format!("no sandbox `{id}`: its owner is gone, and no node runs a share");
@@ -43,6 +42,38 @@ pub async fn delete_orphaned(
     }
     deleted.pending.sort();
     Ok(deleted)
+}
+
+/// Deletes the record with this name if this node cannot read it, and ends what runs of it on the nodes that answer.
+/// Returns `None` if there is no such record. If the name is not an id, the answer has the id with the number zero.
+///
+/// # Errors
+///
+/// `cluster_unstable` or `distributed_timeout` if the voters do not decide.
+pub async fn delete_unreadable(
+    context: &NodeContext,
+    name: &str,
+    within: Duration,
+) -> Result<Option<SandboxDeleted>, OperationError> {
+    let runtime = context.runtime()?;
+    let (key, id) = (RecordKey::new(SANDBOX, name), name.parse::<SandboxId>().ok());
+    let is_kept = runtime.directory().agreement().look(|agreed| agreed.record(&key).is_some());
+    if !is_kept || id.as_ref().is_some_and(|id| runtime.agreed_sandbox(id).is_some()) {
+        return Ok(None);
+    }
+    let remove = Command::Remove { key, expected: Expected::Anything };
+    let time = DECIDED_WITHIN.min(context.time_left() / 2);
+    runtime.decide(remove, time).await.map_err(|error| undecided(&error))?;
+    // Nodes of a later release may have read it.
+    let nodes = if id.is_some() { callable(context) } else { Vec::new() };
+    let id = id.unwrap_or_else(|| SandboxId::new(context.node().clone(), 0));
+    Ok(Some(end_shares(context, &id, nodes, within).await.deleted))
+}
+
+fn callable(context: &NodeContext) -> Vec<NodeName> {
+    let view = context.membership();
+    let up = view.members.iter().filter(|member| member.status.is_callable());
+    up.map(|member| member.name.clone()).collect()
 }
 
 /// Deletes a sandbox that this node knows.

@@ -38,14 +38,17 @@ pub(super) enum Duty {
     Place(Vec<Share>),
 }
 
-/// Returns what has to change. `now` is a time like `expires_at`.
-pub(super) fn duty(sandbox: &Sandbox, nodes: &SeenNodes, now: &str) -> Duty {
+/// Returns what has to change. `now` is the time of the cluster, written like `expires_at`, if it is known.
+pub(super) fn duty(sandbox: &Sandbox, nodes: &SeenNodes, now: Option<&str>) -> Duty {
     // Both are RFC 3339 in UTC with milliseconds, whose order is that of the texts.
-    if sandbox.expires_at.as_deref().is_some_and(|at| at <= now) {
+    if sandbox.expires_at.as_deref().zip(now).is_some_and(|(at, now)| at <= now) {
         return Duty::Expire;
     }
     if sandbox.state == SandboxState::Failed {
         return Duty::Nothing;
+    }
+    if let Some(shares) = adopted(sandbox, nodes) {
+        return Duty::Place(shares);
     }
     if sandbox.on_node_loss == NodeLoss::Fail {
         let lost = sandbox.shares.iter().find(|share| {
@@ -68,6 +71,18 @@ pub(super) fn duty(sandbox: &Sandbox, nodes: &SeenNodes, now: &str) -> Duty {
     }
     let shares = placed(sandbox, nodes);
     if shares == sandbox.shares { Duty::Nothing } else { Duty::Place(shares) }
+}
+
+/// Returns new shares for a sandbox that was restored from another cluster, if all its processes find a node: this one
+/// knows neither its creator nor any of its nodes, so there is no node to wait for.
+fn adopted(sandbox: &Sandbox, nodes: &SeenNodes) -> Option<Vec<Share>> {
+    let mut names = sandbox.shares.iter().map(|share| &share.node).chain([&sandbox.owner]);
+    if sandbox.shares.is_empty() || names.any(|node| nodes.contains_key(node)) {
+        return None;
+    }
+    let mut adopted = Sandbox { shares: Vec::new(), ..sandbox.clone() };
+    adopted.shares = placed(&adopted, nodes);
+    adopted.unplaced().is_none().then_some(adopted.shares)
 }
 
 /// Returns the shares of a sandbox after its children or its nodes have changed. Processes on nodes that are
@@ -184,7 +199,7 @@ mod tests {
     }
 
     fn duty_at(more: &Value, seen: &str) -> String {
-        match duty(&sandbox(more), &nodes(seen), "2026-01-01T00:10:00.000Z") {
+        match duty(&sandbox(more), &nodes(seen), Some("2026-01-01T00:10:00.000Z")) {
             Duty::Nothing => String::from("nothing"),
             Duty::Expire => String::from("expire"),
             Duty::Fail(why) => why,

@@ -20,6 +20,7 @@ use tokio::{task::JoinSet, time::Instant};
 use super::{
     Assigned, Sandbox, SandboxState, Share, ShareChild, ShareRequest, ShareRules,
     agreed::AgreedSandbox,
+    change::written,
     delete,
     duty::{Duty, SeenNode, SeenNodes, duty, plan_of},
     model::Count,
@@ -52,6 +53,9 @@ const KNOWS_ALL_AFTER: Duration = Duration::from_secs(5);
 /// The time after which any node changes a sandbox in place of the responsible one, which may know less of the others.
 const STAND_IN_AFTER: Duration = Duration::from_secs(3);
 
+/// The time before the end of a sandbox from which on a node reads the clocks of the others, in ms.
+const CLOCKS_READ_BEFORE_MS: i64 = 2_000;
+
 /// The label that a node has for its zone.
 const ZONE: &str = "zone";
 
@@ -66,6 +70,8 @@ struct Following {
     /// The sandboxes whose record this node is changing.
     changing: BTreeSet<SandboxId>,
     tasks: JoinSet<Option<SandboxId>>,
+    /// The task that reads the clocks of the nodes, while it runs.
+    reading_clocks: JoinSet<()>,
     started: Instant,
     /// The sandboxes that somebody has to change, and since when.
     due: BTreeMap<SandboxId, Instant>,
@@ -81,6 +87,7 @@ pub(super) async fn follow(node: &ComponentNode) {
         unwanted: BTreeMap::new(),
         changing: BTreeSet::new(),
         tasks: JoinSet::new(),
+        reading_clocks: JoinSet::new(),
         started: Instant::now(),
         due: BTreeMap::new(),
     };
@@ -145,13 +152,15 @@ impl Following {
         let sandbox = &agreed.sandbox;
         let own = sandbox.shares.iter().find(|share| share.node == me.name);
         let Some(own) = own.filter(|_| sandbox.state != SandboxState::Failed) else {
-            if self.runtime.shares().is_agreed(&sandbox.id) {
+            // Also a share whose node was cut off before it saw the first record.
+            if self.runtime.shares().contains(&sandbox.id) {
                 self.end(sandbox.id.clone());
             }
             return;
         };
-        let is_lost = own.generation < me.generation;
-        if is_lost && sandbox.on_node_loss == super::NodeLoss::Fail {
+        // A restored record can have a later generation, that of another node with this name.
+        let is_lost = own.generation != me.generation;
+        if own.generation < me.generation && sandbox.on_node_loss == super::NodeLoss::Fail {
             // Whoever is responsible for it ends it.
             return;
         }
@@ -177,7 +186,7 @@ impl Following {
             self.change(sandbox, move |sandbox| {
                 let own = sandbox.shares.iter_mut().find(|share| share.node == me.name);
                 if let Some(own) = own {
-                    own.generation = own.generation.max(me.generation);
+                    own.generation = me.generation;
                 }
             });
         }
@@ -226,13 +235,16 @@ impl Following {
         }
         let all: Vec<AgreedSandbox> =
             self.runtime.look_at_agreed(|agreed| agreed.values().cloned().collect());
+        // A node that has just started does not know all others yet.
+        let is_new = self.started.elapsed() < KNOWS_ALL_AFTER;
+        if !is_new && self.runtime.directory().agreement().is_current() {
+            self.runtime.start_marks().forget(|id| !self.runtime.is_agreed_sandbox(id));
+        }
         if all.is_empty() {
             return;
         }
         let nodes = self.runtime.seen_nodes();
-        let now = self.runtime.clock().now();
-        // A node that has just started does not know all others yet.
-        let is_new = self.started.elapsed() < KNOWS_ALL_AFTER;
+        let now = self.cluster_time(&all);
         for AgreedSandbox { revision, sandbox } in all {
             let is_known = |share: &Share| nodes.contains_key(&share.node);
             if self.changing.contains(&sandbox.id)
@@ -240,7 +252,7 @@ impl Following {
             {
                 continue;
             }
-            let duty = duty(&sandbox, &nodes, &now);
+            let duty = duty(&sandbox, &nodes, now.as_deref());
             if duty == Duty::Nothing {
                 self.due.remove(&sandbox.id);
                 continue;
@@ -263,15 +275,32 @@ impl Following {
                 Duty::Place(_) => {
                     let why = "its processes were distributed anew";
                     self.runtime.activity().sandbox_happened(&sandbox.id, "rescheduled", why);
-                    let (nodes, now) = (nodes.clone(), now.clone());
+                    let nodes = nodes.clone();
                     self.change(&sandbox, move |sandbox| {
-                        if let Duty::Place(shares) = super::duty::duty(sandbox, &nodes, &now) {
+                        if let Duty::Place(shares) = super::duty::duty(sandbox, &nodes, None) {
                             sandbox.shares = shares;
                         }
                     });
                 }
             }
         }
+    }
+
+    /// Returns the time that most clocks have reached, if it is known. The clock of this node only says when to ask.
+    fn cluster_time(&mut self, all: &[AgreedSandbox]) -> Option<String> {
+        if let Some(time) = self.runtime.cluster_time() {
+            return Some(written(time.reached_ms));
+        }
+        let soon = written(self.runtime.clock().millis().saturating_add(CLOCKS_READ_BEFORE_MS));
+        let is_due =
+            |it: &AgreedSandbox| it.sandbox.expires_at.as_ref().is_some_and(|at| *at <= soon);
+        drop(self.reading_clocks.try_join_next());
+        if self.reading_clocks.is_empty() && all.iter().any(is_due) {
+            let (runtime, context) =
+                (Arc::clone(&self.runtime), self.parts.own_context(DONE_WITHIN));
+            self.reading_clocks.spawn(async move { _ = runtime.read_cluster_time(&context).await });
+        }
+        None
     }
 
     /// True if this node acts for a sandbox: its owner, or the first node if that is lost.

@@ -19,7 +19,7 @@ use serde_json::json;
 use tokio::{sync::Notify, time::Instant};
 
 use super::{
-    SandboxDeleted, SandboxId, ShareStopped,
+    Sandbox, SandboxDeleted, SandboxId, ShareStopped,
     share::{STOP_WITHIN, Taken, end_again, end_taken},
 };
 use crate::{component::ComponentNode, node::NodeRuntime};
@@ -29,6 +29,9 @@ const ROUND_EVERY: Duration = Duration::from_secs(1);
 
 /// Maximum time for a node to end a share.
 const STOP_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The time after which the request that started a share is over.
+const CREATED_WITHIN: Duration = Duration::from_secs(35);
 
 /// Maximum number of pending shares. Any more are logged and left running.
 const CLEANUPS_MAX: usize = 100_000;
@@ -93,7 +96,7 @@ pub(super) async fn janitor(ComponentNode { runtime, parts }: &ComponentNode) {
             clean(parts, runtime, node, generation, sandbox).await;
         }
         tell_voters(runtime).await;
-        end_orphans(runtime).await;
+        end_orphans(parts, runtime).await;
         // Woken or not, the next round checks everything.
         let _woken = tokio::time::timeout(ROUND_EVERY, runtime.cleanups().added.notified()).await;
     }
@@ -101,8 +104,8 @@ pub(super) async fn janitor(ComponentNode { runtime, parts }: &ComponentNode) {
 
 /// Lets the voters keep the sandboxes that they do not know yet, and forget those that were deleted meanwhile.
 async fn tell_voters(runtime: &Arc<NodeRuntime>) {
-    for sandbox in runtime.sandboxes().all() {
-        if runtime.agree_on_sandbox(&sandbox).await.is_none() {
+    while let Some(sandbox) = runtime.sandboxes().untold() {
+        if runtime.agree_on_sandbox(&sandbox).await.is_err() {
             // The others would wait just as long.
             return;
         }
@@ -132,7 +135,10 @@ async fn clean(
             let arguments = json!({ "node": node, "sandbox": sandbox });
             // The sandbox was deleted while its owner could not be reached, so the owner still has
             // its record.
-            let is_owner = node == *sandbox.owner() && node != runtime.me().id.name;
+            // If the voters have it, it was restored since.
+            let is_owner = node == *sandbox.owner()
+                && node != runtime.me().id.name
+                && !runtime.is_agreed_sandbox(&sandbox);
             let ended = if is_owner {
                 context.invoke::<SandboxDeleted>("sandbox.delete_owned", &arguments).await.map(drop)
             } else {
@@ -152,9 +158,8 @@ async fn clean(
     }
 }
 
-/// Ends the shares on this node whose owner has restarted and lost their record, or does not come
-/// back.
-async fn end_orphans(runtime: &NodeRuntime) {
+/// Ends the shares on this node whose owner no longer has their record, or does not come back.
+async fn end_orphans(parts: &Arc<NodeParts>, runtime: &NodeRuntime) {
     for (sandbox, cells) in runtime.shares().take_lingering() {
         // The error was logged when they were ended first; the next round tries again.
         let _still_there = end_again(runtime, &sandbox, cells).await;
@@ -169,8 +174,9 @@ async fn end_orphans(runtime: &NodeRuntime) {
         if runtime.is_agreed_sandbox(&sandbox) {
             continue;
         }
-        let has_forgotten =
-            has_restarted(&sandbox, owner_generation) || runtime.is_creator_lost(sandbox.owner());
+        let has_forgotten = has_restarted(&sandbox, owner_generation)
+            || runtime.is_creator_lost(sandbox.owner())
+            || is_disowned(parts, runtime, &sandbox).await;
         if has_forgotten || runtime.is_gone_for_good(sandbox.owner()) {
             let taken = runtime.shares().end(&sandbox, Instant::now());
             if let Taken::Running(supervisor) = &taken
@@ -187,4 +193,18 @@ async fn end_orphans(runtime: &NodeRuntime) {
             }
         }
     }
+}
+
+/// True if the owner does not know the sandbox of an old share. It was deleted before this node had seen its record, and
+/// the node that deleted it has not reached this one.
+async fn is_disowned(parts: &Arc<NodeParts>, runtime: &NodeRuntime, sandbox: &SandboxId) -> bool {
+    let owner = sandbox.owner();
+    let answers = runtime.view().member(owner.as_str()).is_some_and(|it| it.status.is_callable());
+    if !answers || runtime.shares().age(sandbox).is_none_or(|age| age < CREATED_WITHIN) {
+        return false;
+    }
+    let (context, arguments) =
+        (parts.own_context(ROUND_EVERY), json!({ "node": owner, "sandbox": sandbox }));
+    let known = context.invoke::<Sandbox>("sandbox.inspect_owned", &arguments).await;
+    known.is_err_and(|error| *error.code() == Code::NotFound) && !runtime.is_agreed_sandbox(sandbox)
 }

@@ -5,6 +5,7 @@
 //! on, each node follows the record, and one of them changes it when a node is lost.
 
 mod agreed;
+mod bounds;
 mod change;
 mod component;
 mod create;
@@ -27,7 +28,8 @@ mod views;
 
 pub use arsenal_core::process::{InvalidSandboxId, SandboxId};
 
-pub(crate) use agreed::SANDBOX;
+pub(crate) use agreed::{SANDBOX, undecided};
+pub use bounds::{ARGUMENTS_BYTES_MAX, LABEL_BYTES_MAX, LABELS_MAX};
 pub use change::{SandboxMove, extend, migrate, restart, scale, set_paused};
 pub(crate) use component::Sandboxes;
 pub use create::{check_definition, create, create_best_effort, nodes_for_sandbox};
@@ -35,7 +37,7 @@ pub use definition::{
     ChildRequest as SandboxChild, Isolation, NodeLoss, RestartRules, RestartStrategy,
     SandboxDefinition, SandboxLimits, SandboxProgram, TIME_TO_LIVE_MAX,
 };
-pub use delete::{delete, delete_orphaned, delete_within};
+pub use delete::{delete, delete_orphaned, delete_unreadable, delete_within};
 pub use inside::InSandbox;
 use inside::starting_in;
 pub(crate) use janitor::Cleanups;
@@ -57,7 +59,7 @@ pub use share::{
     STOP_WITHIN, Shares, hand_over, keep_share, report_share, restart_share, start_share,
     stop_share,
 };
-pub use views::definition;
+pub use views::{definition, page_of_sandboxes};
 
 /// Maximum number of children in one request.
 pub const CHILDREN_MAX: usize = 100;

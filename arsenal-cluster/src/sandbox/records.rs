@@ -18,12 +18,37 @@ struct Record {
     sandbox: Sandbox,
     /// True if it was deleted. The voters may still learn of it from an earlier message, so they have to forget it.
     is_deleted: bool,
+    /// True while the request that creates it asks the voters. A second writer could make its answer untrue.
+    is_requested: bool,
+}
+
+/// Guard: the janitor leaves a new sandbox to its request until this is dropped.
+pub(super) struct Requested<'a> {
+    records: &'a Records,
+    id: SandboxId,
+}
+
+impl Drop for Requested<'_> {
+    fn drop(&mut self) {
+        if let Some(record) = self.records.records().get_mut(&self.id) {
+            record.is_requested = false;
+        }
+    }
 }
 
 impl Records {
-    pub(super) fn insert(&self, sandbox: Sandbox) {
+    pub(super) fn insert(&self, sandbox: Sandbox) -> Requested<'_> {
         let id = sandbox.id.clone();
-        self.records().insert(id, Record { sandbox, is_deleted: false });
+        self.records()
+            .insert(id.clone(), Record { sandbox, is_deleted: false, is_requested: true });
+        Requested { records: self, id }
+    }
+
+    /// Returns a sandbox that the janitor has to tell the voters.
+    pub(super) fn untold(&self) -> Option<Sandbox> {
+        let records = self.records();
+        let untold = records.values().find(|record| !record.is_deleted && !record.is_requested);
+        untold.map(|record| record.sandbox.clone())
     }
 
     /// Marks a sandbox as deleted.

@@ -2,7 +2,9 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use arsenal_actors::frame_budget::rows_that_fit;
 use arsenal_core::{
+    answer::{Cursor, Page},
     context::NodeContext,
     error::{Code, OperationError},
     membership::{Cluster as _, MembershipView, NodeStatus},
@@ -131,6 +133,12 @@ impl NodeRuntime {
     }
 }
 
+/// Returns the first page of these sandboxes: at most `limit`, and no more than can be sent to another node.
+pub fn page_of_sandboxes(rows: Vec<Sandbox>, limit: usize) -> Page<Sandbox> {
+    let limit = limit.min(rows_that_fit(&rows));
+    Page::take(rows, limit, |row| Cursor::new(row.id.to_string()))
+}
+
 /// Returns the definition from which another sandbox like this one can be created.
 ///
 /// # Errors
@@ -168,16 +176,19 @@ fn state(share: &Share, view: &MembershipView) -> ShareState {
 }
 
 impl Sandbox {
+    /// Describes the processes that have no node, if there are any.
+    pub(crate) fn unplaced(&self) -> Option<String> {
+        let missing = self.wanted().saturating_sub(self.planned());
+        (missing > 0).then(|| format!("no node fits {missing} of its processes"))
+    }
+
     /// Sets the state by that of the shares, unless somebody has decided on it.
     pub(super) fn judge(&mut self) {
         if matches!(self.state, SandboxState::Failed | SandboxState::Paused) {
             return;
         }
         let mut troubles: Vec<String> = self.shares.iter().filter_map(Share::trouble).collect();
-        let missing = self.wanted().saturating_sub(self.planned());
-        if missing > 0 {
-            troubles.push(format!("no node fits {missing} of its processes"));
-        }
+        troubles.extend(self.unplaced());
         if troubles.is_empty() {
             (self.state, self.reason) = (SandboxState::Running, None);
         } else {

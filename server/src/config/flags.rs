@@ -135,6 +135,11 @@ pub(crate) struct ServeFlags {
     #[arg(long, value_name = "PATH", value_delimiter = ',')]
     pub(crate) sandbox_program: Vec<String>,
 
+    /// Maximum number of actors that sandboxes, children and operations start on this node [default: one for each 32 KiB
+    /// of memory]
+    #[arg(long, value_name = "NUMBER")]
+    pub(crate) max_actors: Option<String>,
+
     /// Start a simulated cluster with 1 to 20 nodes, which answers the requests; the real cluster
     /// keeps running
     #[arg(long, value_name = "NUMBER")]

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, path::PathBuf};
 use super::{ConfigError, ServeFlags, voters::VOTERS};
 
 /// The settings that every source supports, by the name of their long flag.
-pub(super) const KEYS: [&str; 42] = [
+pub(super) const KEYS: [&str; 43] = [
     "name",
     "listen",
     "advertise",
@@ -18,6 +18,7 @@ pub(super) const KEYS: [&str; 42] = [
     "label",
     "allow-faults",
     "sandbox-program",
+    "max-actors",
     VOTERS,
     "simulate",
     "secret-file",
@@ -113,6 +114,7 @@ impl Layer {
             ("no-local-reads", flags.no_local_reads.then(|| String::from("true"))),
             ("http-connections", flags.http_connections),
             ("http-idle", flags.http_idle),
+            ("max-actors", flags.max_actors),
             ("http-cert", flags.http_cert),
             ("http-key", flags.http_key),
             ("probes", flags.probes),

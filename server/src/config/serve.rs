@@ -64,6 +64,8 @@ pub(crate) struct ServeConfig {
     pub(crate) allows_faults: bool,
     /// The programs that may run in sandboxes, besides this one, and folders with such programs.
     pub(crate) sandbox_programs: Vec<PathBuf>,
+    /// Maximum number of actors that are started through the node; `None` to derive it from the memory.
+    pub(crate) actors_max: Option<usize>,
     /// The configured voters; empty if not set.
     pub(crate) voters: BTreeSet<NodeName>,
     /// Number of nodes of the simulated cluster that is created and addressed at start; `None` for
@@ -122,6 +124,9 @@ impl ServeConfig {
             labels: settings.list("label", LABEL, label),
             allows_faults: switch(settings, "allow-faults"),
             sandbox_programs: settings.list("sandbox-program", PATH, path),
+            actors_max: settings.one("max-actors", "a number of actors, at least 1", |text| {
+                text.parse().ok().filter(|most| *most > 0)
+            }),
             voters: voters(settings),
             simulate: settings.one("simulate", "a number of nodes from 1 to 20", |text| {
                 text.parse().ok().filter(|count| (1..=NODES_MAX).contains(count))
@@ -166,6 +171,9 @@ impl ServeConfig {
         }
         if let Some(name) = &self.cluster_name {
             builder = builder.cluster_name(name.clone());
+        }
+        if let Some(most) = self.actors_max {
+            builder = builder.max_actors(most);
         }
         if let Some(zone) = &self.zone {
             builder = builder.zone(zone.clone());

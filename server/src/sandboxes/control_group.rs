@@ -5,6 +5,7 @@
 
 use std::{
     fs, io,
+    os::unix::fs::MetadataExt as _,
     path::{Path, PathBuf},
     process,
 };
@@ -80,7 +81,16 @@ fn delegated(tree: &Path, groups: &str) -> Option<PathBuf> {
         rustix::fs::getxattr(&group, *mark, &mut value)
             .is_ok_and(|length| length == 1 && value == *b"1")
     });
-    is_marked.then_some(group)
+    let owner = |group: &Path| fs::metadata(group).ok().map(|found| found.uid());
+    let user = rustix::process::geteuid().as_raw();
+    (is_marked || is_handed_over(user, owner(&group), group.parent().and_then(owner)))
+        .then_some(group)
+}
+
+/// True if a group was given to this user: systemd before 251 sets no mark, and only changes the owner. Groups further
+/// down, such as that of a terminal, belong to other programs of the user.
+fn is_handed_over(user: u32, owner: Option<u32>, owner_above: Option<u32>) -> bool {
+    user != 0 && owner == Some(user) && owner_above.is_some_and(|above| above != user)
 }
 
 #[cfg(test)]
@@ -102,6 +112,18 @@ mod tests {
         assert_eq!(read("arsenal-a/cpu.max"), "150000 100000");
         assert_eq!(read("arsenal-a/cgroup.procs"), "7");
         assert_eq!(read("arsenal-node/cgroup.procs"), process::id().to_string());
-        assert_eq!(delegated(tree.path(), "1:cpu:/\n0::/\n"), None, "not given to this process");
+        assert_eq!(
+            delegated(tree.path(), "1:cpu:/\n0::/arsenal-a\n"),
+            None,
+            "not given to this process"
+        );
+    }
+
+    #[test]
+    fn a_group_without_a_mark_is_used_if_it_was_given_to_this_user() {
+        assert!(is_handed_over(998, Some(998), Some(0)), "a service with `User=` and `Delegate=`");
+        assert!(!is_handed_over(998, Some(0), Some(0)), "without `Delegate=`");
+        assert!(!is_handed_over(1000, Some(1000), Some(1000)), "a terminal");
+        assert!(!is_handed_over(0, Some(0), Some(0)), "root owns all groups");
     }
 }

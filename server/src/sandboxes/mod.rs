@@ -126,6 +126,10 @@ impl Launcher {
         if group.is_none()
             && let Some(percent) = request.limits.cpu_percent
         {
+            tracing::warn!(
+                sandbox = %request.sandbox,
+                "no control group is delegated to this node: `cpu_percent` only limits the number of threads"
+            );
             // As many threads for its processes, and one for the node itself.
             command.env("TOKIO_WORKER_THREADS", (percent.div_ceil(100) + 1).to_string());
         }

@@ -27,6 +27,8 @@ mod real;
 #[cfg(test)]
 mod report;
 #[cfg(test)]
+mod sandboxes;
+#[cfg(test)]
 mod scene;
 #[cfg(test)]
 mod simulated;

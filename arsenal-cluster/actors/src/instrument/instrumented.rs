@@ -13,6 +13,7 @@ use super::{
     handled::handled,
     history::{End, History},
     panics,
+    quota::ActorQuota,
     record::{Flag, Record, Types},
     records,
     tasks::NotedTask,
@@ -103,7 +104,8 @@ impl<A: Actor> Actor for Instrumented<A> {
         arguments: A::Arguments,
     ) -> Result<A::State, ActorProcessingErr> {
         let types = Types::of::<A, A::Msg, A::State>();
-        let record = self.counted.begin(&myself, types);
+        let quota = self.counted.admit().await?;
+        let record = self.counted.begin(&myself, types, quota);
         watched(record, self.actor.pre_start(myself, arguments)).await
     }
 
@@ -164,10 +166,28 @@ impl<A: Actor> Actor for Instrumented<A> {
 }
 
 impl Counted {
+    /// Counts an actor that is about to start in its quota, and returns that, if it has one.
+    pub(super) async fn admit(&self) -> Result<Option<Arc<ActorQuota>>, ActorProcessingErr> {
+        let Some(quota) = ActorQuota::of_spawn(self.supervisor) else { return Ok(None) };
+        if !quota.try_admit() {
+            // Boxed, so that other spawns do not pay for the size of a timer.
+            Box::pin(quota.admit()).await?;
+        }
+        Ok(Some(quota))
+    }
+
     /// Returns the record of an actor that is starting; creates it if necessary.
-    pub(super) fn begin(&self, myself: &ActorCell, types: Types) -> &Record {
+    pub(super) fn begin(
+        &self,
+        myself: &ActorCell,
+        types: Types,
+        quota: Option<Arc<ActorQuota>>,
+    ) -> &Record {
         panics::note_panics();
         let record = self.record.get_or_init(|| records::begin(myself.get_id().pid(), types));
+        if let Some(quota) = quota {
+            record.quota.get_or_init(|| quota);
+        }
         if let Some(name) = myself.get_name() {
             record.set_name(&name);
         }
@@ -245,6 +265,9 @@ impl Drop for Counted {
         }
         if let Some(record) = self.record.get() {
             records::end(record.local);
+            if let Some(quota) = record.quota.get() {
+                quota.release();
+            }
             record.show_nothing();
             // Neither a regular end nor a failure was recorded, so the actor was killed.
             let end = record.end().unwrap_or(End::Killed);

@@ -34,7 +34,8 @@ impl<A: ThreadLocalActor<State: 'static>> ThreadLocalActor for InstrumentedLocal
         arguments: A::Arguments,
     ) -> Result<A::State, ActorProcessingErr> {
         let types = Types::of::<A, A::Msg, A::State>();
-        let record = self.counted.begin(&myself, types);
+        let quota = self.counted.admit().await?;
+        let record = self.counted.begin(&myself, types, quota);
         watched(record, self.actor.pre_start(myself, arguments)).await
     }
 

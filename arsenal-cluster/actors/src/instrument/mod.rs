@@ -23,6 +23,7 @@ mod local;
 mod node_scope;
 mod panics;
 mod parcel;
+mod quota;
 mod record;
 pub mod records;
 mod screen;
@@ -43,6 +44,7 @@ pub use self::{
     node_scope::{InNodeScope, NodeScope},
     panics::shortened,
     parcel::Arrival,
+    quota::ActorQuota,
     record::{Counts, Flag, Handling, Record, Types},
     screen::Screen,
     tasks::{TasksNoted, current_actor},

@@ -8,7 +8,7 @@ use std::{
 
 use arsenal_core::{context::NodeParts, process::ProcessName};
 use futures_util::{
-    StreamExt as _,
+    StreamExt as _, future,
     stream::{self, FuturesUnordered},
 };
 use ractor::ActorCell;
@@ -25,7 +25,7 @@ use super::{
 };
 use crate::{
     child_start::StartReason,
-    instrument::records,
+    instrument::{ActorQuota, records},
     node::NodeRuntime,
     process::{ProcessAddress, Rest, WholeTree, below},
     sandbox::{RestartRules, RestartStrategy, SandboxId, ShareReport},
@@ -89,6 +89,7 @@ pub(super) struct KeptShare {
     pub(super) parts: Arc<NodeParts>,
     pub(super) sandbox: SandboxId,
     pub(super) supervisor: ActorCell,
+    pub(super) quota: Arc<ActorQuota>,
     pub(super) ends: mpsc::UnboundedReceiver<End>,
     pub(super) orders: mpsc::Receiver<Order>,
     pub(super) wanted: watch::Receiver<Arc<Wanted>>,
@@ -124,12 +125,16 @@ impl Keeper {
 
     /// Does the work until the share ends.
     pub(super) async fn run(mut self) {
+        if self.share.runtime.start_marks().forbid(&self.share.sandbox) {
+            self.give_up(String::from("the node died while it started them")).await;
+        }
         self.follow().await;
         loop {
             let next = self.next_look();
             // Biased, so that a simulated world repeats.
             tokio::select! {
                 biased;
+                why = self.share.quota.refused(), if self.gave_up.is_none() => self.give_up(why).await,
                 Some((local, error)) = self.share.ends.recv() => self.ended(local, error).await,
                 Some(order) = self.share.orders.recv() => self.ordered(order).await,
                 changed = self.share.wanted.changed() => {
@@ -197,15 +202,19 @@ impl Keeper {
     /// Starts processes. Those that fail to start count as failed.
     async fn start(&mut self, keys: BTreeSet<ProcessKey>, reason: &StartReason) {
         let wanted = Arc::clone(&self.wanted);
-        let KeptShare { runtime, parts, sandbox, supervisor, .. } = &self.share;
+        let KeptShare { runtime, parts, sandbox, supervisor, quota, .. } = &self.share;
         let starter = Starter { runtime, parts, sandbox, wanted: &wanted };
         let (mut started, mut failed) = (Vec::new(), Vec::new());
         // Several at a time, so that one that hangs does not hold up the others.
-        let starting = stream::iter(keys).map(async |key| {
+        let is_marked = !keys.is_empty() && *reason == StartReason::Fresh;
+        let keys = stream::iter(keys).take_while(|_| future::ready(quota.refusal().is_none()));
+        let starting = keys.map(async |key| {
             let result = starter.start(supervisor, &key, reason).await;
             (key, result)
         });
-        let results: Vec<_> = starting.buffered(STARTED_IN_A_ROW_MAX).collect().await;
+        let results = starting.buffered(STARTED_IN_A_ROW_MAX).collect::<Vec<_>>();
+        let results =
+            if is_marked { runtime.marked(sandbox, results).await } else { results.await };
         for (key, result) in results {
             match result {
                 Ok(local) => started.push((key, local)),
@@ -214,6 +223,9 @@ impl Keeper {
         }
         for (key, local) in started {
             self.adopt(key, local);
+        }
+        if let Some(why) = self.share.quota.refusal() {
+            return self.give_up(why).await;
         }
         let Some((_, error)) = failed.first() else { return };
         let error = error.to_string();
@@ -349,6 +361,8 @@ impl Keeper {
                 self.budget.renew();
                 self.over.retain(|key, _| !keys.contains(key));
                 self.end(keys.iter().cloned().collect()).await;
+                self.share.quota.reopen();
+                self.share.runtime.start_marks().forget(|id| *id == self.share.sandbox);
                 self.start(keys, &StartReason::Fresh).await;
                 let is_paused = self.is_paused;
                 self.pause(is_paused);
@@ -356,6 +370,7 @@ impl Keeper {
                     // The others ended as well.
                     self.follow().await;
                 }
+                self.tell();
                 // The caller may have given up.
                 let _gone = answer.send(count);
             }
@@ -397,7 +412,9 @@ impl Keeper {
         let now = Instant::now();
         if let Some((_, keys)) = self.due.take_if(|(at, _)| *at <= now) {
             let mut missing = BTreeSet::new();
-            for key in keys {
+            // The sandbox may have shrunk meanwhile.
+            let wanted = Arc::clone(&self.wanted);
+            for key in keys.into_iter().filter(|key| wanted.child(key).is_some()) {
                 let name = key.name(&self.share.sandbox);
                 match name.and_then(|name| self.share.runtime.processes().names().find(&name)) {
                     Some(other) => self.adopt(key, other),

@@ -1,11 +1,15 @@
-//! The limits of a share on its actors, checked several times a second.
+//! The limits of a share on its actors, checked several times a second. Instrumented actors are also counted
+//! before they start.
 
 use std::{collections::BTreeMap, time::Duration};
 
 use ractor::ActorCell;
 use tokio::time::Instant;
 
-use crate::{instrument::records, sandbox::SandboxLimits};
+use crate::{
+    instrument::{ActorQuota, records},
+    sandbox::SandboxLimits,
+};
 
 /// The longest time for which actors wait because they have handled too many messages.
 const HELD_BACK_MAX: Duration = Duration::from_mins(1);
@@ -30,6 +34,15 @@ pub(super) enum Breach {
 }
 
 impl SandboxLimits {
+    /// Returns the quota of a share.
+    pub(super) fn quota(&self) -> ActorQuota {
+        let most = self.actors.and_then(|most| usize::try_from(most).ok()).unwrap_or(usize::MAX);
+        ActorQuota::new(
+            most,
+            format!("the sandbox would have more than {most} actors (`limits.actors`)"),
+        )
+    }
+
     /// True if the node has to look after them while the sandbox runs.
     pub(super) const fn is_watched(&self) -> bool {
         self.actors.is_some() || self.mailbox.is_some() || self.messages_per_second.is_some()

@@ -5,6 +5,7 @@ mod keeper;
 mod limits;
 mod processes;
 mod report;
+mod start_marks;
 mod starting;
 mod table;
 
@@ -23,6 +24,7 @@ use tokio::{
 pub(super) use self::{
     hosted::HostedShare,
     processes::Wanted,
+    start_marks::StartMarks,
     table::{KeeperHandle, Taken},
 };
 use self::{
@@ -81,7 +83,8 @@ pub async fn start_share(
     unfinished.supervisor = Some(supervisor.clone());
     let belongs_to = ProcessSandbox { id: sandbox.clone(), name: request.name.clone() };
     runtime.processes().set_sandbox(supervisor.get_id().pid(), belongs_to);
-    runtime.shares().fill(sandbox, supervisor.clone())?;
+    let quota = Arc::new(request.rules.limits.quota().within(Arc::clone(&runtime.actor_quota)));
+    runtime.shares().fill(sandbox, supervisor.clone(), Arc::clone(&quota))?;
     let wanted = Arc::new(Wanted::new(request.clone()));
     // The voters want it, whether all processes start or not: the keeper starts them.
     let is_agreed = wanted.revision() > 0;
@@ -98,6 +101,7 @@ pub async fn start_share(
         parts: Arc::clone(context.parts()),
         sandbox: sandbox.clone(),
         supervisor,
+        quota,
         ends,
         orders: ordered,
         wanted,

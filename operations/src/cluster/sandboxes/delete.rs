@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use arsenal_cluster::{
     node::RuntimeExt as _,
-    sandbox::{SandboxDeleted, delete_orphaned, delete_within},
+    sandbox::{SandboxDeleted, delete_orphaned, delete_unreadable, delete_within},
 };
 use arsenal_core::{
     error::Code,
@@ -35,9 +35,13 @@ pub async fn delete_sandbox(
     #[param(range(max = 25_000), default = 2_000)]
     stop_ms: u32,
 ) -> Result<SandboxDeleted, OperationError> {
+    let within = Duration::from_millis(stop_ms.into());
+    if let Some(deleted) = delete_unreadable(&context, &id, within).await? {
+        return Ok(deleted);
+    }
     let sandbox = parse_id(&context, &id)?;
     if context.runtime()?.sandbox(&sandbox).is_some() {
-        return delete_within(&context, &sandbox, Duration::from_millis(stop_ms.into())).await;
+        return delete_within(&context, &sandbox, within).await;
     }
     // The voters may not know it yet.
     let arguments = json!({ "node": sandbox.owner(), "sandbox": sandbox, "stop_ms": stop_ms });

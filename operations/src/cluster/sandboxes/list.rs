@@ -2,7 +2,7 @@
 
 use arsenal_cluster::{
     node::RuntimeExt as _,
-    sandbox::{Sandbox, SandboxId, SandboxState},
+    sandbox::{Sandbox, SandboxId, SandboxState, page_of_sandboxes},
 };
 use arsenal_core::prelude::*;
 
@@ -38,5 +38,5 @@ pub async fn list_sandboxes(
     };
     let runtime = context.runtime()?;
     let rows = runtime.sandboxes_where(after.as_ref(), limit.saturating_add(1), is_wanted);
-    Ok(Page::take(rows, limit, |row| Cursor::new(row.id.to_string())))
+    Ok(page_of_sandboxes(rows, limit))
 }

@@ -7,7 +7,8 @@ use super::parse_id;
 
 /// Restarts processes of a sandbox: all, or those on one node, of one blueprint, or with one name.
 ///
-/// A sandbox that has failed starts again as a whole, on the nodes that are there.
+/// A sandbox that has failed starts again as a whole, on the nodes that are there. Processes whose node is not in the
+/// cluster start on other nodes.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes/{id}/restart",

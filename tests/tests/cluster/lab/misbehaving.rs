@@ -75,9 +75,10 @@ fn failed_processes_are_restarted_as_asked() {
 fn limits_hold() {
     let cluster = Cluster::start_all_with(2, &["--allow-faults"]);
     let a = cluster.node("a");
-    let many = create(a, 9, &json!({ "nodes": ["a"], "limits": { "actors": 5 } }));
+    let many =
+        create(a, 9, &json!({ "nodes": ["a"], "limits": { "actors": 5 }, "best_effort": true }));
     let many = until_state(a, &many, "degraded");
-    assert!(many["reason"].as_str().unwrap().contains("it had 9 actors, more than 5"), "{many}");
+    assert!(many["reason"].as_str().unwrap().contains("more than 5 actors"), "{many}");
     until_counters(a, &[]);
 
     let slow = create(a, 1, &json!({ "nodes": ["a"], "limits": { "messages_per_second": 20 } }));

@@ -11,7 +11,7 @@ use std::{
     any::TypeId,
     fmt,
     sync::{
-        OnceLock,
+        Arc, OnceLock,
         atomic::{
             AtomicBool, AtomicU8, AtomicU16, AtomicU32, AtomicU64,
             Ordering::{Relaxed, Release},
@@ -23,7 +23,8 @@ use std::{
 pub use self::reading::{Counts, Handling};
 use super::{
     all_handlers, clock, control::Control, histogram::Histogram, history::End,
-    node_scope::NodeScope, parcel::Arrival, screen::Screen, send_times::SendTimes,
+    node_scope::NodeScope, parcel::Arrival, quota::ActorQuota, screen::Screen,
+    send_times::SendTimes,
 };
 use crate::message::{MessageSpec, StateSpec, message_spec, state_spec};
 
@@ -57,6 +58,8 @@ pub struct Record {
     end: OnceLock<Box<End>>,
     control: OnceLock<Box<Control>>,
     pub(super) screen: OnceLock<Box<dyn Screen>>,
+    /// The quota that the actor counts in.
+    pub(super) quota: OnceLock<Arc<ActorQuota>>,
     own: Own,
     senders: Senders,
 }
@@ -175,6 +178,7 @@ impl Record {
             end: OnceLock::new(),
             control: OnceLock::new(),
             screen: OnceLock::new(),
+            quota: OnceLock::new(),
             own,
             senders: Senders::default(),
         }

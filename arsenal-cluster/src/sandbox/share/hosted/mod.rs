@@ -378,6 +378,11 @@ impl HostedShare {
         if self.node().is_some() { 0 } else { self.wanted.borrow().count() }
     }
 
+    /// Returns the reason for which the process is not started again.
+    pub(super) fn gave_up(&self) -> Option<String> {
+        self.life.borrow().gave_up.clone().filter(|_| self.missing() > 0)
+    }
+
     pub(super) fn has_followed(&self, revision: u64) -> bool {
         self.wanted.borrow().revision() >= revision
     }

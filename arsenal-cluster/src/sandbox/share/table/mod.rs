@@ -9,7 +9,7 @@ use std::{
 };
 
 use arsenal_core::{error::OperationError, locks::IgnorePoison as _, name::NodeName};
-use ractor::ActorCell;
+use ractor::{ActorCell, ActorStatus};
 use tokio::{
     sync::{mpsc, watch},
     task::JoinSet,
@@ -18,7 +18,7 @@ use tokio::{
 
 use super::{Wanted, hosted::HostedShare, keeper::Order};
 use crate::{
-    instrument::TasksNoted,
+    instrument::{ActorQuota, TasksNoted},
     sandbox::{
         SandboxId, ShareReport, ShareRequest,
         runs::{AppliedFault, Run},
@@ -45,6 +45,8 @@ struct Table {
     shares: BTreeMap<SandboxId, Share>,
     /// Ended shares, in the order of their end.
     ended: VecDeque<(SandboxId, Instant)>,
+    /// The supervisors of ended shares, until their processes have given up their names.
+    stopping: BTreeMap<SandboxId, ActorCell>,
     /// Processes of ended shares that did not end with them.
     lingering: BTreeMap<SandboxId, Vec<ActorCell>>,
     /// Shares that were ended here while their owner could not be reached. The owner may still be
@@ -65,6 +67,11 @@ struct Share {
     owner_generation: u64,
     /// The supervisor of all its processes; `None` until it has started, and if they run in a process of their own.
     supervisor: Option<ActorCell>,
+    /// The limit on its actors; set with the supervisor.
+    quota: Option<Arc<ActorQuota>>,
+    /// The name of the sandbox, for people.
+    name: Option<String>,
+    reserved_at: Instant,
     /// `None` until the share runs.
     keeper: Option<KeeperHandle>,
     /// `None` unless its processes run in an operating system process of their own.
@@ -140,11 +147,20 @@ impl Shares {
         if !is_agreed && table.ended.iter().any(|(ended, _)| ended == id) {
             return Err(was_ended(id));
         }
+        if table.stopping.contains_key(id) {
+            return Err(OperationError::conflict(format!(
+                "an earlier share of `{id}` is still ending"
+            )));
+        }
+        table.given_up.remove(id);
         let owner_generation = *owner_generation;
         let (supervisor, keeper, host, tasks) = (None, None, None, TasksNoted::default());
         let share = Share {
             owner_generation,
             supervisor,
+            quota: None,
+            name: request.name.clone(),
+            reserved_at: now,
             keeper,
             host,
             is_agreed,
@@ -177,9 +193,35 @@ impl Shares {
         true
     }
 
-    /// True if this node has a share of a sandbox that the voters knew at some time.
-    pub(in crate::sandbox) fn is_agreed(&self, id: &SandboxId) -> bool {
-        self.table().shares.get(id).is_some_and(|share| share.is_agreed)
+    /// True if this node has a share of a sandbox.
+    pub(in crate::sandbox) fn contains(&self, id: &SandboxId) -> bool {
+        self.table().shares.contains_key(id)
+    }
+
+    /// Returns the time since the start of a share.
+    pub(in crate::sandbox) fn age(&self, id: &SandboxId) -> Option<Duration> {
+        Some(self.table().shares.get(id)?.reserved_at.elapsed())
+    }
+
+    /// Returns the limit on the actors of a share.
+    pub(crate) fn quota(&self, id: &SandboxId) -> Option<Arc<ActorQuota>> {
+        self.table().shares.get(id)?.quota.clone()
+    }
+
+    /// Returns the shares that wait for a restart, each with the name of its sandbox and the reason.
+    pub(crate) fn stopped(&self) -> Vec<(SandboxId, Option<String>, String)> {
+        let table = self.table();
+        let stopped = table.shares.iter().filter_map(|(id, share)| {
+            let why = match &share.keeper {
+                Some(keeper) => {
+                    let report = &keeper.reports.borrow().1;
+                    report.gave_up.clone().filter(|_| report.missing() > 0)
+                }
+                None => share.host.as_ref()?.gave_up(),
+            };
+            Some((id.clone(), share.name.clone(), why?))
+        });
+        stopped.collect()
     }
 
     /// Returns the shares of sandboxes that the voters knew at some time.
@@ -274,15 +316,20 @@ impl Shares {
         }
     }
 
-    /// Sets the supervisor of a reserved share.
+    /// Sets the supervisor and the quota of a reserved share.
     ///
     /// # Errors
     ///
     /// `conflict` if the share was ended in the meantime.
-    pub(super) fn fill(&self, id: &SandboxId, supervisor: ActorCell) -> Result<(), OperationError> {
+    pub(super) fn fill(
+        &self,
+        id: &SandboxId,
+        supervisor: ActorCell,
+        quota: Arc<ActorQuota>,
+    ) -> Result<(), OperationError> {
         let mut table = self.table();
         let share = table.shares.get_mut(id).ok_or_else(|| was_ended(id))?;
-        share.supervisor = Some(supervisor);
+        (share.supervisor, share.quota) = (Some(supervisor), Some(quota));
         Ok(())
     }
 
@@ -300,7 +347,10 @@ impl Shares {
             Some(Share { host: Some(host), .. }) => Taken::Hosted(host),
             Some(Share { supervisor: None, .. }) => Taken::Reserved,
             // Its keeper ends here, so that it starts nothing meanwhile.
-            Some(Share { supervisor: Some(supervisor), .. }) => Taken::Running(supervisor),
+            Some(Share { supervisor: Some(supervisor), .. }) => {
+                table.stopping.insert(id.clone(), supervisor.clone());
+                Taken::Running(supervisor)
+            }
         }
     }
 
@@ -393,6 +443,8 @@ impl Table {
         while self.ended.front().is_some_and(|(_, at)| is_old(*at)) {
             self.ended.pop_front();
         }
+        let is_recent = |id: &SandboxId| self.ended.iter().rev().any(|(ended, _)| ended == id);
+        self.stopping.retain(|id, cell| cell.get_status() < ActorStatus::Stopped && is_recent(id));
     }
 }
 

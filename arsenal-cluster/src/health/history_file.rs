@@ -1,0 +1,164 @@
+//! The file of the history, through failures of its disk. All functions block.
+
+use std::{
+    collections::BTreeMap,
+    fs, io,
+    path::{Path, PathBuf},
+};
+
+use arsenal_health::{history::Summary, store::Store};
+
+/// The file in the folder of the node, and its name after it was found damaged.
+const FILE: &str = "history.redb";
+const DAMAGED: &str = "history.redb.damaged";
+
+/// Maximum number of summaries of each kind that wait for the disk: an hour of those of ten seconds.
+const UNWRITTEN_MAX: usize = 360;
+
+/// The file, and the changes that it has not taken yet.
+#[derive(Debug)]
+pub(super) struct HistoryFile {
+    path: PathBuf,
+    /// `None` after an error: redb refuses everything until the file is opened again.
+    store: Option<Store>,
+    tens: Vec<Summary>,
+    minutes: Vec<Summary>,
+    notes: BTreeMap<&'static str, String>,
+    /// The description of damage that was found, until the caller takes it.
+    pub(super) damage: Option<String>,
+}
+
+impl HistoryFile {
+    pub(super) fn new(folder: &Path) -> Self {
+        let (tens, minutes, notes) = Default::default();
+        Self { path: folder.join(FILE), store: None, tens, minutes, notes, damage: None }
+    }
+
+    /// Reads the summaries of ten seconds, and those of a minute.
+    pub(super) fn read(&mut self, now: u32) -> io::Result<(Vec<Summary>, Vec<Summary>)> {
+        self.with_store(|store, _| store.read(now))
+    }
+
+    /// Returns a text that was stored under a name, if the file is open.
+    pub(super) fn note(&self, name: &str) -> Option<String> {
+        self.notes.get(name).cloned().or_else(|| self.store.as_ref()?.note(name).ok()?)
+    }
+
+    /// Stores a text under a name; after an error, with the next write.
+    pub(super) fn set_note(&mut self, name: &'static str, text: String) -> io::Result<()> {
+        self.notes.insert(name, text);
+        self.write_notes()
+    }
+
+    /// Adds summaries; after an error, with the next write.
+    pub(super) fn write(&mut self, tens: Vec<Summary>, minutes: Vec<Summary>) -> io::Result<()> {
+        for (waiting, new) in [(&mut self.tens, tens), (&mut self.minutes, minutes)] {
+            waiting.extend(new);
+            waiting.drain(..waiting.len().saturating_sub(UNWRITTEN_MAX));
+        }
+        self.with_store(|store, file| store.write(&file.tens, &file.minutes))?;
+        self.tens.clear();
+        self.minutes.clear();
+        self.write_notes()
+    }
+
+    fn write_notes(&mut self) -> io::Result<()> {
+        self.with_store(|store, file| {
+            file.notes.iter().try_for_each(|(name, text)| store.set_note(name, text))
+        })?;
+        self.notes.clear();
+        Ok(())
+    }
+
+    /// Opens the file if necessary, and closes it if the work fails.
+    fn with_store<T>(
+        &mut self,
+        work: impl FnOnce(&Store, &Self) -> io::Result<T>,
+    ) -> io::Result<T> {
+        let store = self.store.take().map_or_else(|| self.open(), Ok)?;
+        let done = work(&store, self)?;
+        self.store = Some(store);
+        Ok(done)
+    }
+
+    fn open(&mut self) -> io::Result<Store> {
+        match Store::open(&self.path) {
+            Err(error) if error.kind() == io::ErrorKind::InvalidData => {
+                fs::rename(&self.path, self.path.with_file_name(DAMAGED))
+                    .map_err(|why| io::Error::other(format!("{error}; cannot move it: {why}")))?;
+                self.damage = Some(format!(
+                    "a damaged history was moved to `{DAMAGED}`, and a new one was begun: {error}"
+                ));
+                Store::open(&self.path)
+            }
+            opened => opened,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NOW: u32 = 2_000_000_000;
+
+    fn summary(at: u32) -> Vec<Summary> {
+        vec![Summary { at, ..Summary::default() }]
+    }
+
+    fn stored(folder: &Path) -> (Vec<u32>, Option<String>) {
+        let mut file = HistoryFile::new(folder);
+        let (tens, _) = file.read(NOW).unwrap();
+        (tens.iter().map(|ten| NOW - ten.at).collect(), file.note("alerts"))
+    }
+
+    #[test]
+    fn the_file_is_opened_again_after_an_error_and_gets_what_it_missed() {
+        let top = tempfile::tempdir().unwrap();
+        let (folder, away) = (top.path().join("node"), top.path().join("away"));
+        fs::create_dir(&folder).unwrap();
+        let mut file = HistoryFile::new(&folder);
+        file.write(summary(NOW - 30), Vec::new()).unwrap();
+        file.with_store(|_, _| Err::<(), _>(io::ErrorKind::StorageFull.into())).unwrap_err();
+        // The old handle would go on writing to the moved file.
+        fs::rename(&folder, &away).unwrap();
+        file.write(summary(NOW - 20), Vec::new()).unwrap_err();
+        file.set_note("alerts", String::from("[]")).unwrap_err();
+        fs::rename(&away, &folder).unwrap();
+        file.write(summary(NOW - 10), Vec::new()).unwrap();
+        assert_eq!(file.damage, None);
+        drop(file);
+        assert_eq!(stored(&folder), (vec![30, 20, 10], Some(String::from("[]"))));
+    }
+
+    #[test]
+    fn a_damaged_file_is_put_aside() {
+        const TEXT: &[u8] = b"a text to find";
+        let changed = |bytes: &mut Vec<u8>| {
+            let at = bytes.windows(TEXT.len()).position(|window| window == TEXT).unwrap();
+            bytes[at] = b'A';
+        };
+        let damages: [fn(&mut Vec<u8>); 5] = [
+            changed,
+            |bytes| bytes.truncate(bytes.len() / 2),
+            |bytes| bytes.truncate(100),
+            |bytes| bytes[4096..].fill(0xff),
+            |bytes| *bytes = b"a letter".to_vec(),
+        ];
+        for (number, damage) in damages.into_iter().enumerate() {
+            let folder = tempfile::tempdir().unwrap();
+            let (folder, path) = (folder.path(), folder.path().join(FILE));
+            let text = String::from_utf8(TEXT.to_vec()).unwrap();
+            HistoryFile::new(folder).set_note("alerts", text).unwrap();
+            let mut bytes = fs::read(&path).unwrap();
+            damage(&mut bytes);
+            fs::write(&path, bytes).unwrap();
+            let mut file = HistoryFile::new(folder);
+            file.write(summary(NOW - 10), Vec::new())
+                .unwrap_or_else(|error| panic!("{number}: {error}"));
+            assert!(file.damage.is_some() && folder.join(DAMAGED).exists(), "{number}");
+            drop(file);
+            assert_eq!(stored(folder), (vec![10], None), "{number}");
+        }
+    }
+}
