@@ -98,7 +98,8 @@ pub fn operation(attribute: TokenStream, item: TokenStream) -> TokenStream {
 /// `#[serde(…)]` must then name the fields as `#[param(name = …)]` does.
 ///
 /// `#[param(crate = path)]` on the struct sets the path of core, if it is renamed.
-#[proc_macro_derive(Parameters, attributes(param, serde))]
+/// `#[schemars(extend("x-key" = value))]` on the struct adds a keyword to its schema.
+#[proc_macro_derive(Parameters, attributes(param, serde, schemars))]
 pub fn parameters(item: TokenStream) -> TokenStream {
     parameters::expand(item.into()).into()
 }

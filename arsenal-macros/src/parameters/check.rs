@@ -7,7 +7,7 @@ use syn::{
     parse::Parser as _, spanned::Spanned as _,
 };
 
-use super::{Struct, serde_attributes};
+use super::{Struct, schema_attributes, serde_attributes};
 use crate::{
     docs,
     errors::Errors,
@@ -32,7 +32,8 @@ pub(super) fn check(input: DeriveInput, errors: &mut Errors) -> Option<Struct> {
     parameter::check_names(&parameters, errors);
     parameter::check_rules(&parameters, errors);
     let description = docs::text(&attrs);
-    Some(Struct { ident, visibility: vis, core, description, parameters })
+    let extensions = schema_attributes::extensions(&attrs, errors);
+    Some(Struct { ident, visibility: vis, core, description, extensions, parameters })
 }
 
 fn named_fields(data: Data, ident: &Ident, errors: &mut Errors) -> Option<FieldsNamed> {
@@ -66,6 +67,7 @@ fn parameter(field: Field, subject: &Ident, errors: &mut Errors) -> Option<Param
         *value = errors.keep(syn::parse2(named(subject, value.to_token_stream())))?;
     }
     let name = parameter::wire_name(&ident, &param);
+    schema_attributes::refuse(&attrs, errors);
     serde_attributes::check_field(&attrs, &name, &param, errors);
     let description = docs::text(&attrs);
     Some(Parameter { ident, ty, name, place: Place::Body, description, param })

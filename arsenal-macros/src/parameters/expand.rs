@@ -8,11 +8,19 @@ use super::Struct;
 use crate::parameter_tokens::{marker_items, nested, own, rows, slots_in};
 
 pub(super) fn expand(subject: &Struct) -> TokenStream {
-    let Struct { ident, core, description, parameters, .. } = subject;
+    let Struct { ident, core, description, extensions, parameters, .. } = subject;
     let core = core.as_ref().map_or_else(|| quote!(::arsenal_core), |core| quote!(#core));
     let name = ident.unraw().to_string();
     let markers = parameters.iter().map(marker_items);
     let (rows, slots) = (rows(parameters), slots(subject, &core));
+    let schema = quote!(__arsenal::object_schema::<Self>(generator, #description));
+    let schema = extensions.iter().fold(schema, |schema, (key, value)| {
+        quote!({
+            let mut schema = #schema;
+            schema.insert(#key.into(), __arsenal::Value::from(#value));
+            schema
+        })
+    });
     quote! {
         #[automatically_derived]
         const _: () = {
@@ -42,7 +50,7 @@ pub(super) fn expand(subject: &Struct) -> TokenStream {
                     __arsenal::Cow::Borrowed(::core::concat!(::core::module_path!(), "::", #name))
                 }
                 fn json_schema(generator: &mut __arsenal::SchemaGenerator) -> __arsenal::Schema {
-                    __arsenal::object_schema::<Self>(generator, #description)
+                    #schema
                 }
             }
             impl __arsenal::Inspect for #ident {

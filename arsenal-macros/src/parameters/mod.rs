@@ -3,10 +3,11 @@
 
 mod check;
 mod expand;
+mod schema_attributes;
 mod serde_attributes;
 
 use proc_macro2::TokenStream;
-use syn::{DeriveInput, Ident, Path, Visibility};
+use syn::{DeriveInput, Expr, Ident, LitStr, Path, Visibility};
 
 use crate::{errors::Errors, parameter::Parameter};
 
@@ -16,6 +17,8 @@ struct Struct {
     visibility: Visibility,
     core: Option<Path>,
     description: String,
+    /// Further keywords of the schema, with their values.
+    extensions: Vec<(LitStr, Expr)>,
     parameters: Vec<Parameter>,
 }
 
