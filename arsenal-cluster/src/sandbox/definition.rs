@@ -15,6 +15,7 @@ pub const TIME_TO_LIVE_MAX: u32 = 30 * 24 * 60 * 60;
 /// The definition of a sandbox. `sandbox.export` returns it, and `sandbox.create` takes it.
 // Also a file of users: fields are only ever added, each with a default.
 #[derive(Clone, Debug, Serialize, Parameters)]
+#[schemars(extend("x-arsenal-document" = true))]
 pub struct SandboxDefinition {
     /// The name of the sandbox, as text for users. It need not be unique.
     #[param(length(min = 1, max = 64), pattern = r"^[^\x00-\x1f\x7f-\x9f]+$", example = "try")]

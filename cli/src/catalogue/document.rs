@@ -35,6 +35,9 @@ fn operation(
     let mut parameters: Vec<Parameter> =
         given.filter_map(|given| parameter(given, definitions)).collect();
     parameters.extend(body(object.get("requestBody"), definitions));
+    let responses = object.get("responses").and_then(Value::as_object).into_iter().flatten();
+    let mut answers =
+        responses.filter_map(|(_, it)| it.pointer("/content/application~1json/schema"));
     let details = Details {
         description: text("description"),
         method: method.to_ascii_uppercase(),
@@ -44,6 +47,7 @@ fn operation(
         is_stream: is("x-arsenal-stream"),
         is_idempotent: is("x-arsenal-idempotent"),
         is_deprecated: is("deprecated"),
+        is_document: answers.any(|answer| schema::is_document(answer, definitions)),
         parameters: with_flags(parameters),
     };
     Some(Operation::served(name, text("summary"), details))

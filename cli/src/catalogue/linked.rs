@@ -2,7 +2,7 @@
 
 use arsenal_core::{
     duration::milliseconds,
-    openapi::input_schema,
+    openapi::{input_schema, output_schema},
     spec::{Location, OperationSpec},
 };
 use serde_json::{Map, Value};
@@ -47,6 +47,13 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
         is_stream: spec.is_stream(),
         is_idempotent: spec.is_idempotent,
         is_deprecated: spec.is_deprecated,
+        is_document: is_document(spec),
         parameters: with_flags(parameters.collect()),
     }
+}
+
+/// Returns true if the answer of the operation is a document.
+pub(super) fn is_document(spec: &'static OperationSpec) -> bool {
+    let (output, none) = (Value::Object(output_schema(spec)), Map::new());
+    schema::is_document(&output, output.get("$defs").and_then(Value::as_object).unwrap_or(&none))
 }

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use arsenal_core::{effect::Effect, spec::OperationSpec};
+use arsenal_core::{effect::Effect, registry::Registry, spec::OperationSpec};
 use serde::{Deserialize, Serialize};
 
 use super::{kind::Kind, linked};
@@ -29,6 +29,7 @@ enum Source {
 
 /// Everything about an operation but its name and summary.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "independent properties")]
 pub(crate) struct Details {
     /// The rest of the description.
     pub description: String,
@@ -46,6 +47,9 @@ pub(crate) struct Details {
     pub is_idempotent: bool,
     /// True if clients should stop using the operation.
     pub is_deprecated: bool,
+    /// True if the answer is a document, which is saved and read back.
+    #[serde(default)]
+    pub is_document: bool,
     /// The parameters.
     pub parameters: Vec<Parameter>,
 }
@@ -71,6 +75,9 @@ pub(crate) struct Parameter {
     pub values: Option<String>,
     /// The media type of a body that is not JSON.
     pub media_type: Option<String>,
+    /// The fields that identify an item of a list that may be sent in batches; empty for other parameters.
+    #[serde(default)]
+    pub batch_key: Vec<String>,
 }
 
 /// The part of a request that contains a value.
@@ -133,6 +140,13 @@ impl Operation {
         }
     }
 
+    /// Returns true if the answer is a document. A server of an earlier release does not say so, but this program
+    /// may have the same operation.
+    pub(crate) fn answers_with_document(&self) -> bool {
+        let mut same = Registry::linked().filter(|spec| spec.name == self.name);
+        self.details().is_document || same.any(linked::is_document)
+    }
+
     /// Returns the part of the name before the dot.
     pub(crate) fn tag(&self) -> &str {
         self.name.split_once('.').map_or("", |(tag, _)| tag)
@@ -154,6 +168,11 @@ impl Details {
     pub(crate) fn has_body(&self) -> bool {
         let in_body = [Place::Field, Place::Body, Place::Raw];
         self.parameters.iter().any(|parameter| in_body.contains(&parameter.place))
+    }
+
+    /// Returns the list in the body that may be sent in batches.
+    pub(crate) fn batched(&self) -> Option<&Parameter> {
+        self.parameters.iter().find(|it| it.place == Place::Field && !it.batch_key.is_empty())
     }
 
     /// Returns the parameter with this name.

@@ -1,5 +1,6 @@
 //! Parameters from their schemas.
 
+use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
 use super::{
@@ -10,6 +11,12 @@ use super::{
 /// The extension that names the operation which lists the values.
 const VALUES: &str = "x-arsenal-values";
 
+/// The extension of a type whose values are saved as files.
+const DOCUMENT: &str = "x-arsenal-document";
+
+/// The extension of a type whose lists may be sent in batches. It names the fields that identify an item.
+const BATCH_KEY: &str = "x-arsenal-batch-key";
+
 /// The name of a body that is no object with known fields.
 const BODY: &str = "body";
 
@@ -18,8 +25,11 @@ pub(super) fn parameter(name: &str, schema: &Value, definitions: &Map<String, Va
     let text =
         |of: &Value, keyword: &str| of.get(keyword).and_then(Value::as_str).map(str::to_owned);
     let values = schema.get("items").and_then(|items| text(items, VALUES));
+    let item = schema.get("items").and_then(|items| resolved(items, definitions));
+    let batch_key = item.and_then(|item| Vec::deserialize(item.get(BATCH_KEY)?).ok());
     Parameter {
         name: name.to_owned(),
+        batch_key: batch_key.unwrap_or_default(),
         description: text(schema, "description").unwrap_or_default(),
         kind: Kind::of(schema, definitions),
         default: schema.get("default").filter(|default| !default.is_null()).map(plain),
@@ -51,6 +61,11 @@ pub(super) fn of_body(
             ..parameter(name, schema, definitions)
         })
         .collect()
+}
+
+/// Returns true if the schema of an answer declares a document.
+pub(super) fn is_document(schema: &Value, definitions: &Map<String, Value>) -> bool {
+    resolved(schema, definitions).and_then(|keywords| keywords.get(DOCUMENT)) == Some(&true.into())
 }
 
 /// Returns a default as it would be typed.

@@ -3,6 +3,7 @@
 use std::{
     fs,
     io::{self, Read as _},
+    iter,
     path::Path,
 };
 
@@ -23,7 +24,10 @@ const STANDARD_INPUT: &str = "-";
 /// The media type of a body whose operation accepts any.
 const BYTES: &str = "application/octet-stream";
 
-/// Returns the request for an operation.
+/// The depth to which `serde_json` reads nested values.
+const JSON_DEPTH_MAX: usize = 128;
+
+/// Returns the request for an operation, and the JSON body that it still needs.
 ///
 /// # Errors
 ///
@@ -32,7 +36,7 @@ pub(super) fn request(
     details: &Details,
     matches: &ArgMatches,
     flags: &RequestFlags,
-) -> Result<Request, Failure> {
+) -> Result<(Request, Option<Value>), Failure> {
     let method = Method::from_bytes(details.method.as_bytes())
         .map_err(|error| Failure::failed(format!("{}: {error}", details.method)))?;
     let mut request = Request::new(method, &details.path);
@@ -63,16 +67,13 @@ pub(super) fn request(
             Place::Raw => request,
         };
     }
-    let request = with_body(request, details, flags, fields, whole)?;
+    let (request, body) = with_body(request, details, flags, fields, whole)?;
     let request = if flags.dry_run { request.dry_run() } else { request };
     let request = match &flags.idempotency_key {
         Some(key) => request.header("Idempotency-Key", key),
         None => request,
     };
-    Ok(match flags.timeout {
-        Some(timeout) => request.timeout(timeout),
-        None => request,
-    })
+    Ok((flags.timeout.into_iter().fold(request, Request::timeout), body))
 }
 
 /// Refuses a text that begins like an object or a list, but is none.
@@ -106,13 +107,13 @@ fn with_body(
     flags: &RequestFlags,
     fields: Map<String, Value>,
     whole: Option<Value>,
-) -> Result<Request, Failure> {
+) -> Result<(Request, Option<Value>), Failure> {
     let at = |place: Place| details.parameters.iter().find(|parameter| parameter.place == place);
     if let Some(raw) = at(Place::Raw) {
-        let Some(file) = &flags.file else { return Ok(request) };
-        return Ok(request.raw(raw.media_type.as_deref().unwrap_or(BYTES), read(file)?));
+        let Some(file) = &flags.file else { return Ok((request, None)) };
+        return Ok((request.raw(raw.media_type.as_deref().unwrap_or(BYTES), read(file)?), None));
     }
-    let given = flags.file.as_deref().map(document).transpose()?;
+    let given = flags.file.as_deref().map(|file| document(file, details.batched())).transpose()?;
     let body = match (given, whole) {
         (Some(_), Some(_)) => {
             return Err(Failure::usage("give the body as a flag or as a file, not as both"));
@@ -129,7 +130,7 @@ fn with_body(
         (None, Some(whole)) => Some(whole),
         (None, None) => at(Place::Field).map(|_| Value::Object(fields)),
     };
-    Ok(body.into_iter().fold(request, Request::json))
+    Ok((request, body))
 }
 
 fn read(file: &Path) -> Result<Vec<u8>, Failure> {
@@ -142,8 +143,9 @@ fn read(file: &Path) -> Result<Vec<u8>, Failure> {
     bytes.map_err(|error| Failure::usage(format!("cannot read {}: {error}", file.display())))
 }
 
-/// Reads a file as JSON, YAML or TOML. The content decides, unless the name says TOML.
-fn document(file: &Path) -> Result<Value, Failure> {
+/// Reads a file as JSON, YAML or TOML. The content decides, unless the name says TOML. The items of a list
+/// that is sent in batches may also come alone.
+fn document(file: &Path, list: Option<&Parameter>) -> Result<Value, Failure> {
     let bytes = read(file)?;
     let refused = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
     let text = plain_text(&bytes).map_err(|error| refused(error.to_string()))?;
@@ -151,6 +153,13 @@ fn document(file: &Path) -> Result<Value, Failure> {
     if is_toml {
         let value = toml::from_str::<toml::Value>(&text);
         return value.map(json).map_err(|error| refused(error.to_string()));
+    }
+    // A command that failed leaves such a file behind.
+    if text.trim().is_empty() {
+        return Err(refused(String::from("the file is empty")));
+    }
+    if let Some(items) = list.and_then(|list| items(&text, list)) {
+        return items.map_err(|error| refused(error.to_string()));
     }
     if text.trim_start().starts_with(['{', '[']) {
         // YAML reads JSON, too, but the messages about JSON are better.
@@ -164,6 +173,7 @@ fn document(file: &Path) -> Result<Value, Failure> {
     let options = serde_saphyr::options! {
         strict_booleans: true,
         leading_zero_numbers_as_strings: true,
+        budget: Some(yaml_budget(text.len())),
     };
     match serde_saphyr::from_str_with_options::<Value>(&text, options) {
         Ok(value) if !value.is_string() => Ok(value),
@@ -174,6 +184,32 @@ fn document(file: &Path) -> Result<Value, Failure> {
             (Err(_), Err(error)) => Err(refused(first_line(&error.to_string()))),
         },
     }
+}
+
+/// Reads JSON Lines or a JSON array as the items of a list. Returns `None` if the text does not begin with either.
+fn items(text: &str, list: &Parameter) -> Option<serde_json::Result<Value>> {
+    let mut values = serde_json::Deserializer::from_str(text).into_iter::<Value>().peekable();
+    let first = values.next()?.ok()?;
+    let items = if first.is_array() && values.peek().is_none() {
+        Ok(first)
+    } else if list.batch_key.iter().any(|field| first.get(field).is_some())
+        && first.get(&list.name).is_none()
+    {
+        iter::once(Ok(first)).chain(values).collect()
+    } else {
+        return None;
+    };
+    Some(items.map(|items| Map::from_iter([(list.name.clone(), items)]).into()))
+}
+
+/// Returns limits that grow with the file, so that a large backup fits. Those on aliases stay.
+fn yaml_budget(bytes: usize) -> serde_saphyr::Budget {
+    let mut budget = serde_saphyr::Budget::default();
+    budget.max_nodes += bytes;
+    budget.max_events += bytes;
+    budget.max_total_scalar_bytes += bytes;
+    budget.max_depth = JSON_DEPTH_MAX;
+    budget
 }
 
 /// Returns the beginning of a message, without the advice for programmers behind it.
@@ -207,6 +243,30 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_items_of_a_list_can_come_alone_and_in_any_number() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("list");
+        let (name, batch_key) = (String::from("rows"), vec![String::from("id")]);
+        let list = Parameter { name, batch_key, ..Parameter::default() };
+        let read = |text: &str| {
+            fs::write(&file, text).unwrap();
+            document(&file, Some(&list)).map_err(|failure| failure.message)
+        };
+        for text in [
+            "{\"id\":1}\r{\n\"id\":2}",
+            r#"[{"id":1},{"id":2}]"#,
+            r#"{"rows":[{"id":1},{"id":2}]}"#,
+        ] {
+            assert_eq!(read(text), Ok(json!({ "rows": [{ "id": 1 }, { "id": 2 }] })), "{text}");
+        }
+        assert!(read("{\"id\":1}\n{\"id\"").unwrap_err().contains("line 2"));
+        assert!(read("\n").unwrap_err().contains("empty"));
+        let count = serde_saphyr::Budget::default().max_nodes;
+        let yaml = read(&format!("rows:\n{}", "- 1\n".repeat(count))).unwrap();
+        assert_eq!(yaml["rows"].as_array().unwrap().len(), count);
+    }
+
+    #[test]
     fn a_file_can_be_json_yaml_or_toml_however_it_was_saved() {
         let folder = tempfile::tempdir().unwrap();
         let expected =
@@ -227,19 +287,19 @@ mod tests {
             let wide: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
             for saved in [text.as_bytes(), marked.as_bytes(), &wide] {
                 fs::write(&file, saved).unwrap();
-                assert_eq!(document(&file).unwrap(), expected, "{name}");
+                assert_eq!(document(&file, None).unwrap(), expected, "{name}");
             }
         }
         let file = folder.path().join("b.yaml");
         fs::write(&file, "a: no\nb: 007\nc: 7\nd: true").unwrap();
         let expected = json!({ "a": "no", "b": "007", "c": 7, "d": true });
-        assert_eq!(document(&file).unwrap(), expected);
+        assert_eq!(document(&file, None).unwrap(), expected);
         let file = folder.path().join("b.toml");
         fs::write(&file, "at = 2026-01-02T03:04:05Z").unwrap();
-        assert_eq!(document(&file).unwrap(), json!({ "at": "2026-01-02T03:04:05Z" }));
+        assert_eq!(document(&file, None).unwrap(), json!({ "at": "2026-01-02T03:04:05Z" }));
         let file = folder.path().join("a.json");
         fs::write(&file, "{\"name\": }").unwrap();
-        let refused = document(&file).unwrap_err().to_string();
+        let refused = document(&file, None).unwrap_err().to_string();
         assert!(refused.contains("a.json") && refused.contains("line 1"), "{refused}");
     }
 }

@@ -8,12 +8,13 @@ use crate::{
     output::{Tree, say},
 };
 
-/// Asks unless `--yes` is given. The dry run finds mistakes first, and names the nodes.
+/// Asks unless `--yes` is given. The dry run finds mistakes first, and names the nodes; `plan` is its
+/// answer if it has already run.
 ///
 /// # Errors
 ///
 /// The user does not confirm, or there is nobody to ask.
-pub(super) async fn confirm(call: &Call<'_>) -> Result<(), Failure> {
+pub(super) async fn confirm(call: &Call<'_>, plan: Option<Tree>) -> Result<(), Failure> {
     if call.flags.request.yes {
         return Ok(());
     }
@@ -22,7 +23,10 @@ pub(super) async fn confirm(call: &Call<'_>) -> Result<(), Failure> {
         let hint = "it removes something or changes the cluster; confirm it with --yes";
         return Err(Failure::usage(format!("`{name}` was not run: {hint}")));
     }
-    let plan = call.client.call::<Tree>(&call.request.clone().dry_run()).await?.value;
+    let plan = match plan {
+        Some(plan) => plan,
+        None => call.client.call::<Tree>(&call.request.clone().dry_run()).await?.value,
+    };
     let nodes = plan.get("nodes").and_then(Tree::items).unwrap_or_default();
     let nodes: Vec<&str> = nodes.iter().filter_map(Tree::text).collect();
     let place = if nodes.is_empty() { String::new() } else { format!(" on {}", nodes.join(", ")) };

@@ -20,6 +20,7 @@ pub(crate) struct CommonFlags {
 /// The options of a request.
 #[derive(Clone, Debug, Default, Args)]
 #[command(next_help_heading = "Request")]
+#[expect(clippy::struct_excessive_bools, reason = "independent flags")]
 pub(crate) struct RequestFlags {
     /// Sends the request to this node
     #[arg(long, value_name = "NODE")]
@@ -36,6 +37,9 @@ pub(crate) struct RequestFlags {
     /// Takes the values from a file (JSON, YAML or TOML); `-` reads standard input
     #[arg(short, long, value_name = "FILE")]
     pub(crate) file: Option<PathBuf>,
+    /// Leaves out the items of the list that the server refuses, and names them
+    #[arg(long)]
+    pub(crate) skip_invalid: bool,
     /// Asks for all pages of a list
     #[arg(long)]
     pub(crate) all: bool,

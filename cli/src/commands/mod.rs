@@ -2,6 +2,7 @@
 
 mod api;
 mod arguments;
+mod batches;
 mod blame;
 mod confirm;
 mod contexts;

@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use arsenal_client::{About, Client, Request};
 use arsenal_core::effect::Effect;
-use clap::{ArgMatches, FromArgMatches as _};
+use clap::{ArgMatches, FromArgMatches as _, parser::ValueSource};
 use tokio::time::{sleep, timeout};
 
-use super::{arguments, confirm::confirm, flags::CommonFlags, pages, stream};
+use super::{arguments, batches::Batches, confirm::confirm, flags::CommonFlags, pages, stream};
 use crate::{
     catalogue::{Details, Operation},
     error::{Exit, Failure},
-    output::{Screen, Tree, is_empty, plain, say, write, write_bytes},
+    output::{Format, Screen, Tree, is_empty, plain, say, write, write_bytes},
     waiting,
 };
 
@@ -40,14 +40,24 @@ pub(super) struct Call<'a> {
 /// The reason for which there is no complete result.
 pub(crate) async fn run(operation: &Operation, matches: &ArgMatches) -> Result<(), Failure> {
     let flags = CommonFlags::from_arg_matches(matches);
-    let flags = flags.map_err(|error| Failure::usage(error.to_string()))?;
+    let mut flags = flags.map_err(|error| Failure::usage(error.to_string()))?;
+    if matches.value_source("output") != Some(ValueSource::CommandLine)
+        && flags.output.drops_data()
+        && operation.answers_with_document()
+    {
+        flags.output.output = Format::Json;
+    }
     let details = operation.details();
     if operation.is_missing_there {
         let message = format!("this server has no operation `{}`", operation.name);
         return Err(Failure::new(Exit::NotFound, message));
     }
     refuse_useless(operation, &details, &flags)?;
-    let request = arguments::request(&details, matches, &flags.request)?;
+    let (request, body) = arguments::request(&details, matches, &flags.request)?;
+    let batches =
+        body.as_ref().and_then(|it| Batches::of(&details, it, flags.request.skip_invalid));
+    // Each batch gets a body of its own.
+    let request = body.filter(|_| batches.is_none()).into_iter().fold(request, Request::json);
     let place = flags.server.place()?;
     if place.is_one_of_several {
         let server = &place.server;
@@ -62,8 +72,11 @@ pub(crate) async fn run(operation: &Operation, matches: &ArgMatches) -> Result<(
     if call.details.is_stream {
         return stream::print(&call).await;
     }
+    if let Some(batches) = batches {
+        return call.in_batches(batches).await;
+    }
     if call.details.effect() == Effect::Destroys && !call.flags.request.dry_run {
-        confirm(&call).await?;
+        confirm(&call, None).await?;
     }
     match call.flags.request.watch {
         Some(interval) => call.watch(interval.max(WATCH_MIN)).await,
@@ -85,6 +98,9 @@ fn refuse_useless(
     if flags.request.file.is_some() && !details.has_body() {
         return Err(Failure::usage(format!("`{name}` takes no values from a file")));
     }
+    if flags.request.skip_invalid && details.batched().is_none() {
+        return Err(Failure::usage(format!("`{name}` has no list whose items can be skipped")));
+    }
     Ok(())
 }
 
@@ -104,7 +120,7 @@ async fn client_of_node(client: Client, node: &str) -> Result<Client, Failure> {
 
 /// An answer as it is printed.
 #[derive(PartialEq)]
-enum Body {
+pub(super) enum Body {
     Empty,
     Json(Tree),
     Other(Vec<u8>),
@@ -112,12 +128,29 @@ enum Body {
 
 impl Call<'_> {
     async fn once(&self) -> Result<(), Failure> {
-        let (answer, about) = self.answer().await?;
-        if answer == Body::Empty {
+        let (answer, about) = self.send(&self.request).await?;
+        self.finish(&answer, &about)
+    }
+
+    async fn in_batches(&self, mut batches: Batches<'_>) -> Result<(), Failure> {
+        let (plan, about) = batches.check(self).await?;
+        if self.flags.request.dry_run {
+            return self.finish(&plan, &about);
+        }
+        if self.details.effect() == Effect::Destroys {
+            confirm(self, Some(if let Body::Json(plan) = plan { plan } else { Tree::Null }))
+                .await?;
+        }
+        let (answer, about) = batches.run(self).await?;
+        self.finish(&answer, &about)
+    }
+
+    fn finish(&self, answer: &Body, about: &About) -> Result<(), Failure> {
+        if *answer == Body::Empty {
             say(format_args!("{}: done", self.operation.name));
         }
-        self.print(&answer, "", &Screen::of(&self.flags.output))?;
-        report(&about, &answer, self.details.parameter("cursor").is_some())
+        self.print(answer, "", &Screen::of(&self.flags.output))?;
+        report(about, answer, self.details.parameter("cursor").is_some())
     }
 
     /// Repeats the request. In a terminal, the new result replaces the old one; elsewhere, only
@@ -128,7 +161,7 @@ impl Call<'_> {
         let clear = if screen.width.is_some() { CLEAR } else { "" };
         let mut last = None;
         loop {
-            match self.answer().await {
+            match self.send(&self.request).await {
                 Ok((answer, _)) if last.as_ref() != Some(&answer) => {
                     self.print(&answer, clear, &screen)?;
                     last = Some(answer);
@@ -154,13 +187,14 @@ impl Call<'_> {
         }
     }
 
-    async fn answer(&self) -> Result<(Body, About), Failure> {
+    /// Sends a request of this operation.
+    pub(super) async fn send(&self, request: &Request) -> Result<(Body, About), Failure> {
         let usual = Duration::from_millis(self.details.timeout_ms);
         let limit = self.flags.request.timeout.unwrap_or(usual);
-        let request = waiting::shown(&self.operation.name, limit, self.client.bytes(&self.request));
+        let sent = waiting::shown(&self.operation.name, limit, self.client.bytes(request));
         // The server ends the operation at its time limit. If it does not say so, it hangs.
         let most = limit.max(usual) + PATIENCE;
-        let answer = timeout(most, request).await.map_err(|_elapsed| {
+        let answer = timeout(most, sent).await.map_err(|_elapsed| {
             let server = self.client.server();
             let message = format!("{server} did not answer within {} s", most.as_secs());
             Failure::new(Exit::Unreachable, message)
@@ -170,12 +204,19 @@ impl Call<'_> {
         }
         let media_type = answer.about.media_type.split(';').next().unwrap_or_default().trim();
         if !media_type.ends_with("json") {
+            // A page of a proxy or of the dashboard must not be saved as a backup.
+            if self.operation.answers_with_document() {
+                let server = self.client.server();
+                return Err(Failure::failed(format!(
+                    "{server} answered with {media_type}, not JSON"
+                )));
+            }
             return Ok((Body::Other(answer.value.to_vec()), answer.about));
         }
         let tree = serde_json::from_slice(&answer.value)
             .map_err(|error| Failure::failed(format!("cannot read the answer: {error}")))?;
         let (tree, about) = if self.flags.request.all {
-            pages::all(&self.client, &self.request, tree, answer.about).await?
+            pages::all(&self.client, request, tree, answer.about).await?
         } else {
             (tree, answer.about)
         };

@@ -99,6 +99,7 @@ fn useless(details: &Details) -> Vec<&'static str> {
     let rules = [
         ("file", !details.has_body()),
         ("all", details.parameter("cursor").is_none()),
+        ("skip-invalid", details.batched().is_none()),
         ("dry-run", is_read),
         ("yes", details.effect() != Effect::Destroys),
         ("watch", !is_read || details.is_stream),

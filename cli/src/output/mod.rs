@@ -105,6 +105,12 @@ impl Look {
 }
 
 impl OutputFlags {
+    /// Returns true if the format leaves out parts of an answer, although the user has not chosen columns.
+    pub(crate) fn drops_data(&self) -> bool {
+        self.columns.is_empty()
+            && matches!(self.output, Format::Table | Format::Wide | Format::Name)
+    }
+
     /// Returns an answer as text.
     ///
     /// # Errors

@@ -47,7 +47,7 @@ pub enum TraceExport {
 // The OpenAPI document has one object for both formats, because generated clients cannot
 // distinguish two.
 #[derive(JsonSchema)]
-#[schemars(rename = "TraceExport", rename_all = "camelCase")]
+#[schemars(rename = "TraceExport", rename_all = "camelCase", extend("x-arsenal-document" = true))]
 #[expect(dead_code, reason = "only the OpenAPI document uses it")]
 struct TraceFile {
     /// The session.

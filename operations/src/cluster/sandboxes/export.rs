@@ -7,7 +7,7 @@ use super::parse_id;
 
 /// Returns the definition of a sandbox, which `sandbox.create` takes, also on another cluster.
 ///
-/// `arsenal sandbox export ID -o yaml` writes a file for `arsenal sandbox create --file`.
+/// `arsenal sandbox export ID > FILE` writes a file for `arsenal sandbox create --file`.
 #[operation(get, "/api/v1/cluster/sandboxes/{id}/definition", tag = "sandbox")]
 pub async fn export_sandbox(
     context: NodeContext,
