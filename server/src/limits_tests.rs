@@ -12,7 +12,10 @@ use arsenal_cluster::{
         SANDBOXES_MAX,
     },
     simulation::live::NODES_MAX,
-    supervisor::{MOVES_MAX, MOVES_OF_LEAVING_MAX, UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX},
+    supervisor::{
+        MOVES_MAX, MOVES_OF_LEAVING_MAX, RESTORED_RECORD_BYTES_MAX, UNCONFIRMED_BYTES_MAX,
+        UNCONFIRMED_MAX,
+    },
     trace::{DURATION_MS_MAX, EVENTS_MAX},
 };
 use arsenal_core::limits::{
@@ -116,6 +119,7 @@ fn rows() -> Vec<[String; 3]> {
             &time(Duration::from_millis(DURATION_MS_MAX.into())),
             &format!("{} events", number(EVENTS_MAX)),
         ),
+        row("size of a record in a restore", &bytes(RESTORED_RECORD_BYTES_MAX), ""),
         row("nodes of a simulated cluster", &number(NODES_MAX), ""),
     ]
 }

@@ -154,6 +154,7 @@ mod tests {
                 is_observer: false,
                 zone: Some("eu-west-1a".parse().unwrap()),
                 labels: BTreeMap::new(),
+                adds_epoch_offsets: false,
                 follows_sandboxes: true,
                 sandbox: None,
                 blueprints: None,

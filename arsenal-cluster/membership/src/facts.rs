@@ -75,6 +75,9 @@ pub struct NodeCard {
     /// The labels of the node, by which children of the supervisor can be placed.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub labels: BTreeMap<String, String>,
+    /// True if the node adds the offset of a restore to the epochs that it shows.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub adds_epoch_offsets: bool,
     /// True if the node follows the records of sandboxes, so that they can change.
     #[serde(default)]
     pub follows_sandboxes: bool,

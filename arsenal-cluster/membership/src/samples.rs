@@ -33,6 +33,7 @@ pub(crate) fn facts(text: &str, electorate: Electorate) -> NodeFacts {
             started_at: String::new(),
             is_observer: false,
             zone: None,
+            adds_epoch_offsets: false,
             follows_sandboxes: true,
             sandbox: None,
             blueprints: None,

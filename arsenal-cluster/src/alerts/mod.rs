@@ -6,6 +6,7 @@
 
 mod book;
 mod model;
+mod silence_rules;
 mod silences;
 mod watching;
 

@@ -97,6 +97,23 @@ pub struct ThresholdRow {
 }
 
 impl ThresholdName {
+    /// Checks that values make sense for this threshold.
+    pub(crate) fn check(self, threshold: Threshold) -> Result<(), OperationError> {
+        let Threshold { warning, critical } = threshold;
+        let (field, message) = if matches!(self, Self::AlertAfterS | Self::AlertEndsAfterS) {
+            return Ok(());
+        } else if warning == 0 {
+            ("warning", String::from("must be at least 1: everything would be a problem"))
+        } else if self.as_str().ends_with("_percent") && critical > 100 {
+            ("critical", String::from("must be at most 100 percent"))
+        } else if warning > critical {
+            ("warning", format!("must not be above `critical` ({critical})"))
+        } else {
+            return Ok(());
+        };
+        Err(OperationError::invalid_input([Violation::of_body(field, message)]))
+    }
+
     /// Returns the threshold as operations show it. `changed` has the values that an operator has set.
     pub fn row(self, changed: Option<Threshold>) -> ThresholdRow {
         let usual = self.default_values();
@@ -178,26 +195,7 @@ impl NodeRuntime {
         let command = match threshold {
             None => Command::Remove { key, expected: Expected::Anything },
             Some(Threshold { warning, critical }) => {
-                let is_time =
-                    matches!(name, ThresholdName::AlertAfterS | ThresholdName::AlertEndsAfterS);
-                let refusal = if is_time {
-                    None
-                } else if warning == 0 {
-                    Some((
-                        "warning",
-                        String::from("must be at least 1: everything would be a problem"),
-                    ))
-                } else if name.as_str().ends_with("_percent") && critical > 100 {
-                    Some(("critical", String::from("must be at most 100 percent")))
-                } else {
-                    let message = format!("must not be above `critical` ({critical})");
-                    (warning > critical).then_some(("warning", message))
-                };
-                if let Some((field, message)) = refusal {
-                    return Err(OperationError::invalid_input([Violation::of_body(
-                        field, message,
-                    )]));
-                }
+                name.check(Threshold { warning, critical })?;
                 let value = serde_json::to_string(&Changed { warning, critical });
                 let value = value.expect("it has only text keys").into();
                 Command::Put { key, value, expected: Expected::Anything }

@@ -111,7 +111,8 @@ pub struct NameRequest {
 impl NodeRuntime {
     /// Gives a process of this node a name, besides those that it has. The name ends with the process.
     ///
-    /// If an actor in a sandbox calls this, the default scope is that of its sandbox.
+    /// If an actor in a sandbox calls this, the default scope is that of its sandbox. For a strict name, the `stamp` of
+    /// the returned entry is its epoch.
     ///
     /// # Errors
     ///
@@ -167,7 +168,8 @@ impl NodeRuntime {
         if cell.get_status() >= ractor::ActorStatus::Stopping {
             names.process_ended(local);
         }
-        Ok(entry)
+        let epoch = stamp.map(|began_at| self.directory().agreement().epoch(began_at));
+        Ok(NameEntry { stamp: epoch.unwrap_or(entry.stamp), ..entry })
     }
 
     /// Takes a name from a process of this node. Returns false if no process here has it.

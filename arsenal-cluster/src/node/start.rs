@@ -254,6 +254,7 @@ impl NodeBuilder {
             is_observer: self.is_observer,
             zone: self.zone.clone(),
             labels: self.labels.clone(),
+            adds_epoch_offsets: true,
             follows_sandboxes: self.sandbox.is_none(),
             sandbox: self.sandbox.clone(),
             blueprints: None,

@@ -32,6 +32,8 @@ impl Launch {
         let blueprint = blueprint.ok_or_else(|| runtime.blueprints().unknown(&child.blueprint))?;
         let arguments = serde_json::to_vec(&child.arguments).map_err(|error| error.to_string())?;
         let epoch = start.epoch;
+        let shown = epoch.map(|began_at| runtime.directory().agreement().epoch(began_at));
+        let start = ChildStart { epoch: shown, ..start };
         let described = start.during(|| (blueprint.build)(&arguments));
         let described = described.map_err(|error| error.to_string())?;
         let parent = parent.get(&runtime).await.map_err(|error| error.to_string())?;

@@ -18,6 +18,7 @@ mod lifecycle;
 mod listing;
 mod model;
 mod moving;
+mod new_child;
 mod own;
 mod placement;
 mod requests;
@@ -33,7 +34,7 @@ mod watchers;
 use arsenal_directory::Scope;
 
 pub use self::{
-    backup::{Backup, BackupRecord, Restored},
+    backup::{Backup, BackupRecord, RESTORED_RECORD_BYTES_MAX, Restored, check_readable},
     checks::{PlannedMove, check_child_size, new_child_name},
     listing::{ChildRow, SupervisorState},
     model::{
@@ -41,6 +42,7 @@ pub use self::{
         MAX_SECONDS_DEFAULT, Placement, Redistribution, RestartPolicy, SHUTDOWN_MS_DEFAULT,
         Strategy,
     },
+    new_child::NewChild,
     placement::{Candidate, Candidates, Place},
     room::{MOVES_MAX, MOVES_OF_LEAVING_MAX},
     troubles::{ChildTrouble, TroubledChild},

@@ -18,14 +18,15 @@
 
 #![expect(clippy::unwrap_used, reason = "a test")]
 
+mod backup;
 mod child_findings;
 mod children;
 mod eras;
 mod handover;
 mod names;
 mod strict;
-mod voters;
 mod unconfirmed;
+mod voters;
 
 use std::{
     sync::Arc,

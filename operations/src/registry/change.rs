@@ -97,7 +97,7 @@ pub async fn change_registry(
                 .set_value(&scope, &name, value)
                 .map_err(|error| OperationError::conflict(error.to_string()))?;
             let changed = names.find(&scope, &name).into_iter().find(own);
-            changed.map(RegisteredName::from).ok_or_else(|| nobody(&name))
+            changed.map(|entry| RegisteredName::shown(entry, runtime)).ok_or_else(|| nobody(&name))
         }
         NameChange::Unregister if entry.class == NameClass::Local => {
             let detail = format!("process `{}` got the name when it was started", entry.process);
@@ -105,7 +105,7 @@ pub async fn change_registry(
         }
         NameChange::Unregister => {
             runtime.unregister_name(&scope, &name).await;
-            Ok(entry.into())
+            Ok(RegisteredName::shown(entry, runtime))
         }
     }
 }

@@ -5,7 +5,7 @@ use arsenal_cluster::{
         Scope,
         names::{NameClass, NameEntry, Part},
     },
-    node::RuntimeExt as _,
+    node::{NodeRuntime, RuntimeExt as _},
     process::{AnyJson, ProcessId},
 };
 use arsenal_core::prelude::*;
@@ -31,6 +31,15 @@ pub struct RegisteredName {
     /// The epoch of a strict name. Whatever its process writes to can refuse smaller ones.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub epoch: Option<u64>,
+}
+
+impl RegisteredName {
+    /// Returns an entry with the epoch that other systems are to see.
+    pub(super) fn shown(entry: NameEntry, runtime: &NodeRuntime) -> Self {
+        let name = Self::from(entry);
+        let epoch = name.epoch.map(|began_at| runtime.directory().agreement().epoch(began_at));
+        Self { epoch, ..name }
+    }
 }
 
 impl From<NameEntry> for RegisteredName {
@@ -114,7 +123,7 @@ pub async fn list_registry(
         if has_children && let Some(claim) = runtime.own_claim(&entry.name) {
             (entry.class, entry.stamp) = (claim.class, claim.stamp);
         }
-        RegisteredName::from(entry)
+        RegisteredName::shown(entry, runtime)
     });
     Ok(Page::take(rows, limit, |row| Cursor::new(row.name.clone())))
 }

@@ -7,6 +7,8 @@ mod alertmanager;
 #[cfg(test)]
 mod allocations;
 #[cfg(test)]
+mod backup;
+#[cfg(test)]
 mod bad_input;
 #[cfg(test)]
 mod bounds;

@@ -16,7 +16,7 @@ use crate::harness::{
 };
 
 /// Returns the directories of the released states.
-fn states() -> Vec<PathBuf> {
+pub(crate) fn states() -> Vec<PathBuf> {
     let beside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/released");
     let folder = env::var("ARSENAL_RELEASED").map_or(beside, PathBuf::from);
     let entries = fs::read_dir(&folder).into_iter().flatten().flatten().map(|entry| entry.path());
@@ -32,7 +32,7 @@ fn run(line: &str) {
 }
 
 /// Starts the released program as a node of the cluster.
-fn start_released(cluster: &Cluster, name: &str, state: &Path) -> Process {
+pub(crate) fn start_released(cluster: &Cluster, name: &str, state: &Path) -> Process {
     let program = cluster.folder().join("released");
     let (packed, unpacked) = (state.join("arsenal.xz"), program.display());
     run(&format!("xz -dkc {} > {unpacked} && chmod +x {unpacked}", packed.display()));

@@ -9,6 +9,7 @@ mod command;
 mod condition;
 mod digest;
 mod election;
+mod epochs;
 mod follow;
 mod formation;
 mod hearing;
@@ -53,6 +54,7 @@ use tokio::{
 pub use self::{
     command::{Answer, COMMAND_BYTES_MAX, Command, Expected, RecordKey, Revision, Session},
     condition::{CopyCondition, CopyRole, CopyTrouble},
+    epochs::RESTORED_EPOCH_MAX,
     formation::VoterCard,
     lease::{LEASE, ROUND_TRIP_MAX},
     raft::VoterId,

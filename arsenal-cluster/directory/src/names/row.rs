@@ -108,7 +108,8 @@ pub struct NameEntry {
     pub class: NameClass,
     /// The process.
     pub process: ProcessId,
-    /// The epoch of a strict name; the place in the order of claims for others.
+    /// The place in the order of claims. For a strict name in the table, it is the revision that
+    /// [`Agreement::epoch`](crate::agreement::Agreement::epoch) turns into its epoch.
     pub stamp: u64,
     /// The value, as JSON text.
     pub value: Option<Box<str>>,

@@ -19,17 +19,17 @@ use arsenal_core::{error::Violation, prelude::*};
 pub async fn create_silence(
     context: NodeContext,
     /// Only the alert with this id.
-    #[param(length(max = 300))]
+    #[param(length(max = Silence::ALERT_MAX))]
     alert: Option<String>,
     /// Only alerts of this kind.
     code: Option<FindingCode>,
     /// Only alerts that concern this node.
     node: Option<NodeName>,
     /// The time until it ends, in minutes; at most 30 days.
-    #[param(range(min = 1, max = 43200), default = 60)]
+    #[param(range(min = 1, max = Silence::MINUTES_MAX), default = 60)]
     minutes: u32,
     /// The reason, for others.
-    #[param(length(max = 1000))]
+    #[param(length(max = Silence::REASON_MAX))]
     reason: Option<String>,
 ) -> Result<Silence, OperationError> {
     let runtime = context.runtime()?;

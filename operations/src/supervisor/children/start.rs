@@ -1,55 +1,13 @@
 //! `POST /api/v1/supervisor/children`
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+pub use arsenal_cluster::supervisor::NewChild;
 use arsenal_cluster::{
     node::RuntimeExt as _,
-    process::ProcessName,
-    supervisor::{
-        ChildClass, ChildRow, DesiredChild, MAX_RESTARTS_DEFAULT, MAX_SECONDS_DEFAULT, Placement,
-        RestartPolicy, SHUTDOWN_MS_DEFAULT, Strategy, check_child_size, new_child_name,
-    },
+    supervisor::{ChildRow, DesiredChild, Placement, Strategy, check_child_size, new_child_name},
 };
 use arsenal_core::prelude::*;
-use serde::Serialize;
-use serde_json::{Map, Value};
-
-/// A child to start.
-#[derive(Clone, Debug, Serialize, Parameters)]
-pub struct NewChild {
-    /// The name of the child and of its process; a new one if absent.
-    pub name: Option<ProcessName>,
-    /// The name of the blueprint.
-    #[param(values = "blueprint.list")]
-    pub blueprint: String,
-    /// The arguments of the blueprint. `blueprint.inspect` shows their schema.
-    #[param(default = Map::new())]
-    pub arguments: Map<String, Value>,
-    /// How many processes may run during a network partition: one on each side, or one at any moment.
-    #[param(default = ChildClass::Eventual)]
-    pub class: ChildClass,
-    /// When the child is started again.
-    #[param(default = RestartPolicy::Permanent)]
-    pub restart: RestartPolicy,
-    /// The rule that chooses its node: `uniform`, `least_loaded`, or one of the program.
-    #[param(default = "uniform")]
-    pub placement: String,
-    /// The nodes that it may run on; all if absent.
-    #[param(length(min = 1, max = 1000))]
-    pub nodes: Option<Vec<NodeName>>,
-    /// The labels that its node must have. The label `zone` is the zone of a node.
-    #[param(default = BTreeMap::new())]
-    pub labels: BTreeMap<String, String>,
-    /// Number of restarts within `max_seconds` after which it is given up.
-    #[param(range(min = 0, max = 1_000_000), default = MAX_RESTARTS_DEFAULT)]
-    pub max_restarts: u32,
-    /// The period in which restarts are counted, in seconds.
-    #[param(range(min = 1, max = 86_400), default = MAX_SECONDS_DEFAULT)]
-    pub max_seconds: u32,
-    /// Time in ms for its process to stop before it is killed.
-    #[param(range(min = 0, max = 60_000), default = SHUTDOWN_MS_DEFAULT)]
-    pub shutdown_ms: u32,
-}
 
 /// Starts a child that the cluster keeps running: if its node is lost, another one takes over.
 ///

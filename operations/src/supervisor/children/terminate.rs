@@ -2,6 +2,7 @@
 
 use arsenal_cluster::{node::RuntimeExt as _, process::ProcessName, supervisor::ChildRow};
 use arsenal_core::prelude::*;
+use serde_json::{from_value, json};
 
 /// Removes a child from the cluster.
 ///
@@ -25,5 +26,12 @@ pub async fn terminate_child(
     let child = runtime.child(&name);
     runtime.terminate_child(&name, context.time_left() / 2).await?;
     runtime.ended_child(&name, context.time_left() / 2).await;
-    child.ok_or_else(|| OperationError::not_found(format!("the supervisor has no child `{name}`")))
+    Ok(child.unwrap_or_else(|| unreadable(&name)))
+}
+
+/// Returns the row of a child whose record was removed, and could not be read.
+fn unreadable(name: &ProcessName) -> ChildRow {
+    let (desired, why) = (json!({ "blueprint": "" }), "its record could not be read");
+    let row = json!({ "name": name, "desired": desired, "why_not_running": why });
+    from_value(row).expect("all other fields have defaults")
 }

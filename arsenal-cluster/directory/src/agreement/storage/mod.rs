@@ -18,7 +18,10 @@ use tokio::{
     task::JoinSet,
 };
 
-pub use self::{local::LocalStore, simulated::{DiskImage, SimulatedDisk}};
+pub use self::{
+    local::LocalStore,
+    simulated::{DiskImage, SimulatedDisk},
+};
 use super::raft::Types;
 
 /// The place where a node keeps what its voters agreed on.

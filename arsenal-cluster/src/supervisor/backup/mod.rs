@@ -1,0 +1,169 @@
+//! Backup and restore of what the voters keep.
+
+mod checks;
+mod restore;
+
+use std::{sync::Arc, time::Duration};
+
+use arsenal_core::error::{Code, OperationError};
+use arsenal_directory::agreement::{Answer, Command, Expected, RecordKey};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::value::{RawValue, to_raw_value};
+use tokio::time::{Instant, timeout_at};
+
+pub use self::checks::{RESTORED_RECORD_BYTES_MAX, check_readable};
+use super::{CHILD, SETTING};
+use crate::{
+    alerts::SILENCE, health::THRESHOLD, node::NodeRuntime, process::AnyJson, sandbox::SANDBOX,
+};
+
+/// The kinds of records.
+const KINDS: [&str; 5] = [CHILD, SETTING, SANDBOX, SILENCE, THRESHOLD];
+
+/// The name of the setting with the [`Epochs`]. It exists in backups only.
+const EPOCHS: &str = "epochs";
+
+/// Everything that the voters keep for the cluster.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(extend("x-arsenal-document" = true))]
+pub struct Backup {
+    /// The records.
+    pub records: Vec<BackupRecord>,
+}
+
+/// A record of the voters.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(extend("x-arsenal-batch-key" = ["kind", "name"]))]
+pub struct BackupRecord {
+    /// The kind of record.
+    pub kind: String,
+    /// Its name within its kind.
+    pub name: String,
+    /// Its content.
+    pub value: AnyJson,
+}
+
+/// The result of restoring a backup.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Restored {
+    /// Number of records that were written.
+    pub written: usize,
+    /// Number of records that stayed as they were.
+    pub kept: usize,
+}
+
+/// The epochs of the cluster from which a backup was taken.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, JsonSchema)]
+struct Epochs {
+    /// A number that none of them exceeds.
+    highest: u64,
+}
+
+impl NodeRuntime {
+    /// Returns everything that the voters keep for the cluster, with all changes that were acknowledged before the call.
+    ///
+    /// # Errors
+    ///
+    /// `cluster_unstable` if the voters do not confirm in time that the copy of this node is current.
+    pub async fn current_backup(
+        self: &Arc<Self>,
+        time: Duration,
+    ) -> Result<Backup, OperationError> {
+        self.catch_up_with_voters(time).await.map_err(|error| {
+            error.suggest(
+                "try again, or ask another node; if the voters are lost, `supervisor.salvage` returns the copy of \
+                 this node",
+            )
+        })?;
+        let runtime = Arc::clone(self);
+        self.run_blocking(move || runtime.backup()).await
+    }
+
+    /// Returns everything that the voters keep for the cluster, at the last revision that this node knows.
+    pub fn backup(&self) -> Backup {
+        let agreement = self.directory().agreement();
+        let records = agreement.look(|agreed| agreed.all_records().clone());
+        let rows = records.into_iter().filter(|(key, _)| KINDS.contains(&&*key.kind));
+        // The restore of an earlier release stores it like any other setting.
+        let rows = rows.filter(|(key, _)| !is_epochs(&key.kind, &key.name));
+        let rows = rows.filter_map(|(key, record)| {
+            let value = AnyJson(RawValue::from_string(record.value.into()).ok()?);
+            Some(BackupRecord { kind: key.kind.into(), name: key.name.into(), value })
+        });
+        // It comes first, so that a restore in batches has it before any child.
+        let epochs = agreement.epoch_bound().map(|highest| BackupRecord {
+            kind: SETTING.to_owned(),
+            name: EPOCHS.to_owned(),
+            value: AnyJson(to_raw_value(&Epochs { highest }).expect("it has only text keys")),
+        });
+        Backup { records: epochs.into_iter().chain(rows).collect() }
+    }
+
+    /// Removes a record that a restore would refuse. Returns the record.
+    ///
+    /// # Errors
+    ///
+    /// `not_found`; `conflict` if the record is valid; `cluster_unstable` if the voters do not decide.
+    pub async fn delete_invalid_record(
+        self: &Arc<Self>,
+        kind: &str,
+        name: &str,
+        time: Duration,
+    ) -> Result<BackupRecord, OperationError> {
+        self.catch_up_with_voters(time / 2).await?;
+        let key = RecordKey::new(kind, name);
+        let record = self.directory().agreement().look(|agreed| agreed.record(&key).cloned());
+        let record = record.filter(|_| KINDS.contains(&kind)).ok_or_else(|| {
+            OperationError::not_found(format!("the voters keep no {kind} `{name}`"))
+        })?;
+        if self.check_record(kind, name, &record.value).is_empty() {
+            let error = OperationError::conflict(format!("the {kind} `{name}` is valid"));
+            return Err(error.suggest("remove it with the operation for its kind"));
+        }
+        let remove = Command::Remove { key, expected: Expected::Revision(record.revision) };
+        if self.decide_and_apply(remove, time / 2).await? == Answer::Outdated {
+            return Err(OperationError::conflict(format!("`{name}` has changed meanwhile")));
+        }
+        let value = RawValue::from_string(record.value.into()).unwrap_or_default();
+        Ok(BackupRecord { kind: kind.to_owned(), name: name.to_owned(), value: AnyJson(value) })
+    }
+
+    /// Waits until this node has all decisions so far. Only a majority can confirm that, so the voters decide on a
+    /// command that changes nothing.
+    async fn catch_up_with_voters(self: &Arc<Self>, time: Duration) -> Result<(), OperationError> {
+        let nothing = Command::Remove { key: RecordKey::new("", ""), expected: Expected::Anything };
+        self.decide_and_apply(nothing, time).await.map(drop)
+    }
+
+    /// Lets the voters decide, and waits until this node has applied the decision.
+    async fn decide_and_apply(
+        self: &Arc<Self>,
+        command: Command,
+        time: Duration,
+    ) -> Result<Answer, OperationError> {
+        let unstable = |detail: String| OperationError::new(Code::ClusterUnstable, detail);
+        let until = Instant::now() + time;
+        let answer = self.decide(command, time).await.map_err(|it| unstable(it.to_string()))?;
+        let revision = match answer {
+            Answer::Done(revision) => revision,
+            Answer::Outdated => return Ok(answer),
+            Answer::Taken { .. } | Answer::NoSession | Answer::Nothing => {
+                return Err(unstable(String::from(
+                    "the leader of the voters did not apply a decision",
+                )));
+            }
+        };
+        let mut revisions = self.directory().agreement().subscribe();
+        match timeout_at(until, revisions.wait_for(|known| *known >= revision)).await {
+            Ok(Ok(_)) => Ok(answer),
+            Ok(Err(_)) | Err(_) => {
+                Err(unstable(String::from("the copy of this node is behind that of the voters")))
+            }
+        }
+    }
+}
+
+fn is_epochs(kind: &str, name: &str) -> bool {
+    kind == SETTING && name == EPOCHS
+}

@@ -1,0 +1,27 @@
+//! `DELETE /api/v1/supervisor/records`
+
+use arsenal_cluster::{node::RuntimeExt as _, supervisor::BackupRecord};
+use arsenal_core::prelude::*;
+
+/// Removes an invalid record of the voters, which the operation for its kind may be unable to name or to read.
+///
+/// Valid records are refused. The response shows the record as it was.
+#[operation(
+    delete,
+    "/api/v1/supervisor/records",
+    tag = "supervisor",
+    access = admin,
+    timeout = "10s",
+    idempotent
+)]
+pub async fn delete_record(
+    context: NodeContext,
+    /// The kind of the record, as in a backup.
+    #[param(length(min = 1, max = 64), example = "child")]
+    kind: String,
+    /// The name of the record, as in a backup.
+    #[param(default = "")]
+    name: String,
+) -> Result<BackupRecord, OperationError> {
+    context.runtime()?.delete_invalid_record(&kind, &name, context.time_left() / 2).await
+}

@@ -1,0 +1,15 @@
+//! `GET /api/v1/supervisor/salvage`
+
+use std::sync::Arc;
+
+use arsenal_cluster::{node::RuntimeExt as _, supervisor::Backup};
+use arsenal_core::prelude::*;
+
+/// Returns a backup from the copy of this node, which may be out of date.
+///
+/// Unlike `supervisor.backup`, it works without a majority of the voters. `supervisor.show` has the revision of the copy.
+#[operation(get, "/api/v1/supervisor/salvage", tag = "supervisor", access = admin, timeout = "30s")]
+pub async fn salvage(context: NodeContext) -> Result<Backup, OperationError> {
+    let runtime = Arc::clone(context.runtime()?);
+    context.runtime()?.run_blocking(move || runtime.backup()).await
+}
