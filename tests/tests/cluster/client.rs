@@ -222,6 +222,7 @@ fn every_answer_has_its_type() {
             supervisor_inspect_child("kept"),
             supervisor_list(&Default::default()),
             supervisor_list_children(&Default::default()),
+            supervisor_salvage(),
             supervisor_show(),
             supervisor_trees(&Default::default()),
             supervisor_what_if(&Default::default()),
