@@ -8,7 +8,7 @@ use std::{
 
 use arsenal_core::{
     context::NodeContext,
-    error::{Code, Failure, OperationError, Violation, ViolationPlace},
+    error::{Code, Failure, OperationError},
     membership::{MembershipView, NodeStatus, Ran},
     name::NodeName,
     spec::Target,
@@ -19,12 +19,10 @@ use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use tokio::time::{Instant, sleep};
 
 use super::{
-    Isolation, NodeLoss, PROCESSES_MAX, PlacementStrategy, RestartRules, Sandbox, SandboxChild,
-    SandboxDefinition, SandboxId, SandboxLimits, SandboxProgram, SandboxState, Share, ShareRequest,
-    ShareStarted,
-    agreed::undecided,
+    Isolation, NodeLoss, PlacementStrategy, RestartRules, Sandbox, SandboxChild, SandboxDefinition,
+    SandboxId, SandboxLimits, SandboxProgram, SandboxState, Share, ShareRequest, ShareStarted,
     bounds,
-    definition::total,
+    checks::{check_new, violation},
     delete::delete,
     duty::{SeenNodes, room, shares_of},
     following::{children_of, rules},
@@ -39,9 +37,6 @@ const DECIDED_WITHIN: Duration = Duration::from_secs(10);
 
 /// The interval at which the voters are asked again.
 const ASK_EVERY: Duration = Duration::from_millis(50);
-
-/// Maximum depth of processes below processes.
-const DEPTH_MAX: usize = 16;
 
 /// Creates a sandbox that this node owns.
 ///
@@ -113,7 +108,7 @@ async fn checked(
 ///
 /// # Errors
 ///
-/// That of [`undecided`] if they do not decide in time.
+/// They do not decide in time.
 async fn agreed(
     context: &NodeContext,
     sandbox: &Sandbox,
@@ -141,7 +136,7 @@ async fn agreed(
             // They may still have heard of it. The janitor lets them forget it.
             runtime.sandboxes().delete(&sandbox.id);
             let why = format!("{}; the processes of the sandbox are ended", error.why);
-            return Err(undecided(&Undecided { ran, why }));
+            return Err(Undecided { ran, why }.into());
         }
         sleep(ASK_EVERY).await;
     }
@@ -314,115 +309,6 @@ fn new_sandbox(
         time_to_live_s: definition.time_to_live_s,
         expires_at,
     })
-}
-
-/// Checks a definition before anything starts, except for the limits on the size of new sandboxes.
-///
-/// # Errors
-///
-/// `invalid_input` with all violations; `overloaded` if this node owns too many sandboxes.
-pub fn check_definition(
-    runtime: &NodeRuntime,
-    definition: &SandboxDefinition,
-) -> Result<(), OperationError> {
-    check_with(runtime, definition, Vec::new())
-}
-
-/// Checks the definition of a new sandbox.
-fn check_new(runtime: &NodeRuntime, definition: &SandboxDefinition) -> Result<(), OperationError> {
-    check_with(runtime, definition, bounds::of_definition(definition))
-}
-
-fn check_with(
-    runtime: &NodeRuntime,
-    definition: &SandboxDefinition,
-    mut violations: Vec<Violation>,
-) -> Result<(), OperationError> {
-    runtime.check_room_for_sandbox()?;
-    check_children(runtime, &definition.children, "/children", 1, &mut violations);
-    let total = total(&definition.children);
-    if total > PROCESSES_MAX {
-        let message = format!("asks for {total} processes; a sandbox has at most {PROCESSES_MAX}");
-        violations.push(violation("children", "/children", message));
-    }
-    for (index, child) in definition.children.iter().enumerate() {
-        let pointer = format!("/children/{index}/nodes");
-        let is_named = |node: &&NodeName| {
-            definition.nodes.as_ref().is_some_and(|nodes| !nodes.contains(*node))
-        };
-        if let Some(other) = child.nodes.iter().flatten().find(is_named) {
-            let message = format!("`{other}` is not among the nodes of the sandbox");
-            violations.push(violation("children", &pointer, message));
-        }
-        let is_explicit = definition.placement_strategy == PlacementStrategy::Explicit;
-        if is_explicit && child.nodes.is_none() {
-            let message = String::from("is required with `placement_strategy` = `explicit`");
-            violations.push(violation("children", &pointer, message));
-        }
-    }
-    if definition.isolation == Isolation::InNode {
-        let limits = &definition.limits;
-        let of_process = [
-            (definition.program.is_some(), "program", "/program"),
-            (limits.memory_mib.is_some(), "limits", "/limits/memory_mib"),
-            (limits.cpu_percent.is_some(), "limits", "/limits/cpu_percent"),
-        ];
-        for (_, name, pointer) in of_process.into_iter().filter(|(is_set, ..)| *is_set) {
-            let message = String::from("needs `isolation` = `process`");
-            violations.push(violation(name, pointer, message));
-        }
-    }
-    if violations.is_empty() { Ok(()) } else { Err(OperationError::invalid_input(violations)) }
-}
-
-/// Checks children with all that is below them.
-fn check_children(
-    runtime: &NodeRuntime,
-    children: &[SandboxChild],
-    pointer: &str,
-    depth: usize,
-    violations: &mut Vec<Violation>,
-) {
-    for (index, child) in children.iter().enumerate() {
-        let pointer = format!("{pointer}/{index}");
-        if depth > DEPTH_MAX {
-            let message = format!("is more than {DEPTH_MAX} levels deep");
-            violations.push(violation("children", &pointer, message));
-            return;
-        }
-        if depth > 1 && child.nodes.is_some() {
-            let message = String::from("runs on the node of its supervisor");
-            violations.push(violation("children", &format!("{pointer}/nodes"), message));
-        }
-        check_child(runtime, child, &pointer, violations);
-        let below = format!("{pointer}/children");
-        check_children(runtime, &child.children, &below, depth + 1, violations);
-    }
-}
-
-fn check_child(
-    runtime: &NodeRuntime,
-    child: &SandboxChild,
-    pointer: &str,
-    violations: &mut Vec<Violation>,
-) {
-    let Some(blueprint) = runtime.blueprints().get(&child.blueprint) else {
-        let message = runtime.blueprints().unknown(&child.blueprint);
-        violations.push(violation("children", &format!("{pointer}/blueprint"), message));
-        return;
-    };
-    let Ok(arguments) = serde_json::to_vec(&child.arguments) else { return };
-    if let Err(invalid) = (blueprint.check)(&arguments) {
-        violations.extend(invalid.violations().iter().map(|found| {
-            let pointer = format!("{pointer}/arguments{}", found.pointer);
-            violation("children", &pointer, found.message.clone())
-        }));
-    }
-}
-
-fn violation(name: &str, pointer: &str, message: String) -> Violation {
-    let (place, name) = (ViolationPlace::Body, name.to_owned());
-    Violation { place, name, pointer: pointer.to_owned(), message }
 }
 
 /// Returns the requested nodes, each of which must be callable; all nodes that are up if the

@@ -7,6 +7,7 @@
 mod agreed;
 mod bounds;
 mod change;
+mod checks;
 mod component;
 mod create;
 mod definition;
@@ -28,11 +29,12 @@ mod views;
 
 pub use arsenal_core::process::{InvalidSandboxId, SandboxId};
 
-pub(crate) use agreed::{SANDBOX, undecided};
+pub(crate) use agreed::SANDBOX;
 pub use bounds::{ARGUMENTS_BYTES_MAX, LABEL_BYTES_MAX, LABELS_MAX};
 pub use change::{SandboxMove, extend, migrate, restart, scale, set_paused};
+pub use checks::check_definition;
 pub(crate) use component::Sandboxes;
-pub use create::{check_definition, create, create_best_effort, nodes_for_sandbox};
+pub use create::{create, create_best_effort, nodes_for_sandbox};
 pub use definition::{
     ChildRequest as SandboxChild, Isolation, NodeLoss, RestartRules, RestartStrategy,
     SandboxDefinition, SandboxLimits, SandboxProgram, TIME_TO_LIVE_MAX,
