@@ -14,7 +14,7 @@ use arsenal_cluster::{
 };
 use arsenal_core::membership::Ran;
 
-use super::{PATIENCE, ask, cluster};
+use super::{PATIENCE, ask, cluster, cluster_with};
 
 const SECOND: Duration = Duration::from_secs(1);
 
@@ -39,9 +39,11 @@ fn settled(cluster: &mut SimulatedCluster) -> usize {
             .into_iter()
             .map(|slot| of_node(cluster, slot, state).flatten())
             .collect();
-        states.iter().all(|state| state.is_some() && *state == states[0])
+        states.iter().all(|state| state.is_some() && Some(state) == states.first())
     });
-    assert!(is_settled, "the nodes do not agree");
+    let conditions =
+        running(cluster).into_iter().map(|slot| of_node(cluster, slot, Agreement::condition));
+    assert!(is_settled, "the nodes do not agree: {:?}", conditions.collect::<Vec<_>>());
     let leads =
         |slot: &usize| of_node(cluster, *slot, |it| it.condition().role) == Some(CopyRole::Leader);
     running(cluster).into_iter().find(leads).unwrap()
@@ -90,6 +92,7 @@ fn found(cluster: &mut SimulatedCluster, slot: usize) -> BTreeMap<String, Findin
         .collect()
 }
 
+#[expect(clippy::panic, reason = "a test")]
 fn until_found(cluster: &mut SimulatedCluster, slot: usize, id: &str) -> Finding {
     let mut last = BTreeMap::new();
     for _ in 0..30 {
@@ -136,6 +139,9 @@ fn decisions_and_leases_go_on_soon_after_the_leader_is_killed() {
 #[test]
 fn voters_work_up_to_a_round_trip_of_300_ms_and_a_finding_names_longer_ones() {
     let mut cluster = cluster(1, 4);
+    // A long log, in which a new leader would search for many round trips.
+    let first = settled(&mut cluster);
+    (1..=300).for_each(|warning| set_threshold(&mut cluster, first, "mailbox_depth", warning));
     set_delay(&cluster, 150);
     let leader = settled(&mut cluster);
     let sessions = |cluster: &SimulatedCluster| {
@@ -147,12 +153,21 @@ fn voters_work_up_to_a_round_trip_of_300_ms_and_a_finding_names_longer_ones() {
         cluster.world_mut().run(2 * SECOND);
     }
     assert_eq!(sessions(&cluster), before, "no lease has ended");
+    cluster.ask(leader, PATIENCE, |node| node.leave_within(10 * SECOND)).unwrap();
+    cluster.world_mut().kill(leader);
+    cluster.world_mut().run(3 * SECOND);
+    for voter in (0..3).filter(|voter| *voter != leader) {
+        assert_eq!(sessions(&cluster)[voter], before[voter], "a leader hands over in time");
+    }
+    cluster.start(leader).unwrap();
+    let leader = settled(&mut cluster);
     cluster.world_mut().kill(leader);
     set_threshold(&mut cluster, 3, "mailbox_depth", 2);
     cluster.start(leader).unwrap();
     settled(&mut cluster);
 
     set_delay(&cluster, 260);
+    cluster.world_mut().run(10 * SECOND);
     let finding = until_found(&mut cluster, 0, "voters_too_far");
     assert!(
         finding.evidence.contains("a to b 52") && finding.advice.contains("300 ms"),
@@ -241,6 +256,14 @@ fn a_voter_that_is_cut_from_the_leader_is_behind_and_the_voters_have_a_leader() 
     until_calm(&mut cluster);
 }
 
+/// Lets the voters decide on commands that change nothing.
+fn lengthen_log(cluster: &mut SimulatedCluster, slot: usize, entries: usize) {
+    for _ in 0..entries {
+        let nothing = Command::End { session: 0 };
+        ask(cluster, slot, |node| async move { node.decide(nothing, PATIENCE).await }).unwrap();
+    }
+}
+
 /// Lets `b` lag, and gives `c` an old copy of its disk, so that only `a` has the threshold `handling_ms`. No node runs.
 fn with_old_copy(seed: u64) -> SimulatedCluster {
     let mut cluster = cluster(seed, 3);
@@ -249,9 +272,14 @@ fn with_old_copy(seed: u64) -> SimulatedCluster {
     until_calm(&mut cluster);
     let old = cluster.disk(2).image();
     cluster.world_mut().kill(1);
-    for warning in 1..=20 {
-        set_threshold(&mut cluster, 0, "handling_ms", warning);
+    if seed % 2 == 1 {
+        // The old copy also forgets a vote, so that this term can get a second leader.
+        cluster.world_mut().kill(0);
+        cluster.start(0).unwrap();
+        settled(&mut cluster);
     }
+    set_threshold(&mut cluster, 0, "handling_ms", 1);
+    lengthen_log(&mut cluster, 0, 30);
     cluster.world_mut().kill(0);
     cluster.world_mut().kill(2);
     cluster.disk(2).put_back(old);
@@ -273,12 +301,13 @@ fn a_voter_with_an_old_copy_elects_no_voter_that_lags_while_a_better_one_is_ther
 
 #[test]
 fn if_an_old_copy_and_a_voter_that_lags_decide_alone_a_repair_brings_the_rest_back() {
-    for seed in 0..4 {
+    for seed in 0..8 {
         let mut cluster = with_old_copy(seed);
         cluster.start(1).unwrap();
         cluster.start(2).unwrap();
         settled(&mut cluster);
         set_threshold(&mut cluster, 1, "oldest_message_ms", 5);
+        lengthen_log(&mut cluster, 1, 10);
         cluster.start(0).unwrap();
         let finding = until_found(&mut cluster, 1, "copies_differ");
         assert_eq!(finding.next[0].operation, "voter.repair");
@@ -316,4 +345,44 @@ fn if_an_old_copy_and_a_voter_that_lags_decide_alone_a_repair_brings_the_rest_ba
         until_calm(&mut cluster);
         assert_eq!(thresholds(&cluster, 1), ["handling_ms", "mailbox_depth"], "seed {seed}");
     }
+}
+
+#[test]
+fn a_record_that_cannot_be_read_is_a_finding_whose_advice_works() {
+    let mut cluster = cluster(6, 3);
+    settled(&mut cluster);
+    put(&mut cluster, 0, ("child", "a b"), r#"{"x":1}"#).unwrap();
+    settled(&mut cluster);
+    let finding = until_found(&mut cluster, 1, "record_unreadable:child/a b");
+    assert_eq!(finding.nodes.len(), 3);
+    assert_eq!(finding.next[0].path, "/api/v1/supervisor/records?kind=child&name=a%20b");
+    ask(&mut cluster, 2, |node| async move {
+        node.delete_invalid_record("child", "a b", PATIENCE).await
+    })
+    .unwrap();
+    until_calm(&mut cluster);
+}
+
+#[test]
+fn a_leader_that_reaches_only_a_minority_lets_the_majority_elect_another() {
+    let mut cluster = cluster_with(7, 5, |_| vec!["a", "b", "c", "d", "e"]);
+    let leader = settled(&mut cluster);
+    let [reached, cut, also_cut, dead] = [1, 2, 3, 4].map(|step| (leader + step) % 5);
+    cluster.world_mut().kill(dead);
+    cluster.world().links().cut(&[leader], &[cut, also_cut]);
+    cluster.world_mut().run(5 * SECOND);
+    set_threshold(&mut cluster, reached, "mailbox_depth", 1);
+}
+
+#[test]
+fn a_new_cluster_says_which_voter_it_waits_for() {
+    let mut cluster = cluster_with(8, 2, |_| vec!["a", "b", "c"]);
+    let finding = until_found(&mut cluster, 0, "no_leader");
+    assert!(finding.advice.starts_with("Start c"), "{finding:?}");
+}
+
+#[test]
+fn a_node_that_finds_no_cluster_is_not_healthy() {
+    let mut cluster = cluster_with(9, 2, |_| Vec::new());
+    assert_eq!(until_found(&mut cluster, 0, "no_leader").summary, "This node has found no voters");
 }

@@ -66,6 +66,13 @@ impl Voter {
     async fn append(&self, from: &PeerId, append: Append) -> Result<Appended, String> {
         let committed = append.committed.filter(|committed| committed.term == append.vote.term);
         let committed = committed.map(|committed| committed.index);
+        // A voter with an old copy has voted twice in this term. Neither leader outranks the other, so the library
+        // would follow the present one no further. A later term deposes both.
+        if self.log.has_other_leader(&append.vote.clone().into()) {
+            tracing::warn!(term = append.vote.term, "two leaders were elected in one term");
+            self.raft.trigger().elect(false).await.map_err(text)?;
+            return Err(String::from("it knows another leader of this term"));
+        }
         let appended = self.raft.append_entries(append.into()).await.map_err(text)?.into();
         if !matches!(appended, Appended::HigherVote(_)) {
             self.hear_leader(from, committed);

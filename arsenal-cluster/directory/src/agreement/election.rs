@@ -23,6 +23,9 @@ const STANDS_LATER: Duration = Duration::from_millis(200);
 /// The time by which another voter may have heard the leader later.
 const HEARD_LATER: Duration = Duration::from_millis(20);
 
+/// The period of a leader without a majority: more than an election takes.
+const SILENT_FOR: Duration = Duration::from_millis(2_500);
+
 /// The last message of a leader.
 #[derive(Clone, Debug)]
 pub(super) struct HeardLeader {
@@ -45,6 +48,7 @@ impl Agreement {
                 voter.watch_progress();
                 voter.bound_log().await;
             }
+            self.drop_unused_copy();
             sleep(pause).await;
         }
     }
@@ -58,9 +62,12 @@ impl Voter {
         // Triggers fail only if the library has given up, which `keep_membership` handles.
         if self.raft.is_leader() {
             self.is_caught_up.store(true, Ordering::Relaxed);
-            drop(self.raft.trigger().heartbeat().await);
+            if !self.is_silent() {
+                drop(self.raft.trigger().heartbeat().await);
+            }
             return HEARTBEAT;
         }
+        *self.unconfirmed_since.lock().ignore_poison() = None;
         let Some(due) = self.succession_due(host).filter(|_| may_stand) else { return HEARTBEAT };
         let left = due.saturating_duration_since(Instant::now());
         if !left.is_zero() {
@@ -71,6 +78,18 @@ impl Voter {
         }
         drop(self.raft.trigger().elect(true).await);
         HEARTBEAT
+    }
+
+    /// Returns true in every second period for which no majority has answered this leader. The voters that it still
+    /// reaches elect nobody else while they get its heartbeats, although they may have a majority without it.
+    fn is_silent(&self) -> bool {
+        let mut since = self.unconfirmed_since.lock().ignore_poison();
+        if self.leader().is_some() {
+            *since = None;
+            return false;
+        }
+        let unconfirmed_for = since.get_or_insert_with(Instant::now).elapsed();
+        unconfirmed_for.as_millis() / SILENT_FOR.as_millis() % 2 == 1
     }
 
     /// Returns the time at which this voter stands, if the connection to the process of its leader has ended.

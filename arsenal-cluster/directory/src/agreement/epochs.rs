@@ -11,7 +11,7 @@ use super::{
 };
 
 /// The kind of the records. The value of each is an offset.
-const KIND: &str = "epoch";
+pub(super) const KIND: &str = "epoch";
 
 /// The largest epoch that a restore accepts. Later ones still fit into the signed integers of databases.
 pub const RESTORED_EPOCH_MAX: u64 = 1 << 62;

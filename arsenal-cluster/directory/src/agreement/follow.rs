@@ -87,7 +87,6 @@ impl Agreement {
         if log.is_some() && log != self.log() {
             return Followed::TooFar;
         }
-        self.drop_unused_copy();
         let mut changed = self.shared.subscribe();
         if self.shared.revision() <= after {
             let newer = changed.wait_for(|revision| *revision > after);
@@ -96,7 +95,7 @@ impl Agreement {
         }
         let Some(leader) = self.leader_to_follow() else { return Followed::NotCurrent };
         // The node has followed a quicker voter. A copy of this one would take decisions away from it.
-        if self.shared.revision() < after && leader != self.me.name {
+        if self.shared.revision() < after && !self.leads() {
             return Followed::NotCurrent;
         }
         match self.shared.since(after, MESSAGE_BYTES) {
@@ -133,7 +132,7 @@ impl Agreement {
     }
 
     /// Drops the copy if nobody has read it lately.
-    fn drop_unused_copy(&self) {
+    pub(super) fn drop_unused_copy(&self) {
         self.copy.lock().ignore_poison().take_if(|copy| copy.asked_at.elapsed() > UNUSED_AFTER);
     }
 

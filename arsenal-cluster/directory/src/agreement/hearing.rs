@@ -3,6 +3,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::MutexGuard,
+    time::Duration,
 };
 
 use arsenal_core::locks::IgnorePoison as _;
@@ -10,7 +11,7 @@ use arsenal_network::{
     PeerId,
     uptime::{Reading, Uptime},
 };
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep};
 
 use super::{
     LeaderAnswer,
@@ -19,6 +20,9 @@ use super::{
     state::SessionNode,
     voter::Voter,
 };
+
+/// Maximum time for which a renewal waits for a new leader. A second request would cost a round trip.
+const CONFIRMED_WITHIN: Duration = Duration::from_millis(80);
 
 /// The sessions as a leader knows them. Nothing of it outlives its term.
 #[derive(Default)]
@@ -33,7 +37,12 @@ pub(super) struct Hearing {
 
 impl Voter {
     /// Renews a session, if this voter leads.
-    pub(super) fn renew(&self, from: &PeerId, session: Session) -> LeaderAnswer {
+    pub(super) async fn renew(&self, from: &PeerId, session: Session) -> LeaderAnswer {
+        // The others ask a new leader as soon as they hear it, just before it gets their answers.
+        let until = Instant::now() + CONFIRMED_WITHIN;
+        while self.raft.is_leader() && self.leads().is_none() && Instant::now() < until {
+            sleep(CONFIRMED_WITHIN / 8).await;
+        }
         let Some(term) = self.leads() else {
             return LeaderAnswer::NotLeader(self.leader());
         };

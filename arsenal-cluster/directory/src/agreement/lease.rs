@@ -7,8 +7,8 @@
 //!
 //! Why this holds when the leader changes: the quorum that last confirmed the old leader (at T) and the
 //! quorum that elected the new one (at E) share a voter, so T <= E. The old leader answers no later than
-//! T + [`LEADER_LEASE`], so no session acts after E + [`LEADER_LEASE`] + [`LEASE`]. Nothing depends on
-//! what voters promise or remember.
+//! T + [`LEADER_LEASE`], so no session acts after E + [`LEADER_LEASE`] + [`LEASE`]. This needs
+//! only that the shared voter remembers its vote, which an old copy of a store may not.
 //!
 //! Two logs share no voters. So a new one grants no names until no node follows the old one any more, and then for the
 //! same time.

@@ -72,10 +72,7 @@ impl Agreement {
 
     fn store_failed(&self, why: String) {
         if self.store_error().as_ref() != Some(&why) {
-            tracing::error!(
-                error = why,
-                "this node cannot vote until its store can be opened again"
-            );
+            tracing::error!(error = why, "this node cannot vote: its store has failed");
         }
         *self.store_failure.lock().ignore_poison() = Some(StoreFailure { why, at: Instant::now() });
     }
@@ -193,23 +190,7 @@ impl Agreement {
             Step::Begin(voters) => voter.begin(voters).await?,
             Step::Teach(new) => voter.teach(new).await?,
             Step::Replace(voters) => voter.replace(voters).await?,
-            Step::Found(era) => {
-                tracing::warn!(era, "the voters begin a new log, with the records of this node");
-                let agreed = voter.finish().await?;
-                self.close(&voter).await;
-                self.lease.end();
-                let mut opened = self.open_store(era).await.map_err(text)?;
-                let first = revision(era, raft::FIRST_INDEX);
-                let mut new = agreed.only_records(first);
-                if let Some(before) = known {
-                    new = new.with(first, &LogFacts::includes(before.begun_by), INCLUDED);
-                }
-                let facts = LogFacts { begun_by: opened.store, list: 0 };
-                let new = new.with(first, &LogFacts::key(), &facts.to_text());
-                let content = raft::first_content(&self.me.name, opened.store, &new);
-                opened.begin(content).await.map_err(text)?;
-                self.open(host, era, opened).await.map_err(text)?;
-            }
+            Step::Found(era) => self.found(host, &voter, era).await.map_err(text)?,
             Step::Merge(era) => {
                 let agreed = voter.finish().await?;
                 if let Err(error) = merge(host, &agreed, &situation, era).await {
@@ -221,6 +202,26 @@ impl Agreement {
             Step::Join(era) => self.join(host, &voter, era).await.map_err(text)?,
         }
         Ok(())
+    }
+
+    /// Begins the log of a new era.
+    async fn found(&self, host: &Arc<dyn Host>, voter: &Voter, era: u16) -> io::Result<()> {
+        let known = self.look(LogFacts::read);
+        tracing::warn!(era, "the voters begin a new log, with the records of this node");
+        let agreed = voter.finish().await.map_err(io::Error::other)?;
+        self.close(voter).await;
+        self.lease.end();
+        let mut opened = self.open_store(era).await?;
+        let first = revision(era, raft::FIRST_INDEX);
+        let mut new = agreed.only_records(first);
+        if let Some(before) = known {
+            new = new.with(first, &LogFacts::includes(before.begun_by), INCLUDED);
+        }
+        let facts = LogFacts { begun_by: opened.store, list: 0 };
+        let new = new.with(first, &LogFacts::key(), &facts.to_text());
+        let content = raft::first_content(&self.me.name, opened.store, &new);
+        opened.begin(content).await?;
+        self.open(host, era, opened).await
     }
 
     async fn join(&self, host: &Arc<dyn Host>, voter: &Voter, era: u16) -> io::Result<()> {

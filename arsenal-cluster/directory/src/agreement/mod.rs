@@ -94,9 +94,6 @@ const CURRENT_FOR: Duration = Duration::from_secs(1);
 const DECIDING_BYTES_MAX: usize = 4 << 20;
 const COMMAND_COUNTS_MIN: usize = 4 << 10;
 
-/// Maximum time for which a node waits until its own copy has a decision that it has asked for.
-const LEARNT_WITHIN: Duration = Duration::from_secs(1);
-
 /// A request to the leader of the voters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum ToLeader {
@@ -271,7 +268,8 @@ impl Agreement {
     }
 
     /// Lets the voters decide on a command. The command is repeated until the time is over; all commands
-    /// may be repeated. The copy of this node has the decision afterwards, unless the node has just lost the leader.
+    /// may be repeated. After `Done`, the copy of this node has the decision: otherwise a node that acts on the
+    /// answer would find the opposite in its own copy.
     ///
     /// # Errors
     ///
@@ -298,8 +296,9 @@ impl Agreement {
             let request = ToLeader::Decide(command.clone());
             match timeout(left, self.ask_leader(host, request, left)).await {
                 Ok(Ok(LeaderAnswer::Decided(answer))) => {
-                    self.learn(answer, until).await;
-                    return Ok(answer);
+                    let waits = !(matches!(command, Command::Move { .. })
+                        && Defect::ArrivalEnded.is_present());
+                    return if waits { self.learn(answer, until).await } else { Ok(answer) };
                 }
                 Ok(Ok(LeaderAnswer::Failed(why))) => {
                     undecided = Undecided { ran: Ran::Unknown, why };
@@ -315,16 +314,27 @@ impl Agreement {
         }
     }
 
-    /// Waits until the copy of this node has a decision. Otherwise the node would contradict its own answer.
-    async fn learn(&self, answer: Answer, until: Instant) {
-        if let Answer::Done(revision) = answer
-            && !Defect::ArrivalEnded.is_present()
-        {
-            let mut revisions = self.subscribe();
-            let known = revisions.wait_for(|known| *known >= revision);
-            let _in_time =
-                timeout_at(until.min(Instant::now() + LEARNT_WITHIN), known).await.is_ok();
+    /// Waits until the copy of this node has a decision.
+    async fn learn(&self, answer: Answer, until: Instant) -> Result<Answer, Undecided> {
+        let Answer::Done(revision) = answer else { return Ok(answer) };
+        let mut revisions = self.subscribe();
+        if timeout_at(until, revisions.wait_for(|known| *known >= revision)).await.is_ok() {
+            return Ok(answer);
         }
+        let why = String::from("their decision has not reached this node");
+        Err(Undecided { ran: Ran::Unknown, why })
+    }
+
+    /// Waits until the copy of this node has all decisions that were acknowledged before the call. Only a majority can
+    /// confirm that, so the voters decide on a command that changes nothing.
+    ///
+    /// # Errors
+    ///
+    /// They did not answer in time.
+    pub async fn catch_up(&self, host: &dyn Host, time: Duration) -> Result<(), Undecided> {
+        let nothing = Command::Remove { key: RecordKey::new("", ""), expected: Expected::Anything };
+        let decided = self.decide(host, nothing, time).await;
+        decided.map(drop).map_err(|undecided| Undecided { ran: Ran::No, ..undecided })
     }
 
     /// Gives up the session and the lead, because this node is about to end.
@@ -348,7 +358,7 @@ impl Agreement {
         match (self.voter(), request) {
             (None, _) => LeaderAnswer::NotLeader(self.told().and_then(|(leader, _)| leader)),
             (Some(voter), ToLeader::Decide(command)) => voter.decide(command).await,
-            (Some(voter), ToLeader::Renew(session)) => voter.renew(from, session),
+            (Some(voter), ToLeader::Renew(session)) => voter.renew(from, session).await,
         }
     }
 

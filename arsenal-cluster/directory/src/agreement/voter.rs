@@ -53,7 +53,7 @@ pub(super) struct Voter {
     pub(super) id: VoterId,
     era: u16,
     pub(super) raft: Raft,
-    log: Log,
+    pub(super) log: Log,
     machine: Machine,
     pub(super) shared: Arc<Shared>,
     pub(super) uptime: Uptime,
@@ -61,6 +61,8 @@ pub(super) struct Voter {
     /// The parts of a snapshot that have arrived.
     pub(super) incoming: Mutex<Option<IncomingSnapshot>>,
     pub(super) heard_leader: Mutex<Option<HeardLeader>>,
+    /// The time since which this voter leads without a majority.
+    pub(super) unconfirmed_since: Mutex<Option<Instant>>,
     pub(super) progress: Mutex<Progress>,
     pub(super) started_at: Instant,
     /// True once this voter has had all decisions of a leader.
@@ -94,7 +96,8 @@ impl Voter {
             Machine::open(era, Arc::clone(&shared), opened.disk.clone(), &opened.content)?;
         let log = Log::open(opened.disk, &opened.content)?;
         let config = Arc::new(config().validate().map_err(io::Error::other)?);
-        let raft = Raft::new(id.clone(), config, Peers { host, era }, log.clone(), machine.clone());
+        let peers = Peers { host, era, equal_logs: Arc::default() };
+        let raft = Raft::new(id.clone(), config, peers, log.clone(), machine.clone());
         let raft = raft.await.map_err(io::Error::other)?;
         // The only voter waits for nobody.
         raft.runtime_config().elect(raft.voter_ids().all(|voter| voter == id));
@@ -110,6 +113,7 @@ impl Voter {
             hearing,
             incoming,
             heard_leader: Mutex::default(),
+            unconfirmed_since: Mutex::default(),
             progress: Mutex::default(),
             started_at: Instant::now(),
             is_caught_up: AtomicBool::new(false),

@@ -1,7 +1,12 @@
 //! The messages between voters, as calls with a deadline.
 
-use std::{io, sync::Arc, time::Duration};
+use std::{
+    io,
+    sync::{Arc, Mutex},
+    time::Duration,
+};
 
+use arsenal_core::locks::IgnorePoison as _;
 use openraft::{
     EmptyNode, OptionalSend, RaftNetworkFactory, RaftNetworkV2,
     alias::{SnapshotOf, VoteOf},
@@ -12,10 +17,12 @@ use openraft::{
         TransferLeaderResponse, VoteRequest, VoteResponse,
     },
 };
+use tokio::time::Instant;
 
 use super::{
     decode, encode,
     format::{SnapshotPart, ToVoter, VoterAnswer},
+    probes::EqualLogs,
     type_config::{Types, VoterId},
 };
 use crate::{
@@ -35,6 +42,7 @@ const APPENDED_WITHIN: Duration = Duration::from_secs(2);
 pub(in crate::agreement) struct Peers {
     pub(in crate::agreement) host: Arc<dyn Host>,
     pub(in crate::agreement) era: u16,
+    pub(in crate::agreement) equal_logs: Arc<Mutex<EqualLogs>>,
 }
 
 /// The client of one other voter.
@@ -59,7 +67,7 @@ impl Peer {
     ) -> Result<VoterAnswer, RPCError<Types>> {
         // An unreachable voter is tried again later, any other error at once.
         let unreachable = |why: &str| Unreachable::from_string(why.to_owned()).into();
-        let Peers { host, era } = &self.peers;
+        let Peers { host, era, .. } = &self.peers;
         let Some(peer) = host.peer(&self.to.node) else { return Err(unreachable("no path")) };
         let message = encode(message);
         let request = Request::Voter { era: *era, store: self.to.store, message };
@@ -89,6 +97,11 @@ impl RaftNetworkV2<Types> for Peer {
         request: AppendEntriesRequest<Types>,
         _: RPCOption,
     ) -> Result<AppendEntriesResponse<Types>, RPCError<Types>> {
+        let (term, last) =
+            (request.vote.leader_id.term, request.entries.last().map(|it| it.log_id));
+        if self.peers.equal_logs.lock().ignore_poison().has(term, &self.to, last, Instant::now()) {
+            return Ok(AppendEntriesResponse::Success);
+        }
         match self.ask(&ToVoter::Append(request.into()), APPENDED_WITHIN).await? {
             VoterAnswer::Append(response) => Ok(response.into()),
             other => Err(unexpected(&other)),
@@ -100,8 +113,15 @@ impl RaftNetworkV2<Types> for Peer {
         request: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
+        let (term, own_last) = (request.vote.leader_id.term, request.last_log_id);
         match self.ask(&ToVoter::Vote(request.into()), option.hard_ttl()).await? {
-            VoterAnswer::Vote(response) => Ok(response.into()),
+            VoterAnswer::Vote(response) => {
+                let response = VoteResponse::from(response);
+                if let Some(last) = own_last.filter(|_| own_last == response.last_log_id) {
+                    self.peers.equal_logs.lock().ignore_poison().note(term, &self.to, last);
+                }
+                Ok(response)
+            }
             other => Err(unexpected(&other)),
         }
     }

@@ -25,7 +25,7 @@ pub(in crate::agreement) fn config() -> Config {
         cluster_name: String::from("arsenal"),
 
         // A voter waits for the longest timeout after the last message of a leader, and then for a random one. No
-        // lease of ours rests on them (`lease.rs`).
+        // lease of ours rests on them (`lease.rs`). The shortest is also the time for a vote: a round trip and a sync.
         election_timeout_min: millis(ELECTION_MIN),
         election_timeout_max: millis(LEADER_LEASE),
         // The library also takes this interval as the timeout of a heartbeat, so it has to exceed the round trip.
@@ -43,7 +43,7 @@ pub(in crate::agreement) fn config() -> Config {
         // A leader sends an entry before it has stored it. If it went on in its term after a crash, it would give
         // the same index to another entry, and the copies would differ for good.
         enable_leader_restore: Some(Defect::LeaderRestored.is_present()),
-        // A leader that hears nobody loses its paths within seconds, and then its heartbeats hold back no election.
+        // `election.rs` silences a leader without a majority instead. This would do so after one late answer.
         quorum_loss_probe_interval: None,
         // A leader that is no voter any more lets the others learn of that, and then hands over.
         removed_leader_step_down: StepDownPolicy::After(150),

@@ -34,13 +34,11 @@ fn hex(bytes: &[u8]) -> String {
 fn check<Ours, Theirs>(theirs: Theirs, golden: &str) -> Ours
 where
     Ours: From<Theirs> + Into<Theirs> + Serialize + DeserializeOwned,
-    Theirs: Debug + Serialize,
+    Theirs: Debug,
 {
     let shown = format!("{theirs:?}");
-    let old = encode(&theirs);
     let bytes = encode(&Ours::from(theirs));
-    assert_eq!(old, bytes);
-    println!("GOLD {golden} {}", hex(&bytes));
+    assert_eq!(hex(&bytes), golden, "{shown}");
     let back: Theirs = decode::<Ours>(&bytes).unwrap().into();
     assert_eq!(format!("{back:?}"), shown);
     back.into()
@@ -82,29 +80,41 @@ fn commands() -> Vec<Command> {
 
 #[test]
 fn what_is_stored_keeps_its_bytes() {
-    check::<Position, _>(id(300), "@1");
-    check::<Ballot, _>(vote(), "@2");
+    check::<Position, _>(id(300), "03ac02");
+    check::<Ballot, _>(vote(), "0301026e310101");
     let entry = |payload| Entry { log_id: id(300), payload };
-    check::<StoredEntry, _>(entry(EntryPayload::Blank), "@3");
-    check::<StoredEntry, _>(entry(EntryPayload::Membership(members())), "@4");
-    check::<StoredEntry, _>(entry(EntryPayload::Normal(Command::End { session: 9 })), "@5");
-    println!("GOLD @6 {}", hex(&encode(&commands())));
-    //assert_eq!(hex(&encode(&commands())), "@6");
+    check::<StoredEntry, _>(entry(EntryPayload::Blank), "03ac0200");
+    check::<StoredEntry, _>(
+        entry(EntryPayload::Membership(members())),
+        "03ac02020202026e3101026e320202026e3202026e330304026e3101026e3202026e3303026e3404",
+    );
+    check::<StoredEntry, _>(
+        entry(EntryPayload::Normal(Command::End { session: 9 })),
+        "03ac02010109",
+    );
+    assert_eq!(
+        hex(&encode(&commands())),
+        "0700016107020970726f636573736573017801040970726f6365737365730178020105056368696c640178027b7d0106056368696c6401780209030970726f6365737365730178090109"
+    );
     let mut agreed = Agreed::default();
     for (command, revision) in commands().iter().zip(1..) {
         agreed.apply(revision, command);
     }
     let stored = encode_snapshot(&Snapshot { meta: meta(), snapshot: encode(&agreed) });
-    assert_eq!(stored, encode(&(meta(), encode(&agreed))));
-    println!("GOLD @7 {}", hex(&stored));
-    //assert_eq!(hex(&stored), "@7");
+    assert_eq!(
+        hex(&stored),
+        "0103ac020103020202026e3101026e320202026e3202026e330304026e3101026e3202026e3303026e340400240101016107010970726f6365737365730101780103010201056368696c64017804027b7d"
+    );
     let read = decode_snapshot(&stored).unwrap();
     assert_eq!(
         (read.meta, decode::<Agreed>(&read.snapshot).unwrap().indexed()),
         (meta(), agreed.clone())
     );
-    println!("GOLD @8 {}", hex(&agreed.digest().to_be_bytes()));
-    //assert_eq!(hex(&agreed.digest().to_be_bytes()), "@8", "nodes of several releases compare it");
+    assert_eq!(
+        hex(&agreed.digest().to_be_bytes()),
+        "549dacee0e125e11",
+        "nodes of several releases compare it"
+    );
 }
 
 #[test]
@@ -121,21 +131,24 @@ fn messages_keep_their_bytes() {
             last_log_id: Some(id(4)),
             leadership_transfer: false,
         };
-        check(request, "@9")
+        check(request, "0301026e31010101030400")
     };
     let transfer = TransferLeaderRequest::<Types>::new(vote(), VoterId::from(2), Some(id(4)));
     let part = SnapshotPart {
         vote: vote().into(),
-        head: check(meta(), "@10"),
+        head: check(
+            meta(),
+            "0103ac020103020202026e3101026e320202026e3202026e330304026e3101026e3202026e3303026e340400",
+        ),
         offset: 200,
         part: vec![1, 255],
         is_last: true,
     };
     let messages = [
-        ToVoter::Append(check(append, "@11")),
+        ToVoter::Append(check(append, "0301026e31010101030401030500010303")),
         ToVoter::Vote(candidacy()),
         ToVoter::PreVote(candidacy()),
-        ToVoter::Transfer(check(transfer, "@12")),
+        ToVoter::Transfer(check(transfer, "0301026e310101026e3202010304")),
         ToVoter::Snapshot(part),
     ];
     assert_eq!(messages.each_ref().map(|message| encode(message)[0]), [0, 1, 2, 3, 4]);
@@ -145,21 +158,21 @@ fn messages_keep_their_bytes() {
 #[test]
 fn answers_keep_their_bytes() {
     type Response = AppendEntriesResponse<Types>;
-    check::<Appended, _>(Response::PartialSuccess(Some(id(4))), "@13");
-    check::<Appended, _>(Response::Conflict, "@14");
-    check::<Appended, _>(Response::HigherVote(vote()), "@15");
+    check::<Appended, _>(Response::PartialSuccess(Some(id(4))), "01010304");
+    check::<Appended, _>(Response::Conflict, "02");
+    check::<Appended, _>(Response::HigherVote(vote()), "030301026e310101");
     let changed = TransferLeaderError::<Types>::VoteChanged {
         expected: vote(),
         actual: Vote::new(4, 2.into()),
     };
-    check::<NotTransferred, _>(changed, "@16");
+    check::<NotTransferred, _>(changed, "000301026e3101010401026e320200");
     let behind =
         TransferLeaderError::<Types>::LogNotFlushed { expected: Some(id(4)), actual: None };
     let voted = VoteResponse::<Types> { vote: vote(), vote_granted: true, last_log_id: None };
     let answers = [
-        VoterAnswer::Append(check(Response::Success, "@17")),
-        VoterAnswer::Vote(check(voted, "@18")),
-        VoterAnswer::Transfer(Err(check(behind, "@19"))),
+        VoterAnswer::Append(check(Response::Success, "00")),
+        VoterAnswer::Vote(check(voted, "0301026e3101010100")),
+        VoterAnswer::Transfer(Err(check(behind, "0101030400"))),
         VoterAnswer::Snapshot(vote().into()),
         VoterAnswer::Part,
         VoterAnswer::Gone,

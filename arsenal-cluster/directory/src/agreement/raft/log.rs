@@ -93,6 +93,15 @@ impl Log {
         last.or(state.purged)
     }
 
+    /// True if this voter knows that another one was elected in the term of a leader.
+    pub(in crate::agreement) fn has_other_leader(&self, leader: &Vote) -> bool {
+        self.state().vote.as_ref().is_some_and(|own| {
+            own.committed
+                && own.leader_id.term == leader.leader_id.term
+                && own.leader_id != leader.leader_id
+        })
+    }
+
     /// Returns the length of all entries.
     pub(in crate::agreement) fn bytes(&self) -> usize {
         self.state().bytes

@@ -8,6 +8,7 @@ pub(super) mod format;
 mod format_tests;
 mod log;
 mod machine;
+mod probes;
 mod type_config;
 
 pub(super) use calls::{MESSAGE_BYTES, Peers};

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::held::{HELD, HeldRecord};
 use crate::agreement::{
     command::{Command, Expected, RecordKey, Session},
-    log_facts,
+    epochs, log_facts,
     state::{Agreed, Record},
 };
 
@@ -99,8 +99,8 @@ impl Plan {
         };
         let missing_on = nodes(&|record| record.is_none());
         let different_on = nodes(&|record| record.is_some_and(|record| *record.value != *first));
-        // Nobody deletes the records of the log on purpose, and what is held back stays so.
-        let is_own = [log_facts::KIND, HELD].contains(&&*key.kind);
+        // Nobody deletes the records of the log or of epochs on purpose, and what is held back stays so.
+        let is_own = [log_facts::KIND, epochs::KIND, HELD].contains(&&*key.kind);
         let stays = is_own || missing_on.is_empty();
         let expected = Expected::Anything;
         self.fixes.push(if stays {

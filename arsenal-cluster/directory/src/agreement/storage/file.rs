@@ -179,6 +179,7 @@ fn write(
 }
 
 /// Converts an error of redb. That of a damaged file says what to do.
+#[expect(clippy::wildcard_enum_match_arm, reason = "any other error is no damage")]
 fn plain(error: impl Into<redb::Error>) -> io::Error {
     use io::ErrorKind::{InvalidData, UnexpectedEof};
     let damage = match error.into() {

@@ -34,12 +34,12 @@ impl LocalStore {
     /// # Errors
     ///
     /// The file cannot be read. The error names it.
-    pub fn take_stored(&mut self) -> io::Result<Option<Vec<u8>>> {
+    pub async fn take_stored(&mut self) -> io::Result<Option<Vec<u8>>> {
         let exists = match &self.storage {
             Storage::Simulated(disk) => disk.eras().contains(&SLOT),
             Storage::Memory | Storage::Folder(_) => self.storage.eras()?.contains(&SLOT),
         };
-        Ok(if exists { self.open()?.content.meta.remove(KEY) } else { None })
+        Ok(if exists { self.open().await?.content.meta.remove(KEY) } else { None })
     }
 
     /// Replaces the value, and waits until it is durable.
@@ -48,7 +48,7 @@ impl LocalStore {
     ///
     /// The disk has failed. After a restart, the value is the old or the new one.
     pub async fn write(&mut self, value: Vec<u8>) -> io::Result<()> {
-        let opened = self.open()?;
+        let opened = self.open().await?;
         opened.content.meta.remove(KEY);
         let written = opened.disk.sync(vec![Change::Meta(KEY, value)]).await;
         if written.is_err() {
@@ -58,8 +58,11 @@ impl LocalStore {
         written
     }
 
-    fn open(&mut self) -> io::Result<&mut Opened> {
-        let opened = self.opened.take().map_or_else(|| self.storage.open(SLOT), Ok)?;
+    async fn open(&mut self) -> io::Result<&mut Opened> {
+        let opened = match self.opened.take() {
+            Some(opened) => opened,
+            None => self.storage.apart(|storage| storage.open(SLOT)).await?,
+        };
         Ok(self.opened.insert(opened))
     }
 }
