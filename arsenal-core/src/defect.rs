@@ -26,7 +26,7 @@ pub enum Defect {
     MovedChildTwice,
     /// A strict child that has just arrived ends, because its new node does not know the move yet.
     ArrivalEnded,
-    /// Children that a leaving node has not moved in time are not taken over.
+    /// The names of a node that has left come back, so that its children are not taken over.
     LeftChildrenKept,
     /// A voter that starts from an old copy of its store is not caught up.
     OldCopyIgnored,

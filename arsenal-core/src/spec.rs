@@ -20,6 +20,7 @@ use crate::{
 
 /// The specification of an operation. Created by `#[operation]`, never by hand.
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent properties, each named")]
 pub struct OperationSpec {
     /// The permanent name, `<tag>.<verb>`: the `operationId`, the CLI command and the MCP tool.
     pub name: &'static str,

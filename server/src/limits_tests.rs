@@ -3,6 +3,7 @@
 use std::{iter, time::Duration};
 
 use arsenal_cluster::{
+    directory::agreement::ROUND_TRIP_MAX,
     discovery::{ADDRESSES_MAX, SEED_FILE_BYTES_MAX},
     membership::{MEMBERS_MAX, VOTERS_MAX},
     network::FRAME_BYTES_MAX,
@@ -83,6 +84,7 @@ fn rows() -> Vec<[String; 3]> {
         row("duration of a sign-in", &time(SESSION_LASTS), ""),
         row("members of a cluster", &number(MEMBERS_MAX), ""),
         row("voters", &number(VOTERS_MAX), ""),
+        row("round trip to a voter", &format!("{} ms", ROUND_TRIP_MAX.as_millis()), ""),
         row("size of a call between nodes", &bytes(FRAME_BYTES_MAX), ""),
         row("addresses from one discovery source", &number(ADDRESSES_MAX), ""),
         row("size of a seed file", &bytes(SEED_FILE_BYTES_MAX), ""),

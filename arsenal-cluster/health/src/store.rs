@@ -3,7 +3,6 @@
 use std::{
     fmt,
     io::{self, ErrorKind},
-    panic,
     path::{Path, PathBuf},
 };
 
@@ -54,16 +53,11 @@ impl Store {
     ///
     /// The file cannot be used. The error names it, and has the kind `InvalidData` if the file is damaged.
     pub fn open(path: &Path) -> io::Result<Self> {
-        let open = || {
-            let mut database = Database::builder().set_cache_size(CACHE_BYTES).create(path)?;
-            // After a clean shutdown, redb compares no checksum by itself. A file that it has repaired is sound.
-            database.check_integrity()?;
-            Ok(database)
-        };
-        // redb trusts the pages that it reads before the check, and panics at some damaged ones.
-        let opened = panic::catch_unwind(open).unwrap_or_else(|_panic| {
-            Err(StorageError::Corrupted(String::from("its structure cannot be read")).into())
-        });
+        // After a clean shutdown, redb compares no checksum by itself.
+        let opened = Database::builder()
+            .set_cache_size(CACHE_BYTES)
+            .set_check_integrity_on_open(true)
+            .create(path);
         let database = opened.map_err(|error| {
             let kind = if is_damage(&error) { ErrorKind::InvalidData } else { ErrorKind::Other };
             io::Error::new(kind, named(path, error))

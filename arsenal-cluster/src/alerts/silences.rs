@@ -52,7 +52,7 @@ impl NodeRuntime {
         let value = serde_json::to_string(&silence).expect("it has only text keys").into();
         let key = RecordKey::new(SILENCE, &silence.id);
         let put = Command::Put { key, value, expected: Expected::Nothing };
-        self.decide_or_refuse(put, time).await?;
+        self.decide(put, time).await?;
         Ok(silence)
     }
 
@@ -71,28 +71,19 @@ impl NodeRuntime {
             silence.ok_or_else(|| OperationError::not_found(format!("no silence `{id}`")))?;
         let key = RecordKey::new(SILENCE, id);
         let remove = Command::Remove { key, expected: Expected::Anything };
-        self.decide_or_refuse(remove, time).await?;
+        self.decide(remove, time).await?;
         Ok(silence)
     }
 
     /// Removes the silences that have ended.
     async fn forget_silences(self: &Arc<Self>, time: Duration) -> Result<(), OperationError> {
-        let now = self.clock().millis();
+        // The clock of this node alone could end them for all.
+        let Some(now) = self.cluster_time().map(|time| time.reached_ms) else { return Ok(()) };
         for silence in self.all_silences().filter(|silence| silence.until_ms <= now) {
             let key = RecordKey::new(SILENCE, &silence.id);
             let remove = Command::Remove { key, expected: Expected::Anything };
-            self.decide_or_refuse(remove, time).await?;
+            self.decide(remove, time).await?;
         }
         Ok(())
-    }
-
-    /// Lets the voters decide, or returns the error for the caller.
-    pub(crate) async fn decide_or_refuse(
-        self: &Arc<Self>,
-        command: Command,
-        time: Duration,
-    ) -> Result<(), OperationError> {
-        let decided = self.decide(command, time).await;
-        decided.map(drop).map_err(|error| crate::sandbox::undecided(&error))
     }
 }

@@ -96,8 +96,6 @@ pub enum FindingCode {
     NoLeader,
     /// The voters have a leader, but it cannot commit.
     LeaderStalled,
-    /// Nodes lose their leases, because the round trips to voters are too long.
-    VotersTooFar,
     /// The copies of what the voters decided are not equal.
     CopiesDiffer,
     /// The nodes form groups that do not reach each other.
@@ -114,6 +112,8 @@ pub enum FindingCode {
     ClockSkew,
     /// Gossip of a node does not arrive.
     GossipFailing,
+    /// Nodes lose their leases, because the round trips to voters are too long.
+    VotersTooFar,
     /// A node cannot write to its data directory.
     StoreFailing,
     /// A node does not get the decisions of the voters.

@@ -92,7 +92,7 @@ fn describe(facts: &ClusterFacts, node: &NodeName, lost: &[&LostShare]) -> Optio
         nodes: vec![node.clone()],
         since: started.and_then(|known| known.started_at.clone()),
         evidence: format!("{} ended with {run} {node}", many(processes, "process")),
-        meaning: String::from("Only a part of the sandbox runs."),
+        meaning: String::from("These processes of the sandbox do not run."),
         advice: String::from(
             "The processes start again when the node returns. To have them elsewhere, create the sandbox with \
              `on_node_loss` = `reschedule`.",
@@ -102,10 +102,10 @@ fn describe(facts: &ClusterFacts, node: &NodeName, lost: &[&LostShare]) -> Optio
     };
     if !facts.nodes.iter().any(|known| known.name == *node) {
         found.evidence =
-            format!("{} belong to {node}, which is not in the cluster", many(processes, "process"));
+            format!("{node} is not in the cluster, and should run {}", many(processes, "process"));
         found.advice = format!(
-            "Start the node, or run the processes on other nodes: with `sandbox restart --node {node}`, or with \
-             `sandbox migrate --from {node}`."
+            "Start the node, or run the processes on other nodes: `sandbox restart ID --node {node}` chooses \
+             them, and `sandbox migrate ID --from {node} --to NODE` takes the one that you name."
         );
         found.next.insert(1, next::restart_sandbox(&first.sandbox, Some(node)));
     }

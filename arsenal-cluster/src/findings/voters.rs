@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use arsenal_core::{membership::Verdict, name::NodeName};
-use arsenal_directory::agreement::{CopyRole, CopyTrouble, ROUND_TRIP_MAX};
+use arsenal_directory::agreement::{CopyCondition, CopyRole, CopyTrouble, ROUND_TRIP_MAX};
 
 use super::{ClusterFacts, Finding, FindingCode, FindingLevel, next, wording::list};
 use crate::voters::CopyReport;
@@ -13,7 +13,9 @@ const TRIPS_LISTED_MAX: usize = 10;
 
 pub(super) fn detect(facts: &ClusterFacts) -> Vec<Finding> {
     let mut found: Vec<Finding> = reports(facts).filter_map(store_failing).collect();
-    if let Some(too_far) = too_far(facts) {
+    if facts.has_no_leader && facts.partitions.quorum.expected.is_empty() {
+        found.push(no_voters(facts));
+    } else if let Some(too_far) = too_far(facts) {
         // It is the cause of the others.
         found.push(too_far);
     } else if have_no_leader(facts) {
@@ -50,12 +52,29 @@ pub(super) fn leader(facts: &ClusterFacts) -> Option<(&NodeName, &CopyReport)> {
 pub(super) fn have_no_leader(facts: &ClusterFacts) -> bool {
     let quorum = &facts.partitions.quorum;
     let of_voters = || reports(facts).filter(|(node, _)| quorum.live.contains(*node));
+    // A new store has never had a leader, and says so before the others would let an operator choose the voters again.
+    let has_lost_leader =
+        |copy: &CopyCondition| copy.trouble == Some(CopyTrouble::Leaderless) && copy.revision > 0;
     // If a leader gets no answers, the others still hear it, so only its own report tells.
     let says_so = of_voters().count() == quorum.live.len()
-        && of_voters().any(|(_, report)| report.condition.trouble == Some(CopyTrouble::Leaderless));
+        && of_voters().any(|(_, report)| has_lost_leader(&report.condition));
     matches!(quorum.verdict, Verdict::Solo | Verdict::Whole | Verdict::Majority)
         && leader(facts).is_none()
         && (facts.has_no_leader || says_so)
+}
+
+fn no_voters(facts: &ClusterFacts) -> Finding {
+    Finding {
+        summary: String::from("This node has found no voters"),
+        nodes: facts.shares.keys().cloned().collect(),
+        evidence: String::from("It has no list of voters, and has met no node that has one"),
+        meaning: String::from("It belongs to no cluster, and refuses changes."),
+        advice: String::from(
+            "Check the addresses to join, the secret and the name of the cluster.",
+        ),
+        next: vec![next::show_connections()],
+        ..Finding::new(FindingCode::NoLeader, FindingLevel::Critical, "")
+    }
 }
 
 fn no_leader(facts: &ClusterFacts) -> Finding {
@@ -72,6 +91,17 @@ fn no_leader(facts: &ClusterFacts) -> Finding {
         next: vec![next::plan_voters(voters), next::show_partitions()],
         ..Finding::new(FindingCode::NoLeader, FindingLevel::Critical, "")
     };
+    let missing: Vec<NodeName> =
+        voters.difference(&facts.partitions.quorum.live).cloned().collect();
+    let newest = reports(facts).map(|(_, report)| report.condition.revision).max();
+    if !missing.is_empty() && newest == Some(0) {
+        return Finding {
+            evidence: String::from("A new cluster begins to decide once all its voters are there"),
+            advice: format!("Start {}, or choose the voters that are there.", list(&missing)),
+            next: vec![next::show_connections(), next::plan_voters(&facts.partitions.quorum.live)],
+            ..found
+        };
+    }
     let failing = reports(facts).filter(|(_, report)| report.condition.store_error.is_some());
     let failing: Vec<NodeName> = failing.map(|(node, _)| node.clone()).collect();
     if failing.is_empty() {

@@ -38,6 +38,13 @@ struct ClockReport {
 }
 
 impl NodeRuntime {
+    /// Returns the time from which a deadline for all nodes is counted, in ms since 1970: that of most clocks, or that
+    /// of this node if most voters do not answer.
+    pub async fn deadline_base_ms(&self, context: &NodeContext) -> i64 {
+        let time = self.read_cluster_time(context).await;
+        time.map_or_else(|| self.clock().millis(), |time| time.not_passed_ms)
+    }
+
     /// Returns the time of the cluster, and asks the nodes if necessary; `None` if most voters do not answer.
     pub(crate) async fn read_cluster_time(&self, context: &NodeContext) -> Option<ClusterTime> {
         let clocks = &self.health_monitor().clocks;

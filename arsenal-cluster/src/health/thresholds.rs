@@ -201,7 +201,8 @@ impl NodeRuntime {
                 Command::Put { key, value, expected: Expected::Anything }
             }
         };
-        self.decide_or_refuse(command, time).await
+        self.decide(command, time).await?;
+        Ok(())
     }
 }
 

@@ -10,7 +10,6 @@ mod context;
 mod convergence;
 mod counting;
 mod current;
-pub(crate) mod deciding;
 mod direct;
 mod draining;
 mod election;

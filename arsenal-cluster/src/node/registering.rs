@@ -22,7 +22,7 @@ use tokio::{
     time::{Instant, sleep, timeout},
 };
 
-use super::{NodeRuntime, deciding::undecided_error};
+use super::NodeRuntime;
 use crate::{handle::Fence, instrument::records, supervisor};
 
 /// The interval at which the owned names are compared with what the voters agreed on.
@@ -231,7 +231,7 @@ impl NodeRuntime {
             unstable(String::from("this node has no lease of the voters, which strict names need"))
         })?;
         let claim = Command::Claim { scope: scope.clone(), name: name.clone(), session };
-        match self.decide_and_apply(claim, time).await {
+        match self.decide(claim, time).await {
             Ok(Answer::Done(epoch)) => Ok(epoch),
             Ok(Answer::Taken { session, .. }) => {
                 let owner = agreement.look(|agreed| agreed.session(session).cloned());
@@ -240,7 +240,7 @@ impl NodeRuntime {
                 Err(OperationError::conflict(detail))
             }
             Ok(_) => Err(unstable(String::from("the lease of this node has just ended"))),
-            Err(undecided) => Err(undecided_error(&undecided)),
+            Err(undecided) => Err(undecided.into()),
         }
     }
 

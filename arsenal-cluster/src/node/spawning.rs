@@ -26,7 +26,9 @@ impl fmt::Display for SpawnError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NameTaken(taken) => taken.fmt(formatter),
-            Self::Start(error) => write!(formatter, "the process did not start: {error}"),
+            Self::Start(error) => {
+                write!(formatter, "the process did not start: {}", cause(&error.to_string()))
+            }
             Self::SupervisorEnded => formatter.write_str("its supervisor has ended"),
         }
     }
@@ -38,6 +40,12 @@ impl From<SpawnError> for OperationError {
     fn from(error: SpawnError) -> Self {
         Self::conflict(error.to_string())
     }
+}
+
+/// Removes the wrappers of ractor, which calls every error of a start a panic, once for each supervisor on the way.
+fn cause(error: &str) -> &str {
+    let inner = error.strip_prefix("Actor panicked during startup '");
+    inner.and_then(|inner| inner.strip_suffix('\'')).map_or(error, cause)
 }
 
 impl NodeRuntime {

@@ -13,7 +13,7 @@ use arsenal_directory::agreement::{
     Agreed, Agreement, Answer, Command, Expected, Record, RecordKey, Revision, Undecided,
 };
 use serde_json::json;
-use tokio::time::{Instant, timeout};
+use tokio::time::Instant;
 
 use super::{Sandbox, SandboxId, Sandboxes};
 use crate::node::NodeRuntime;
@@ -94,16 +94,6 @@ fn key(id: &SandboxId) -> RecordKey {
     RecordKey::new(SANDBOX, &id.to_string())
 }
 
-/// Returns the error for a command that the voters have not decided on. Only `cluster_unstable` promises that they never
-/// will.
-pub(crate) fn undecided(undecided: &Undecided) -> OperationError {
-    if undecided.ran == Ran::No {
-        return OperationError::new(Code::ClusterUnstable, undecided.to_string());
-    }
-    OperationError::new(Code::DistributedTimeout, undecided.to_string())
-        .suggest("they may still decide: read the state before you repeat the request")
-}
-
 impl NodeRuntime {
     /// Looks at the sandboxes that the voters know. The callback must be quick.
     pub(super) fn look_at_agreed<T>(
@@ -136,10 +126,7 @@ impl NodeRuntime {
             return Ok(revision);
         }
         match self.decide(put(sandbox, Expected::Nothing), DECIDED_WITHIN).await {
-            Ok(Answer::Done(revision)) => {
-                self.learn(revision).await;
-                Ok(revision)
-            }
+            Ok(Answer::Done(revision)) => Ok(revision),
             // They have it, and another node has changed it already.
             Ok(_) => known().ok_or_else(|| Undecided {
                 ran: Ran::Unknown,
@@ -147,16 +134,6 @@ impl NodeRuntime {
             }),
             Err(undecided) => known().ok_or(undecided),
         }
-    }
-
-    /// Waits until this node knows a decision itself, so that it answers those who ask for the result.
-    async fn learn(&self, revision: Revision) {
-        let agreement = self.directory().agreement();
-        let mut decisions = agreement.subscribe();
-        let learnt =
-            async { while agreement.revision() < revision && decisions.changed().await.is_ok() {} };
-        // If it is cut off from the voters, the others answer.
-        drop(timeout(LEARNT_WITHIN, learnt).await);
     }
 
     /// Lets the voters forget a sandbox that they may not know. Returns false if they do not decide now.
@@ -169,7 +146,7 @@ impl NodeRuntime {
     ///
     /// # Errors
     ///
-    /// That of [`undecided`]; `conflict` if the record has changed.
+    /// The voters do not decide; `conflict` if the record has changed.
     pub(super) async fn forget_sandbox(
         self: &Arc<Self>,
         id: &SandboxId,
@@ -185,7 +162,7 @@ impl NodeRuntime {
             }
             // Nodes of an earlier release keep their sandboxes without the voters.
             Err(error) if self.is_agreed_sandbox(id) || !self.has_earlier_release() => {
-                Err(undecided(&error))
+                Err(error.into())
             }
             _ => Ok(()),
         }
@@ -228,7 +205,7 @@ impl NodeRuntime {
     ///
     /// # Errors
     ///
-    /// `not_found`; the error of `change`, or of [`undecided`].
+    /// `not_found`; the error of `change`, or the voters do not decide.
     pub(super) async fn change_sandbox(
         self: &Arc<Self>,
         id: &SandboxId,
@@ -258,9 +235,9 @@ impl NodeRuntime {
                     return Err(OperationError::conflict(detail));
                 }
                 Err(error) if may_have_run => {
-                    return Err(undecided(&Undecided { ran: Ran::Unknown, ..error }));
+                    return Err(Undecided { ran: Ran::Unknown, ..error }.into());
                 }
-                Err(error) => return Err(undecided(&error)),
+                Err(error) => return Err(error.into()),
             }
         }
     }

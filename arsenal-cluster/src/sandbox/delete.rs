@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::{
     SANDBOX, SandboxDeleted, SandboxId, ShareStopped, janitor::is_gone, leftovers::Leftovers,
-    share::STOP_WITHIN, undecided,
+    share::STOP_WITHIN,
 };
 use crate::node::RuntimeExt as _;
 
@@ -63,7 +63,7 @@ pub async fn delete_unreadable(
     }
     let remove = Command::Remove { key, expected: Expected::Anything };
     let time = DECIDED_WITHIN.min(context.time_left() / 2);
-    runtime.decide(remove, time).await.map_err(|error| undecided(&error))?;
+    runtime.decide(remove, time).await?;
     // Nodes of a later release may have read it.
     let nodes = if id.is_some() { callable(context) } else { Vec::new() };
     let id = id.unwrap_or_else(|| SandboxId::new(context.node().clone(), 0));

@@ -177,7 +177,7 @@ impl Leaving {
                 };
                 let (scope, name) = (scope(), self.name.clone());
                 let renew = Command::Move { scope, name, epoch: self.stamp, to: session };
-                match self.runtime.decide_and_apply(renew, TAKEN_WITHIN).await {
+                match self.runtime.decide(renew, TAKEN_WITHIN).await {
                     Ok(Answer::Done(epoch)) => {
                         if let Some(record) = records::get(self.cell.get_id().pid()) {
                             record.renew_screen(epoch);

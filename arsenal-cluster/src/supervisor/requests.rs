@@ -20,7 +20,7 @@ use super::{
     checks::{check_child_size, check_record_size},
     unconfirmed::Accepted,
 };
-use crate::node::{NodeRuntime, deciding::undecided_error};
+use crate::node::NodeRuntime;
 
 /// Maximum time for an answer of voters that have no majority.
 const HOPED_FOR: Duration = Duration::from_millis(200);
@@ -71,10 +71,10 @@ impl NodeRuntime {
         match self.decide(put, time).await {
             Ok(Answer::Done(_)) => Ok(true),
             Ok(_) => Err(name_taken(&name)),
-            Err(undecided) if child.class == ChildClass::Strict => Err(undecided_error(&undecided)),
+            Err(undecided) if child.class == ChildClass::Strict => Err(undecided.into()),
             Err(undecided) => {
                 let accepted = Accepted { child: Arc::new(child), known_at };
-                self.keep_child(name, accepted, &undecided).await
+                self.keep_child(name, accepted, undecided).await
             }
         }
     }
@@ -84,7 +84,7 @@ impl NodeRuntime {
         &self,
         name: ProcessName,
         accepted: Accepted,
-        undecided: &Undecided,
+        undecided: Undecided,
     ) -> Result<bool, OperationError> {
         if let Some(known) = self.child(&name) {
             let is_same = known.desired == *accepted.child;
@@ -92,26 +92,26 @@ impl NodeRuntime {
         }
         // A node that leaves may never return.
         if let Some(leaving) = self.refusal_of_leaving() {
-            return Err(if undecided.ran == Ran::No {
-                leaving
-            } else {
-                undecided_error(undecided)
-            });
+            return Err(if undecided.ran == Ran::No { leaving } else { undecided.into() });
         }
         if !self.supervisor().unconfirmed.add(&name, accepted).await? {
             let why = format!(
                 "{}, and this node has no room for more children without them",
                 undecided.why
             );
-            return Err(undecided_error(&Undecided { ran: undecided.ran, why }));
+            return Err(Undecided { ran: undecided.ran, why }.into());
         }
         self.ask_supervisor(Request::Read { name }).await?;
         Ok(false)
     }
 
     /// Waits until the voters have a child that this node has accepted without them. Otherwise a change could be
-    /// undone when the child is handed to them.
-    async fn confirmed(&self, name: &ProcessName, until: Instant) -> Result<(), OperationError> {
+    /// undone when the child is handed to them. Also waits until the copy of this node is current, if it lacks the child.
+    async fn confirmed(
+        self: &Arc<Self>,
+        name: &ProcessName,
+        until: Instant,
+    ) -> Result<(), OperationError> {
         let mut watcher = self.supervisor().watchers.watch(name);
         while self.supervisor().unconfirmed.get(name).is_some() {
             self.check_majority()?;
@@ -121,6 +121,12 @@ impl NodeRuntime {
                 return Err(error.suggest("try again in a few seconds"));
             }
             watcher.changed(until).await;
+        }
+        let key = RecordKey::new(CHILD, name.as_str());
+        let is_unknown = self.directory().agreement().look(|agreed| agreed.record(&key).is_none());
+        if is_unknown && self.check_majority().is_ok() {
+            // Another node may have acknowledged its start a moment ago.
+            self.catch_up_with_voters(until.saturating_duration_since(Instant::now())).await?;
         }
         Ok(())
     }
@@ -290,7 +296,7 @@ impl NodeRuntime {
     ) -> Result<Answer, OperationError> {
         self.check_majority()?;
         let left = until.saturating_duration_since(Instant::now());
-        self.decide(command, left).await.map_err(|undecided| undecided_error(&undecided))
+        self.decide(command, left).await.map_err(Into::into)
     }
 
     /// Checks that the voters may decide now. While the cluster forms, or its majority is not stable yet, they are waited

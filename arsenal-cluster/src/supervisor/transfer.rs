@@ -190,7 +190,7 @@ async fn take_name(
             continue;
         };
         let command = Command::Move { scope: scope(), name: name.clone(), epoch, to };
-        match runtime.decide_and_apply(command, ASKED_WITHIN).await {
+        match runtime.decide(command, ASKED_WITHIN).await {
             Ok(Answer::Done(new)) => {
                 if agreement.may_act(&scope(), name) == Some(new)
                     || Defect::ArrivalEnded.is_present()

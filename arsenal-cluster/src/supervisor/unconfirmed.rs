@@ -38,9 +38,6 @@ const AT_ONCE: usize = 64;
 const DECIDED_WITHIN: Duration = Duration::from_secs(2);
 const RETRY_AFTER: Duration = Duration::from_millis(250);
 
-/// A kind of which no record exists.
-const NO_KIND: &str = "none";
-
 /// A child that the voters may not have.
 // Stored as JSON: fields are only ever added, each with a default.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -69,7 +66,7 @@ impl Unconfirmed {
 
     /// Reads the children of an earlier run of the node.
     pub(super) async fn load(&self) -> io::Result<()> {
-        if let Some(stored) = self.store.lock().await.take_stored()? {
+        if let Some(stored) = self.store.lock().await.take_stored().await? {
             *self.children() = serde_json::from_slice(&stored)?;
         }
         Ok(())
@@ -132,10 +129,8 @@ impl Unconfirmed {
     /// Returns true if the voters have decided on any of the children.
     async fn hand_in_all(&self, runtime: &Arc<NodeRuntime>) -> bool {
         let all = self.children().clone();
-        // Changes nothing. Afterwards this node knows what has become of its earlier attempts.
-        let nothing =
-            Command::Remove { key: RecordKey::new(NO_KIND, ""), expected: Expected::Nothing };
-        if all.is_empty() || runtime.decide_and_apply(nothing, DECIDED_WITHIN).await.is_err() {
+        // Afterwards this node knows what has become of its earlier attempts.
+        if all.is_empty() || runtime.catch_up_with_voters(DECIDED_WITHIN).await.is_err() {
             return false;
         }
         let handed = all.into_iter().map(|(name, accepted)| async move {
@@ -162,7 +157,7 @@ async fn hand_in(runtime: &Arc<NodeRuntime>, name: &ProcessName, accepted: &Acce
     if since.is_some_and(|(decisions, _)| decisions.iter().any(|(_, decided)| *decided == put)) {
         return true;
     }
-    let answer = runtime.decide_and_apply(put, DECIDED_WITHIN).await;
+    let answer = runtime.decide(put, DECIDED_WITHIN).await;
     if answer == Ok(Answer::Outdated) {
         tracing::warn!(%name, "a child that was started without the voters is dropped: they have another one with its name");
     }

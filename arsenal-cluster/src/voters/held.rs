@@ -3,11 +3,11 @@
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use arsenal_core::error::OperationError;
-use arsenal_directory::agreement::HeldRecord;
+use arsenal_directory::agreement::{Agreed, HeldRecord};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::value::RawValue;
+use serde_json::{Value, value::RawValue};
 use tokio::time::Instant;
 
 use crate::{
@@ -84,17 +84,16 @@ impl NodeRuntime {
         // Of several versions of a record, only one can be in effect.
         let mut keys = BTreeSet::new();
         chosen.retain(|held| keys.insert(held.key.clone()));
-        let agreement = self.directory().agreement();
-        if !replaces {
-            // The same value: an earlier attempt has written it.
-            let is_free = |held: &HeldRecord| {
-                agreement
-                    .look(|agreed| agreed.record(&held.key).is_none_or(|it| it.value == held.value))
-            };
-            chosen.retain(is_free);
-        }
         let records = chosen.iter().map(as_in_backup).collect();
-        self.restore(Backup { records }, replaces, time).await?;
+        let records = self.check_backup(Backup { records }).await?.records;
+        self.write_records(records, replaces, until).await?;
+        // They were written in another spelling of the same JSON.
+        let read = |text: &str| serde_json::from_str::<Value>(text).ok();
+        chosen.retain(|held| {
+            let known =
+                self.directory().agreement().look(|agreed| agreed.record(&held.key).cloned());
+            known.is_some_and(|known| read(&known.value) == read(&held.value))
+        });
         self.forget(chosen, until).await
     }
 
@@ -135,7 +134,7 @@ impl NodeRuntime {
         };
         let forgotten = stream::iter(records).map(forget).buffer_unordered(AT_ONCE);
         forgotten.map_ok(drop).try_collect::<()>().await?;
-        Ok(HeldOutcome { done, held: self.directory().agreement().look(|it| it.held_count()) })
+        Ok(HeldOutcome { done, held: self.directory().agreement().look(Agreed::held_count) })
     }
 }
 

@@ -1,6 +1,7 @@
 //! The copies that nodes keep of what the voters decided: their condition, and their repair.
 
 mod held;
+mod unreadable;
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -11,6 +12,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub use self::held::{HeldChoice, HeldOutcome, HeldRow};
+pub(crate) use self::unreadable::UnreadableRecords;
 use crate::node::NodeRuntime;
 
 /// The report of a node about its copy.
@@ -61,7 +63,7 @@ impl NodeRuntime {
                 self.far_voters()
             },
             held: agreement.look(Agreed::held_count),
-            unreadable: Vec::new(),
+            unreadable: self.unreadable_records().report(agreement),
         }
     }
 

@@ -152,11 +152,9 @@ impl Attribute {
     }
 }
 
-/// The value of `partition = voters`. It is no variant of `Partition`: clients see `majority`.
-pub(super) const VOTERS: &str = "Voters";
-
 const REQUIRE: &[(&str, &str)] = &[("any", "Any"), ("majority", "Majority"), ("all", "All")];
-const PARTITION: &[(&str, &str)] = &[("any", "Any"), ("majority", "Majority"), ("voters", VOTERS)];
+const PARTITION: &[(&str, &str)] =
+    &[("any", "Any"), ("majority", "Majority"), ("voters", "Voters")];
 const ACCESS: &[(&str, &str)] = &[("read", "Read"), ("operate", "Operate"), ("admin", "Admin")];
 
 /// Reads `= word`, and returns the name of the variant in core.

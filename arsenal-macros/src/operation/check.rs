@@ -33,7 +33,6 @@ pub(super) struct Operation {
     pub(super) rehearse: Option<Path>,
     pub(super) require: &'static str,
     pub(super) partition: &'static str,
-    pub(super) is_decided_by_voters: bool,
     pub(super) access: &'static str,
     pub(super) timeout_ms: u64,
     pub(super) status: u16,
@@ -109,8 +108,6 @@ pub(super) fn check(
     let method = attribute.method?;
     let is_get = method == Method::Get;
     let partition_default = if !is_get && target.is_all_nodes() { "Majority" } else { "Any" };
-    let partition = attribute.partition.map_or(partition_default, |(_, variant)| variant);
-    let is_decided_by_voters = partition == super::attribute::VOTERS;
     Some(Operation {
         function: function.ident.clone(),
         method,
@@ -123,8 +120,7 @@ pub(super) fn check(
         gather,
         rehearse: attribute.rehearse.map(|(_, path)| path),
         require: attribute.require.map_or("Any", |(_, variant)| variant),
-        partition: if is_decided_by_voters { "Majority" } else { partition },
-        is_decided_by_voters,
+        partition: attribute.partition.map_or(partition_default, |(_, variant)| variant),
         access: attribute.access.map_or(if is_get { "Read" } else { "Operate" }, |(_, it)| it),
         timeout_ms: attribute.timeout_ms.unwrap_or(TIMEOUT_MS_DEFAULT),
         status: attribute.status.map_or(200, |(_, status)| status),

@@ -224,9 +224,8 @@ fn spec(operation: &Operation, gather: &TokenStream, rehearse: &TokenStream) -> 
     let path = &operation.path.literal;
     let aliases = operation.aliases.iter().map(|alias| &alias.literal);
     let target = operation.target.tokens(&operation.parameters);
-    let (require, partition, access) =
-        (own(operation.require), own(operation.partition), own(operation.access));
-    let is_decided_by_voters = operation.is_decided_by_voters;
+    let (require, access) = (own(operation.require), own(operation.access));
+    let partition = partition(operation.partition);
     let requirements = (0..operation.states.len()).map(|index| {
         let marker = state_marker(index);
         quote! {
@@ -247,8 +246,7 @@ fn spec(operation: &Operation, gather: &TokenStream, rehearse: &TokenStream) -> 
             description: #description,
             target: #target,
             require: __arsenal::Require::#require,
-            partition: __arsenal::Partition::#partition,
-            is_decided_by_voters: #is_decided_by_voters,
+            #partition
             access: __arsenal::Access::#access,
             timeout: __arsenal::Duration::from_millis(#timeout_ms),
             status: #status,
@@ -274,6 +272,16 @@ fn spec(operation: &Operation, gather: &TokenStream, rehearse: &TokenStream) -> 
                 line: ::core::line!(),
             },
         };
+    }
+}
+
+/// Returns the fields for `partition`. `voters` is no variant of its own, so clients see `majority`.
+fn partition(variant: &str) -> TokenStream {
+    let is_decided_by_voters = variant == "Voters";
+    let variant = own(if is_decided_by_voters { "Majority" } else { variant });
+    quote! {
+        partition: __arsenal::Partition::#variant,
+        is_decided_by_voters: #is_decided_by_voters,
     }
 }
 

@@ -51,7 +51,7 @@ impl Ledger {
                 list.push(posted(
                     labels,
                     alert,
-                    alert.ended_at_ms.unwrap_or(now_ms + ENDS_AFTER_MS),
+                    alert.ended_at_ms.map_or(now_ms + ENDS_AFTER_MS, |ended| ended.min(now_ms)),
                 ));
             }
         }

@@ -90,7 +90,8 @@ impl Notifier {
     }
 
     /// Keeps each Alertmanager up to date. Returns at once if there is none.
-    async fn serve_alertmanagers(&self, runtime: &NodeRuntime) {
+    async fn serve_alertmanagers(&self, node: &ComponentNode) {
+        let runtime = node.runtime();
         let mut managers = self.targets::<Ledger>(TargetKind::Alertmanager);
         let mut changes = runtime.alert_changes();
         let mut awake = (Instant::now(), runtime.clock().millis());
@@ -111,9 +112,13 @@ impl Notifier {
                 if is_behind || self.is_pausing(*index) {
                     continue;
                 }
-                if let Some((body, next)) =
-                    ledger.due(&alerts, &self.labels(runtime), now, Instant::now())
-                {
+                let due = |now| ledger.due(&alerts, &self.labels(runtime), now, Instant::now());
+                let mut post = due(now);
+                if post.is_some() {
+                    // With the times of one wrong clock, this node would end the alerts that the others post.
+                    post = due(runtime.deadline_base_ms(&node.context(LOOK_EVERY * 2)).await);
+                }
+                if let Some((body, next)) = post {
                     if self.send(runtime, *index, target, Post::plain(target, body)).await.is_err()
                     {
                         continue;
@@ -216,7 +221,7 @@ impl Component for Notifier {
 
     async fn run(&self, node: &ComponentNode) -> Result<(), ComponentError> {
         // Side by side: a slow webhook must not delay the repetitions that Alertmanager needs.
-        join(self.serve_alertmanagers(node.runtime()), self.serve_webhooks(node)).await;
+        join(self.serve_alertmanagers(node), self.serve_webhooks(node)).await;
         Ok(())
     }
 

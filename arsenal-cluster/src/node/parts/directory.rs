@@ -2,13 +2,14 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{Arc, OnceLock, Weak},
+    sync::{Arc, Mutex, MutexGuard, OnceLock, Weak},
     time::Duration,
 };
 
 use arsenal_core::{
     defect::Defect,
     error::OperationError,
+    locks::IgnorePoison as _,
     membership::{CallError, NodeStatus},
     name::NodeName,
 };
@@ -30,6 +31,7 @@ use crate::{
     network::PeerId,
     node::{NodeRuntime, direct::DirectRoom, nameless::Nameless, registering::StrictNames},
     process::{ClusterNames, Health, NameListener, ProcessName},
+    voters::UnreadableRecords,
 };
 
 /// The directory of a node.
@@ -39,6 +41,7 @@ pub(in crate::node) struct DirectoryPart {
     strict: StrictNames,
     nameless: Nameless,
     room: DirectRoom,
+    unreadable: Mutex<UnreadableRecords>,
 }
 
 impl DirectoryPart {
@@ -50,6 +53,7 @@ impl DirectoryPart {
             strict: StrictNames::default(),
             nameless: Nameless::default(),
             room: DirectRoom::default(),
+            unreadable: Mutex::default(),
         }
     }
 
@@ -187,6 +191,18 @@ impl NodeRuntime {
     ) -> Result<Answer, Undecided> {
         let host = Arc::clone(self.directory_host());
         self.directory().agreement().decide(&*host, command, time).await
+    }
+
+    /// Waits until this node has all decisions that were acknowledged before the call.
+    pub(crate) async fn catch_up_with_voters(
+        self: &Arc<Self>,
+        time: Duration,
+    ) -> Result<(), Undecided> {
+        self.directory().agreement().catch_up(&**self.directory_host(), time).await
+    }
+
+    pub(crate) fn unreadable_records(&self) -> MutexGuard<'_, UnreadableRecords> {
+        self.part::<DirectoryPart>().unreadable.lock().ignore_poison()
     }
 
     /// Returns what the nodes that answer, and use the same list of voters, have told about their stores.

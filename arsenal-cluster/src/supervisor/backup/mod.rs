@@ -5,12 +5,11 @@ mod restore;
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_core::error::{Code, OperationError};
+use arsenal_core::error::OperationError;
 use arsenal_directory::agreement::{Answer, Command, Expected, RecordKey};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::value::{RawValue, to_raw_value};
-use tokio::time::{Instant, timeout_at};
 
 pub use self::checks::{RESTORED_RECORD_BYTES_MAX, check_readable};
 use super::{CHILD, SETTING};
@@ -71,7 +70,7 @@ impl NodeRuntime {
         time: Duration,
     ) -> Result<Backup, OperationError> {
         self.catch_up_with_voters(time).await.map_err(|error| {
-            error.suggest(
+            OperationError::from(error).suggest(
                 "try again, or ask another node; if the voters are lost, `supervisor.salvage` returns the copy of \
                  this node",
             )
@@ -122,45 +121,11 @@ impl NodeRuntime {
             return Err(error.suggest("remove it with the operation for its kind"));
         }
         let remove = Command::Remove { key, expected: Expected::Revision(record.revision) };
-        if self.decide_and_apply(remove, time / 2).await? == Answer::Outdated {
+        if self.decide(remove, time / 2).await? == Answer::Outdated {
             return Err(OperationError::conflict(format!("`{name}` has changed meanwhile")));
         }
         let value = RawValue::from_string(record.value.into()).unwrap_or_default();
         Ok(BackupRecord { kind: kind.to_owned(), name: name.to_owned(), value: AnyJson(value) })
-    }
-
-    /// Waits until this node has all decisions so far. Only a majority can confirm that, so the voters decide on a
-    /// command that changes nothing.
-    async fn catch_up_with_voters(self: &Arc<Self>, time: Duration) -> Result<(), OperationError> {
-        let nothing = Command::Remove { key: RecordKey::new("", ""), expected: Expected::Anything };
-        self.decide_and_apply(nothing, time).await.map(drop)
-    }
-
-    /// Lets the voters decide, and waits until this node has applied the decision.
-    async fn decide_and_apply(
-        self: &Arc<Self>,
-        command: Command,
-        time: Duration,
-    ) -> Result<Answer, OperationError> {
-        let unstable = |detail: String| OperationError::new(Code::ClusterUnstable, detail);
-        let until = Instant::now() + time;
-        let answer = self.decide(command, time).await.map_err(|it| unstable(it.to_string()))?;
-        let revision = match answer {
-            Answer::Done(revision) => revision,
-            Answer::Outdated => return Ok(answer),
-            Answer::Taken { .. } | Answer::NoSession | Answer::Nothing => {
-                return Err(unstable(String::from(
-                    "the leader of the voters did not apply a decision",
-                )));
-            }
-        };
-        let mut revisions = self.directory().agreement().subscribe();
-        match timeout_at(until, revisions.wait_for(|known| *known >= revision)).await {
-            Ok(Ok(_)) => Ok(answer),
-            Ok(Err(_)) | Err(_) => {
-                Err(unstable(String::from("the copy of this node is behind that of the voters")))
-            }
-        }
     }
 }
 

@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 use arsenal_core::{
     decode::Misread,
     error::{Code, OperationError, Violation},
+    membership::Ran,
 };
 use arsenal_directory::agreement::{Answer, Command, Expected, RecordKey};
 use futures_util::{StreamExt as _, stream};
@@ -50,7 +51,7 @@ impl NodeRuntime {
     ///
     /// # Errors
     ///
-    /// `invalid_input` if any record is invalid, and nothing is written. `cluster_unstable` if the voters do not
+    /// `invalid_input` if any record is invalid, and nothing is written. `distributed_timeout` if the voters do not
     /// decide on all of them in time; those written so far stay.
     pub async fn restore(
         self: &Arc<Self>,
@@ -68,8 +69,20 @@ impl NodeRuntime {
 
         self.catch_up_with_voters(left().min(ANSWERED_WITHIN)).await?;
         let is_raised = self.continue_epochs(epochs, left().min(ANSWERED_WITHIN)).await?;
-        let mut written = usize::from(is_raised && epochs.is_some());
+        let written = self.write_records(records, replaces, until).await?;
+        let written = written + usize::from(is_raised && epochs.is_some());
+        Ok(Restored { written, kept: total - written })
+    }
 
+    /// Writes records that have been checked. Returns the number of those that did not stay as they were.
+    pub(crate) async fn write_records(
+        self: &Arc<Self>,
+        records: Vec<BackupRecord>,
+        replaces: bool,
+        until: Instant,
+    ) -> Result<usize, OperationError> {
+        let left = || until.saturating_duration_since(Instant::now());
+        let mut written = 0;
         let runtime = Arc::clone(self);
         let changes = self.run_blocking(move || runtime.changes(records, replaces)).await?;
         let expected = if replaces { Expected::Anything } else { Expected::Nothing };
@@ -83,12 +96,15 @@ impl NodeRuntime {
         while let Some(answer) = writes.next().await {
             let answer = answer.map_err(|undecided| {
                 let detail = format!("{undecided}; at least {written} records were written");
-                OperationError::new(Code::ClusterUnstable, detail)
+                let is_untouched = written == 0 && undecided.ran == Ran::No;
+                let code =
+                    if is_untouched { Code::ClusterUnstable } else { Code::DistributedTimeout };
+                OperationError::new(code, detail)
                     .suggest("repeat the restore: it continues with the records that are missing")
             })?;
             written += usize::from(matches!(answer, Answer::Done(_)));
         }
-        Ok(Restored { written, kept: total - written })
+        Ok(written)
     }
 
     fn violations_of(&self, records: &[BackupRecord]) -> Vec<Violation> {
@@ -122,7 +138,8 @@ impl NodeRuntime {
             return Ok(false);
         };
         if self.all_add_epoch_offsets() {
-            return self.decide_and_apply(raise, time).await.map(|_| true);
+            self.decide(raise, time).await?;
+            return Ok(true);
         }
         // A child that moved to a node of an earlier release would get a lower epoch. A backup of this very cluster
         // needs no raise, and its bound is at most the present one.

@@ -46,7 +46,7 @@ pub async fn create_silence(
         alert,
         code,
         node,
-        until_ms: runtime.clock().millis() + i64::from(minutes) * 60_000,
+        until_ms: runtime.deadline_base_ms(&context).await + i64::from(minutes) * 60_000,
         by: context.principal().name().to_owned(),
         reason,
     };
