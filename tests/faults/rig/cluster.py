@@ -34,6 +34,8 @@ class Node:
     def start(self) -> None:
         # Settings of the user must not reach the node.
         inherited = {k: v for k, v in os.environ.items() if not k.startswith("ARSENAL_")}
+        # The user's commands would find the node there, at an address of another namespace.
+        inherited["XDG_RUNTIME_DIR"] = str(self.disk.folder.parent)
         with self.disk.folder.with_suffix(".log").open("ab") as log:
             self._process = subprocess.Popen(
                 [*self._prefix, self.program, "serve", *self._flags],

@@ -228,6 +228,7 @@ fn every_answer_has_its_type() {
             supervisor_what_if(&Default::default()),
             threshold_list(),
             tool_list(&Default::default()),
+            voter_list_held(&Default::default()),
             tool_show("gossip", &Default::default()),
             trace_export(&trace, &Default::default()),
             trace_inspect(&trace, &Default::default()),

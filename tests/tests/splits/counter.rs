@@ -56,13 +56,13 @@ pub(crate) fn log() -> Vec<Event> {
     LOG.lock().unwrap().clone()
 }
 
-/// Asks all processes to act, each on its own node.
-pub(crate) fn poke(cluster: &SimulatedCluster) {
+/// Asks the processes whose names begin like this to act, each on its own node.
+pub(crate) fn poke(cluster: &SimulatedCluster, prefix: &'static str) {
     for slot in 0..cluster.world().len() {
         let poke = |node: &Node| {
             let runtime = Arc::clone(node.runtime());
             async move {
-                for (_, local) in runtime.processes().names().list("", None, usize::MAX) {
+                for (_, local) in runtime.processes().names().list(prefix, None, usize::MAX) {
                     let id = ProcessAddress::Id(runtime.processes().id(local));
                     if let Ok(cell) = runtime.processes().find(&id) {
                         // It may be ending.

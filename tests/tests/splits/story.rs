@@ -140,7 +140,7 @@ impl Running {
         let end = self.cluster.world().now() + time;
         while self.cluster.world().now() < end {
             set_time(self.cluster.world().now());
-            poke(&self.cluster);
+            poke(&self.cluster, "");
             self.count();
             // In short steps, so that events have the right time.
             for _ in 0..10 {

@@ -65,6 +65,12 @@ fn a_full_disk_is_found() {
         eprintln!("skipped: a disk can be mounted by root only");
         return;
     }
+    // Otherwise the voter could fail, too, which is a worse finding.
+    until("the voter has written its first four entries", || {
+        let shown = cluster.node("a").get("/api/v1/supervisor").ok(200);
+        let index = shown["revision"].as_u64().unwrap() & 0xffff_ffff;
+        if index >= 3 { Ok(()) } else { Err(shown.to_string()) }
+    });
     let disk = Path::new("/proc").join(process.id().to_string()).join("root");
     let disk = disk.join(data.strip_prefix("/").unwrap());
     let filler = disk.join("filler");

@@ -68,5 +68,6 @@ fn gossip_that_is_refused_for_a_wrong_clock_is_no_finding_of_its_own() {
     assert_eq!(shares["data"]["a"]["unheard"], json!(["c"]));
     let body = lab.ok(0, &Request::get("/api/v1/cluster/findings"));
     let ids: Vec<_> = body["findings"].as_array().unwrap().iter().map(|one| &one["id"]).collect();
-    assert_eq!(ids, [&json!("clock_skew:c")]);
+    // On a simulated link, loss also delays the connection.
+    assert_eq!(ids, [&json!("clock_skew:c"), &json!("voters_too_far")]);
 }

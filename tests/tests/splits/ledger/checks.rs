@@ -73,7 +73,7 @@ impl Run {
                 match (children.binary_search(&name.as_str()).is_ok(), must_exist) {
                     (false, Some(true)) => wrong.push(format!("{node} has lost {name}")),
                     (true, Some(false)) => {
-                        wrong.push(format!("{node} has {name}, which was deleted or refused"))
+                        wrong.push(format!("{node} has {name}, which was deleted or refused"));
                     }
                     _ => {}
                 }

@@ -22,41 +22,50 @@ pub(super) const FAULTS: [fn(&mut Run); 9] = [
     jump_clock,
     part_after_move,
     write_large_records,
-    leave_in_haste,
+    leave_with_children,
 ];
 
 fn drain(run: &mut Run) {
-    let (slot, through) = (run.any_slot(), run.any_slot());
-    let node = json!({ "node": NODES[slot] });
-    run.say(format!("drain {}", NODES[slot]));
-    run.until("a node is drained", |run| {
-        run.ask(through, "supervisor.drain", node.clone()).is_ok()
-    });
+    let slot = run.any_slot();
+    set_drained(run, "supervisor.drain", slot, slot);
     run.until("a drained node is empty", |run| {
         run.cluster.world().node(slot).is_some_and(|node| node.runtime().own_claims().is_empty())
     });
-    run.until("a drain has ended", |run| {
-        run.ask(through, "supervisor.undrain", node.clone()).is_ok()
-    });
+    set_drained(run, "supervisor.undrain", slot, slot);
+}
+
+fn set_drained(run: &mut Run, operation: &'static str, slot: usize, through: usize) {
+    run.say(format!("{operation} {}", NODES[slot]));
+    run.until(operation, |run| run.ask(through, operation, json!({ "node": NODES[slot] })).is_ok());
 }
 
 fn leave(run: &mut Run) {
     let slot = run.any_slot();
     leave_within(run, slot, 30 * SECOND);
+    run.cluster.world_mut().kill(slot);
+    run.go_on(SECOND);
     start(run, slot);
     run.until("the node is back", Run::is_in_step);
 }
 
-/// Lets a node leave without the time to move its children. The others must run them while it is away.
-fn leave_in_haste(run: &mut Run) {
+/// Lets a node leave whose children can go nowhere at that moment. The others must run them while it is away.
+fn leave_with_children(run: &mut Run) {
     run.until("all nodes are in step", Run::is_in_step);
-    let (slot, grace) = (run.any_slot(), run.random.random_range(5..=200));
-    for _ in 0..100 {
-        run.start_new("eventual", 0);
+    let slot = run.any_slot();
+    let others: Vec<usize> = (0..run.plot.nodes).filter(|other| *other != slot).collect();
+    for other in &others {
+        set_drained(run, "supervisor.drain", *other, slot);
     }
-    run.go_on(2 * SECOND);
-    leave_within(run, slot, Duration::from_millis(grace));
     run.is_busy = false;
+    run.go_on(2 * SECOND);
+    leave_within(run, slot, SECOND);
+    for other in &others {
+        set_drained(run, "supervisor.undrain", *other, *other);
+    }
+    // It answers until its process ends.
+    let lingers = run.random.random_range(0..=1) * 7;
+    run.go_on(lingers * SECOND);
+    run.cluster.world_mut().kill(slot);
     run.until("the children of a node that has left run", |run| run.wrong_processes().is_empty());
     start(run, slot);
 }
@@ -65,8 +74,6 @@ fn leave_within(run: &mut Run, slot: usize, grace: Duration) {
     run.say(format!("{} leaves within {grace:?}", NODES[slot]));
     let left = run.cluster.begin(slot, |node: &Node| node.leave_within(grace)).expect("it runs");
     run.until("a node has left", |_| left.is_finished());
-    run.cluster.world_mut().kill(slot);
-    run.go_on(SECOND);
 }
 
 fn move_by_hand(run: &mut Run) {
@@ -96,8 +103,12 @@ fn restart(run: &mut Run, slots: &[usize]) {
         run.cluster.world_mut().run(Duration::from_millis(pause));
     }
     run.say(format!("kill and start {slots:?}"));
-    slots.iter().for_each(|slot| run.cluster.world_mut().kill(*slot));
-    slots.iter().for_each(|slot| start(run, *slot));
+    for slot in slots {
+        run.cluster.world_mut().kill(*slot);
+    }
+    for slot in slots {
+        start(run, *slot);
+    }
 }
 
 fn restart_in_turn(run: &mut Run) {
@@ -120,8 +131,8 @@ fn fill_disk(run: &mut Run) {
 }
 
 fn fail_sync(run: &mut Run) {
-    for slot in 0..run.plot.voters {
-        run.say(format!("a sync of {} fails", NODES[slot]));
+    for (slot, name) in NODES.iter().enumerate().take(run.plot.voters) {
+        run.say(format!("a sync of {name} fails"));
         run.cluster.disk(slot).fail_next_sync();
         let pause = run.random.random_range(0..=2);
         run.go_on(pause * SECOND);
@@ -165,7 +176,7 @@ fn part_after_move(run: &mut Run) {
     let others: Vec<usize> = (0..run.plot.nodes).filter(|slot| *slot != alone).collect();
     run.say(format!("{} is cut off", NODES[alone]));
     run.cluster.world().links().cut(&[alone], &others);
-    let time = run.random.random_range(4..=9);
+    let time = run.random.random_range(6..=12);
     run.go_on(time * SECOND);
     run.cluster.world().links().heal();
     run.is_busy = false;

@@ -18,7 +18,7 @@ use arsenal_cluster::{
     simulation::{Place, SimulatedCluster},
 };
 use arsenal_core::registry::Registry;
-use rand::{RngExt as _, SeedableRng as _, rngs::SmallRng, seq::IndexedRandom as _};
+use rand::{RngExt as _, SeedableRng as _, rngs::SmallRng, seq::SliceRandom as _};
 
 use self::{
     clients::Ledger,
@@ -35,7 +35,7 @@ const SECOND: Duration = Duration::from_secs(1);
 const TICK: Duration = Duration::from_millis(40);
 
 /// The longest time for a cluster to settle.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_secs(40);
 
 const NODES: [&str; 5] = ["a", "b", "c", "d", "e"];
 
@@ -79,15 +79,11 @@ impl fmt::Display for Plot {
 pub(crate) fn run(seed: u64) -> Outcome {
     let mut run = Run::new(seed);
     run.start_counters();
-    for _ in 0..4 {
-        run.happen(&ORDERLY);
-    }
+    run.go_through(&ORDERLY);
     run.settle(Run::wrong_counts);
     // A crowd is for the orderly part. With faults, it would only take longer.
     if run.plot.crowd == 0 {
-        for _ in 0..6 {
-            run.happen(&FAULTS);
-        }
+        run.go_through(&FAULTS);
     }
     run.settle(Run::wrong_state);
     run.outcome()
@@ -147,20 +143,24 @@ impl Run {
         self.random.random_range(0..self.plot.nodes)
     }
 
-    /// Lets one of these events happen while the clients are busy.
-    fn happen(&mut self, events: &[fn(&mut Self)]) {
-        self.is_busy = true;
-        self.go_on(SECOND);
-        events.choose(&mut self.random).expect("some events")(self);
+    /// Lets each of these events happen once, in any order, while the clients are busy. A problem ends the run.
+    fn go_through(&mut self, events: &[fn(&mut Self)]) {
+        let mut events = events.to_vec();
+        events.shuffle(&mut self.random);
+        for event in events {
+            if self.problems.is_empty() {
+                self.is_busy = true;
+                self.go_on(SECOND);
+                event(self);
+            }
+        }
     }
 
     /// Lets time pass.
     fn go_on(&mut self, time: Duration) {
         let end = self.cluster.world().now() + time;
         while self.cluster.world().now() < end {
-            if self.plot.crowd == 0 {
-                poke(&self.cluster);
-            }
+            poke(&self.cluster, "s");
             if self.is_busy {
                 self.act();
             }
@@ -175,7 +175,7 @@ impl Run {
     fn until(&mut self, what: &str, mut holds: impl FnMut(&mut Self) -> bool) {
         let end = self.cluster.world().now() + PATIENCE;
         while !holds(self) {
-            if self.cluster.world().now() > end {
+            if self.cluster.world().now() > end || !self.problems.is_empty() {
                 return self.problems.push(format!("waited in vain until {what}"));
             }
             self.go_on(5 * TICK);
@@ -190,7 +190,7 @@ impl Run {
         loop {
             self.go_on(2 * SECOND);
             let found = check(self);
-            if found.is_empty() || self.cluster.world().now() > end {
+            if found.is_empty() || !self.problems.is_empty() || self.cluster.world().now() > end {
                 return self.problems.extend(found);
             }
         }
