@@ -333,6 +333,9 @@ pub struct ClusterStatus {
     /// The suggested action, if one is necessary.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub advice: Option<String>,
+    /// The name of the cluster; absent if no node was started with one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cluster_name: Option<String>,
     /// The cluster of the node: real or simulated.
     pub mode: Mode,
     /// The node that answered.
@@ -425,7 +428,7 @@ pub struct DialFailure {
     /// The address.
     pub address: String,
     /// The error code: `connect`, `connect_timed_out`, `handshake_timed_out`, `handshake_closed`,
-    /// `other_secret`, `no_agent`, `own_name`, `outdated`, …
+    /// `other_secret`, `other_cluster`, `no_agent`, `own_name`, `outdated`, …
     pub code: String,
     /// Number of failed dials in a row.
     pub count: u32,
@@ -826,6 +829,9 @@ pub struct RefusedConnections {
     /// This node could not accept the connection, for instance because it had no file descriptor
     /// left.
     pub not_accepted: u64,
+    /// The other end knows the secret, but belongs to a cluster with another name.
+    #[serde(default)]
+    pub other_cluster: u64,
     /// The other end left again without proving that it knows the secret of this cluster, and no
     /// node with its name has proved it since.
     pub other_secret: u64,

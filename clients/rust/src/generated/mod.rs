@@ -21,6 +21,7 @@ mod threshold;
 mod tool;
 mod trace;
 mod trouble;
+mod voter;
 
 pub use alert::*;
 pub use blueprint::*;
@@ -42,3 +43,4 @@ pub use threshold::*;
 pub use tool::*;
 pub use trace::*;
 pub use trouble::*;
+pub use voter::*;

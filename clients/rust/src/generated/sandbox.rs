@@ -87,7 +87,7 @@ impl Client {
 
     /// Returns the definition of a sandbox, which `sandbox.create` takes, also on another cluster.
     ///
-    /// `arsenal sandbox export ID -o yaml` writes a file for `arsenal sandbox create --file`.
+    /// `arsenal sandbox export ID > FILE` writes a file for `arsenal sandbox create --file`.
     ///
     /// `GET /api/v1/cluster/sandboxes/{id}/definition`
     #[inline]
@@ -255,7 +255,8 @@ impl Client {
     /// Restarts processes of a sandbox: all, or those on one node, of one blueprint, or with one
     /// name.
     ///
-    /// A sandbox that has failed starts again as a whole, on the nodes that are there.
+    /// A sandbox that has failed starts again as a whole, on the nodes that are there. Processes
+    /// whose node is not in the cluster start on other nodes.
     ///
     /// `POST /api/v1/cluster/sandboxes/{id}/restart`
     #[inline]
@@ -338,7 +339,7 @@ pub struct SandboxCreateBody {
     /// The separation of the sandbox from its nodes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub isolation: Option<Isolation>,
-    /// Labels of the sandbox, by which `sandbox.list` can select it.
+    /// Labels of the sandbox, by which `sandbox.list` can select it: at most 64, of 1 KiB each.
     #[serde(default, skip_serializing_if = "is_default")]
     pub labels: BTreeMap<String, String>,
     /// The limits on each node.
@@ -856,7 +857,7 @@ pub struct SandboxDefinition {
     pub children: Vec<ChildRequest>,
     /// The separation of the sandbox from its nodes.
     pub isolation: Isolation,
-    /// Labels of the sandbox, by which `sandbox.list` can select it.
+    /// Labels of the sandbox, by which `sandbox.list` can select it: at most 64, of 1 KiB each.
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
     /// The limits on each node.
@@ -926,8 +927,8 @@ pub struct SandboxFaultResult {
 /// The limits of a sandbox on each of its nodes. An absent one does not apply.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SandboxLimits {
-    /// Number of actors, including those that its processes start. If there are more, all of them
-    /// end.
+    /// Number of actors, including those that its processes start. One more does not start, and all
+    /// of them end.
     pub actors: Option<u32>,
     /// CPU time in percent of one processor, with `isolation` = `process`. Without cgroup v2, it
     /// only limits the number of threads.
@@ -943,8 +944,8 @@ pub struct SandboxLimits {
 /// The limits of a sandbox on each of its nodes. An absent one does not apply.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SandboxLimitsInput {
-    /// Number of actors, including those that its processes start. If there are more, all of them
-    /// end.
+    /// Number of actors, including those that its processes start. One more does not start, and all
+    /// of them end.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actors: Option<u32>,
     /// CPU time in percent of one processor, with `isolation` = `process`. Without cgroup v2, it

@@ -288,6 +288,10 @@ pub enum FindingCode {
     Minority,
     /// The voters reach each other, but have no leader.
     NoLeader,
+    /// The voters have a leader, but it cannot commit.
+    LeaderStalled,
+    /// The copies of what the voters decided are not equal.
+    CopiesDiffer,
     /// The nodes form groups that do not reach each other.
     Partition,
     /// A node does not answer, and no other node reaches it.
@@ -302,8 +306,16 @@ pub enum FindingCode {
     ClockSkew,
     /// Gossip of a node does not arrive.
     GossipFailing,
+    /// Nodes lose their leases, because the round trips to voters are too long.
+    VotersTooFar,
     /// A node cannot write to its data directory.
     StoreFailing,
+    /// A node does not get the decisions of the voters.
+    VoterBehind,
+    /// A record of the voters cannot be read.
+    RecordUnreadable,
+    /// A repair has held records back, which wait for an operator.
+    RecordsHeld,
     /// A component of a node failed too often and stays down.
     ToolFailed,
     /// A node runs out of memory.
@@ -336,6 +348,8 @@ pub enum FindingCode {
     ProcessUnwell,
     /// Processes of a sandbox ended with their node.
     SandboxLost,
+    /// Processes of a sandbox do not run, and do not start by themselves.
+    SandboxStopped,
     /// Processes of a sandbox go on without it.
     SandboxOrphaned,
     /// A child of the cluster runs on the wrong node.
@@ -358,19 +372,21 @@ pub enum FindingCode {
 
 texts! {
     FindingCode { SplitBrain = "split_brain", Minority = "minority", NoLeader =
-    "no_leader", Partition = "partition", NodeDown = "node_down", NodeCutOff =
-    "node_cut_off", LinkCut = "link_cut", NodeSilent = "node_silent", ClockSkew =
-    "clock_skew", GossipFailing = "gossip_failing", StoreFailing = "store_failing",
-    ToolFailed = "tool_failed", MemoryShort = "memory_short", FilesShort = "files_short",
-    DiskShort = "disk_short", Deadlock = "deadlock", NamesInConflict =
+    "no_leader", LeaderStalled = "leader_stalled", CopiesDiffer = "copies_differ",
+    Partition = "partition", NodeDown = "node_down", NodeCutOff = "node_cut_off", LinkCut
+    = "link_cut", NodeSilent = "node_silent", ClockSkew = "clock_skew", GossipFailing =
+    "gossip_failing", VotersTooFar = "voters_too_far", StoreFailing = "store_failing",
+    VoterBehind = "voter_behind", RecordUnreadable = "record_unreadable", RecordsHeld =
+    "records_held", ToolFailed = "tool_failed", MemoryShort = "memory_short", FilesShort
+    = "files_short", DiskShort = "disk_short", Deadlock = "deadlock", NamesInConflict =
     "names_in_conflict", ChildMissing = "child_missing", StuckHandler = "stuck_handler",
     MailboxGrowth = "mailbox_growth", FailingTree = "failing_tree", CrashLoop =
     "crash_loop", OperationFailing = "operation_failing", OperationSlow =
     "operation_slow", RestartsShort = "restarts_short", ProcessUnwell = "process_unwell",
-    SandboxLost = "sandbox_lost", SandboxOrphaned = "sandbox_orphaned", ChildMisplaced =
-    "child_misplaced", NodeDiffers = "node_differs", Anomaly = "anomaly", VoterMissing =
-    "voter_missing", VersionSkew = "version_skew", Failures = "failures", Custom =
-    "custom", }
+    SandboxLost = "sandbox_lost", SandboxStopped = "sandbox_stopped", SandboxOrphaned =
+    "sandbox_orphaned", ChildMisplaced = "child_misplaced", NodeDiffers = "node_differs",
+    Anomaly = "anomaly", VoterMissing = "voter_missing", VersionSkew = "version_skew",
+    Failures = "failures", Custom = "custom", }
 }
 
 /// The severity of a finding.

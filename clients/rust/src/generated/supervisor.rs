@@ -5,12 +5,31 @@ use crate::prelude::*;
 impl Client {
     /// Returns everything that the voters keep for the cluster: children, sandboxes and settings.
     ///
-    /// `supervisor.restore` takes the response as it is, also on another cluster.
+    /// The records are those of one revision, with every change that was acknowledged before the
+    /// request. That needs a majority of the voters. `supervisor.restore` takes the response as it
+    /// is, also on another cluster.
     ///
     /// `GET /api/v1/supervisor/backup`
     #[inline]
     pub fn supervisor_backup(&self) -> Call<Backup> {
         Call::json(self, Request::get("/api/v1/supervisor/backup"))
+    }
+
+    /// Removes an invalid record of the voters, which the operation for its kind may be unable to
+    /// name or to read.
+    ///
+    /// Valid records are refused. The response shows the record as it was.
+    ///
+    /// `DELETE /api/v1/supervisor/records`
+    #[inline]
+    pub fn supervisor_delete_record(
+        &self,
+        query: &SupervisorDeleteRecordQuery,
+    ) -> Call<BackupRecord> {
+        Call::json(
+            self,
+            Request::new(Method::DELETE, "/api/v1/supervisor/records").query_of(query),
+        )
     }
 
     /// Moves all children away from a node, and lets none run there until it is undrained.
@@ -124,7 +143,9 @@ impl Client {
 
     /// Writes the children, sandboxes and settings of a backup.
     ///
-    /// Records that exist stay as they are, unless `replace` is set.
+    /// If any record is invalid, nothing is written; a dry run checks them, too. Records that exist
+    /// stay as they are, unless `replace` is set, so a request can be repeated. A large backup can
+    /// be sent in parts, in the order of its records.
     ///
     /// `POST /api/v1/supervisor/restore`
     #[inline]
@@ -149,6 +170,17 @@ impl Client {
         )
     }
 
+    /// Returns a backup from the copy of this node, which may be out of date.
+    ///
+    /// Unlike `supervisor.backup`, it works without a majority of the voters. `supervisor.show` has
+    /// the revision of the copy.
+    ///
+    /// `GET /api/v1/supervisor/salvage`
+    #[inline]
+    pub fn supervisor_salvage(&self) -> Call<Backup> {
+        Call::json(self, Request::get("/api/v1/supervisor/salvage"))
+    }
+
     /// Shows the supervisor of the cluster: how many children should run, how many do, and how they
     /// move.
     ///
@@ -161,8 +193,9 @@ impl Client {
     /// Starts a child that the cluster keeps running: if its node is lost, another one takes over.
     ///
     /// The response says on which node it runs. Without a majority of the voters, only `eventual`
-    /// children can be started; the others learn of them afterwards. A child outlives a restart of
-    /// all nodes if the voters have data folders.
+    /// children can be started: the node stores such a child, answers with `is_unconfirmed`, and
+    /// hands it to the voters later. A child outlives a restart of all nodes if they have data
+    /// folders.
     ///
     /// `POST /api/v1/supervisor/children`
     #[inline]
@@ -238,6 +271,16 @@ impl Client {
     ) -> Call<Vec<PlannedMove>> {
         Call::json(self, Request::get("/api/v1/supervisor/what-if").query_of(query))
     }
+}
+
+/// The query of [`Client::supervisor_delete_record`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct SupervisorDeleteRecordQuery {
+    /// The kind of the record, as in a backup.
+    pub kind: String,
+    /// The name of the record, as in a backup.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
 }
 
 /// The query of [`Client::supervisor_list`].
@@ -464,6 +507,10 @@ pub struct ChildRow {
     /// The node that should run it by its placement; absent if no node fits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub desired_node: Option<String>,
+    /// True if the voters do not have the child yet: only the answering node has stored it, and
+    /// hands it to them as soon as they decide again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_unconfirmed: Option<bool>,
     /// The name of the child, and of its process.
     pub name: String,
     /// The node that is responsible for it; absent if there is none.

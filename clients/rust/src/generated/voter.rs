@@ -1,0 +1,152 @@
+//! The operations `voter.*` and their types.
+
+use crate::prelude::*;
+
+impl Client {
+    /// Forgets records that a repair has held back, for good.
+    ///
+    /// `POST /api/v1/cluster/voters/held/drop`
+    #[inline]
+    pub fn voter_drop_held(&self, body: &VoterDropHeldBody) -> Call<HeldOutcome> {
+        Call::json(
+            self,
+            Request::new(Method::POST, "/api/v1/cluster/voters/held/drop").json_of(body),
+        )
+    }
+
+    /// Puts records that a repair has held back into effect.
+    ///
+    /// They are checked like those of a backup. If another version of a record is in effect, it
+    /// stays held back, unless `replace` is set.
+    ///
+    /// `POST /api/v1/cluster/voters/held/keep`
+    #[inline]
+    pub fn voter_keep_held(&self, body: &VoterKeepHeldBody) -> Call<HeldOutcome> {
+        Call::json(
+            self,
+            Request::new(Method::POST, "/api/v1/cluster/voters/held/keep").json_of(body),
+        )
+    }
+
+    /// Lists the records that a repair has held back.
+    ///
+    /// `GET /api/v1/cluster/voters/held`
+    #[inline]
+    pub fn voter_list_held(&self, query: &VoterListHeldQuery) -> Call<Page<HeldRow>> {
+        Call::json(self, Request::get("/api/v1/cluster/voters/held").query_of(query))
+    }
+
+    /// Makes the copies of the voters equal again.
+    ///
+    /// Use it for the finding `copies_differ`. Without `confirm`, nothing changes, and the response
+    /// lists the records that are missing somewhere or differ. With `confirm`, they are held back,
+    /// because they may have been lost or deleted on purpose: `voter.keep_held` and
+    /// `voter.drop_held` decide. All voters must answer. Other changes wait for a few seconds.
+    ///
+    /// `POST /api/v1/cluster/voters/repair`
+    #[inline]
+    pub fn voter_repair(&self, body: &VoterRepairBody) -> Call<Repair> {
+        Call::json(
+            self,
+            Request::new(Method::POST, "/api/v1/cluster/voters/repair").json_of(body),
+        )
+    }
+}
+
+/// The body of [`Client::voter_drop_held`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct VoterDropHeldBody {
+    /// All records that are held back.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub all: bool,
+    /// The ids of the records.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ids: Option<Vec<String>>,
+}
+
+/// The body of [`Client::voter_keep_held`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct VoterKeepHeldBody {
+    /// All records that are held back.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub all: bool,
+    /// The ids of the records.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ids: Option<Vec<String>>,
+    /// Replaces the versions that are in effect.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub replace: bool,
+}
+
+/// The query of [`Client::voter_list_held`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct VoterListHeldQuery {
+    /// Maximum number of rows.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u32>,
+    /// The `next_cursor` of the previous page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// The body of [`Client::voter_repair`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct VoterRepairBody {
+    /// Applies the repair. Without it, the response only shows the differences.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub confirm: bool,
+}
+
+/// A record that is not the same on all voters.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct DifferingRecord {
+    /// The voters that have another value than the first one that has any. Their values are held
+    /// back.
+    pub different_on: Vec<String>,
+    /// The kind of record.
+    pub kind: String,
+    /// The voters that lack it. If there are any, it is removed and held back.
+    pub missing_on: Vec<String>,
+    /// Its name within its kind.
+    pub name: String,
+}
+
+/// The result of keeping or dropping records.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct HeldOutcome {
+    /// Number of records that were kept or dropped.
+    pub done: u64,
+    /// Number of records that are still held back.
+    pub held: u64,
+}
+
+/// A version of a record that has no effect until it is kept.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct HeldRow {
+    /// True if another version is in effect.
+    pub has_other_version: bool,
+    /// Identifies this version.
+    pub id: String,
+    /// The kind of record.
+    pub kind: String,
+    /// Its name within its kind.
+    pub name: String,
+    /// Its content.
+    pub value: Value,
+}
+
+/// The differences between the copies of the voters.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Repair {
+    /// Number of records that are missing somewhere or differ.
+    pub differing: u64,
+    /// True if the copies were made equal, false for a preview.
+    pub is_applied: bool,
+    /// These records, at most 1,000.
+    pub records: Vec<DifferingRecord>,
+    /// Nodes whose strict names the copies disagree about. Their strict children start again,
+    /// without their state.
+    pub restarted: Vec<String>,
+    /// The voters that were compared, the leader first.
+    pub voters: Vec<String>,
+}
