@@ -348,6 +348,38 @@ fn if_an_old_copy_and_a_voter_that_lags_decide_alone_a_repair_brings_the_rest_ba
 }
 
 #[test]
+fn two_leaders_of_one_term_that_are_left_alone_decide_again() {
+    let mut first_leaders = 0;
+    for seed in 0..8 {
+        let mut cluster = cluster(seed, 3);
+        until_calm(&mut cluster);
+        let old = cluster.disk(2).image();
+        cluster.world_mut().kill(1);
+        cluster.world_mut().kill(0);
+        cluster.start(0).unwrap();
+        if settled(&mut cluster) != 0 {
+            continue;
+        }
+        first_leaders += 1;
+        // `c` forgets its vote for `a`, which goes on leading behind the cut.
+        cluster.world().links().cut(&[0], &[1, 2]);
+        cluster.world_mut().kill(2);
+        cluster.disk(2).put_back(old);
+        cluster.start(1).unwrap();
+        cluster.start(2).unwrap();
+        let leads = |cluster: &SimulatedCluster, slot| {
+            of_node(cluster, slot, Agreement::leads) == Some(true)
+        };
+        assert!(cluster.run_until(PATIENCE, |cluster| leads(cluster, 1) || leads(cluster, 2)));
+        let follower = if leads(&cluster, 1) { 2 } else { 1 };
+        cluster.world_mut().kill(follower);
+        cluster.world().links().heal();
+        lengthen_log(&mut cluster, 0, 1);
+    }
+    assert!(first_leaders > 0, "no seed lets `a` lead");
+}
+
+#[test]
 fn a_record_that_cannot_be_read_is_a_finding_whose_advice_works() {
     let mut cluster = cluster(6, 3);
     settled(&mut cluster);

@@ -4,9 +4,11 @@ use std::sync::atomic::Ordering;
 
 use arsenal_core::locks::IgnorePoison as _;
 use arsenal_network::PeerId;
+use openraft::Vote;
 use tokio::time::Instant;
 
 use super::{
+    VoterId,
     election::HeardLeader,
     raft::{
         Snapshot,
@@ -57,6 +59,9 @@ impl Voter {
                 Ok(VoterAnswer::Transfer(answer.map_err(text)?.map_err(Into::into)))
             }
             ToVoter::Snapshot(part) => {
+                if let Some(higher) = self.depose_second_leader(&part.vote) {
+                    return Ok(VoterAnswer::Snapshot(higher));
+                }
                 self.hear_leader(from, None);
                 self.install(part).await
             }
@@ -66,12 +71,8 @@ impl Voter {
     async fn append(&self, from: &PeerId, append: Append) -> Result<Appended, String> {
         let committed = append.committed.filter(|committed| committed.term == append.vote.term);
         let committed = committed.map(|committed| committed.index);
-        // A voter with an old copy has voted twice in this term. Neither leader outranks the other, so the library
-        // would follow the present one no further. A later term deposes both.
-        if self.log.has_other_leader(&append.vote.clone().into()) {
-            tracing::warn!(term = append.vote.term, "two leaders were elected in one term");
-            self.raft.trigger().elect(false).await.map_err(text)?;
-            return Err(String::from("it knows another leader of this term"));
+        if let Some(higher) = self.depose_second_leader(&append.vote) {
+            return Ok(Appended::HigherVote(higher));
         }
         let appended = self.raft.append_entries(append.into()).await.map_err(text)?.into();
         if !matches!(appended, Appended::HigherVote(_)) {
@@ -82,6 +83,20 @@ impl Voter {
             self.is_caught_up.store(true, Ordering::Relaxed);
         }
         Ok(appended)
+    }
+
+    /// Returns a vote that deposes a leader, if this voter knows another one of the same term.
+    ///
+    /// A voter with an old copy has then voted twice. Neither leader outranks the other, so the library would keep both
+    /// for good, and it starts no election on a leader or a learner. The sender adopts this vote for a store that does
+    /// not exist, which elects nobody, and passes it on to the other leader.
+    fn depose_second_leader(&self, leader: &Ballot) -> Option<Ballot> {
+        if !self.log.has_other_leader(&leader.clone().into()) {
+            return None;
+        }
+        tracing::warn!(term = leader.term, "two leaders were elected in one term");
+        let nobody = VoterId { store: !self.id.store, ..self.id.clone() };
+        Some(Vote::new(leader.term + 1, nobody).into())
     }
 
     async fn install(&self, part: SnapshotPart) -> Result<VoterAnswer, String> {

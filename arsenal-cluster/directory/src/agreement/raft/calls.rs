@@ -65,7 +65,7 @@ impl Peer {
         message: &ToVoter,
         within: Duration,
     ) -> Result<VoterAnswer, RPCError<Types>> {
-        // An unreachable voter is tried again later, any other error at once.
+        // An unreachable voter is tried again later, any other error at once for the first few times.
         let unreachable = |why: &str| Unreachable::from_string(why.to_owned()).into();
         let Peers { host, era, .. } = &self.peers;
         let Some(peer) = host.peer(&self.to.node) else { return Err(unreachable("no path")) };

@@ -14,6 +14,7 @@ use super::type_config::{LogId, VoterId};
 
 /// The time after the first message of a leader in which probes are answered. The library takes each answer for a
 /// confirmation of the leader, so the lease of the leader can be too long by this much. The margin of leases covers it.
+/// It cannot be more, because `Voter::leads` also waits for an entry of the own term, which takes a real majority.
 const ANSWERED_FOR: Duration = Duration::from_millis(20);
 
 /// The voters whose logs ended like that of this one, in its last election.
