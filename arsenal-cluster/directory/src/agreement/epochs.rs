@@ -17,7 +17,7 @@ pub(super) const KIND: &str = "epoch";
 pub const RESTORED_EPOCH_MAX: u64 = 1 << 62;
 
 /// The first epoch after a restore in 1970: that of the era 16. With the microseconds since then, epochs stay below
-/// 2^53 until 2112, so programs that read JSON numbers as floats see them exactly.
+/// 2^53 until 2112, so programs that read JSON numbers as floats see them exactly. Each new era takes nine years of that.
 const CLOCK_BASE: u64 = 1 << 52;
 
 /// Number of decisions that a cluster may make after its backup without passing the bound in that backup.

@@ -64,11 +64,14 @@ pub(super) fn plan(copies: &[(NodeName, Agreed)]) -> Plan {
     plan.repair.voters = copies.iter().map(|(node, _)| node.clone()).collect();
     let states = || copies.iter().map(|(_, copy)| copy);
     let keys: BTreeSet<&RecordKey> = states().flat_map(|copy| copy.all_records().keys()).collect();
+    // Written again, an offset applies to later ownerships only, so the epochs of the present owners would fall.
+    let mut is_offset_moved = false;
     for key in keys {
         if !are_equal(states().map(|copy| copy.record(key))) {
             let versions: Vec<_> =
                 copies.iter().map(|(node, copy)| (node, copy.record(key))).collect();
             plan.equalise(key, &versions);
+            is_offset_moved |= *key.kind == *epochs::KIND;
         }
     }
     let mut restarted = BTreeSet::new();
@@ -77,7 +80,8 @@ pub(super) fn plan(copies: &[(NodeName, Agreed)]) -> Plan {
             let names = copy.owned_by(*session).map(|of| (of, copy.owner(&of.0, &of.1)));
             (copy.session(*session), names.collect::<Vec<_>>())
         });
-        if !are_equal(parts) {
+        let has_names = || states().any(|copy| copy.owned_by(*session).next().is_some());
+        if !are_equal(parts) || (is_offset_moved && has_names()) {
             plan.sessions.insert(*session);
             restarted.insert(of.node.clone());
         }
@@ -140,6 +144,25 @@ mod tests {
             5 => Command::Put { key, value, expected: Expected::Anything },
             _ => Command::Put { key, value, expected: Expected::Nothing },
         }
+    }
+
+    #[test]
+    fn owners_start_again_if_the_offset_of_their_epochs_is_written_again() {
+        let offset = Command::Put {
+            key: RecordKey::new(epochs::KIND, "900"),
+            value: "900".into(),
+            expected: Expected::Nothing,
+        };
+        let mut copies = ["a", "b"].map(|node| (node.parse().unwrap(), Agreed::default()));
+        copies[0].1.apply(1, &offset);
+        for (_, copy) in &mut copies {
+            copy.apply(2, &Command::Enter { node: "a".parse().unwrap(), generation: 1 });
+            copy.apply(3, &Command::Enter { node: "b".parse().unwrap(), generation: 1 });
+            let (scope, name) = (Scope::default(), "stock".parse().unwrap());
+            copy.apply(4, &Command::Claim { scope, name, session: 2 });
+        }
+        let Plan { repair, sessions, .. } = plan(&copies);
+        assert_eq!((sessions, repair.restarted), ([2].into(), vec![copies[0].0.clone()]));
     }
 
     #[test]
