@@ -5,6 +5,7 @@ mod adoption;
 mod agent;
 mod background;
 mod builder;
+mod catch_up;
 mod cluster;
 mod context;
 mod convergence;
@@ -36,6 +37,7 @@ pub use actor_budget::ACTOR_BYTES;
 #[cfg(test)]
 pub(crate) use background::BACKGROUND_MAX;
 pub use builder::NodeBuilder;
+pub(crate) use catch_up::CatchUp;
 pub use context::RuntimeExt;
 pub use convergence::RegistryMember;
 pub(crate) use direct::{DirectAnswer, DirectRequest};

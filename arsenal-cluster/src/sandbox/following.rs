@@ -9,7 +9,7 @@ use std::{
 
 use arsenal_core::{
     context::NodeParts,
-    membership::{Cluster as _, NodeStatus, Verdict},
+    membership::{Cluster as _, NodeStatus},
     name::NodeName,
     partition,
     process::SandboxId,
@@ -29,7 +29,7 @@ use super::{
 use crate::{
     component::ComponentNode,
     membership::{MemberState, NodeCard},
-    node::NodeRuntime,
+    node::{CatchUp, NodeRuntime},
 };
 
 /// The interval at which everything is compared, even if nothing seems to have changed.
@@ -63,6 +63,7 @@ const ZONE: &str = "zone";
 struct Following {
     runtime: Arc<NodeRuntime>,
     parts: Arc<NodeParts>,
+    catch_up: CatchUp,
     /// The revision of each record with which the share here was compared.
     compared: BTreeMap<SandboxId, Revision>,
     /// The shares here that the voters no longer know or want, and the time at which this was noticed.
@@ -83,6 +84,7 @@ pub(super) async fn follow(node: &ComponentNode) {
     let mut following = Following {
         runtime: Arc::clone(&runtime),
         parts: Arc::clone(&node.parts),
+        catch_up: CatchUp::default(),
         compared: BTreeMap::new(),
         unwanted: BTreeMap::new(),
         changing: BTreeSet::new(),
@@ -117,10 +119,13 @@ pub(super) async fn follow(node: &ComponentNode) {
 }
 
 impl Following {
+    fn has_caught_up(&mut self) -> bool {
+        self.catch_up.allows(&self.runtime, self.runtime.directory().agreement().revision())
+    }
+
     /// Compares the shares of this node with the records that have changed.
     fn compare(&mut self) {
-        let is_forming = self.runtime.view().quorum.verdict == Verdict::Forming;
-        if is_forming || self.runtime.refusal_of_leaving().is_some() {
+        if !self.has_caught_up() || self.runtime.refusal_of_leaving().is_some() {
             return;
         }
         let compared = &self.compared;
@@ -230,7 +235,7 @@ impl Following {
     /// Does what has to be done for the sandboxes that this node is responsible for.
     fn look_after(&mut self) {
         let view = self.runtime.view();
-        if partition::refusal(&view.quorum).is_some() {
+        if partition::refusal(&view.quorum).is_some() || !self.has_caught_up() {
             return;
         }
         let all: Vec<AgreedSandbox> =

@@ -2,11 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use arsenal_core::{
-    membership::{Cluster as _, Verdict},
-    name::NodeName,
-    process::ProcessName,
-};
+use arsenal_core::{name::NodeName, process::ProcessName};
 use arsenal_directory::agreement::{Command, Revision};
 use tokio::time::Instant;
 
@@ -56,12 +52,11 @@ impl Run {
         }
     }
 
-    /// False while this node does not know enough: it would start children that run somewhere else. Also false
-    /// once the node ends.
-    fn is_ready(&self) -> bool {
-        let view = self.runtime.view();
+    /// False while this node does not know enough: it would start children that run somewhere else, or were deleted.
+    /// Also false once the node ends.
+    fn is_ready(&mut self) -> bool {
         let names = self.runtime.directory().names();
-        view.quorum.verdict != Verdict::Forming
+        self.catch_up.allows(&self.runtime, self.revision)
             && !self.is_ending()
             && self.runtime.directory_peers().iter().all(|peer| names.digest_of(peer).is_some())
     }

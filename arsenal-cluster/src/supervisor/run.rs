@@ -24,7 +24,7 @@ use super::{
     scope,
     wanted::{Claim, Wanted},
 };
-use crate::node::{NodeRuntime, SpawnError};
+use crate::node::{CatchUp, NodeRuntime, SpawnError};
 
 /// The interval at which everything is compared, even if nothing seems to have changed.
 const COMPARE_EVERY: Duration = Duration::from_secs(1);
@@ -94,6 +94,7 @@ pub(super) struct Run {
     pub(super) wanted: BTreeMap<ProcessName, Wanted>,
     /// The revision of `wanted`.
     pub(super) revision: Revision,
+    pub(super) catch_up: CatchUp,
     pub(super) own: BTreeMap<ProcessName, OwnChild>,
     pub(super) by_local: BTreeMap<u64, ProcessName>,
     pub(super) tasks: JoinSet<TaskEnd>,
@@ -136,6 +137,7 @@ impl Run {
             scope: scope(),
             wanted: BTreeMap::new(),
             revision: 0,
+            catch_up: CatchUp::default(),
             own: BTreeMap::new(),
             by_local: BTreeMap::new(),
             tasks: JoinSet::new(),

@@ -4,6 +4,7 @@ mod answers;
 mod bounds;
 mod clocks;
 mod restored;
+mod returns;
 mod starts;
 
 use std::{
