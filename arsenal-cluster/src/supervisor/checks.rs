@@ -256,8 +256,17 @@ impl NodeRuntime {
                 return Ok(row);
             }
             if Instant::now() >= until {
+                let has_given_up =
+                    row.report.as_ref().is_some_and(|it| it.state == ChildState::GaveUp);
                 let why = row.report.and_then(|report| report.last_error).or(row.why_not_running);
                 let why = why.unwrap_or_else(|| String::from("it is still moving"));
+                if let Some(from) = row.node.filter(|_| has_given_up) {
+                    let detail =
+                        format!("`{name}` has not moved yet: it was given up on {from}: {why}");
+                    return Err(OperationError::conflict(detail).suggest(
+                        "restart it with `supervisor.restart_child`; it moves once it runs",
+                    ));
+                }
                 return Err(OperationError::conflict(format!("`{name}` has not moved yet: {why}")));
             }
             watcher.changed(until).await;

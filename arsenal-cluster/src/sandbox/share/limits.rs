@@ -39,7 +39,7 @@ impl SandboxLimits {
         let most = self.actors.and_then(|most| usize::try_from(most).ok()).unwrap_or(usize::MAX);
         ActorQuota::new(
             most,
-            format!("the sandbox would have more than {most} actors (`limits.actors`)"),
+            format!("the sandbox would have more than {most} actors on one node (`limits.actors`)"),
         )
     }
 
