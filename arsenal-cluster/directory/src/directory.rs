@@ -105,7 +105,7 @@ impl Directory {
                 Reply::Followed(self.agreement.followed(after, log).await)
             }
             Request::Copy { revision, offset } => {
-                Reply::Copied(self.agreement.copied(revision, offset))
+                Reply::Copied(self.agreement.copied(from, revision, offset))
             }
             Request::Repair { is_confirmed } => {
                 Reply::Repaired(self.agreement.repair_as_leader(host, is_confirmed).await)

@@ -24,6 +24,7 @@ mod children;
 mod eras;
 mod handover;
 mod names;
+mod old_copies;
 mod strict;
 mod unconfirmed;
 mod voters;

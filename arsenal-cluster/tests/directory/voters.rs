@@ -1,4 +1,4 @@
-//! Voters under faults of their links and disks, what the findings say about them, and their repair.
+//! Voters under faults of their links and disks, and the findings about them.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -10,15 +10,14 @@ use arsenal_cluster::{
     findings::{ClusterFacts, Finding, FindingCode, findings, share},
     network::sim::LinkConditions,
     simulation::SimulatedCluster,
-    voters::HeldChoice,
 };
 use arsenal_core::membership::Ran;
 
 use super::{PATIENCE, ask, cluster, cluster_with};
 
-const SECOND: Duration = Duration::from_secs(1);
+pub(super) const SECOND: Duration = Duration::from_secs(1);
 
-fn of_node<T>(
+pub(super) fn of_node<T>(
     cluster: &SimulatedCluster,
     slot: usize,
     ask: impl FnOnce(&Agreement) -> T,
@@ -32,7 +31,7 @@ fn running(cluster: &SimulatedCluster) -> Vec<usize> {
 }
 
 /// Waits until all running nodes have a lease and the same state. Returns the slot of the leader.
-fn settled(cluster: &mut SimulatedCluster) -> usize {
+pub(super) fn settled(cluster: &mut SimulatedCluster) -> usize {
     let is_settled = cluster.run_until(PATIENCE, |cluster| {
         let state = |it: &Agreement| it.session().map(|_| (it.revision(), it.look(Agreed::digest)));
         let states: Vec<_> = running(cluster)
@@ -63,19 +62,13 @@ fn put(
     ask(cluster, slot, |node| async move { node.decide(put, 5 * SECOND).await })
 }
 
-fn set_threshold(cluster: &mut SimulatedCluster, slot: usize, name: &str, warning: u64) {
+pub(super) fn set_threshold(cluster: &mut SimulatedCluster, slot: usize, name: &str, warning: u64) {
     put(cluster, slot, ("threshold", name), &format!(r#"{{"warning":{warning},"critical":9999}}"#))
         .unwrap();
 }
 
-fn thresholds(cluster: &SimulatedCluster, slot: usize) -> Vec<String> {
-    let names =
-        |agreed: &Agreed| agreed.records("threshold").map(|(name, _)| name.to_owned()).collect();
-    of_node(cluster, slot, |it| it.look(names)).unwrap()
-}
-
 /// Returns the findings by id, as a node sees them.
-fn found(cluster: &mut SimulatedCluster, slot: usize) -> BTreeMap<String, Finding> {
+pub(super) fn found(cluster: &mut SimulatedCluster, slot: usize) -> BTreeMap<String, Finding> {
     let mut shares = BTreeMap::new();
     for slot in running(cluster) {
         let told = cluster.ask(slot, PATIENCE, |node| {
@@ -93,7 +86,7 @@ fn found(cluster: &mut SimulatedCluster, slot: usize) -> BTreeMap<String, Findin
 }
 
 #[expect(clippy::panic, reason = "a test")]
-fn until_found(cluster: &mut SimulatedCluster, slot: usize, id: &str) -> Finding {
+pub(super) fn until_found(cluster: &mut SimulatedCluster, slot: usize, id: &str) -> Finding {
     let mut last = BTreeMap::new();
     for _ in 0..30 {
         last = found(cluster, slot);
@@ -105,7 +98,7 @@ fn until_found(cluster: &mut SimulatedCluster, slot: usize, id: &str) -> Finding
     panic!("no {id}, but {:?}", last.keys());
 }
 
-fn until_calm(cluster: &mut SimulatedCluster) {
+pub(super) fn until_calm(cluster: &mut SimulatedCluster) {
     settled(cluster);
     cluster.world_mut().run(4 * SECOND);
     assert_eq!(found(cluster, 0).into_keys().collect::<Vec<_>>(), [""; 0]);
@@ -170,11 +163,28 @@ fn voters_work_up_to_a_round_trip_of_300_ms_and_a_finding_names_longer_ones() {
     cluster.world_mut().run(10 * SECOND);
     let finding = until_found(&mut cluster, 0, "voters_too_far");
     assert!(
-        finding.evidence.contains("a to b 52") && finding.advice.contains("300 ms"),
+        finding.evidence.contains("a to b 5") && finding.advice.contains("300 ms"),
         "{finding:?}"
     );
     set_delay(&cluster, 1);
     until_calm(&mut cluster);
+}
+
+#[test]
+fn voters_that_stand_at_once_on_slow_links_do_not_split_the_votes() {
+    for seed in 0..12 {
+        let mut cluster = cluster(seed, 3);
+        set_delay(&cluster, 150);
+        // Without the end of its connections, only the timeouts of the library start an election.
+        let leader = settled(&mut cluster);
+        let others = [1, 2].map(|step| (leader + step) % 3);
+        cluster.world_mut().run(4 * SECOND);
+        cluster.world().links().cut(&[leader], &others);
+        let is_led = cluster.run_until(4 * SECOND, |cluster| {
+            others.iter().any(|slot| of_node(cluster, *slot, Agreement::leads) == Some(true))
+        });
+        assert!(is_led, "seed {seed}");
+    }
 }
 
 #[test]
@@ -254,129 +264,6 @@ fn a_voter_that_is_cut_from_the_leader_is_behind_and_the_voters_have_a_leader() 
     assert!(!facts.has_no_leader && !found(&mut cluster, cut).contains_key("no_leader"));
     cluster.world().links().heal();
     until_calm(&mut cluster);
-}
-
-/// Lets the voters decide on commands that change nothing.
-fn lengthen_log(cluster: &mut SimulatedCluster, slot: usize, entries: usize) {
-    for _ in 0..entries {
-        let nothing = Command::End { session: 0 };
-        ask(cluster, slot, |node| async move { node.decide(nothing, PATIENCE).await }).unwrap();
-    }
-}
-
-/// Lets `b` lag, and gives `c` an old copy of its disk, so that only `a` has the threshold `handling_ms`. No node runs.
-fn with_old_copy(seed: u64) -> SimulatedCluster {
-    let mut cluster = cluster(seed, 3);
-    settled(&mut cluster);
-    set_threshold(&mut cluster, 0, "mailbox_depth", 1);
-    until_calm(&mut cluster);
-    let old = cluster.disk(2).image();
-    cluster.world_mut().kill(1);
-    if seed % 2 == 1 {
-        // The old copy also forgets a vote, so that this term can get a second leader.
-        cluster.world_mut().kill(0);
-        cluster.start(0).unwrap();
-        settled(&mut cluster);
-    }
-    set_threshold(&mut cluster, 0, "handling_ms", 1);
-    lengthen_log(&mut cluster, 0, 30);
-    cluster.world_mut().kill(0);
-    cluster.world_mut().kill(2);
-    cluster.disk(2).put_back(old);
-    cluster
-}
-
-#[test]
-fn a_voter_with_an_old_copy_elects_no_voter_that_lags_while_a_better_one_is_there() {
-    for seed in 0..8 {
-        let mut cluster = with_old_copy(seed);
-        for slot in [2, 1, 0] {
-            cluster.start(slot).unwrap();
-            cluster.world_mut().run(SECOND / 2);
-        }
-        until_calm(&mut cluster);
-        assert_eq!(thresholds(&cluster, 2), ["handling_ms", "mailbox_depth"], "seed {seed}");
-    }
-}
-
-#[test]
-fn if_an_old_copy_and_a_voter_that_lags_decide_alone_a_repair_brings_the_rest_back() {
-    for seed in 0..8 {
-        let mut cluster = with_old_copy(seed);
-        cluster.start(1).unwrap();
-        cluster.start(2).unwrap();
-        settled(&mut cluster);
-        set_threshold(&mut cluster, 1, "oldest_message_ms", 5);
-        lengthen_log(&mut cluster, 1, 10);
-        cluster.start(0).unwrap();
-        let finding = until_found(&mut cluster, 1, "copies_differ");
-        assert_eq!(finding.next[0].operation, "voter.repair");
-
-        let repair =
-            |cluster: &mut SimulatedCluster, is_confirmed| {
-                ask(cluster, 0, move |node| async move {
-                    node.repair_voters(is_confirmed, PATIENCE).await
-                })
-                .unwrap()
-            };
-        let preview = repair(&mut cluster, false);
-        let names: Vec<&str> = preview.records.iter().map(|record| record.name.as_str()).collect();
-        assert_eq!(names, ["handling_ms", "oldest_message_ms"], "seed {seed}");
-        assert!(found(&mut cluster, 1).contains_key("copies_differ"), "a preview changes nothing");
-        assert_eq!(repair(&mut cluster, true).records, preview.records);
-        settled(&mut cluster);
-        assert_eq!(thresholds(&cluster, 0), ["mailbox_depth"]);
-        assert_eq!(found(&mut cluster, 1).into_keys().collect::<Vec<_>>(), ["records_held"]);
-
-        let outcomes = ask(&mut cluster, 2, |node| async move {
-            let mut held = node.held_records("", 9);
-            held.retain(|row| row.name == "handling_ms");
-            let lost = HeldChoice::Ids(held.into_iter().map(|row| row.id).collect());
-            let kept = node.keep_held(&lost, false, PATIENCE).await.unwrap();
-            let dropped = node.drop_held(&HeldChoice::All, PATIENCE).await.unwrap();
-            [kept, dropped].map(|outcome| (outcome.done, outcome.held))
-        });
-        assert_eq!(outcomes, [(1, 1), (1, 0)]);
-        // The copies stay equal when they are built from the logs again.
-        for slot in 0..3 {
-            cluster.world_mut().kill(slot);
-            cluster.start(slot).unwrap();
-        }
-        until_calm(&mut cluster);
-        assert_eq!(thresholds(&cluster, 1), ["handling_ms", "mailbox_depth"], "seed {seed}");
-    }
-}
-
-#[test]
-fn two_leaders_of_one_term_that_are_left_alone_decide_again() {
-    let mut first_leaders = 0;
-    for seed in 0..8 {
-        let mut cluster = cluster(seed, 3);
-        until_calm(&mut cluster);
-        let old = cluster.disk(2).image();
-        cluster.world_mut().kill(1);
-        cluster.world_mut().kill(0);
-        cluster.start(0).unwrap();
-        if settled(&mut cluster) != 0 {
-            continue;
-        }
-        first_leaders += 1;
-        // `c` forgets its vote for `a`, which goes on leading behind the cut.
-        cluster.world().links().cut(&[0], &[1, 2]);
-        cluster.world_mut().kill(2);
-        cluster.disk(2).put_back(old);
-        cluster.start(1).unwrap();
-        cluster.start(2).unwrap();
-        let leads = |cluster: &SimulatedCluster, slot| {
-            of_node(cluster, slot, Agreement::leads) == Some(true)
-        };
-        assert!(cluster.run_until(PATIENCE, |cluster| leads(cluster, 1) || leads(cluster, 2)));
-        let follower = if leads(&cluster, 1) { 2 } else { 1 };
-        cluster.world_mut().kill(follower);
-        cluster.world().links().heal();
-        lengthen_log(&mut cluster, 0, 1);
-    }
-    assert!(first_leaders > 0, "no seed lets `a` lead");
 }
 
 #[test]

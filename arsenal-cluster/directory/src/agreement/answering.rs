@@ -51,8 +51,11 @@ impl Voter {
                 Ok(VoterAnswer::Vote(voted.map_err(text)?.into()))
             }
             ToVoter::PreVote(candidacy) => {
-                let voted = self.raft.pre_vote(allowed(candidacy)?).await;
-                Ok(VoterAnswer::Vote(voted.map_err(text)?.into()))
+                let voted = self.raft.pre_vote(allowed(candidacy)?).await.map_err(text)?;
+                if voted.vote_granted && from.name < self.id.node {
+                    *self.yielded_at.lock().ignore_poison() = Some(Instant::now());
+                }
+                Ok(VoterAnswer::Vote(voted.into()))
             }
             ToVoter::Transfer(transfer) => {
                 let answer = self.raft.handle_transfer_leader(transfer.into()).await;

@@ -123,6 +123,9 @@ pub enum Command {
     },
 }
 
+/// A command that changes nothing: no session has this number.
+pub(super) const NOTHING: Command = Command::End { session: 0 };
+
 impl Command {
     /// Returns the length of the encoded command.
     pub(super) fn bytes(&self) -> usize {

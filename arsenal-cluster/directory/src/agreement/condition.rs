@@ -1,4 +1,4 @@
-//! What a node reports about its copy of the agreed state, so that the cluster notices a voter that does not work.
+//! The report of a node about its copy of the agreed state, so that the cluster notices a voter that does not work.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -120,7 +120,8 @@ impl Voter {
         let written = is_leader.then(|| self.last_entry().1);
         let mut progress = self.progress.lock().ignore_poison();
         progress.behind.note(committed.map(|committed| (applied, committed)), now);
-        progress.ahead.note(committed.map(|committed| (committed, applied)), now);
+        let known = applied + self.log.ignored_after(applied);
+        progress.ahead.note(committed.map(|committed| (committed, known)), now);
         progress.uncommitted.note(written.map(|written| (applied, written)), now);
     }
 

@@ -9,6 +9,7 @@ use tokio::time::{Instant, sleep, timeout};
 
 use super::{
     Agreement, VoterId,
+    command::NOTHING,
     lease::{HEARTBEAT, LEADER_LEASE},
     voter::Voter,
 };
@@ -25,6 +26,9 @@ const HEARD_LATER: Duration = Duration::from_millis(20);
 
 /// The period of a leader without a majority: more than an election takes.
 const SILENT_FOR: Duration = Duration::from_millis(2_500);
+
+/// Maximum number of empty decisions that a leader makes between two heartbeats.
+const FILLED_AT_ONCE: u64 = 256;
 
 /// The last message of a leader.
 #[derive(Clone, Debug)]
@@ -64,6 +68,10 @@ impl Voter {
             self.is_caught_up.store(true, Ordering::Relaxed);
             if !self.is_silent() {
                 drop(self.raft.trigger().heartbeat().await);
+            }
+            // Its own copy would ignore the next decisions.
+            for _ in 0..self.log.ignored_after(self.last_entry().1).min(FILLED_AT_ONCE) {
+                drop(self.raft.client_write_ff(NOTHING, None).await);
             }
             return HEARTBEAT;
         }

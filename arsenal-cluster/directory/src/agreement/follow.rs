@@ -107,13 +107,13 @@ impl Agreement {
     }
 
     /// Returns a part of a copy of the agreed state. Several nodes can read the same copy.
-    pub(crate) fn copied(&self, revision: Option<Revision>, offset: u64) -> Copied {
-        self.leader_to_follow()?;
+    pub(crate) fn copied(&self, from: &PeerId, revision: Option<Revision>, offset: u64) -> Copied {
+        let leader = self.leader_to_follow()?;
         let mut in_use = self.copy.lock().ignore_poison();
         let is_known = in_use.as_ref().is_some_and(|copy| match revision {
             Some(revision) => revision == copy.revision,
-            // Whoever has read it goes on with the decisions after it.
-            None => self.shared.since(copy.revision, 0).is_some(),
+            // Whoever has read it goes on with the decisions after it. The leader repairs, so its own may be others.
+            None => from.name != leader && self.shared.since(copy.revision, 0).is_some(),
         });
         if !is_known {
             if revision.is_some() {

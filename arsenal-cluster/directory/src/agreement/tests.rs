@@ -26,8 +26,8 @@ struct Files;
 
 fn open(opened: Opened) -> io::Result<(Log, Machine)> {
     let shared = Arc::new(Shared::new());
-    let machine = Machine::open(1, shared, opened.disk.clone(), &opened.content)?;
-    Ok((Log::open(opened.disk, &opened.content)?, machine))
+    let machine = Machine::open(1, Arc::clone(&shared), opened.disk.clone(), &opened.content)?;
+    Ok((Log::open(1, shared, opened.disk, &opened.content)?, machine))
 }
 
 impl StoreBuilder<Types, Log, Machine, TempDir> for Files {

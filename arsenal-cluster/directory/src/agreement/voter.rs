@@ -25,7 +25,7 @@ use tokio::{
 use super::{
     LeaderAnswer, VoterId,
     answering::IncomingSnapshot,
-    command::{Command, revision},
+    command::{Command, NOTHING, revision},
     condition::Progress,
     election::HeardLeader,
     formation::Group,
@@ -61,6 +61,8 @@ pub(super) struct Voter {
     /// The parts of a snapshot that have arrived.
     pub(super) incoming: Mutex<Option<IncomingSnapshot>>,
     pub(super) heard_leader: Mutex<Option<HeardLeader>>,
+    /// The last time at which this voter granted the pre-vote of one that precedes it.
+    pub(super) yielded_at: Arc<Mutex<Option<Instant>>>,
     /// The time since which this voter leads without a majority.
     pub(super) unconfirmed_since: Mutex<Option<Instant>>,
     pub(super) progress: Mutex<Progress>,
@@ -94,9 +96,11 @@ impl Voter {
         let id = VoterId { node, store: opened.store };
         let machine =
             Machine::open(era, Arc::clone(&shared), opened.disk.clone(), &opened.content)?;
-        let log = Log::open(opened.disk, &opened.content)?;
+        let log = Log::open(era, Arc::clone(&shared), opened.disk, &opened.content)?;
         let config = Arc::new(config().validate().map_err(io::Error::other)?);
-        let peers = Peers { host, era, equal_logs: Arc::default() };
+        let yielded_at = Arc::default();
+        let peers =
+            Peers { host, era, equal_logs: Arc::default(), yielded_at: Arc::clone(&yielded_at) };
         let raft = Raft::new(id.clone(), config, peers, log.clone(), machine.clone());
         let raft = raft.await.map_err(io::Error::other)?;
         // The only voter waits for nobody.
@@ -113,6 +117,7 @@ impl Voter {
             hearing,
             incoming,
             heard_leader: Mutex::default(),
+            yielded_at,
             unconfirmed_since: Mutex::default(),
             progress: Mutex::default(),
             started_at: Instant::now(),
@@ -197,8 +202,8 @@ impl Voter {
     pub(super) async fn finish(&self) -> Result<Agreed, String> {
         self.is_finishing.store(true, Ordering::Relaxed);
         if self.leads().is_some() {
-            // Changes nothing, and is answered after all earlier commands.
-            let last = self.raft.client_write(Command::End { session: 0 });
+            // Answered after all earlier commands.
+            let last = self.raft.client_write(NOTHING);
             let written = timeout(TAUGHT_WITHIN, last).await;
             if !matches!(written, Ok(Ok(_))) {
                 self.go_on();

@@ -43,6 +43,7 @@ pub(in crate::agreement) struct Peers {
     pub(in crate::agreement) host: Arc<dyn Host>,
     pub(in crate::agreement) era: u16,
     pub(in crate::agreement) equal_logs: Arc<Mutex<EqualLogs>>,
+    pub(in crate::agreement) yielded_at: Arc<Mutex<Option<Instant>>>,
 }
 
 /// The client of one other voter.
@@ -127,12 +128,20 @@ impl RaftNetworkV2<Types> for Peer {
     }
 
     /// The default of the library would grant each of these votes without asking.
+    ///
+    /// Two voters whose requests cross would both stand, and split the votes. On slow links, that happens again and again,
+    /// because the random timeouts differ by less than a round trip. So the one with the later name gives way.
     async fn pre_vote(
         &mut self,
         request: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        match self.ask(&ToVoter::PreVote(request.into()), option.hard_ttl()).await? {
+        let sent_at = Instant::now();
+        let answer = self.ask(&ToVoter::PreVote(request.into()), option.hard_ttl()).await?;
+        if *self.peers.yielded_at.lock().ignore_poison() >= Some(sent_at) {
+            return Err(Unreachable::from_string("another voter stands first").into());
+        }
+        match answer {
             VoterAnswer::Vote(response) => Ok(response.into()),
             other => Err(unexpected(&other)),
         }

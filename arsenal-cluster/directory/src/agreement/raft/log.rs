@@ -21,7 +21,8 @@ use super::{
     type_config::{Entry, LogId, Types, Vote},
 };
 use crate::agreement::{
-    command::Command,
+    command::{Command, Revision, era_of, revision},
+    shared::Shared,
     storage::{Change, Content, Disk, Done},
 };
 
@@ -29,6 +30,8 @@ use crate::agreement::{
 pub(super) const VOTE: &str = "vote";
 const COMMITTED: &str = "committed";
 pub(super) const PURGED: &str = "purged";
+/// The state before a leader replaced committed entries, and its revision.
+const RESCUED: &str = "rescued";
 
 #[derive(Default)]
 struct State {
@@ -39,6 +42,8 @@ struct State {
     vote: Option<Vote>,
     committed: Option<LogId>,
     purged: Option<LogId>,
+    /// The revision of the state that was rescued; zero if there is none.
+    rescued: Revision,
 }
 
 impl State {
@@ -56,13 +61,20 @@ impl State {
 /// The log of a voter.
 #[derive(Clone)]
 pub(in crate::agreement) struct Log {
+    era: u16,
+    shared: Arc<Shared>,
     state: Arc<Mutex<State>>,
     disk: Disk,
 }
 
 impl Log {
-    /// Reads the log from disk.
-    pub(in crate::agreement) fn open(disk: Disk, content: &Content) -> io::Result<Self> {
+    /// Reads the log from disk. A state that was rescued replaces an older one.
+    pub(in crate::agreement) fn open(
+        era: u16,
+        shared: Arc<Shared>,
+        disk: Disk,
+        content: &Content,
+    ) -> io::Result<Self> {
         let meta = |key: &str| content.meta.get(key);
         let committed = meta(COMMITTED).map(|bytes| decode::<Option<Position>>(bytes));
         let mut state = State {
@@ -77,7 +89,48 @@ impl Log {
         for bytes in content.log.values() {
             state.insert(decode::<StoredEntry>(bytes)?.into(), bytes.len());
         }
-        Ok(Self { state: Arc::new(Mutex::new(state)), disk })
+        // An earlier release replaced committed entries without lowering this position.
+        state.committed = state.committed.filter(|it| state.entries.contains_key(&it.index));
+        if let Some((revision, agreed)) = meta(RESCUED).map(|bytes| decode(bytes)).transpose()?
+            && era_of(revision) == era
+        {
+            state.rescued = revision;
+            shared.restore(revision, agreed);
+        }
+        Ok(Self { era, shared, state: Arc::new(Mutex::new(state)), disk })
+    }
+
+    /// Returns the changes that keep the state, if committed entries after `last` are about to be replaced.
+    ///
+    /// That happens only after voters have decided without them, one of them from an old copy of its store. Their records
+    /// are then nowhere else, and must outlast a restart until a repair has held them back.
+    fn rescue(&self, last: Option<LogId>) -> Vec<Change> {
+        if self.state().committed.map(|id| id.index) <= last.map(|id| id.index) {
+            return Vec::new();
+        }
+        tracing::error!("the leader lacks decisions that this voter has; the copies need a repair");
+        // The last entries may have been acknowledged, too: this voter learns of that with a delay.
+        for (index, command) in self.commands_after(None) {
+            self.shared.apply(revision(self.era, index), command);
+        }
+        let (revision, agreed) = self.shared.copy();
+        let mut state = self.state();
+        (state.committed, state.rescued) = (last, revision);
+        drop(state);
+        vec![
+            Change::Meta(RESCUED, encode(&(revision, &*agreed))),
+            Change::Meta(COMMITTED, encode(&last.map(Position::from))),
+        ]
+    }
+
+    /// Returns the number of entries after an index that a rescued state ignores, because it is ahead of them.
+    pub(in crate::agreement) fn ignored_after(&self, index: u64) -> u64 {
+        let rescued = self.state().rescued;
+        if era_of(rescued) == self.era {
+            rescued.saturating_sub(revision(self.era, index))
+        } else {
+            0
+        }
     }
 
     /// True if the store of the voter was never used.
@@ -200,9 +253,11 @@ impl RaftLogStorage<Types> for Log {
     }
 
     async fn truncate_after(&mut self, last: Option<LogId>) -> io::Result<()> {
+        let mut changes = self.rescue(last);
         let last = last.map(|id| id.index);
         self.state().remove(last.map_or(0, |last| last + 1)..);
-        self.disk.sync(vec![Change::Truncate(last)]).await
+        changes.push(Change::Truncate(last));
+        self.disk.sync(changes).await
     }
 
     async fn purge(&mut self, upto: LogId) -> io::Result<()> {

@@ -27,9 +27,9 @@ pub use self::{
 };
 use super::{
     Agreed, Agreement, Undecided,
-    command::{Command, Revision, Session, era_of},
+    command::{Command, NOTHING, Revision, Session, era_of},
     follow::read_copy,
-    lease::{LEADER_LEASE, LEASE, MARGIN},
+    lease::{HEARTBEAT, LEADER_LEASE, LEASE, MARGIN},
     voter::Voter,
 };
 use crate::{
@@ -40,8 +40,9 @@ use crate::{
 /// Number of commands of a repair that are decided at the same time.
 const AT_ONCE: usize = 64;
 
-/// A command that changes nothing: no session has this number.
-const NOTHING: Command = Command::End { session: 0 };
+/// Maximum number of comparisons in one repair. The last one must find no difference. A voter may apply entries of its
+/// own only when the commands of the first one reach it.
+const ROUNDS_MAX: usize = 4;
 
 /// The outcome of a repair on the leader. The error says if it has changed something.
 pub(crate) type Repaired = Result<Repair, (bool, String)>;
@@ -94,18 +95,31 @@ impl Agreement {
         let _alone = alone.ok_or_else(|| refused(String::from("another repair is running")))?;
         // Answered after all earlier commands.
         voter.write_all(term, [NOTHING]).await.map_err(refused)?;
-        let (copies, newest) = self.copies(host, &voter).await.map_err(refused)?;
-        let Plan { repair, holds, fixes, sessions } = plan(&copies);
-        let applied = async {
-            // A voter that is ahead skips all commands up to its own revision.
-            voter.write_all(term, (self.revision()..newest).map(|_| NOTHING)).await?;
-            voter.write_all(term, holds).await?;
-            voter.write_all(term, fixes).await?;
-            voter.end_sessions(term, sessions).await
-        };
-        applied.await.map_err(|why| (true, why))?;
-        tracing::warn!(records = repair.differing, "the copies of the voters were made equal");
-        Ok(Repair { is_applied: true, ..repair })
+        let mut done = Repair { is_applied: true, ..Repair::default() };
+        for round in 0..ROUNDS_MAX {
+            let read = self.copies(host, &voter).await;
+            let (copies, newest) = read.map_err(|why| (round > 0, why))?;
+            let Plan { repair, holds, fixes, sessions } = plan(&copies);
+            done.add(repair);
+            if newest <= self.revision() && fixes.is_empty() && sessions.is_empty() {
+                tracing::warn!(
+                    records = done.differing,
+                    "the copies of the voters were made equal"
+                );
+                return Ok(done);
+            }
+            let applied = async {
+                // A voter that is ahead skips all commands up to its own revision.
+                voter.write_all(term, (self.revision()..newest).map(|_| NOTHING)).await?;
+                voter.write_all(term, holds).await?;
+                voter.write_all(term, fixes).await?;
+                voter.end_sessions(term, sessions).await
+            };
+            applied.await.map_err(|why| (true, why))?;
+            // The others apply these commands meanwhile.
+            sleep(HEARTBEAT).await;
+        }
+        Err((true, String::from("the copies still differ; repeat the repair")))
     }
 
     /// Returns the copies of all voters at one revision, that of this leader first, and the highest revision of any.

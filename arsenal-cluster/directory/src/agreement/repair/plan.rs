@@ -32,6 +32,19 @@ pub struct Repair {
     pub restarted: Vec<NodeName>,
 }
 
+impl Repair {
+    /// Adds the differences of another comparison.
+    pub(super) fn add(&mut self, later: Self) {
+        self.voters = later.voters;
+        self.differing += later.differing;
+        self.records.extend(later.records);
+        self.records.truncate(LISTED_MAX);
+        self.restarted.extend(later.restarted);
+        self.restarted.sort();
+        self.restarted.dedup();
+    }
+}
+
 /// A record that is not the same on all voters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
