@@ -1,7 +1,11 @@
 //! Nodes that are killed.
 
 use super::{Needs, Scenario, three};
-use crate::{detection::Detected, scene::Scene};
+use crate::{
+    detection::Detected,
+    scene::Scene,
+    stage::{Kind, Request},
+};
 
 pub(super) const SCENARIOS: &[Scenario] = &[
     Scenario {
@@ -45,6 +49,12 @@ fn kill(scene: &mut Scene<'_>) {
     scene.begin();
     scene.kill("c");
     scene.until_detected(Detected::Kill, &[("a", "c", "down"), ("b", "c", "down")]);
+    // On a busy machine, an election could use up the stable time.
+    if scene.kind() == Kind::Simulated {
+        let silence = Request::post("/api/v1/health/silences", serde_json::json!({}));
+        let decided = scene.answer("a", &silence).unwrap();
+        assert_eq!(decided.status, 201, "the voters need no stable time: {}", decided.body);
+    }
     let refused = scene.change("a", "a", "cluster_unstable");
     assert_eq!(refused.status, 503, "{}", refused.body);
     scene.until_verdict("a", "majority");
