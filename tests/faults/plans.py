@@ -15,7 +15,11 @@ ROOT = HERE.parent.parent
 TARGET = ROOT / os.environ.get("CARGO_TARGET_DIR", "target")
 
 UNITS = Job("checker", [sys.executable, "-m", "unittest", "discover", "-s", HERE], False)
-SIMULATOR = "cargo test -p arsenal-tests --test seeds --test splits"
+# Built as in CI: an optimised node halves the time.
+SIMULATOR = (
+    "cargo test --config profile.test.package.arsenal-cluster.opt-level=1 "
+    "--workspace --no-fail-fast --test seeds --test splits"
+)
 DISK_FAULTS = "disk-syncs disk-full disk-once disk-kill old-copy"
 
 
