@@ -1,4 +1,4 @@
-//! What the nodes report about children.
+//! The findings about children.
 
 use arsenal_cluster::{handle::Handle, process::ProcessTrouble, simulation::SimulatedCluster};
 

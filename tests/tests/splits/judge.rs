@@ -16,14 +16,14 @@ pub(crate) struct Outcome {
     pub(crate) wanted: BTreeSet<String>,
     /// The children of which only one process may act at any moment.
     pub(crate) strict: BTreeSet<String>,
-    /// What was added to each child, and what it counted.
+    /// The sum of the additions to each child, and its count.
     pub(crate) added: BTreeMap<String, u64>,
     pub(crate) totals: BTreeMap<String, u64>,
     pub(crate) ended_at: Duration,
     pub(crate) story: Vec<(Duration, String)>,
-    /// What the processes reported while the cluster ran.
+    /// The reports of the processes while the cluster ran.
     pub(crate) log: Vec<Event>,
-    /// What the run itself has found wrong.
+    /// The problems that the run itself has found.
     pub(crate) problems: Vec<String>,
 }
 

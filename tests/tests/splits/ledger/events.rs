@@ -1,4 +1,4 @@
-//! What happens to the cluster. Each event ends with all nodes running and all links working.
+//! The events of a run. Each ends with all nodes running and all links working.
 
 use std::time::Duration;
 
