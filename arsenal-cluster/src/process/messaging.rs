@@ -6,6 +6,7 @@ use arsenal_core::{
     context::NodeContext,
     error::{Code, OperationError, Violation, ViolationPlace},
 };
+use arsenal_directory::Scope;
 use ractor::{ActorCell, ActorStatus};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, de::IgnoredAny};
@@ -76,6 +77,10 @@ pub async fn message(
     if cell.get_status() == ActorStatus::Draining {
         return Err(OperationError::conflict("it is draining and accepts no more messages"));
     }
+    let local = cell.get_id().pid();
+    // A process that is moving, or has lost its lease, may pass the message on.
+    let held = records::get(local).filter(|record| record.is_halted() || record.is_screened_off());
+    let held = held.and_then(|record| Some((record, runtime.processes().names().of(local)?)));
     let json = request.message.0.get().as_bytes();
     let reply = match request.mode {
         MessageMode::Send => {
@@ -91,9 +96,14 @@ pub async fn message(
             Some(AnyJson(reply.map_err(|error| unreplied(&cell, error))?))
         }
     };
-    let local = cell.get_id().pid();
+    let own = runtime.processes().id(local);
+    let passed_on = held.filter(|(record, _)| reply.is_some() && record.is_screened_off());
+    let successor = passed_on.and_then(|(_, name)| {
+        let holders = runtime.directory().names().find(&Scope::default(), &name);
+        holders.into_iter().map(|entry| entry.process).find(|process| *process != own)
+    });
     Ok(MessageOutcome {
-        pid: runtime.processes().id(local),
+        pid: successor.unwrap_or(own),
         mode: request.mode,
         reply,
         mailbox_depth: records::get(local).and_then(|record| record.depth()),

@@ -17,7 +17,7 @@ use super::{PATIENCE, ask, cluster};
 struct Counter;
 
 #[derive(Debug, ArsenalMessage)]
-#[message(cluster)]
+#[message(cluster, json)]
 pub(super) enum Count {
     Add(u64),
     Total(RpcReplyPort<u64>),

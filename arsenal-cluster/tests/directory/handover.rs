@@ -7,7 +7,7 @@ use arsenal_cluster::{
     handle::Handle,
     network::sim::LinkConditions,
     node::{GRACE_DEFAULT, NameRequest, NodeRuntime},
-    process::ProcessAddress,
+    process::{self, MessageMode, MessageRequest, ProcessAddress},
     simulation::{SimulatedCluster, ended},
     supervisor::{ChildState, DesiredChild, Redistribution},
 };
@@ -322,6 +322,27 @@ fn a_strict_child_does_not_start_again_on_a_node_that_learns_late_that_it_has_go
     }
     assert!(cluster.run_until(SECOND, |cluster| running(cluster, "nomad") == [leads]));
     assert!(!cluster.run_until(3 * SECOND, |cluster| running(cluster, "nomad") != [leads]));
+}
+
+#[test]
+fn the_answer_to_a_call_that_was_passed_on_names_the_process_that_replied() {
+    for class in ["", STRICT] {
+        let mut cluster = cluster(119, 3);
+        start(&mut cluster, "nomad", &format!(r#"{class}, "preferred_node": "b""#));
+        assert!(cluster.run_until(PATIENCE, |cluster| running(cluster, "nomad") == [1]));
+        let delay = Duration::from_millis(50);
+        cluster.world().links().set_all(LinkConditions { delay, ..LinkConditions::default() });
+        prefer(&mut cluster, "nomad", 2);
+        assert!(cluster.run_until(PATIENCE, |cluster| is_moving(cluster, 1, "nomad")));
+        let called = cluster.ask(1, PATIENCE, |node| {
+            let context = node.parts().own_context(PATIENCE);
+            let message = serde_json::from_str(r#""total""#).unwrap();
+            let request = MessageRequest { message, mode: MessageMode::Call, timeout: PATIENCE };
+            let address = ProcessAddress::Name("nomad".parse().unwrap());
+            async move { process::message(&context, &address, request).await }
+        });
+        assert_eq!(called.unwrap().unwrap().pid.node.as_str(), "c", "{class}");
+    }
 }
 
 #[test]

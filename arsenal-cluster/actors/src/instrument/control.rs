@@ -119,6 +119,12 @@ impl Record {
         control.changed.notify_waiters();
     }
 
+    /// True between [`halt`](Self::halt) and its end.
+    #[doc(hidden)]
+    pub fn is_halted(&self) -> bool {
+        self.is(Flag::Paused) && self.control().asked().halted_until.is_some()
+    }
+
     /// Returns the end of the current pause; `None` if the actor is not paused.
     #[doc(hidden)]
     pub fn paused_until(&self) -> Option<Instant> {
