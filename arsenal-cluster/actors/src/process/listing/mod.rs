@@ -86,7 +86,9 @@ impl ProcessTable {
             let cell = registry::where_is_pid(ActorId::Local(local))?;
             let earlier = before.and_then(|before| before.get(&local)?.1);
             let row = Process { rank: rank(value), ..self.row_since(&cell, earlier) };
-            Some(Standing { value, row })
+            // A process that is just ending has lost the type for which it was selected.
+            (query.actor_type.is_none() || row.actor_type.is_some())
+                .then_some(Standing { value, row })
         };
         // The position covers all selected rows, because some processes may have ended since.
         let last = chosen.last().filter(|_| has_more);
