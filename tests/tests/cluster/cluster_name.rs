@@ -24,6 +24,10 @@ fn two_clusters_with_different_names_refuse_each_other_and_say_why() {
     let (mut prod, mut test) = (Cluster::planned(2), Cluster::planned(2));
     for node in ["a", "b"] {
         prod.start_node_with(node, &["--cluster-name", "prod", "--join", &test.address("a")]);
+    }
+    // Two nodes with one name that start in the same millisecond take each other for themselves.
+    prod.until_whole();
+    for node in ["a", "b"] {
         test.start_node_with(node, &["--cluster-name", "test", "--join", &prod.address("a")]);
     }
     for (cluster, name, other) in [(&prod, "prod", "test"), (&test, "test", "prod")] {
