@@ -66,8 +66,7 @@ impl Run {
             return;
         }
         let Some(wanted) = self.wanted.get(name) else {
-            let is_over = |own: &OwnChild| own.known_at <= self.revision;
-            if self.own.get(name).is_some_and(is_over) {
+            if self.own.contains_key(name) && !self.knows_less_than_sender(name) {
                 self.stop(name, "it was terminated");
             }
             return;
@@ -178,8 +177,15 @@ impl Run {
                 self.run(name, OwnChild::new(Arc::clone(child), 0, start, self.revision));
             }
             Duty::Pass(node) => self.pass(name, child, before, &node),
+            // An old copy may point back to the sender, which would send the child again.
+            Duty::Move(_) if !self.is_leaving && self.knows_less_than_sender(name) => {}
             Duty::Move(node) => self.leave(name, &node),
         }
+    }
+
+    /// True if the node that sent a child here had decisions that this node lacks.
+    fn knows_less_than_sender(&self, name: &ProcessName) -> bool {
+        self.own.get(name).is_some_and(|own| own.known_at > self.revision)
     }
 
     /// A strict child runs where the voters gave its name. Their leader gives names without an owner.

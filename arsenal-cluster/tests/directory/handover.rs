@@ -325,6 +325,22 @@ fn a_strict_child_does_not_start_again_on_a_node_that_learns_late_that_it_has_go
 }
 
 #[test]
+fn a_node_that_learns_of_a_move_late_does_not_send_the_child_back() {
+    let mut cluster = cluster_with_laggard(120);
+    let leads = leader(&cluster);
+    start(&mut cluster, "nomad", "");
+    prefer(&mut cluster, "nomad", leads);
+    cluster.world_mut().run(SECOND);
+    assert_eq!(running(&cluster, "nomad"), [leads]);
+    for voter in (0..3).filter(|voter| *voter != leads) {
+        cluster.world().links().stall(voter, 3);
+    }
+    prefer(&mut cluster, "nomad", 3);
+    assert!(cluster.run_until(SECOND, |cluster| running(cluster, "nomad") == [3]));
+    assert!(!cluster.run_until(3 * SECOND, |cluster| running(cluster, "nomad").contains(&leads)));
+}
+
+#[test]
 fn the_answer_to_a_call_that_was_passed_on_names_the_process_that_replied() {
     for class in ["", STRICT] {
         let mut cluster = cluster(119, 3);
