@@ -6,6 +6,7 @@
 //! * An alert ends at `endsAt`. So one that lasts is repeated, with an end in the future.
 //! * An alert with another label is another alert. So if the level rises, or the cluster gets a
 //!   name, the alert with the former labels is ended.
+//! * New annotations page nobody. So each further node of an alert is an alert of its own.
 //! * An alert that ends before it starts is refused.
 
 use std::{collections::BTreeMap, time::Duration};
@@ -15,7 +16,7 @@ use arsenal_core::name::NodeName;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use super::labels::{Labels, OF_ALERT};
+use super::labels::{FURTHER_NODE, Labels, OF_ALERT};
 
 /// The interval at which alerts that last are repeated.
 pub(super) const REPEAT_EVERY: Duration = Duration::from_mins(1);
@@ -80,9 +81,25 @@ fn newest(alerts: &[Alert], common: &Labels, now_ms: i64) -> BTreeMap<Labels, Al
     current.sort_by_key(|alert| version(alert));
     let mut newest = BTreeMap::new();
     for alert in current {
-        newest.insert(labels(alert, common), alert.clone());
+        let labels = labels(alert, common);
+        for node in further_nodes(alert) {
+            let mut labels = labels.clone();
+            labels.insert(FURTHER_NODE.to_owned(), node.to_string());
+            newest.insert(labels, alert.clone());
+        }
+        newest.insert(labels, alert.clone());
     }
     newest
+}
+
+/// Returns the other nodes of an alert that is named after a node, such as `node_down:c`. Nodes
+/// that have recovered are among them, because only the node that watches knows of that.
+fn further_nodes(alert: &Alert) -> Vec<&NodeName> {
+    let subject = alert.id.split_once(':').map_or("", |(_, subject)| subject);
+    let first = subject.split('.').next();
+    let is_named = |node: &&NodeName| first == Some(node.as_str());
+    let (named, further): (Vec<_>, _) = alert.concerned.iter().partition(is_named);
+    if named.is_empty() { Vec::new() } else { further }
 }
 
 /// Orders the states of alerts with the same labels. One that fires is the newest, whatever the

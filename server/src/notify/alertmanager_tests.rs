@@ -58,6 +58,24 @@ fn an_alert_that_lasts_is_repeated_and_an_end_is_not() {
 }
 
 #[test]
+fn each_further_node_is_an_alert_that_ends_with_the_first() {
+    let on = |id: &str, alert: Alert| Alert {
+        id: id.to_owned(),
+        concerned: ["a", "c"].map(|node| node.parse().unwrap()).into(),
+        ..alert
+    };
+    let mut manager = Manager::new();
+    let posted = manager.posted(&[on("node_down:c", alert(10, None))], 10);
+    let further: Vec<_> = posted.iter().map(|one| one["labels"][FURTHER_NODE].as_str()).collect();
+    assert_eq!(further, [Some("a"), None]);
+    let ends = manager.times(&[on("node_down:c", alert(10, Some(50)))], 50);
+    assert_eq!(ends, ["critical 00:10 00:50"; 2]);
+    for id in ["partition", "crash_loop:Worker", "link_cut:a-c"] {
+        assert_eq!(Manager::new().posted(&[on(id, alert(10, None))], 10).len(), 1, "{id}");
+    }
+}
+
+#[test]
 fn the_former_labels_end_when_the_level_rises_or_a_silence_begins() {
     let mut manager = Manager::new();
     let mut warning = alert(10, None);

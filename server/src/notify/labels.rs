@@ -13,6 +13,9 @@ pub(super) const CLUSTER: &str = "cluster";
 /// The labels that identify an alert within its cluster: its kind, its id and its level.
 pub(super) const OF_ALERT: [&str; 3] = ["alertname", "finding", "severity"];
 
+/// The label with a node that an alert concerns, but is not named after.
+pub(super) const FURTHER_NODE: &str = "further_node";
+
 /// Returns the labels that all alerts have: the configured ones, and the name of the cluster.
 pub(super) fn common(configured: &Labels, cluster: Option<ClusterName>) -> Labels {
     let cluster = cluster.map(|name| (CLUSTER.to_owned(), name.to_string()));
@@ -37,7 +40,7 @@ pub(crate) fn parse_label(text: &str) -> Result<(String, String), String> {
         ))
     } else if key == CLUSTER {
         Err(format!("the label `{key}` is the name of the cluster: use --cluster-name"))
-    } else if OF_ALERT.contains(&key) {
+    } else if OF_ALERT.contains(&key) || key == FURTHER_NODE {
         Err(format!("Arsenal sets the label `{key}` itself: choose another key"))
     } else {
         Ok((key.to_owned(), value.to_owned()))

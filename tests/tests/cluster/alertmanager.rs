@@ -95,6 +95,26 @@ fn a_node_that_dies_twice_pages_twice() {
 }
 
 #[test]
+fn a_node_that_dies_while_another_is_down_pages() {
+    let mut cluster = Cluster::planned(3);
+    let Some(manager) = Alertmanager::start(&cluster) else { return };
+    let address = format!("http://{}", manager.client.address());
+    let flags = ["--cluster-name", "prod", "--alertmanager", &address];
+    for node in ["a", "b", "c"] {
+        cluster.start_node_with(node, &flags);
+    }
+    cluster.until_whole();
+    be_impatient(cluster.node("a"));
+
+    cluster.kill("c");
+    manager.until_paged("node_down:c", &["prod firing"]);
+    cluster.kill("b");
+    manager.until_paged("node_down:c", &["prod firing", "prod firing"]);
+    let active = manager.client.get("/api/v2/alerts?filter=further_node%3Db").json();
+    assert_eq!(active[0]["annotations"]["nodes"], "b, c", "{active}");
+}
+
+#[test]
 fn two_named_clusters_do_not_end_each_others_alerts() {
     let mut clusters = [Cluster::planned(1), Cluster::planned(1)];
     let Some(manager) = Alertmanager::start(&clusters[0]) else { return };
