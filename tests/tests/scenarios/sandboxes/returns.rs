@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use super::{Lab, definition, delete, scale};
+use super::{Lab, PATIENCE, definition, delete, scale};
 use crate::stage::Request;
 
 const CHILDREN: &str = "/api/v1/supervisor/children";
@@ -65,6 +65,52 @@ fn a_node_that_returns_starts_no_child_that_was_deleted_meanwhile() {
         lab.ok(0, &Request { method: "DELETE", ..Request::get(format!("{CHILDREN}/p{number}")) });
     }
     assert_eq!(most_after_return(&mut lab), 1);
+}
+
+#[test]
+fn nodes_that_start_leave_its_children_to_a_node_of_which_gossip_says_that_it_has_left() {
+    let mut lab = Lab::with(|slot, builder| if slot == 3 { builder.observer() } else { builder });
+    let witness = lab.0.add("d".parse().unwrap());
+    lab.0.start(witness).unwrap();
+    let mut lab = lab.started();
+    // The witness hears that `c` leaves, but not that it returns.
+    lab.0.ask(2, PATIENCE, |node| node.leave_within(PATIENCE)).unwrap();
+    lab.pass(Duration::from_secs(2));
+    lab.0.world_mut().kill(2);
+    lab.0.world().links().cut(&[witness], &[0, 1, 2]);
+    lab.0.start(2).unwrap();
+    lab.pass(Duration::from_secs(10));
+
+    let on_others = |lab: &mut Lab, action: &str| {
+        for node in ["a", "b"] {
+            lab.ok(
+                0,
+                &Request::post(format!("/api/v1/supervisor/nodes/{node}/{action}"), json!({})),
+            );
+        }
+    };
+    on_others(&mut lab, "drain");
+    for number in 0..12 {
+        let child = json!({ "name": format!("p{number}"), "blueprint": "counter" });
+        lab.ok(0, &Request::post(CHILDREN, child));
+    }
+    on_others(&mut lab, "undrain");
+    assert_eq!(lab.processes(), [0, 0, 12]);
+
+    for slot in [0, 1] {
+        lab.0.world_mut().kill(slot);
+    }
+    lab.0.world().links().heal();
+    lab.0.world().links().cut(&[2], &[0, 1, witness]);
+    for slot in [0, 1] {
+        lab.0.start(slot).unwrap();
+    }
+    lab.until("a and b have sessions", |lab| {
+        let nodes = [0, 1].map(|slot| lab.0.world().node(slot).unwrap());
+        nodes.iter().all(|node| node.runtime().directory().agreement().session().is_some())
+    });
+    lab.pass(Duration::from_millis(500));
+    assert_eq!(lab.processes(), [0, 0, 12]);
 }
 
 #[test]
