@@ -332,6 +332,7 @@ impl Agreement {
     ///
     /// They did not answer in time.
     pub async fn catch_up(&self, host: &dyn Host, time: Duration) -> Result<(), Undecided> {
+        // The answer to `NOTHING` would have no revision to wait for.
         let nothing = Command::Remove { key: RecordKey::new("", ""), expected: Expected::Anything };
         let decided = self.decide(host, nothing, time).await;
         decided.map(drop).map_err(|undecided| Undecided { ran: Ran::No, ..undecided })

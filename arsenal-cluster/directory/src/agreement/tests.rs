@@ -10,6 +10,7 @@ use openraft::{
 use tempfile::TempDir;
 
 use super::{
+    command::{RecordKey, revision},
     raft::{Log, Machine, Types, VoterId},
     shared::Shared,
     storage::{Change, Opened, Storage},
@@ -81,6 +82,21 @@ async fn a_vote_is_given_once_even_across_a_restart() {
     let (mut log, _) = open(store(folder.path()).await.unwrap()).unwrap();
     assert_eq!(openraft::RaftLogReader::read_vote(&mut log).await.unwrap(), Some(vote));
     assert!(!log.is_blank());
+}
+
+#[tokio::test]
+async fn a_rescued_state_keeps_its_key_and_its_bytes() {
+    let folder = TempDir::new().unwrap();
+    let opened = store(folder.path()).await.unwrap();
+    // The revision, no sessions, no names, and one record.
+    let bytes = b"\x87\x80\x80\x80\x80\x80\x40\0\0\x01\x05child\x01x\x04\x02{}";
+    opened.disk.sync(vec![Change::Meta("rescued", bytes.to_vec())]).await.unwrap();
+    drop(opened);
+    let (opened, shared) = (store(folder.path()).await.unwrap(), Arc::new(Shared::new()));
+    Log::open(1, Arc::clone(&shared), opened.disk, &opened.content).unwrap();
+    let (read, agreed) = shared.copy();
+    assert_eq!(read, revision(1, 7));
+    assert_eq!(&*agreed.record(&RecordKey::new("child", "x")).unwrap().value, "{}");
 }
 
 #[tokio::test]
