@@ -42,6 +42,15 @@ pub struct Alert {
     pub notified_at_ms: Option<i64>,
 }
 
+impl Alert {
+    /// Returns the node that the alert is named after, such as `c` of `node_down:c`. It may have recovered.
+    pub fn named_node(&self) -> Option<&NodeName> {
+        let (_, subject) = self.id.split_once(':')?;
+        let name = subject.split('.').next()?;
+        self.concerned.iter().find(|node| node.as_str() == name)
+    }
+}
+
 /// Somebody takes care of an alert.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Acknowledgement {

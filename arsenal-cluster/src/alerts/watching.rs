@@ -187,12 +187,18 @@ impl AlertWatch {
     fn news(&self, since: i64) -> (Vec<Value>, i64) {
         let book = self.book();
         let (mut alerts, mut bytes, mut last) = (Vec::new(), 0, since);
-        for alert in book.changed_since(since) {
+        // A node that comes and goes is no change of an alert, but Alertmanager hears of it from every node.
+        let has_spread = |alert: &&Alert| {
+            alert.changed_at_ms <= since
+                && alert.concerned.len() > 1
+                && alert.named_node().is_some()
+        };
+        for alert in book.firing().filter(has_spread).cloned().chain(book.changed_since(since)) {
             // Two sides of a partition may have changed alerts at the same time.
-            if bytes > TOLD_BYTES_MAX && alert.changed_at_ms > last {
+            if bytes > TOLD_BYTES_MAX && alert.changed_at_ms > last && last > since {
                 return (alerts, last);
             }
-            last = alert.changed_at_ms;
+            last = last.max(alert.changed_at_ms);
             let alert = serde_json::to_value(alert).expect("an alert has only text keys");
             bytes += alert.to_string().len();
             alerts.push(alert);

@@ -6,12 +6,16 @@
 //! * An alert ends at `endsAt`. So one that lasts is repeated, with an end in the future.
 //! * An alert with another label is another alert. So if the level rises, or the cluster gets a
 //!   name, the alert with the former labels is ended.
-//! * New annotations page nobody. So each further node of an alert is an alert of its own.
+//! * New annotations page nobody. So an alert that is named after a node is posted once for each
+//!   of its nodes.
 //! * An alert that ends before it starts is refused.
 
 use std::{collections::BTreeMap, time::Duration};
 
-use arsenal_cluster::{alerts::Alert, health::time_of};
+use arsenal_cluster::{
+    alerts::{Alert, Silence},
+    health::time_of,
+};
 use arsenal_core::name::NodeName;
 use serde_json::{Value, json};
 use tokio::time::Instant;
@@ -81,25 +85,26 @@ fn newest(alerts: &[Alert], common: &Labels, now_ms: i64) -> BTreeMap<Labels, Al
     current.sort_by_key(|alert| version(alert));
     let mut newest = BTreeMap::new();
     for alert in current {
-        let labels = labels(alert, common);
-        for node in further_nodes(alert) {
-            let mut labels = labels.clone();
-            labels.insert(FURTHER_NODE.to_owned(), node.to_string());
+        let Some(named) = alert.named_node() else {
+            newest.insert(labels(alert, common), alert.clone());
+            continue;
+        };
+        for node in &alert.finding.nodes {
+            let mut labels = labels(alert, common);
+            labels.extend((node != named).then(|| (FURTHER_NODE.to_owned(), node.to_string())));
             newest.insert(labels, alert.clone());
         }
-        newest.insert(labels, alert.clone());
     }
     newest
 }
 
-/// Returns the other nodes of an alert that is named after a node, such as `node_down:c`. Nodes
-/// that have recovered are among them, because only the node that watches knows of that.
-fn further_nodes(alert: &Alert) -> Vec<&NodeName> {
-    let subject = alert.id.split_once(':').map_or("", |(_, subject)| subject);
-    let first = subject.split('.').next();
-    let is_named = |node: &&NodeName| first == Some(node.as_str());
-    let (named, further): (Vec<_>, _) = alert.concerned.iter().partition(is_named);
-    if named.is_empty() { Vec::new() } else { further }
+/// Takes the silenced nodes out of an alert that is posted for each of its nodes.
+pub(super) fn omit_silenced_nodes(alert: &mut Alert, silences: &[Silence], now_ms: i64) {
+    if alert.named_node().is_some() {
+        let covering = silences.iter().filter(|silence| silence.covers(alert, now_ms));
+        let silenced: Vec<_> = covering.filter_map(|silence| silence.node.as_ref()).collect();
+        alert.finding.nodes.retain(|node| !silenced.contains(&node));
+    }
 }
 
 /// Orders the states of alerts with the same labels. One that fires is the newest, whatever the

@@ -57,22 +57,39 @@ fn an_alert_that_lasts_is_repeated_and_an_end_is_not() {
     assert_eq!(seconds.collect::<Vec<_>>(), [200]);
 }
 
+/// Returns an alert that has concerned `a` and `c`, and now concerns these nodes.
+fn spread(id: &str, nodes: &[&str]) -> Alert {
+    let mut alert = Alert { id: id.to_owned(), ..alert(10, None) };
+    alert.concerned = ["a", "c"].map(|node| node.parse().unwrap()).into();
+    alert.finding.nodes = nodes.iter().map(|node| node.parse().unwrap()).collect();
+    alert
+}
+
 #[test]
-fn each_further_node_is_an_alert_that_ends_with_the_first() {
-    let on = |id: &str, alert: Alert| Alert {
-        id: id.to_owned(),
-        concerned: ["a", "c"].map(|node| node.parse().unwrap()).into(),
-        ..alert
-    };
+fn each_node_of_an_alert_that_is_named_after_one_fires_and_ends_by_itself() {
     let mut manager = Manager::new();
-    let posted = manager.posted(&[on("node_down:c", alert(10, None))], 10);
+    let posted = manager.posted(&[spread("node_down:c", &["a", "c"])], 10);
     let further: Vec<_> = posted.iter().map(|one| one["labels"][FURTHER_NODE].as_str()).collect();
     assert_eq!(further, [Some("a"), None]);
-    let ends = manager.times(&[on("node_down:c", alert(10, Some(50)))], 50);
-    assert_eq!(ends, ["critical 00:10 00:50"; 2]);
+    let recovered = manager.times(&[spread("node_down:c", &["a"])], 50);
+    assert_eq!(recovered, ["critical 00:10 04:50", "critical 00:10 00:50"]);
+    let again = manager.times(&[spread("node_down:c", &["a", "c"])], 55);
+    assert_eq!(again, ["critical 00:10 04:55"; 2]);
     for id in ["partition", "crash_loop:Worker", "link_cut:a-c"] {
-        assert_eq!(Manager::new().posted(&[on(id, alert(10, None))], 10).len(), 1, "{id}");
+        assert_eq!(Manager::new().posted(&[spread(id, &["a", "c"])], 10).len(), 1, "{id}");
     }
+}
+
+#[test]
+fn a_silenced_node_is_not_posted_with_the_others() {
+    let silence = json!({ "node": "a", "until_ms": 20_000, "by": "ada" });
+    let silences = [serde_json::from_value(silence).unwrap()];
+    let posted = [19, 20].map(|second| {
+        let mut alert = spread("node_down:c", &["a", "c"]);
+        omit_silenced_nodes(&mut alert, &silences, i64::from(second) * 1000);
+        Manager::new().posted(&[alert], second).len()
+    });
+    assert_eq!(posted, [1, 2]);
 }
 
 #[test]

@@ -103,7 +103,11 @@ impl Notifier {
                 awake = (Instant::now(), runtime.clock().millis());
             }
             for (index, target, ledger) in &mut managers {
-                let (alerts, now) = (recent(runtime), runtime.clock().millis());
+                let (mut alerts, now) = (recent(runtime), runtime.clock().millis());
+                let silences = runtime.silences();
+                for alert in &mut alerts {
+                    alertmanager::omit_silenced_nodes(alert, &silences, now);
+                }
                 let may_be_outdated = |alert: &Alert| {
                     alertmanager::is_current(alert, now) && alert.changed_at_ms < awake.1
                 };

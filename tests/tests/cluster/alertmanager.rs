@@ -95,23 +95,31 @@ fn a_node_that_dies_twice_pages_twice() {
 }
 
 #[test]
-fn a_node_that_dies_while_another_is_down_pages() {
-    let mut cluster = Cluster::planned(3);
+fn a_node_that_dies_twice_while_another_is_down_pages_twice() {
+    let mut cluster = Cluster::planned(4);
     let Some(manager) = Alertmanager::start(&cluster) else { return };
     let address = format!("http://{}", manager.client.address());
-    let flags = ["--cluster-name", "prod", "--alertmanager", &address];
-    for node in ["a", "b", "c"] {
-        cluster.start_node_with(node, &flags);
-    }
+    // The node that watches has no Alertmanager.
+    cluster.start_node_with("a", &["--cluster-name", "prod"]);
+    cluster.start_node_with("b", &["--alertmanager", &address]);
+    cluster.start_node("c");
+    cluster.start_node("d");
     cluster.until_whole();
     be_impatient(cluster.node("a"));
 
     cluster.kill("c");
     manager.until_paged("node_down:c", &["prod firing"]);
-    cluster.kill("b");
-    manager.until_paged("node_down:c", &["prod firing", "prod firing"]);
-    let active = manager.client.get("/api/v2/alerts?filter=further_node%3Db").json();
-    assert_eq!(active[0]["annotations"]["nodes"], "b, c", "{active}");
+    cluster.kill("d");
+    manager.until_paged("node_down:c", &["prod firing"; 2]);
+    cluster.start_node("d");
+    manager.until_paged("node_down:c", &["prod firing", "prod firing", "prod resolved"]);
+    cluster.kill("d");
+    manager.until_paged(
+        "node_down:c",
+        &["prod firing", "prod firing", "prod resolved", "prod firing"],
+    );
+    let active = manager.client.get("/api/v2/alerts?filter=further_node%3Dd").json();
+    assert_eq!(active[0]["annotations"]["nodes"], "c, d", "{active}");
 }
 
 #[test]
