@@ -94,14 +94,14 @@ pub struct LostShare {
     pub processes: u32,
 }
 
-/// Processes of a sandbox that their node has given up, or that have no node.
+/// Processes of a sandbox that their node has given up or cannot start, or that have no node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct StoppedShare {
     /// The sandbox.
     pub sandbox: SandboxId,
     /// The name of the sandbox, for people.
     pub name: String,
-    /// The node that has given them up; absent if no node fits them.
+    /// The node that should run them; absent if no node fits them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<NodeName>,
     /// The reason for which they do not run.
@@ -190,7 +190,7 @@ fn lost_shares(sandbox: &Sandbox, view: &MembershipView) -> impl Iterator<Item =
     })
 }
 
-/// Returns the shares that this node has given up, and the processes of these sandboxes that have no node.
+/// Returns the shares that this node has given up or cannot start, and the processes of these sandboxes that have no node.
 fn stopped(runtime: &NodeRuntime, sandboxes: &[Sandbox]) -> Vec<StoppedShare> {
     let me = &runtime.me().id.name;
     let given_up = runtime.shares().stopped().into_iter().map(|(sandbox, name, reason)| {

@@ -28,7 +28,7 @@ pub(super) use self::{
     table::{KeeperHandle, Taken},
 };
 use self::{
-    keeper::{End, Keeper, KeptShare},
+    keeper::{End, Keeper, KeptShare, ShareStatus},
     processes::ProcessKey,
     starting::{STARTED_IN_A_ROW_MAX, Starter},
 };
@@ -36,7 +36,7 @@ pub use self::{
     report::{hand_over, report_share, restart_share},
     table::Shares,
 };
-use super::{Isolation, SandboxId, ShareReport, ShareRequest, ShareStarted, ShareStopped};
+use super::{Isolation, SandboxId, ShareRequest, ShareStarted, ShareStopped};
 use crate::{
     child_start::StartReason,
     node::{NodeRuntime, RuntimeExt as _},
@@ -94,7 +94,7 @@ pub async fn start_share(
         start_all(context, sandbox, &supervisor, &wanted).await?
     };
     let (told, wanted) = watch::channel(wanted);
-    let (report, reports) = watch::channel((0, ShareReport::default()));
+    let (status, statuses) = watch::channel(ShareStatus::default());
     let (orders, ordered) = mpsc::channel(ORDERS_MAX);
     let share = KeptShare {
         runtime: Arc::clone(runtime),
@@ -105,11 +105,11 @@ pub async fn start_share(
         ends,
         orders: ordered,
         wanted,
-        report,
+        status,
         running,
     };
     let processes = share.wanted.borrow().count();
-    let keeper = KeeperHandle::start(Keeper::new(share).run(), told, orders, reports);
+    let keeper = KeeperHandle::start(Keeper::new(share).run(), told, orders, statuses);
     runtime.shares().keep(sandbox, keeper)?;
     unfinished.is_done = true;
     let generation = runtime.me().id.generation;

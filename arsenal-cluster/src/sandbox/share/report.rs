@@ -39,12 +39,10 @@ pub async fn report_share(
     if let Some(host) = runtime.shares().hosted(sandbox) {
         return host.report(context, revision, patience).await;
     }
-    let mut reports =
-        until_kept(context, sandbox, patience, |keeper| keeper.reports.clone()).await?;
-    let has_followed = |(known, _): &(u64, ShareReport)| *known >= revision;
+    let mut status = until_kept(context, sandbox, patience, |keeper| keeper.status.clone()).await?;
     // Late or not, the last report is the answer.
-    drop(timeout(patience, reports.wait_for(has_followed)).await);
-    let mut report = reports.borrow().1.clone();
+    drop(timeout(patience, status.wait_for(|status| status.revision >= revision)).await);
+    let mut report = status.borrow().report.clone();
     report.faults = runtime.shares().faults(sandbox);
     let Some(supervisor) = runtime.shares().supervisor(sandbox) else { return Ok(report) };
     let counted = runtime.run_blocking(move || {

@@ -58,6 +58,49 @@ fn processes_that_are_bound_to_unknown_nodes_are_a_finding_whose_advice_works() 
 }
 
 #[test]
+fn a_process_that_does_not_start_is_a_finding_with_every_restart_strategy() {
+    let mut lab = Lab::start();
+    let below =
+        json!([{ "blueprint": "brood", "count": 4, "children": [{ "blueprint": "unknown" }] }]);
+    let unknown = json!([{ "blueprint": "unknown", "count": 4 }]);
+    let never = json!({ "strategy": "never" });
+    let tireless = json!({ "strategy": "one_for_one", "max_restarts": 1000, "max_seconds": 1 });
+    for (number, (children, restart)) in
+        (1..).zip([(&unknown, &never), (&below, &never), (&unknown, &tireless)])
+    {
+        let id = &format!("x-0000000{number}");
+        lab.put(id, &record(id, ["x", "y"], &json!({ "children": children, "restart": restart })));
+        lab.until("it is placed again", |lab| {
+            lab.findings().iter().all(|finding| finding["code"] != "sandbox_lost")
+        });
+        let finding = lab.until_found();
+        assert_eq!(finding["code"], "sandbox_stopped", "{children} {restart}");
+        let evidence = finding["evidence"].as_str().unwrap();
+        assert!(evidence.contains("no blueprint `unknown`"), "{evidence}");
+        lab.ok(0, &delete(id));
+        lab.until("the finding is gone", |lab| lab.findings().is_empty());
+    }
+}
+
+#[test]
+fn the_finding_of_a_failed_start_ends_when_the_process_runs() {
+    let mut lab = Lab::start();
+    let brood = |start_ms: u64| {
+        let child =
+            json!({ "blueprint": "brood", "count": 4, "arguments": { "start_ms": start_ms } });
+        record("a-00000001", ["a", "b"], &json!({ "children": [child] }))
+    };
+    lab.put("a-00000001", &brood(30_000));
+    let finding = lab.until_found();
+    assert!(finding["evidence"].as_str().unwrap().contains("did not start within"), "{finding}");
+    lab.put("a-00000001", &brood(0));
+    lab.pass(Duration::from_secs(3));
+    assert_eq!(lab.processes(), [0; 3], "the strategy `never` starts nothing again");
+    lab.restart_as_advised(&finding);
+    assert_runs(&mut lab, "a-00000001");
+}
+
+#[test]
 fn processes_migrate_from_an_unknown_node() {
     let mut lab = Lab::start();
     lab.put(ID, &record(ID, ["x", "y"], &json!({ "nodes": ["x", "y"] })));

@@ -61,6 +61,16 @@ pub(in crate::sandbox) enum Order {
     HandOver { process: ProcessName, answer: oneshot::Sender<Option<Box<RawValue>>> },
 }
 
+/// What a keeper publishes about its share.
+#[derive(Debug, Default, PartialEq)]
+pub(super) struct ShareStatus {
+    /// The revision of the record that the report is about.
+    pub(super) revision: u64,
+    pub(super) report: ShareReport,
+    /// The error of a wanted process whose last start has failed.
+    pub(super) start_error: Option<String>,
+}
+
 /// The processes of a share while it runs.
 pub(super) struct Keeper {
     share: KeptShare,
@@ -69,6 +79,8 @@ pub(super) struct Keeper {
     by_local: BTreeMap<u64, ProcessKey>,
     /// The processes that have ended, and are not to be started again. True for those that have failed.
     over: BTreeMap<ProcessKey, bool>,
+    /// The processes whose last start has failed, and the errors.
+    unstarted: BTreeMap<ProcessKey, String>,
     failures: u32,
     /// The processes that are started again at this time.
     due: Option<(Instant, BTreeSet<ProcessKey>)>,
@@ -95,8 +107,7 @@ pub(super) struct KeptShare {
     pub(super) ends: mpsc::UnboundedReceiver<End>,
     pub(super) orders: mpsc::Receiver<Order>,
     pub(super) wanted: watch::Receiver<Arc<Wanted>>,
-    /// The report, and the revision of the record that it is about.
-    pub(super) report: watch::Sender<(u64, ShareReport)>,
+    pub(super) status: watch::Sender<ShareStatus>,
     /// The local numbers of the processes that run.
     pub(super) running: BTreeMap<ProcessKey, u64>,
 }
@@ -110,6 +121,7 @@ impl Keeper {
             wanted,
             by_local,
             over: BTreeMap::new(),
+            unstarted: BTreeMap::new(),
             failures: 0,
             due: None,
             held: BTreeMap::new(),
@@ -178,6 +190,7 @@ impl Keeper {
         let now = Instant::now();
         let keys: BTreeSet<ProcessKey> = wanted.keys().collect();
         self.over.retain(|key, _| keys.contains(key));
+        self.unstarted.retain(|key, _| keys.contains(key));
         self.held.retain(|key, _| !keys.contains(key));
         let surplus: Vec<ProcessKey> =
             self.share.running.keys().filter(|key| !keys.contains(*key)).cloned().collect();
@@ -220,7 +233,7 @@ impl Keeper {
         for (key, result) in results {
             match result {
                 Ok(local) => started.push((key, local)),
-                Err(error) => failed.push((key, error)),
+                Err(error) => failed.push((key, error.to_string())),
             }
         }
         for (key, local) in started {
@@ -230,9 +243,10 @@ impl Keeper {
             return self.give_up(why).await;
         }
         let Some((_, error)) = failed.first() else { return };
-        let error = error.to_string();
+        let error = error.clone();
         tracing::warn!(sandbox = %self.share.sandbox, count = failed.len(), error, "processes did not start");
-        let keys = failed.into_iter().map(|(key, _)| key).collect();
+        let keys = failed.iter().map(|(key, _)| key.clone()).collect();
+        self.unstarted.extend(failed);
         self.failed(keys, None, error).await;
     }
 
@@ -263,6 +277,7 @@ impl Keeper {
     }
 
     fn adopt(&mut self, key: ProcessKey, local: u64) {
+        self.unstarted.remove(&key);
         self.by_local.insert(local, key.clone());
         self.share.running.insert(key, local);
     }
@@ -425,10 +440,11 @@ impl Keeper {
             gave_up: self.gave_up.clone(),
             ..ShareReport::default()
         };
-        self.share.report.send_if_modified(|told| {
+        self.share.status.send_if_modified(|told| {
             // Until then, processes still move to other nodes.
-            let revision = if self.held.is_empty() { wanted.revision() } else { told.0 };
-            let new = (revision, report);
+            let revision = if self.held.is_empty() { wanted.revision() } else { told.revision };
+            let start_error = self.unstarted.values().next().cloned();
+            let new = ShareStatus { revision, report, start_error };
             let is_changed = *told != new;
             *told = new;
             is_changed

@@ -16,11 +16,15 @@ use tokio::{
     time::Instant,
 };
 
-use super::{Wanted, hosted::HostedShare, keeper::Order};
+use super::{
+    Wanted,
+    hosted::HostedShare,
+    keeper::{Order, ShareStatus},
+};
 use crate::{
     instrument::{ActorQuota, TasksNoted},
     sandbox::{
-        SandboxId, ShareReport, ShareRequest,
+        SandboxId, ShareRequest,
         runs::{AppliedFault, Run},
     },
 };
@@ -92,7 +96,7 @@ pub(in crate::sandbox) struct KeeperHandle {
     _task: JoinSet<()>,
     wanted: watch::Sender<Arc<Wanted>>,
     pub(super) orders: mpsc::Sender<Order>,
-    pub(super) reports: watch::Receiver<(u64, ShareReport)>,
+    pub(super) status: watch::Receiver<ShareStatus>,
 }
 
 impl KeeperHandle {
@@ -100,11 +104,11 @@ impl KeeperHandle {
         work: impl Future<Output = ()> + Send + 'static,
         wanted: watch::Sender<Arc<Wanted>>,
         orders: mpsc::Sender<Order>,
-        reports: watch::Receiver<(u64, ShareReport)>,
+        status: watch::Receiver<ShareStatus>,
     ) -> Self {
         let mut task = JoinSet::new();
         task.spawn(work);
-        Self { _task: task, wanted, orders, reports }
+        Self { _task: task, wanted, orders, status }
     }
 }
 
@@ -208,14 +212,16 @@ impl Shares {
         self.table().shares.get(id)?.quota.clone()
     }
 
-    /// Returns the shares that wait for a restart, each with the name of its sandbox and the reason.
+    /// Returns the shares that were given up or have a process that does not start, each with the name of its sandbox
+    /// and the reason.
     pub(crate) fn stopped(&self) -> Vec<(SandboxId, Option<String>, String)> {
         let table = self.table();
         let stopped = table.shares.iter().filter_map(|(id, share)| {
             let why = match &share.keeper {
                 Some(keeper) => {
-                    let report = &keeper.reports.borrow().1;
-                    report.gave_up.clone().filter(|_| report.missing() > 0)
+                    let ShareStatus { report, start_error, .. } = &*keeper.status.borrow();
+                    let why = report.gave_up.as_ref().or(start_error.as_ref());
+                    why.filter(|_| report.missing() > 0).cloned()
                 }
                 None => share.host.as_ref()?.gave_up(),
             };
@@ -264,7 +270,7 @@ impl Shares {
         let table = self.table();
         let missing = table.shares.iter().filter_map(|(id, share)| {
             let missing = match (&share.keeper, &share.host) {
-                (Some(keeper), _) => keeper.reports.borrow().1.missing(),
+                (Some(keeper), _) => keeper.status.borrow().report.missing(),
                 (None, Some(host)) => host.missing(),
                 (None, None) => 0,
             };
@@ -275,7 +281,7 @@ impl Shares {
 
     /// Returns the number of failures in a share so far.
     pub(in crate::sandbox) fn failures(&self, id: &SandboxId) -> u32 {
-        self.keeper(id, |keeper| keeper.reports.borrow().1.failures).unwrap_or_default()
+        self.keeper(id, |keeper| keeper.status.borrow().report.failures).unwrap_or_default()
     }
 
     /// Returns the operating system process of a share, if it has one.
