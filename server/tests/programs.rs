@@ -5,7 +5,8 @@ mod program;
 
 use std::fs;
 
-use program::{Program, free_ports, free_ranges, get, request, until};
+use arsenal_test_support::Ports;
+use program::{Program, free_ports, get, request, until};
 
 fn serve(folder: &std::path::Path, http: u16, listen: u16) -> Program {
     let arguments = arguments(folder, http, listen);
@@ -201,7 +202,8 @@ fn three_nodes_with_certificates_are_a_cluster_and_a_plain_one_stays_out() {
 #[test]
 fn no_node_outlives_its_development_cluster() {
     let folder = tempfile::tempdir().unwrap();
-    let [http_base, listen_base] = free_ranges(2);
+    let ports = Ports::take();
+    let (http_base, listen_base) = (ports.http(0), ports.listen(0));
     let mut dev = Program::start(&[
         "dev",
         "--nodes",

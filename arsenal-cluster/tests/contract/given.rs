@@ -7,6 +7,7 @@ use arsenal_cluster::network::{
     DatagramKey, Down, Network as _, RefusedConnections, WantedPeer,
     ractor::{ClusterTls, RactorConfig, RactorNetwork, SessionServer},
 };
+use arsenal_test_support::reserved_port;
 use ractor::{Actor, ActorProcessingErr, ActorRef, pg};
 use ractor_cluster::{
     IncomingEncryptionMode, NodeServer, NodeServerMessage, RactorClusterMessage, client_connect,
@@ -47,7 +48,7 @@ impl Program {
 
     /// Starts a program that can encrypt its connections by itself.
     async fn start_with(name: &str, encryption: Option<IncomingEncryptionMode>) -> Self {
-        let address = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+        let address = SocketAddr::from(([127, 0, 0, 1], reserved_port()));
         let cookie = String::from("cookie of the program");
         let (name, host) = (format!("program-{name}"), String::from("localhost"));
         let server = NodeServer::new(address.port(), cookie, name, host, encryption, None)

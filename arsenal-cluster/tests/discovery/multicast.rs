@@ -10,6 +10,7 @@ use arsenal_cluster::{
     discovery::{DiscoveryKind, Multicast, Strategy as _},
     network::{DatagramKey, Peer},
 };
+use arsenal_test_support::reserved_port;
 use tokio::time::{sleep, timeout};
 
 const LOOPBACK: Ipv4Addr = Ipv4Addr::LOCALHOST;
@@ -17,8 +18,7 @@ const LOOPBACK: Ipv4Addr = Ipv4Addr::LOCALHOST;
 /// Returns a group with a port of its own for each test, because all programs on the machine
 /// receive the datagrams of a group.
 fn group() -> SocketAddrV4 {
-    let free = UdpSocket::bind((LOOPBACK, 0)).unwrap();
-    SocketAddrV4::new(Ipv4Addr::new(239, 255, 70, 71), free.local_addr().unwrap().port())
+    SocketAddrV4::new(Ipv4Addr::new(239, 255, 70, 71), reserved_port())
 }
 
 fn node(group: SocketAddrV4, key: u8) -> Multicast {

@@ -8,6 +8,7 @@ use std::{
 };
 
 use arsenal_cluster::discovery::NameServers;
+use arsenal_test_support::reserved_port;
 use hickory_server::{
     Server,
     net::{runtime::Time, xfer::Protocol},
@@ -58,7 +59,7 @@ struct Answers(Arc<Mutex<Zone>>);
 
 impl NameServer {
     pub(crate) async fn start() -> Self {
-        let tcp = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
+        let tcp = TcpListener::bind((Ipv4Addr::LOCALHOST, reserved_port())).await.unwrap();
         let at = tcp.local_addr().unwrap();
         let zone = Arc::<Mutex<Zone>>::default();
         let mut server = Server::new(Answers(Arc::clone(&zone)));

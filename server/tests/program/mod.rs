@@ -2,10 +2,12 @@
 
 use std::{
     io::{Read as _, Write as _},
-    net::{TcpListener, TcpStream},
+    net::TcpStream,
     process::{Child, Command, Stdio},
     time::Duration,
 };
+
+use arsenal_test_support::reserved_port;
 
 /// Maximum time to wait for any state.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -60,7 +62,11 @@ impl Program {
 impl Drop for Program {
     fn drop(&mut self) {
         drop(self.child.kill());
-        drop(self.child.wait());
+        let status = self.child.wait();
+        // A timeout alone does not tell whether the program was slow or has ended, and why.
+        if std::thread::panicking() && self.child.stderr.is_some() {
+            eprintln!("--- the program ended with {status:?}:\n{}", self.errors());
+        }
     }
 }
 
@@ -81,25 +87,9 @@ pub(crate) fn request(port: u16, text: &str) -> String {
     answer
 }
 
-/// Returns ports that are currently free.
+/// Returns ports that nothing else takes while the tests run.
 pub(crate) fn free_ports<const COUNT: usize>() -> [u16; COUNT] {
-    let listeners = [(); COUNT].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
-    listeners.map(|listener| listener.local_addr().unwrap().port())
-}
-
-/// Returns the first ports of two free ranges with this length.
-pub(crate) fn free_ranges(length: u16) -> [u16; 2] {
-    let is_free = |first: u16| {
-        first.checked_add(length).is_some_and(|end| {
-            (first..end).all(|port| TcpListener::bind(("127.0.0.1", port)).is_ok())
-        })
-    };
-    let far_apart = |[one, other]: &[u16; 2]| one.abs_diff(*other) >= length;
-    std::iter::repeat_with(free_ports::<2>)
-        .take(1000)
-        .filter(far_apart)
-        .find(|[one, other]| is_free(*one) && is_free(*other))
-        .expect("a machine has free ports")
+    [(); COUNT].map(|()| reserved_port())
 }
 
 /// Waits for a state, for a limited time.

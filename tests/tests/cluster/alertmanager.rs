@@ -2,9 +2,10 @@
 
 use std::{fs, process::Command};
 
+use arsenal_test_support::Ports;
 use serde_json::{Value, json};
 
-use crate::harness::{Client, Cluster, Process, Receiver, ports::Ports, until};
+use crate::harness::{Client, Cluster, Process, Receiver, until};
 
 /// Debian's name of the program.
 const ALERTMANAGER: &str = "prometheus-alertmanager";

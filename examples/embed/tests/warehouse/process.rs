@@ -2,13 +2,14 @@
 
 use std::{
     fs,
-    net::{SocketAddr, TcpListener, TcpStream},
+    net::{SocketAddr, TcpStream},
     path::{Path, PathBuf},
     process::{Child, Command, Stdio},
     rc::Rc,
     time::Duration,
 };
 
+use arsenal_test_support::reserved_port;
 use tokio::time::{Instant, sleep};
 
 /// Maximum time to wait for any state.
@@ -147,7 +148,7 @@ pub(crate) async fn until(mut holds: impl FnMut() -> bool, what: &str) {
 }
 
 fn free_address() -> SocketAddr {
-    TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap()
+    ([127, 0, 0, 1], reserved_port()).into()
 }
 
 /// Writes a file with access for the owner only, because Arsenal warns about other permissions.

@@ -8,10 +8,11 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use arsenal_test_support::Ports;
 use serde_json::Value;
 use tempfile::TempDir;
 
-use super::{Client, PROGRAM, Process, ports::Ports, until};
+use super::{Client, PROGRAM, Process, until};
 
 const TOKEN: &str = "ars_0123456789abcdef0123456789abcdef";
 const SECRET: &str = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";

@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
+use arsenal_test_support::Ports;
 use tempfile::TempDir;
 
-use super::{Client, Process, ports::Ports, until};
+use super::{Client, Process, until};
 
 /// A running `arsenal dev --ephemeral`. Its nodes end with it.
 pub(crate) struct Dev {

@@ -1,12 +1,10 @@
-//! Shared by all tests here: real processes and ports, an HTTP client, and waiting with a time
-//! limit.
+//! Shared by all tests here: real processes, an HTTP client, and waiting with a time limit.
 
 mod answer;
 mod client;
 mod cluster;
 mod dev;
 mod events;
-pub(crate) mod ports;
 mod process;
 mod receiver;
 mod sandbox;

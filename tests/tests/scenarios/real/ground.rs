@@ -5,8 +5,9 @@ use std::{
     time::Duration,
 };
 
+use arsenal_test_support::Ports;
+
 use super::namespaces::Namespaces;
-use crate::harness::ports::Ports;
 
 /// The ports of a node that has its own network namespace.
 const LISTEN_PORT: u16 = 7000;

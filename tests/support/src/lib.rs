@@ -1,0 +1,5 @@
+//! What the tests of several crates share.
+
+mod ports;
+
+pub use ports::{Ports, reserved_port};
