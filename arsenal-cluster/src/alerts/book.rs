@@ -1,12 +1,12 @@
 //! Which findings are alerts. Pure: the same findings and times lead to the same alerts.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 
 use arsenal_core::name::NodeName;
 
-use super::{Acknowledgement, Alert};
+use super::{Acknowledgement, Alert, model::named_after};
 use crate::{
-    findings::{Finding, FindingCode, FindingLevel, Findings},
+    findings::{Finding, FindingLevel, Findings},
     health::{ThresholdName, Thresholds},
     process::Threshold,
 };
@@ -21,8 +21,8 @@ pub(super) struct Book {
     /// Findings that are no alerts yet, each with the time at which it was first seen.
     pending: BTreeMap<String, i64>,
     firing: BTreeMap<String, Alert>,
-    /// For each alert whose finding is gone, the time since when.
-    gone: BTreeMap<String, i64>,
+    /// For each alert whose finding is gone, the time since when; for each node if the alert is named after one.
+    gone: BTreeMap<(String, Option<NodeName>), i64>,
     /// Ended alerts, in the order of their ends.
     ended: VecDeque<Alert>,
     /// The time of the last change. Each change is later than all before, whatever the clocks of the nodes show.
@@ -50,15 +50,14 @@ impl Book {
         now: i64,
     ) {
         let after = thresholds.get(ThresholdName::AlertAfterS);
-        let (mut pending, mut lasting) = (BTreeMap::new(), BTreeSet::new());
+        let (mut pending, mut lasting) = (BTreeMap::new(), BTreeMap::new());
         for finding in &seen.findings {
             if let Some(id) = self.alert_of(finding, seen) {
-                self.gone.remove(&id);
                 if self.firing.get_mut(&id).is_some_and(|alert| alert.update(finding)) {
                     let at = self.next_change(now);
                     self.firing.entry(id.clone()).and_modify(|alert| alert.changed_at_ms = at);
                 }
-                lasting.insert(id);
+                lasting.insert(id, finding);
                 continue;
             }
             let first = self.pending.get(&finding.id).copied().unwrap_or(now);
@@ -68,16 +67,13 @@ impl Book {
                 let at = self.next_change(now);
                 let alert = Alert::new(finding, seen.at.clone(), me, at);
                 self.firing.insert(finding.id.clone(), alert);
-                lasting.insert(finding.id.clone());
+                lasting.insert(finding.id.clone(), finding);
             } else {
                 pending.insert(finding.id.clone(), first);
             }
         }
         self.pending = pending;
-        // Of a list that was cut, it is not known what is gone.
-        if seen.looked_at.unlisted == 0 {
-            self.end_gone(seen, &lasting, thresholds.get(ThresholdName::AlertEndsAfterS), now);
-        }
+        self.end_gone(seen, &lasting, thresholds.get(ThresholdName::AlertEndsAfterS), now);
     }
 
     /// Forgets what was seen but is no change yet: another node watches now.
@@ -101,42 +97,59 @@ impl Book {
         if self.firing.contains_key(&finding.id) {
             return Some(finding.id.clone());
         }
-        let kind = finding.kind_of_nodes()?;
+        let (_, kind) = named_after(&finding.id, &finding.nodes)?;
         let is_seen = |id: &String| seen.findings.iter().any(|finding| finding.id == *id);
         let is_same = |alert: &Alert| {
-            alert.finding.kind_of_nodes() == Some(kind)
+            alert.named_after().is_some_and(|(_, other)| other == kind)
                 && alert.finding.nodes.iter().any(|node| finding.nodes.contains(node))
         };
         let mut firing = self.firing.iter();
         firing.find(|(id, alert)| is_same(alert) && !is_seen(id)).map(|(id, _)| id.clone())
     }
 
-    /// Ends the alerts whose findings have been gone for long enough.
+    /// Ends the alerts whose findings have been gone for long enough. The nodes of an alert that is named after a
+    /// node leave it one by one, by the same rule: each of them pages by itself.
     fn end_gone(
         &mut self,
         seen: &Findings,
-        lasting: &BTreeSet<String>,
+        lasting: &BTreeMap<String, &Finding>,
         after: Threshold,
         now: i64,
     ) {
         // Of nodes that do not answer, it is not known if their problems last.
-        let is_unknown = |alert: &Alert| {
-            let nodes = &alert.finding.nodes;
-            !nodes.is_empty() && nodes.iter().all(|node| seen.looked_at.missing.contains(node))
-        };
+        let is_unknown = |node: &NodeName| seen.looked_at.missing.contains(node);
+        let gone_before = std::mem::take(&mut self.gone);
         let mut over = Vec::new();
-        for (id, alert) in self.firing.iter().filter(|(id, _)| !lasting.contains(*id)) {
-            if is_unknown(alert) {
-                self.gone.remove(id);
+        for (id, alert) in &mut self.firing {
+            let found = lasting.get(id);
+            // Of a list that was cut, it is not known what is gone.
+            if found.is_none() && seen.looked_at.unlisted > 0 {
                 continue;
             }
-            let since = *self.gone.entry(id.clone()).or_insert(now);
-            if now - since >= patience(after, alert.finding.level) {
+            let patience = patience(after, alert.finding.level);
+            let mut is_over = |node: Option<&NodeName>| {
+                let key = (id.clone(), node.cloned());
+                let since = gone_before.get(&key).copied().unwrap_or(now);
+                let is_over = now - since >= patience;
+                self.gone.extend((!is_over).then_some((key, since)));
+                is_over
+            };
+            let mut nodes = alert.finding.nodes.clone();
+            let lasts = if alert.named_node().is_some() {
+                let is_found = |node: &NodeName| found.is_some_and(|it| it.nodes.contains(node));
+                nodes.retain(|node| is_found(node) || is_unknown(node) || !is_over(Some(node)));
+                !nodes.is_empty()
+            } else {
+                let are_unknown = !nodes.is_empty() && nodes.iter().all(is_unknown);
+                found.is_some() || are_unknown || !is_over(None)
+            };
+            if lasts {
+                alert.finding.nodes = nodes;
+            } else {
                 over.push(id.clone());
             }
         }
         for id in over {
-            self.gone.remove(&id);
             if let Some(mut alert) = self.firing.remove(&id) {
                 let at = self.next_change(now);
                 (alert.is_firing, alert.ended_at_ms, alert.changed_at_ms) = (false, Some(at), at);
@@ -158,8 +171,10 @@ impl Book {
     /// Adds what another node knows. The last change of each alert counts. A node that watches knows itself what
     /// still lasts.
     pub(super) fn merge(&mut self, told: Vec<Alert>, is_watching: bool) {
-        self.revision += 1;
         for alert in told {
+            if !self.firing.get(&alert.id).is_some_and(|known| alert.repeats(known)) {
+                self.revision += 1;
+            }
             self.changed_at = self.changed_at.max(alert.changed_at_ms);
             let is_same =
                 |one: &&mut Alert| one.id == alert.id && one.fired_at_ms == alert.fired_at_ms;
@@ -174,7 +189,7 @@ impl Book {
                 };
                 if self.firing.get(&alert.id).is_some_and(is_over) {
                     self.firing.remove(&alert.id);
-                    self.gone.remove(&alert.id);
+                    self.gone.retain(|(id, _), _| *id != alert.id);
                 }
                 self.remember(alert);
                 continue;
@@ -265,13 +280,27 @@ impl Alert {
         self.concerned.extend(self.finding.nodes.iter().cloned());
         let known = self.concerned.len();
         self.concerned.extend(finding.nodes.iter().cloned());
-        self.finding = Finding { level, ..finding.clone() };
+        let before = std::mem::replace(&mut self.finding, Finding { level, ..finding.clone() });
+        if self.named_node().is_some() {
+            // They leave the alert in `end_gone`.
+            let gone = before.nodes.into_iter().filter(|node| !finding.nodes.contains(node));
+            self.finding.nodes.extend(gone);
+        }
         let is_news = is_worse || self.concerned.len() > known;
         if is_news {
             // Whoever takes care of it does not know of this yet.
             self.acknowledged = None;
         }
         is_news
+    }
+
+    /// True if this state of an alert has nothing that is worth storing for those who have the known one.
+    fn repeats(&self, known: &Self) -> bool {
+        self.is_firing
+            && (self.fired_at_ms, self.changed_at_ms) == (known.fired_at_ms, known.changed_at_ms)
+            && self.notified_at_ms <= known.notified_at_ms
+            && self.acknowledged == known.acknowledged
+            && self.finding.nodes == known.finding.nodes
     }
 
     /// Combines two states of the same alert. If two sides of a partition raised it, the first one counts.
@@ -297,14 +326,6 @@ impl Alert {
 }
 
 impl Finding {
-    /// Returns the kind of a finding that is named after one of its nodes.
-    fn kind_of_nodes(&self) -> Option<(FindingCode, &str)> {
-        let subject = self.id.strip_prefix(self.code.as_str())?.strip_prefix(':')?;
-        let rests = self.nodes.iter().filter_map(|node| subject.strip_prefix(node.as_str()));
-        let mut rests = rests.filter(|rest| rest.is_empty() || rest.starts_with('.'));
-        Some((self.code, rests.next()?))
-    }
-
     fn since_ms(&self) -> Option<i64> {
         let since = humantime::parse_rfc3339(self.since.as_deref()?).ok()?;
         let since = since.duration_since(std::time::UNIX_EPOCH).ok()?;

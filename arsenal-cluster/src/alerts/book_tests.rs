@@ -1,7 +1,7 @@
 //! Which findings are alerts, and how the alerts of two nodes become one.
 
 use super::*;
-use crate::findings::LookedAt;
+use crate::findings::{FindingCode, LookedAt};
 
 fn finding(id: &str, level: &str) -> Finding {
     let text = format!(
@@ -99,6 +99,53 @@ fn an_alert_goes_on_while_one_of_its_nodes_has_the_problem() {
     look(&mut book, &down(&["c", "d", "e"]), 301);
     assert!(book.changed_at() > fired);
     assert_eq!(book.firing().next().unwrap().acknowledged, None, "nobody knows of e");
+}
+
+fn nodes_at(book: &mut Book, findings: &Findings, second: i64) -> Vec<String> {
+    look(book, findings, second);
+    let nodes = book.firing().flat_map(|alert| &alert.finding.nodes);
+    nodes.map(ToString::to_string).collect()
+}
+
+#[test]
+fn a_node_leaves_an_alert_as_late_as_an_alert_ends() {
+    let mut book = Book::default();
+    let (both, one) = (down(&["c", "d"]), down(&["c"]));
+    look(&mut book, &both, 0);
+    for (second, findings) in [(10, &both), (15, &one), (40, &both), (45, &one), (74, &one)] {
+        assert_eq!(nodes_at(&mut book, findings, second), ["c", "d"], "at {second} s");
+    }
+    assert_eq!(nodes_at(&mut book, &one, 75), ["c"]);
+}
+
+#[test]
+fn a_node_that_does_not_answer_stays_in_its_alert() {
+    let mut book = Book::default();
+    look(&mut book, &down(&["c", "d"]), 0);
+    look(&mut book, &down(&["c", "d"]), 10);
+    let silent = seen(&down(&["c"]).findings, &["d"]);
+    look(&mut book, &silent, 15);
+    assert_eq!(nodes_at(&mut book, &silent, 100), ["c", "d"]);
+    look(&mut book, &seen(&[], &["d"]), 105);
+    assert_eq!(nodes_at(&mut book, &seen(&[], &["d"]), 200), ["d"], "c has recovered");
+    look(&mut book, &down(&["d"]), 205);
+    assert_eq!(look(&mut book, &down(&["d"]), 300), (1, 0), "it is still the same alert");
+    look(&mut book, &seen(&[], &[]), 305);
+    assert_eq!(look(&mut book, &seen(&[], &[]), 335), (0, 1));
+}
+
+#[test]
+fn an_alert_that_is_only_repeated_is_not_stored_again() {
+    let (mut watching, mut other) = (Book::default(), Book::default());
+    look(&mut watching, &down(&["c", "d"]), 0);
+    let revisions = [(10, &["c", "d"][..]), (15, &["c", "d"]), (20, &["c"]), (50, &["c"])].map(
+        |(second, nodes)| {
+            look(&mut watching, &down(nodes), second);
+            other.merge(watching.changed_since(0), false);
+            other.revision()
+        },
+    );
+    assert_eq!(revisions, [1, 1, 1, 2]);
 }
 
 #[test]

@@ -45,10 +45,25 @@ pub struct Alert {
 impl Alert {
     /// Returns the node that the alert is named after, such as `c` of `node_down:c`. It may have recovered.
     pub fn named_node(&self) -> Option<&NodeName> {
-        let (_, subject) = self.id.split_once(':')?;
-        let name = subject.split('.').next()?;
-        self.concerned.iter().find(|node| node.as_str() == name)
+        self.named_after().map(|(node, _)| node)
     }
+
+    pub(super) fn named_after(&self) -> Option<(&NodeName, [&str; 2])> {
+        named_after(&self.id, self.concerned.iter().chain(&self.finding.nodes))
+    }
+}
+
+/// Splits an id that is named after one of these nodes into that node and the kind of its finding: `disk_short:c.soon`
+/// into `c`, and `disk_short` with `.soon`.
+pub(super) fn named_after<'a>(
+    id: &'a str,
+    nodes: impl IntoIterator<Item = &'a NodeName>,
+) -> Option<(&'a NodeName, [&'a str; 2])> {
+    let (code, subject) = id.split_once(':')?;
+    nodes.into_iter().find_map(|node| {
+        let rest = subject.strip_prefix(node.as_str())?;
+        (rest.is_empty() || rest.starts_with('.')).then_some((node, [code, rest]))
+    })
 }
 
 /// Somebody takes care of an alert.
