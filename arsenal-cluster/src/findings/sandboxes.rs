@@ -37,7 +37,7 @@ fn stopped(facts: &ClusterFacts) -> impl Iterator<Item = Finding> {
             nodes,
             meaning: String::from("They do not start by themselves while the cause lasts."),
             advice: String::from(if node.is_some() {
-                "Remove the cause, for example with `sandbox scale` or with a program that has a missing blueprint, and \
+                "Remove the cause, for example with `sandbox scale` or with a program that has their blueprint, and \
                  restart the sandbox. Or delete it."
             } else {
                 "Start a node that has the names and labels that the sandbox asks for. `sandbox restart` replaces the \

@@ -63,20 +63,23 @@ fn a_process_that_does_not_start_is_a_finding_with_every_restart_strategy() {
     let below =
         json!([{ "blueprint": "brood", "count": 4, "children": [{ "blueprint": "unknown" }] }]);
     let unknown = json!([{ "blueprint": "unknown", "count": 4 }]);
-    let never = json!({ "strategy": "never" });
     let tireless = json!({ "strategy": "one_for_one", "max_restarts": 1000, "max_seconds": 1 });
-    for (number, (children, restart)) in
-        (1..).zip([(&unknown, &never), (&below, &never), (&unknown, &tireless)])
-    {
+    for (number, (more, cause)) in (1..).zip([
+        (json!({ "children": unknown }), "no blueprint `unknown`"),
+        (json!({ "children": below }), "no blueprint `unknown`"),
+        (json!({ "children": unknown, "restart": tireless }), "no blueprint `unknown`"),
+        (json!({ "isolation": "process" }), "starts no processes"),
+        (json!({ "isolation": "process", "restart": tireless }), "starts no processes"),
+    ]) {
         let id = &format!("x-0000000{number}");
-        lab.put(id, &record(id, ["x", "y"], &json!({ "children": children, "restart": restart })));
+        lab.put(id, &record(id, ["x", "y"], &more));
         lab.until("it is placed again", |lab| {
             lab.findings().iter().all(|finding| finding["code"] != "sandbox_lost")
         });
         let finding = lab.until_found();
-        assert_eq!(finding["code"], "sandbox_stopped", "{children} {restart}");
+        assert_eq!(finding["code"], "sandbox_stopped", "{more}");
         let evidence = finding["evidence"].as_str().unwrap();
-        assert!(evidence.contains("no blueprint `unknown`"), "{evidence}");
+        assert!(evidence.contains(cause), "{evidence}");
         lab.ok(0, &delete(id));
         lab.until("the finding is gone", |lab| lab.findings().is_empty());
     }

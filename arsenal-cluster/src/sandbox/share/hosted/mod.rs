@@ -27,9 +27,8 @@ use super::{STOP_WITHIN, Wanted};
 use crate::{
     node::{NodeRuntime, RuntimeExt as _},
     sandbox::{
-        Isolation, LaunchRequest, NodeRun, RestartStrategy, SandboxId, SandboxLauncher,
-        SandboxProcess, SandboxProgram, SandboxUsage, ShareReport, ShareRequest, ShareStarted,
-        launch::node_name,
+        Isolation, LaunchRequest, NodeRun, RestartStrategy, SandboxId, SandboxProcess,
+        SandboxProgram, SandboxUsage, ShareReport, ShareRequest, ShareStarted, launch::node_name,
     },
     supervisor::Budget,
 };
@@ -72,6 +71,8 @@ struct Life {
     restarts: u32,
     last_error: Option<String>,
     gave_up: Option<String>,
+    /// The error of the last start, if it has failed.
+    start_error: Option<String>,
     /// The reason for which it does not run the program that is wanted now.
     program_error: Option<String>,
     usage: SandboxUsage,
@@ -91,10 +92,12 @@ impl HostedShare {
         request: ShareRequest,
     ) -> Result<ShareStarted, OperationError> {
         let runtime = context.runtime()?;
-        let launcher = runtime.sandbox_launcher()?;
         let sandbox = request.sandbox.clone();
         // The voters want it, whether it starts at once or not.
         let is_agreed = request.rules.revision > 0;
+        if !is_agreed {
+            runtime.sandbox_launcher()?;
+        }
         let wanted = Arc::new(Wanted::new(request));
         let processes = wanted.count();
         let host = Arc::new(Self {
@@ -110,7 +113,7 @@ impl HostedShare {
         runtime.shares().host(&sandbox, Arc::clone(&host))?;
         let (told, first) = oneshot::channel();
         let told = (!is_agreed).then_some(told);
-        let work = Arc::clone(&host).run(Arc::clone(runtime), launcher, told);
+        let work = Arc::clone(&host).run(Arc::clone(runtime), told);
         host.task.lock().ignore_poison().spawn(work);
         if !is_agreed {
             let ended = || format!("the share of `{sandbox}` was ended while it started");
@@ -125,14 +128,13 @@ impl HostedShare {
     async fn run(
         self: Arc<Self>,
         runtime: Arc<NodeRuntime>,
-        launcher: Arc<dyn SandboxLauncher>,
         first: Option<oneshot::Sender<Result<(), OperationError>>>,
     ) {
         let rules = self.wanted.borrow().rules().restart.clone();
         let period = Duration::from_secs(rules.max_seconds.into());
         let mut budget = Budget::new(rules.max_restarts, period);
         let mut wanted = Arc::clone(&self.wanted.borrow());
-        let mut living = self.live(&wanted, &runtime, &*launcher, false).await;
+        let mut living = self.live(&wanted, &runtime, false).await;
         if let Some(first) = first {
             let told =
                 living.as_ref().map(drop).map_err(|why| OperationError::conflict(why.clone()));
@@ -142,8 +144,9 @@ impl HostedShare {
             }
         }
         loop {
+            self.life.send_modify(|life| life.start_error = living.as_ref().err().cloned());
             let why = match living {
-                Ok(living) => match self.accompany(living, &runtime, &*launcher).await {
+                Ok(living) => match self.accompany(living, &runtime).await {
                     Some(why) => why,
                     None => return,
                 },
@@ -177,7 +180,7 @@ impl HostedShare {
                 budget.renew();
             }
             wanted = Arc::clone(&self.wanted.borrow());
-            living = self.live(&wanted, &runtime, &*launcher, false).await;
+            living = self.live(&wanted, &runtime, false).await;
         }
     }
 
@@ -206,9 +209,9 @@ impl HostedShare {
         &self,
         wanted: &Wanted,
         runtime: &NodeRuntime,
-        launcher: &dyn SandboxLauncher,
         is_whole: bool,
     ) -> Result<Living, String> {
+        let launcher = runtime.sandbox_launcher().map_err(|error| error.to_string())?;
         let node = node_name(&runtime.me().id.name)?;
         let program = wanted.rules().program.clone();
         let order = LaunchRequest {
@@ -245,12 +248,7 @@ impl HostedShare {
     }
 
     /// Passes on changes until the process ends. Returns the reason; `None` if the share ends.
-    async fn accompany(
-        &self,
-        mut living: Living,
-        runtime: &NodeRuntime,
-        launcher: &dyn SandboxLauncher,
-    ) -> Option<String> {
+    async fn accompany(&self, mut living: Living, runtime: &NodeRuntime) -> Option<String> {
         let mut changes = self.wanted.subscribe();
         changes.mark_changed();
         let mut refused = None;
@@ -270,7 +268,7 @@ impl HostedShare {
                     if *program == living.program {
                         refused = None;
                     } else if refused.as_ref() != Some(program) {
-                        (living, error) = self.replace(living, &wanted, runtime, launcher).await;
+                        (living, error) = self.replace(living, &wanted, runtime).await;
                         // It is not tried again until somebody wants another one.
                         refused = error.is_some().then(|| program.clone());
                     }
@@ -346,9 +344,8 @@ impl HostedShare {
         old: Living,
         wanted: &Wanted,
         runtime: &NodeRuntime,
-        launcher: &dyn SandboxLauncher,
     ) -> (Living, Option<String>) {
-        match self.live(wanted, runtime, launcher, true).await {
+        match self.live(wanted, runtime, true).await {
             Ok(new) => {
                 self.keep_runs(&self.parts.own_context(STOP_WITHIN), &old.node).await;
                 self.stop(&old.node, STOP_WITHIN).await;
@@ -378,9 +375,10 @@ impl HostedShare {
         if self.node().is_some() { 0 } else { self.wanted.borrow().count() }
     }
 
-    /// Returns the reason for which the process is not started again.
-    pub(super) fn gave_up(&self) -> Option<String> {
-        self.life.borrow().gave_up.clone().filter(|_| self.missing() > 0)
+    /// Returns the reason for which the process is not started again, or does not start.
+    pub(super) fn stopped(&self) -> Option<String> {
+        let Life { gave_up, start_error, .. } = self.life.borrow().clone();
+        gave_up.or(start_error).filter(|_| self.missing() > 0)
     }
 
     pub(super) fn has_followed(&self, revision: u64) -> bool {

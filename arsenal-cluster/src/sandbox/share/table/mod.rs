@@ -223,7 +223,7 @@ impl Shares {
                     let why = report.gave_up.as_ref().or(start_error.as_ref());
                     why.filter(|_| report.missing() > 0).cloned()
                 }
-                None => share.host.as_ref()?.gave_up(),
+                None => share.host.as_ref()?.stopped(),
             };
             Some((id.clone(), share.name.clone(), why?))
         });
