@@ -29,6 +29,9 @@ use crate::{DatagramKeys, Peer, PeerId};
 /// authenticate is over.
 pub(super) const SESSION_FRAME_BYTES_MAX: u64 = ractor_cluster::DEFAULT_MAX_INBOUND_FRAME_SIZE;
 
+/// Maximum number of ports that are tried for port 0.
+const PORTS_TRIED_MAX: usize = 16;
+
 /// Set if this process has an open network.
 static IS_OPEN: AtomicBool = AtomicBool::new(false);
 
@@ -111,15 +114,13 @@ pub(super) fn release() {
 
 async fn start(config: RactorConfig) -> Result<RactorNetwork, OpenError> {
     let failed = |source| OpenError::Listen { address: config.listen, source };
-    let listener = TcpListener::bind(config.listen).await.map_err(failed)?;
+    let turned_away = Arc::<Rejections>::default();
+    let bound = bind(config.listen, &config.datagrams, &turned_away).await;
+    let (listener, datagrams) = bound.map_err(failed)?;
     let address = match config.advertise {
         Some(address) => address,
         None => listener.local_addr().map_err(failed)?,
     };
-    let port = listener.local_addr().map_err(failed)?;
-    let turned_away = Arc::<Rejections>::default();
-    let datagrams = Datagrams::open(port, &config.datagrams, Arc::clone(&turned_away));
-    let datagrams = datagrams.await.map_err(failed)?;
     let server = Server::start(config.server, &config.id).await?;
     let me = Peer { id: config.id, address };
     let core = Arc::new(Core::new(me, config.tls, turned_away, server.clone()));
@@ -147,4 +148,40 @@ async fn start(config: RactorConfig) -> Result<RactorNetwork, OpenError> {
         }
     }
     Ok(network)
+}
+
+/// Binds the same port for TCP and UDP.
+async fn bind(
+    address: SocketAddr,
+    keys: &DatagramKeys,
+    turned_away: &Arc<Rejections>,
+) -> io::Result<(TcpListener, Datagrams)> {
+    // The system chooses a port that is free for TCP, whether it is for UDP or not.
+    let mut tries_left = if address.port() == 0 { PORTS_TRIED_MAX } else { 1 };
+    loop {
+        tries_left -= 1;
+        let listener = TcpListener::bind(address).await?;
+        match Datagrams::open(listener.local_addr()?, keys, Arc::clone(turned_away)).await {
+            Err(error) if error.kind() == io::ErrorKind::AddrInUse && tries_left > 0 => {}
+            opened => return Ok((listener, opened?)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::UdpSocket;
+
+    use super::*;
+    use crate::DatagramKey;
+
+    #[tokio::test]
+    async fn port_0_finds_a_port_that_is_also_free_for_udp() {
+        let (any, keys) = (SocketAddr::from(([127, 0, 0, 1], 0)), DatagramKey::new([7; 32]).into());
+        // About one port in 200, so that some ten of the first choices are taken.
+        let _taken: Vec<_> = (0..150).map(|_| UdpSocket::bind(any).unwrap()).collect();
+        for _ in 0..2_000 {
+            bind(any, &keys, &Arc::default()).await.unwrap();
+        }
+    }
 }
