@@ -7,7 +7,6 @@ use arsenal_cluster::network::{
     DatagramKey, Down, Network as _, RefusedConnections, WantedPeer,
     ractor::{ClusterTls, RactorConfig, RactorNetwork, SessionServer},
 };
-use arsenal_test_support::reserved_port;
 use ractor::{Actor, ActorProcessingErr, ActorRef, pg};
 use ractor_cluster::{
     IncomingEncryptionMode, NodeServer, NodeServerMessage, RactorClusterMessage, client_connect,
@@ -18,7 +17,7 @@ use tokio::time::{Instant, sleep};
 use super::{
     node::{Event, TestNode},
     process::{Peer, SECRET},
-    ractor::ANY_PORT,
+    ractor::{ANY_PORT, own_port},
     tls::{self, Certificates},
     world::SOON,
 };
@@ -48,7 +47,7 @@ impl Program {
 
     /// Starts a program that can encrypt its connections by itself.
     async fn start_with(name: &str, encryption: Option<IncomingEncryptionMode>) -> Self {
-        let address = SocketAddr::from(([127, 0, 0, 1], reserved_port()));
+        let address = own_port();
         let cookie = String::from("cookie of the program");
         let (name, host) = (format!("program-{name}"), String::from("localhost"));
         let server = NodeServer::new(address.port(), cookie, name, host, encryption, None)

@@ -22,7 +22,9 @@ use tokio::time::Instant;
 use super::{
     given,
     node::TestNode,
-    ractor, streams, suite,
+    ractor,
+    ractor::own_port,
+    streams, suite,
     tls::{self, Certificates},
     world::World,
 };
@@ -236,7 +238,7 @@ impl Processes {
         let network = sort.open_a().await;
         let a_address = network.me().address;
         let a = TestNode::start(network);
-        let b = sort.start_b("b#1", ([127, 0, 0, 1], 0).into(), a_address);
+        let b = sort.start_b("b#1", own_port(), a_address);
         Self { a, b, sort }
     }
 }

@@ -6,6 +6,7 @@ use arsenal_cluster::network::{
     DatagramKey, DialError, Down, Network as _, RefusedConnections, WantedPeer,
     ractor::{ClusterSecret, OpenError, RactorConfig, RactorNetwork},
 };
+use arsenal_test_support::reserved_port;
 use tokio::{
     io::AsyncReadExt as _,
     net::TcpStream,
@@ -19,6 +20,11 @@ use super::{
 };
 
 pub(crate) const ANY_PORT: ([u8; 4], u16) = ([127, 0, 0, 1], 0);
+
+/// Returns an address that nothing else takes, also before and after its use.
+pub(crate) fn own_port() -> SocketAddr {
+    ([127, 0, 0, 1], reserved_port()).into()
+}
 
 /// Waits until the last dial to this address failed for this reason.
 pub(crate) async fn attempt(network: &RactorNetwork, address: SocketAddr, reason: &DialError) {
@@ -55,7 +61,7 @@ pub(crate) async fn own_name() {
 pub(crate) async fn other_secret() {
     let network = open("a#1", ANY_PORT.into(), SECRET).await;
     let node = TestNode::start(Arc::<RactorNetwork>::clone(&network));
-    let stranger = Peer::start("b#1", ANY_PORT.into(), SECRET + 1, network.me().address);
+    let stranger = Peer::start("b#1", own_port(), SECRET + 1, network.me().address);
     node.network_want(vec![stranger.wanted()]);
     attempt(&network, stranger.address, &DialError::OtherSecret(stranger.id.clone())).await;
     counted(&network, |refused| refused.other_secret).await;
@@ -219,7 +225,7 @@ pub(crate) async fn opening() {
         }
         other => panic!("{other:?}"),
     }
-    let network = RactorNetwork::open(config(ANY_PORT.into())).await.unwrap();
+    let network = RactorNetwork::open(config(own_port())).await.unwrap();
     let second = RactorNetwork::open(config(ANY_PORT.into())).await;
     assert!(matches!(second, Err(OpenError::AlreadyOpen)), "{second:?}");
     let node = TestNode::start(Arc::<RactorNetwork>::clone(&network));

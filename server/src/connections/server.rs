@@ -134,6 +134,7 @@ async fn pause_after(error: &io::Error) {
 
 #[cfg(test)]
 mod tests {
+    use arsenal_test_support::reserved_port;
     use axum::{Router, extract::ConnectInfo, routing::get};
     use tokio::{
         io::{AsyncReadExt as _, AsyncWriteExt as _},
@@ -147,7 +148,7 @@ mod tests {
 
     /// Starts a server on a free port. It runs until the sender is used or dropped.
     async fn start(routes: Router) -> (SocketAddr, oneshot::Sender<()>, JoinSet<()>) {
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let listener = TcpListener::bind(("127.0.0.1", reserved_port())).await.unwrap();
         let address = listener.local_addr().unwrap();
         let (end, ended) = oneshot::channel();
         let mut server = JoinSet::new();

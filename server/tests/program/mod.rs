@@ -1,6 +1,7 @@
 //! Starts the program, sends requests to it, and ends it in any case.
 
 use std::{
+    fs,
     io::{Read as _, Write as _},
     net::TcpStream,
     process::{Child, Command, Stdio},
@@ -8,6 +9,7 @@ use std::{
 };
 
 use arsenal_test_support::reserved_port;
+use tempfile::NamedTempFile;
 
 /// Maximum time to wait for any state.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -15,11 +17,16 @@ const PATIENCE: Duration = Duration::from_secs(30);
 /// A running program, which is killed when this value is dropped.
 pub(crate) struct Program {
     child: Child,
+    /// Its standard error. A pipe would not end while a process lives that the program has started.
+    errors: Option<NamedTempFile>,
 }
 
 impl Program {
     pub(crate) fn start(arguments: &[&str]) -> Self {
-        Self::start_with_errors_to(Stdio::piped(), arguments)
+        let errors = NamedTempFile::new().unwrap();
+        let mut program = Self::start_with_errors_to(errors.reopen().unwrap().into(), arguments);
+        program.errors = Some(errors);
+        program
     }
 
     /// Starts the program with another standard error.
@@ -31,7 +38,7 @@ impl Program {
             .stderr(errors)
             .spawn()
             .unwrap();
-        Self { child }
+        Self { child, errors: None }
     }
 
     /// Sends SIGTERM to the program.
@@ -52,19 +59,18 @@ impl Program {
     }
 
     /// Returns the standard error output of the program, after its end.
-    pub(crate) fn errors(&mut self) -> String {
-        let mut text = String::new();
-        self.child.stderr.take().unwrap().read_to_string(&mut text).unwrap();
-        text
+    pub(crate) fn errors(&self) -> String {
+        fs::read_to_string(self.errors.as_ref().unwrap()).unwrap()
     }
 }
 
 impl Drop for Program {
+    #[expect(clippy::print_stderr, reason = "shown with the failure of the test")]
     fn drop(&mut self) {
         drop(self.child.kill());
         let status = self.child.wait();
         // A timeout alone does not tell whether the program was slow or has ended, and why.
-        if std::thread::panicking() && self.child.stderr.is_some() {
+        if std::thread::panicking() && self.errors.is_some() {
             eprintln!("--- the program ended with {status:?}:\n{}", self.errors());
         }
     }
