@@ -317,3 +317,7 @@ impl Voter {
         }
     }
 }
+
+#[cfg(test)]
+#[path = "voter_tests.rs"]
+mod tests;

@@ -52,6 +52,24 @@ impl State {
         self.bytes = self.bytes + bytes - replaced.map_or(0, |(_, bytes)| bytes);
     }
 
+    /// Fails if an entry would leave a gap in the log, which could then not be opened again.
+    ///
+    /// After committed entries were replaced, the library may still count some of them as stored, and skip their
+    /// replacements. The error makes the voter start again from its store.
+    fn refuse_gap_before(&self, index: u64) -> io::Result<()> {
+        let last = self.last().map(|id| id.index);
+        if self.rescued > 0 && index > last.map_or(0, |last| last + 1) {
+            return Err(io::Error::other(
+                "the leader has replaced committed entries of this voter",
+            ));
+        }
+        Ok(())
+    }
+
+    fn last(&self) -> Option<LogId> {
+        self.entries.values().next_back().map(|(entry, _)| entry.log_id()).or(self.purged)
+    }
+
     fn remove(&mut self, range: impl RangeBounds<u64>) {
         let removed = self.entries.extract_if(range, |_, _| true);
         self.bytes -= removed.map(|(_, (_, bytes))| bytes).sum::<usize>();
@@ -141,9 +159,7 @@ impl Log {
 
     /// Returns the id of the last entry.
     pub(in crate::agreement) fn last(&self) -> Option<LogId> {
-        let state = self.state();
-        let last = state.entries.values().next_back().map(|(entry, _)| entry.log_id());
-        last.or(state.purged)
+        self.state().last()
     }
 
     /// True if this voter knows that another one was elected in the term of a leader.
@@ -244,6 +260,7 @@ impl RaftLogStorage<Types> for Log {
             let mut state = self.state();
             for entry in entries {
                 let (index, bytes) = (entry.index(), encode(&StoredEntry::from(entry.clone())));
+                state.refuse_gap_before(index)?;
                 state.insert(entry, bytes.len());
                 changes.push(Change::Entry(index, bytes));
             }

@@ -1,0 +1,100 @@
+//! One voter, and the messages of leaders in a fixed order.
+
+use std::{collections::BTreeMap, ops::RangeInclusive};
+
+use arsenal_core::membership::CallError;
+use arsenal_network::PeerId;
+use bytes::Bytes;
+use futures_util::future::{self, BoxFuture};
+use openraft::{Vote, entry::RaftEntry, raft::AppendEntriesRequest};
+use tokio::sync::watch;
+
+use super::*;
+use crate::{
+    VoterList,
+    agreement::{
+        VoterCard,
+        raft::format::Position,
+        storage::{SimulatedDisk, Storage},
+    },
+    names::LostName,
+};
+
+/// A node that reaches no other.
+struct Alone;
+
+impl Host for Alone {
+    fn call(
+        &self,
+        _: &PeerId,
+        _: Bytes,
+        _: Duration,
+    ) -> BoxFuture<'static, Result<Bytes, CallError>> {
+        Box::pin(future::pending())
+    }
+    fn peers(&self) -> Vec<PeerId> {
+        Vec::new()
+    }
+    fn peer(&self, _: &NodeName) -> Option<PeerId> {
+        None
+    }
+    fn voters(&self) -> VoterList {
+        VoterList::default()
+    }
+    fn voter_cards(&self) -> BTreeMap<NodeName, VoterCard> {
+        BTreeMap::new()
+    }
+    fn changes(&self) -> watch::Receiver<()> {
+        watch::channel(()).1
+    }
+    fn lost_name(&self, _: &LostName) {}
+}
+
+async fn start(storage: &Storage) -> io::Result<Voter> {
+    let (node, shared) = ("a".parse().unwrap(), Arc::new(Shared::new()));
+    let seat = Seat { node, shared, host: Arc::new(Alone), uptime: Uptime::of_runtime() };
+    Voter::start(FIRST_ERA, storage.open(FIRST_ERA)?, seat).await
+}
+
+/// Sends entries of a leader's own term. Returns true if the voter confirms them.
+async fn append(
+    voter: &Voter,
+    term: u64,
+    previous: Option<(u64, u64)>,
+    indexes: Option<RangeInclusive<u64>>,
+    committed: u64,
+) -> bool {
+    let id = |(term, index)| Position { term, index }.into();
+    let entries =
+        indexes.into_iter().flatten().map(|index| RaftEntry::new_blank(id((term, index))));
+    let request = AppendEntriesRequest {
+        vote: Vote::new_committed(term, VoterId::from(term)),
+        prev_log_id: previous.map(id),
+        entries: entries.collect(),
+        leader_commit: Some(id((term, committed))),
+    };
+    voter.raft.append_entries(request).await.is_ok_and(|answer| answer.is_success())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_log_whose_committed_entries_are_replaced_gets_no_gap() {
+    let storage = Storage::Simulated(SimulatedDisk::default());
+    let voter = start(&storage).await.unwrap();
+    assert!(append(&voter, 2, None, Some(0..=40), 40).await);
+    // The others have decided without this voter. The library confirms entry 22, because its index is committed here,
+    // then removes the own one, and still counts that of the leader as committed.
+    assert!(append(&voter, 4, Some((4, 22)), None, 21).await);
+    assert!(!append(&voter, 4, Some((4, 22)), None, 22).await);
+    let is_confirmed = append(&voter, 4, Some((4, 22)), Some(23..=23), 22).await;
+    voter.end().await;
+    drop(voter);
+
+    let voter = start(&storage).await.unwrap();
+    assert_eq!((is_confirmed, voter.last_entry()), (false, (2, 21)));
+    assert!(append(&voter, 4, Some((2, 21)), Some(22..=23), 23).await);
+    assert_eq!(
+        voter.shared.revision(),
+        revision(FIRST_ERA, 40),
+        "its decisions wait for the repair"
+    );
+}
