@@ -2,11 +2,19 @@
 
 use std::{fmt, net::SocketAddr, sync::Arc, time::Duration};
 
-use arsenal_core::{error::OperationError, name::NodeName};
+use arsenal_core::{
+    error::OperationError,
+    membership::{Cluster as _, Member, NodeStatus},
+    name::NodeName,
+};
 use futures_util::future::BoxFuture;
+use tokio::time::sleep;
 
 use super::{SandboxId, SandboxLimits, SandboxProgram, Sandboxes};
 use crate::node::NodeRuntime;
+
+/// The interval at which a new process is looked for among the members.
+const LOOK_EVERY: Duration = Duration::from_millis(50);
 
 /// An operating system process that a node needs for a sandbox. It becomes a node of the cluster.
 #[derive(Clone, Debug)]
@@ -69,6 +77,14 @@ impl NodeRuntime {
             let why = "the program of this node starts no processes for sandboxes";
             OperationError::conflict(why).suggest("use `isolation` = `in_node`")
         })
+    }
+}
+
+/// Waits until a new process is a node that answers this one.
+pub(super) async fn joined(runtime: &NodeRuntime, node: &NodeName) {
+    let is_up = |member: &Member| member.status == NodeStatus::Up;
+    while !runtime.view().member(node.as_str()).is_some_and(is_up) {
+        sleep(LOOK_EVERY).await;
     }
 }
 

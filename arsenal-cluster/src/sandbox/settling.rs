@@ -7,11 +7,14 @@ use futures_util::future::join_all;
 use serde_json::json;
 use tokio::time::timeout;
 
-use super::{Sandbox, SandboxId, ShareReport};
+use super::{Sandbox, SandboxId, ShareReport, launch::joined};
 use crate::{node::RuntimeExt as _, simulation::live::time_stands};
 
 /// Maximum time for a node to describe its share, so that one slow node does not delay the answer for all.
 const DESCRIBED_WITHIN: Duration = Duration::from_secs(1);
+
+/// Maximum time for this node to reach a sandbox process that its host already reaches: several rounds of gossip.
+const REACHED_WITHIN: Duration = Duration::from_secs(2);
 
 /// The part of the caller's time that is reserved for sending the response.
 const ON_ITS_WAY: Duration = Duration::from_millis(250);
@@ -24,6 +27,20 @@ const ON_ITS_WAY: Duration = Duration::from_millis(250);
 pub async fn inspect(context: &NodeContext, id: &SandboxId) -> Result<Sandbox, OperationError> {
     let sandbox = context.runtime()?.find_sandbox(context, id).await?;
     Ok(reported(context, sandbox, 0, DESCRIBED_WITHIN).await)
+}
+
+/// Like [`inspect`], for those who then call the nodes that run the processes. A process that has just been started for
+/// an isolated sandbox is known to its host first.
+pub(super) async fn inspect_to_call(
+    context: &NodeContext,
+    id: &SandboxId,
+) -> Result<Sandbox, OperationError> {
+    let (runtime, sandbox) = (context.runtime()?, inspect(context, id).await?);
+    let nodes = sandbox.shares.iter().filter_map(|share| share.report.as_ref()?.runs_on.as_ref());
+    let reached = join_all(nodes.map(|node| joined(runtime, node)));
+    // If one is still not reached, the call to it says so.
+    drop(timeout(REACHED_WITHIN.min(context.time_left() / 2), reached).await);
+    Ok(sandbox)
 }
 
 /// Returns a sandbox once its nodes have followed this revision of its record, or the time is almost over.

@@ -20,7 +20,7 @@ use crate::{
     instrument::{Disturbance, records},
     node::RuntimeExt as _,
     process::below,
-    sandbox::{SandboxId, inspect},
+    sandbox::{SandboxId, settling::inspect_to_call},
 };
 
 #[derive(Serialize)]
@@ -42,7 +42,7 @@ pub async fn begin_fault(
     id: &SandboxId,
     fault: &SandboxFault,
 ) -> Result<SandboxFaultResult, OperationError> {
-    let sandbox = inspect(context, id).await?;
+    let sandbox = inspect_to_call(context, id).await?;
     let nodes: Vec<(&NodeName, &NodeName)> =
         sandbox.shares.iter().map(|share| (&share.node, share.runs_on())).collect();
     if fault.kind == SandboxFaultKind::Cut {
@@ -159,7 +159,7 @@ pub async fn end_faults(
     context: &NodeContext,
     id: &SandboxId,
 ) -> Result<SandboxFaultResult, OperationError> {
-    let sandbox = inspect(context, id).await?;
+    let sandbox = inspect_to_call(context, id).await?;
     let calls = sandbox.shares.iter().map(|share| async move {
         let request = json!({ "node": share.runs_on(), "sandbox": id });
         let ended = context.invoke::<Vec<AppliedFault>>("sandbox.end_fault_share", &request).await;

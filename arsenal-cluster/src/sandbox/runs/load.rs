@@ -28,7 +28,7 @@ use crate::{
     message::MessageError,
     node::{NodeRuntime, RuntimeExt as _},
     process::{millis, offered, wants_reply_of},
-    sandbox::{SandboxId, Share, inspect},
+    sandbox::{SandboxId, Share, settling::inspect_to_call},
 };
 
 /// The longest latency that is told from longer ones, in microseconds.
@@ -125,7 +125,7 @@ pub async fn start_load(
         now.chars().filter(char::is_ascii_digit).take(17).collect()
     });
     let run = run.clone();
-    let sandbox = inspect(context, id).await?;
+    let sandbox = inspect_to_call(context, id).await?;
     let nodes = sandbox.shares.iter().filter(|share| share.processes > 0);
     let nodes: Vec<&NodeName> = nodes.map(Share::runs_on).collect();
     let calls = nodes.iter().map(|node| async {
@@ -242,7 +242,7 @@ pub fn load_share(
 ///
 /// `not_found` if there is no such sandbox, or it has had no run.
 pub async fn stop_load(context: &NodeContext, id: &SandboxId) -> Result<RunReport, OperationError> {
-    let sandbox = inspect(context, id).await?;
+    let sandbox = inspect_to_call(context, id).await?;
     let calls = sandbox.shares.iter().map(|share| async move {
         let node = share.runs_on();
         let request = json!({ "node": node, "sandbox": id });

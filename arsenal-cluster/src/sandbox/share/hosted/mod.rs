@@ -28,7 +28,8 @@ use crate::{
     node::{NodeRuntime, RuntimeExt as _},
     sandbox::{
         Isolation, LaunchRequest, NodeRun, RestartStrategy, SandboxId, SandboxProcess,
-        SandboxProgram, SandboxUsage, ShareReport, ShareRequest, ShareStarted, launch::node_name,
+        SandboxProgram, SandboxUsage, ShareReport, ShareRequest, ShareStarted,
+        launch::{joined, node_name},
     },
     supervisor::Budget,
 };
@@ -42,7 +43,7 @@ const FOLLOWED_WITHIN: Duration = Duration::from_secs(30);
 /// The time after which a process that does not answer is ended. Longer than a busy machine keeps one waiting.
 const SILENT_FOR: Duration = Duration::from_secs(20);
 
-/// The interval at which a new process is looked for among the members, and its usage is measured.
+/// The interval at which a new process is asked for its share, and its usage is measured.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
 const MEASURED_EVERY: Duration = Duration::from_secs(1);
 
@@ -420,17 +421,6 @@ fn revision_of(wanted: &Wanted) -> u64 {
 
 fn is_of_connection(error: &OperationError) -> bool {
     [Code::NodeUnavailable, Code::DistributedExit, Code::DistributedTimeout].contains(error.code())
-}
-
-/// Waits until a new process is a node that answers.
-async fn joined(runtime: &NodeRuntime, node: &NodeName) {
-    loop {
-        let view = runtime.view();
-        if view.member(node.as_str()).is_some_and(|member| member.status == NodeStatus::Up) {
-            return;
-        }
-        sleep(LOOK_EVERY).await;
-    }
 }
 
 impl fmt::Debug for HostedShare {
