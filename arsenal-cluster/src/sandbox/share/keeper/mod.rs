@@ -61,7 +61,7 @@ pub(in crate::sandbox) enum Order {
     HandOver { process: ProcessName, answer: oneshot::Sender<Option<Box<RawValue>>> },
 }
 
-/// What a keeper publishes about its share.
+/// The state of a share, as its keeper publishes it.
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct ShareStatus {
     /// The revision of the record that the report is about.
