@@ -17,6 +17,8 @@ mod lifeline;
 #[cfg(test)]
 mod limits_tests;
 mod logs;
+#[cfg(any(test, doctest))]
+mod manual;
 mod mcp;
 mod metrics;
 mod middleware;
@@ -70,31 +72,6 @@ arsenal_core::operations!(arsenal_operations);
 pub fn run() -> ExitCode {
     Program::new().run()
 }
-
-/// The guide to operations, whose programs are compiled as doctests.
-#[cfg(doctest)]
-#[doc = include_str!("../../docs/writing-operations.md")]
-struct Operations;
-
-/// The guide to embedding, whose programs are compiled as doctests.
-#[cfg(doctest)]
-#[doc = include_str!("../../docs/embedding.md")]
-struct EmbeddingGuide;
-
-/// The first steps, whose program is compiled as a doctest.
-#[cfg(doctest)]
-#[doc = include_str!("../../docs/getting-started.md")]
-struct GettingStarted;
-
-/// The guide to actors, whose programs are compiled as doctests.
-#[cfg(doctest)]
-#[doc = include_str!("../../docs/actors.md")]
-struct Actors;
-
-/// The guide to blueprints, whose program is compiled as a doctest.
-#[cfg(doctest)]
-#[doc = include_str!("../../docs/blueprints.md")]
-struct Blueprints;
 
 /// The programs of released manuals, which compile unchanged with every later release.
 #[cfg(doctest)]
