@@ -1,7 +1,7 @@
 //! The expansions of the attributes, reviewed like code: `tests/expansion/<case>.rs` contains the
 //! user's source, and `<case>.expanded.rs` its expansion.
 //!
-//! To update them, run `ARSENAL_EXPANSION=overwrite cargo test -p arsenal-macros`.
+//! To update them, run `ARSENAL_OVERWRITE=1 cargo test -p arsenal-macros`.
 
 use std::{fs, path::Path};
 
@@ -12,7 +12,7 @@ use syn::{Attribute, File, Item, ItemEnum, ItemStruct, Meta};
 use crate::runtime_crate::RuntimeCrate;
 
 /// The environment variable that requests an update of the expected expansions.
-const OVERWRITE: &str = "ARSENAL_EXPANSION";
+const OVERWRITE: &str = "ARSENAL_OVERWRITE";
 
 #[test]
 fn expansions_are_as_reviewed() {
@@ -33,14 +33,14 @@ fn expansions_are_as_reviewed() {
 
 fn compare(source: &str, expected_at: &Path) {
     let found = expanded(source);
-    if std::env::var_os(OVERWRITE).is_some_and(|value| value == "overwrite") {
+    if std::env::var_os(OVERWRITE).is_some_and(|value| value == "1") {
         fs::write(expected_at, &found).unwrap();
         return;
     }
     let expected = fs::read_to_string(expected_at).unwrap_or_default();
     assert!(
         found == expected,
-        "{} differs; run {OVERWRITE}=overwrite cargo test -p arsenal-macros, then review the change\n\n{found}",
+        "{} differs; run {OVERWRITE}=1 cargo test -p arsenal-macros, then review the change\n\n{found}",
         expected_at.display(),
     );
 }

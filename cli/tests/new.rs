@@ -12,7 +12,7 @@ use std::{
 use arsenal_cli::new::{AppFlags, NewCommand, NewError, OperationFlags, run};
 
 /// The environment variable that makes the test overwrite the example.
-const OVERWRITE: &str = "ARSENAL_GREETER";
+const OVERWRITE: &str = "ARSENAL_OVERWRITE";
 
 fn repository() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..").canonicalize().unwrap()
@@ -72,15 +72,14 @@ fn the_example_is_what_the_commands_write() {
 
     let example = repository().join("examples/greeter");
     let sources = texts(&written.join("src"));
-    if env::var(OVERWRITE).is_ok_and(|value| value == "overwrite") {
+    if env::var(OVERWRITE).is_ok_and(|value| value == "1") {
         for (file, text) in &sources {
             fs::write(example.join("src").join(file), text).unwrap();
         }
         fs::copy(written.join("README.md"), example.join("README.md")).unwrap();
     }
-    let hint = format!(
-        "if the change is intended: {OVERWRITE}=overwrite cargo test -p arsenal-cli --test new"
-    );
+    let hint =
+        format!("if the change is intended: {OVERWRITE}=1 cargo test -p arsenal-cli --test new");
     assert_eq!(texts(&example.join("src")), sources, "{hint}");
     let readme = |folder: &Path| fs::read_to_string(folder.join("README.md")).unwrap();
     assert_eq!(readme(&example), readme(&written), "{hint}");

@@ -10,7 +10,7 @@ use serde_json::Value;
 arsenal_core::operations!(arsenal_server);
 
 /// The environment variable that makes the test overwrite the file.
-const OVERWRITE: &str = "ARSENAL_OPENAPI";
+const OVERWRITE: &str = "ARSENAL_OVERWRITE";
 
 #[test]
 fn the_committed_document_is_the_one_that_is_served() {
@@ -18,7 +18,7 @@ fn the_committed_document_is_the_one_that_is_served() {
     served.sort_all_objects();
     let text = format!("{served:#}\n");
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../openapi/arsenal.json");
-    if env::var(OVERWRITE).is_ok_and(|value| value == "overwrite") {
+    if env::var(OVERWRITE).is_ok_and(|value| value == "1") {
         fs::write(&file, &text).unwrap();
     }
     let committed = fs::read_to_string(&file).unwrap_or_default();
@@ -26,7 +26,7 @@ fn the_committed_document_is_the_one_that_is_served() {
         committed == text,
         "openapi/arsenal.json is not what the program documents; the first difference is at {}.\n\
          If the change is intended, write the file again and review its diff:\n\
-         {OVERWRITE}=overwrite cargo test -p arsenal-server --test document",
+         {OVERWRITE}=1 cargo test -p arsenal-server --test document",
         first_difference(&committed, &served)
     );
 }

@@ -25,7 +25,7 @@ use document::Document;
 arsenal_core::operations!(arsenal_server);
 
 /// The environment variable that makes the test overwrite the files.
-const OVERWRITE: &str = "ARSENAL_CLIENT";
+const OVERWRITE: &str = "ARSENAL_OVERWRITE";
 
 #[test]
 fn the_client_has_the_functions_of_the_document() {
@@ -34,7 +34,7 @@ fn the_client_has_the_functions_of_the_document() {
     let document = Document(document);
     let expected = files::files(&document);
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../clients/rust/src/generated");
-    if env::var(OVERWRITE).is_ok_and(|value| value == "overwrite") {
+    if env::var(OVERWRITE).is_ok_and(|value| value == "1") {
         drop(fs::remove_dir_all(&folder));
         fs::create_dir_all(&folder).unwrap();
         for (name, text) in &expected {
@@ -49,7 +49,7 @@ fn the_client_has_the_functions_of_the_document() {
         outdated.is_empty(),
         "clients/rust/src/generated is not what the program documents: {outdated:?}\n\
          Write the files again, and review their diff:\n\
-         {OVERWRITE}=overwrite cargo test -p arsenal-server --test client"
+         {OVERWRITE}=1 cargo test -p arsenal-server --test client"
     );
 }
 

@@ -19,7 +19,7 @@ ARSENAL_SCENARIO=flapping cargo test -p arsenal-tests --test scenarios   # those
 Links between real processes are cut with network namespaces, which need Linux and root. Without them, the
 scenarios that need cuts are skipped, and listed as skipped. Slow links also need netem in the kernel.
 
-The test that checks this file also writes it: `ARSENAL_SCENARIOS=overwrite`.
+The test that checks this file also writes it: `ARSENAL_OVERWRITE=1`.
 
 | scenario | expected behaviour | real links |
 |---|---|---|
@@ -29,11 +29,11 @@ The test that checks this file also writes it: `ARSENAL_SCENARIOS=overwrite`.
 pub(crate) fn assert_lists(scenarios: &[Scenario]) {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/contributing/scenarios.md");
     let expected = written(scenarios);
-    if std::env::var("ARSENAL_SCENARIOS").as_deref() == Ok("overwrite") {
+    if std::env::var("ARSENAL_OVERWRITE").as_deref() == Ok("1") {
         fs::write(&file, &expected).expect("it can be written");
     }
     let committed = fs::read_to_string(&file).unwrap_or_default();
-    let outdated = "docs/contributing/scenarios.md is out of date: ARSENAL_SCENARIOS=overwrite";
+    let outdated = "docs/contributing/scenarios.md is out of date: ARSENAL_OVERWRITE=1";
     assert!(committed == expected, "{outdated}");
     let mut names: Vec<&str> = scenarios.iter().map(|scenario| scenario.name).collect();
     names.sort_unstable();

@@ -1,5 +1,5 @@
 //! Pictures of the important states, compared with the files in `screens/`.
-//! `ARSENAL_SCREENS=overwrite` writes them again.
+//! `ARSENAL_OVERWRITE=1` writes them again.
 
 use std::{env, fs, path::Path};
 
@@ -14,7 +14,7 @@ fn compare(name: &str, view: &View) {
     let name = format!("{name}-{}.txt", view.model.width);
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/top/screens").join(&name);
     let screen = view.screen();
-    if env::var("ARSENAL_SCREENS").is_ok_and(|value| value == "overwrite") {
+    if env::var("ARSENAL_OVERWRITE").is_ok_and(|value| value == "1") {
         fs::write(&path, &screen).unwrap();
     }
     let expected = fs::read_to_string(&path).unwrap_or_default();
