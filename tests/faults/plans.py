@@ -16,10 +16,7 @@ TARGET = ROOT / os.environ.get("CARGO_TARGET_DIR", "target")
 
 UNITS = Job("checker", [sys.executable, "-m", "unittest", "discover", "-s", HERE], False)
 # Built as in CI: an optimised node halves the time.
-SIMULATOR = (
-    "cargo test --config profile.test.package.arsenal-cluster.opt-level=1 "
-    "--workspace --no-fail-fast --test seeds --test splits"
-)
+SIMULATOR = "cargo test --workspace --profile heavy --no-fail-fast --test seeds --test splits"
 DISK_FAULTS = "disk-syncs disk-full disk-once disk-kill old-copy"
 
 

@@ -42,7 +42,7 @@ class Network(Protocol):
 
 def open_network(cleanup: ExitStack, wants_loopback: bool) -> Network:
     """Opens the network. Call it before any thread starts: only later ones share the namespace."""
-    return Loopback(cleanup) if wants_loopback or not _has_namespaces() else Namespaces(cleanup)
+    return Loopback(cleanup) if wants_loopback or not has_namespaces() else Namespaces(cleanup)
 
 
 class Namespaces:
@@ -122,7 +122,7 @@ def _request_cut(source: Api, target: Api, seconds: float) -> None:
     wait_until(state, lambda: source.ask("POST", "cluster/faults", body).is_ok, LIMIT_S)
 
 
-def _has_namespaces() -> bool:
+def has_namespaces() -> bool:
     if not all(shutil.which(program) for program in ("ip", "nft", "nsenter", "unshare")):
         return False
     probe = "ip link add type bridge && ip link add type veth && nft add table ip cuts"

@@ -13,7 +13,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 20] = [
+const OURS: [(&str, &[&str]); 21] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros"]),
@@ -53,6 +53,7 @@ const OURS: [(&str, &[&str]); 20] = [
     ("embed", &["arsenal-cluster", "arsenal-server"]),
     ("greeter", &["arsenal-core", "arsenal-server"]),
     ("own-component", &["arsenal-cluster", "arsenal-core", "arsenal-server"]),
+    ("arsenal-compiler-tests", &[]),
     ("arsenal-test-support", &[]),
     ("arsenal-tests", &["arsenal-core", "arsenal-cluster", "arsenal-server"]),
 ];

@@ -2,7 +2,7 @@
 
 use std::{fs, process::Command};
 
-use arsenal_test_support::Ports;
+use arsenal_test_support::{Ports, skip};
 use serde_json::{Value, json};
 
 use crate::harness::{Client, Cluster, Process, Receiver, until};
@@ -26,8 +26,7 @@ impl Alertmanager {
     /// Starts it in the directory of a cluster; `None` if it is not installed.
     fn start(cluster: &Cluster) -> Option<Self> {
         if Command::new(ALERTMANAGER).arg("--version").output().is_err() {
-            assert!(std::env::var("CI").is_err(), "{ALERTMANAGER} is not installed");
-            eprintln!("SKIPPED: {ALERTMANAGER} is not installed");
+            skip("the delivery of alerts", ALERTMANAGER);
             return None;
         }
         let (pager, ports, folder) = (Receiver::start(0), Ports::take(), cluster.folder());

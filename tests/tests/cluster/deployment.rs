@@ -9,23 +9,22 @@ use std::{
     time::Duration,
 };
 
+use arsenal_test_support::skip;
+
 use crate::harness::{Client, Cluster, PROGRAM, Process, until};
 
 fn deployed(file: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy").join(file)
 }
 
-/// Runs a checker if it is installed. In CI, it must be installed.
+/// Runs a checker if it is installed.
 fn check(program: &str, arguments: &[&str], folder: &Path) {
     match Command::new(program).args(arguments).current_dir(folder).output() {
         Ok(output) => {
             let said = [output.stdout, output.stderr].concat();
             assert!(output.status.success(), "{}", String::from_utf8_lossy(&said));
         }
-        Err(error) => {
-            assert!(std::env::var("CI").is_err(), "{program}: {error}");
-            eprintln!("SKIPPED: {program} is not installed");
-        }
+        Err(_) => skip("the files in deploy/", program),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::{env, process::Command};
 
+use arsenal_test_support::skip;
 use rmcp::{
     RoleClient, ServiceExt as _,
     model::{
@@ -258,7 +259,7 @@ asyncio.run(main())
 #[test]
 fn the_official_client_for_python_understands_it() {
     let Ok(python) = env::var(PYTHON) else {
-        eprintln!("SKIPPED: {PYTHON} names no Python with the package `mcp`");
+        skip("the official MCP client", &format!("a Python with `mcp` in {PYTHON}"));
         return;
     };
     let cluster = Cluster::start(1);

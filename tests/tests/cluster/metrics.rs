@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeMap, env, fs, process::Command};
 
+use arsenal_test_support::skip;
 use serde_json::{Value, json};
 
 use crate::harness::{Client, Cluster};
@@ -104,7 +105,10 @@ fn the_parsers_of_prometheus_read_it() {
     let node = cluster.node("a");
     node.get("/api/v1/test/numbers").ok(200);
     let Ok(python) = env::var(PYTHON) else {
-        eprintln!("SKIPPED: {PYTHON} names no Python with the package `prometheus_client`");
+        skip(
+            "the parsers of Prometheus",
+            &format!("a Python with `prometheus_client` in {PYTHON}"),
+        );
         return;
     };
     let open = node.request("GET", "/metrics").header("accept", "application/openmetrics-text");

@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeSet, env, fs, io, process::Command};
 
+use arsenal_test_support::skip;
 use serde_json::Value;
 
 use crate::harness::{Client, Cluster};
@@ -121,7 +122,7 @@ fn assert_public_validator_accepts(document: &[u8]) {
             assert!(output.status.success(), "{}", String::from_utf8_lossy(&said));
         }
         Err(error) if error.kind() == io::ErrorKind::NotFound && env::var(VALIDATOR).is_err() => {
-            eprintln!("SKIPPED: no {validator} in PATH; its path can be given in {VALIDATOR}");
+            skip("the validation of OpenAPI", &format!("{validator} in PATH or in {VALIDATOR}"));
         }
         Err(error) => panic!("{validator} cannot be run: {error}"),
     }

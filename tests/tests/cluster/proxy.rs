@@ -11,6 +11,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use arsenal_test_support::skip;
 use serde_json::Value;
 
 use crate::harness::{Answer, Client, Cluster, Process, SANDBOXES, counters, until};
@@ -43,8 +44,7 @@ const AROUND: &str = "
 /// Starts nginx in front of a cluster; `None` if it is not installed.
 fn nginx(cluster: &Cluster) -> Option<(Process, Client)> {
     if Command::new("nginx").arg("-v").output().is_err() {
-        assert!(std::env::var("CI").is_err(), "nginx is not installed");
-        eprintln!("SKIPPED: nginx is not installed");
+        skip("a rolling restart behind a proxy", "nginx");
         return None;
     }
     let port = cluster.spare_port();

@@ -9,6 +9,7 @@ use std::{
     process::Command,
 };
 
+use arsenal_test_support::skip;
 use serde_json::json;
 
 use crate::harness::{
@@ -22,7 +23,7 @@ pub(crate) fn states() -> Vec<PathBuf> {
     let entries = fs::read_dir(&folder).into_iter().flatten().flatten().map(|entry| entry.path());
     let states: Vec<_> = entries.filter(|path| path.is_dir()).collect();
     if states.is_empty() {
-        eprintln!("SKIPPED: there are no released states in {}", folder.display());
+        skip("compatibility with releases", &format!("their states in {}", folder.display()));
     }
     states
 }

@@ -2,12 +2,14 @@
 
 use std::process::{Command, Output};
 
+use arsenal_test_support::skip;
+
 use crate::harness::{Dev, PROGRAM, send, until};
 
 #[test]
 fn the_view_outlives_its_node_and_hands_the_terminal_back() {
     if Command::new("tmux").arg("-V").output().is_err() {
-        eprintln!("tmux is not installed: `arsenal top` is not tested");
+        skip("`arsenal top` in a terminal", "tmux");
         return;
     }
     let dev = Dev::start(&["--trouble"]);

@@ -42,6 +42,8 @@ mod place;
 
 use std::io::Write as _;
 
+use arsenal_test_support::skip;
+
 #[cfg(test)]
 use crate::{
     detection::{Figure, late, table},
@@ -71,6 +73,11 @@ fn real_processes_show_the_same() {
     let differences = report.differences();
     assert!(differences.is_empty(), "{}", differences.join("\n"));
     assert_in_time(&figures);
+    for outcome in &report.real {
+        if let Outcome::Skipped(name, need) = outcome {
+            skip(&format!("the scenario {name} on real processes"), need);
+        }
+    }
 }
 
 #[test]

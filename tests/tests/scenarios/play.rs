@@ -31,7 +31,7 @@ pub(crate) enum Outcome {
     Passed(&'static str, Shown),
     /// The first check that failed.
     Failed(&'static str, String),
-    /// The stage lacks a feature that the scenario needs.
+    /// What the scenario needs and the stage lacks.
     Skipped(&'static str, String),
 }
 
@@ -60,8 +60,8 @@ pub(crate) fn simulated(scenarios: &[Scenario]) -> Vec<Outcome> {
 /// Plays scenarios on real processes, two clusters at a time.
 pub(crate) fn real(scenarios: &[Scenario]) -> Vec<Outcome> {
     let scenarios = chosen(scenarios);
-    let no_cuts = why_there_are_none();
-    let no_delays = no_cuts.clone().or_else(why_nothing_is_slow);
+    let no_cuts = why_there_are_none().map(|why| format!("network namespaces ({})", why.trim()));
+    let no_delays = no_cuts.clone().or_else(|| (!has_delays()).then(|| String::from("netem")));
     let next = AtomicUsize::new(0);
     let outcomes = Mutex::new(Vec::new());
     let work = || {
@@ -90,10 +90,6 @@ pub(crate) fn real(scenarios: &[Scenario]) -> Vec<Outcome> {
     let mut outcomes = outcomes.into_inner().ignore_poison();
     outcomes.sort_unstable_by_key(|(index, _)| *index);
     outcomes.into_iter().map(|(_, outcome)| outcome).collect()
-}
-
-fn why_nothing_is_slow() -> Option<String> {
-    (!has_delays()).then(|| String::from("this kernel has no netem, which delays packets"))
 }
 
 /// Plays a scenario. A failed check ends the scenario and everything that it has started.

@@ -64,13 +64,7 @@ impl fmt::Display for Report {
         write!(
             formatter,
             "\nparity: {same} of {compared} scenarios, {percent} %; skipped: {skipped}"
-        )?;
-        for outcome in &self.real {
-            if let Outcome::Skipped(name, why) = outcome {
-                write!(formatter, "\nskipped: {name}: {why}")?;
-            }
-        }
-        Ok(())
+        )
     }
 }
 

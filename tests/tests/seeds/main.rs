@@ -50,6 +50,7 @@ mod tests {
     use std::{env, process::Command};
 
     use arsenal_core::defect::Defect;
+    use arsenal_test_support::skip;
 
     use super::{
         child::{Options, Report, in_child},
@@ -115,6 +116,8 @@ mod tests {
             if Command::new("taskset").arg("--version").output().is_ok() {
                 let is_on_one_processor = true;
                 assert_same(&once, &in_child(seed, Options { is_on_one_processor, ..options }));
+            } else {
+                skip("a seed on a single processor", "taskset");
             }
             let other = in_child(seed + 4, options);
             assert_ne!(once.summary, other.summary, "another seed is another run");

@@ -2,6 +2,7 @@
 
 use std::{fs, path::Path};
 
+use arsenal_test_support::skip;
 use serde_json::json;
 
 use super::{until_first, until_gone};
@@ -62,7 +63,7 @@ fn a_full_disk_is_found() {
         answer.map(|_| true).map_err(|error| error.to_string())
     });
     if !is_up {
-        eprintln!("skipped: a disk can be mounted by root only");
+        skip("the finding of a full disk", "root, to mount a disk");
         return;
     }
     // Otherwise the voter could fail, too, which is a worse finding.

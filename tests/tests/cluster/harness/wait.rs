@@ -3,6 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "no runtime and no simulation: real processes")]
 
 use std::{
+    env,
     thread::sleep,
     time::{Duration, Instant},
 };
@@ -38,7 +39,12 @@ pub(crate) fn stays(what: &str, how_long: Duration, mut ask: impl FnMut() -> Res
 }
 
 /// Runs a function, and returns its result and its duration.
+///
+/// Other tests would prolong it, so nextest must run the caller alone.
 pub(crate) fn measured<T>(work: impl FnOnce() -> T) -> (T, Duration) {
+    if let Ok(group) = env::var("NEXTEST_TEST_GROUP") {
+        assert_eq!(group, "timed", "add this test to that group in .config/nextest.toml");
+    }
     let start = Instant::now();
     let done = work();
     (done, start.elapsed())

@@ -1,10 +1,12 @@
 //! The compile errors of the macros: one message for each mistake, at the token that causes it.
 //!
 //! The `.stderr` files have the messages of one compiler version. After a change of the macros,
-//! write them again with `TRYBUILD=overwrite cargo test -p arsenal-tests --test ui` and review the
-//! differences.
+//! write them again with `TRYBUILD=overwrite cargo test -p arsenal-compiler-tests --test ui` and
+//! review the differences.
 
 use std::process::Command;
+
+use arsenal_test_support::skip;
 
 /// The compiler that the `.stderr` files were written with.
 const COMPILER: &str = "rustc 1.95.";
@@ -14,7 +16,7 @@ fn messages() {
     let version = compiler_version();
     println!("the .stderr files were written with {COMPILER}x; this is {}", version.trim());
     if !version.starts_with(COMPILER) {
-        println!("SKIPPED: the messages of this compiler differ");
+        skip("the messages of the macros", &format!("{COMPILER}x"));
         return;
     }
     // Only failing cases: a passing one would make trybuild link everything. Those are in

@@ -1,0 +1,170 @@
+# shellcheck shell=bash
+# The stages of .ci/run. Each works alone, too. No two that start nodes may run at once: they use the same ports.
+
+# One profile and the features of the whole workspace for all commands, so that nothing is compiled twice.
+in_workspace() {
+    cargo "$1" "${locked[@]}" --workspace --profile heavy "${@:2}"
+}
+
+# Builds all test programs, and with them `arsenal` and the examples.
+build_programs() {
+    in_workspace test --quiet --no-run --test '*'
+}
+
+# Runs the heavy tests that a filter of nextest selects. They are the test programs with `test = false`.
+heavy_tests() {
+    local programs
+    programs="$(cargo metadata --no-deps --format-version 1 | grep -o '"kind":\["test"\][^}]*"test":false' |
+        sed 's/.*"name":"\([^"]*\)".*/--test=\1/')"
+    # shellcheck disable=SC2086 # One word for each program.
+    cargo nextest run "${locked[@]}" --workspace --cargo-profile heavy --profile ci $programs --filterset "$1"
+}
+
+stage_format() {
+    cargo fmt --all --check
+}
+
+stage_scripts() {
+    if has_node; then
+        install_node_modules
+        local script
+        for script in types lint unit; do
+            npm run --silent --prefix dashboard/tests "$script"
+        done
+    else
+        skip "types, lint and units of the dashboard" "Node.js 20 with npm"
+    fi
+    if by_pip python-checks 'ruff==0.17.8' 'mypy==2.5.0'; then
+        check_python "$target/python-checks/bin"
+    else
+        skip "types, lint and units of Python" "Python 3.11 with venv, and PyPI"
+    fi
+}
+
+check_python() {
+    "$1/ruff" check --no-cache
+    "$1/ruff" format --no-cache --check
+    # One run for each folder, as scripts in different folders have the same names. tests/faults is one program.
+    "$1/mypy" --cache-dir "$target/mypy" tests/faults
+    local typed folder
+    "$1/ruff" check --no-cache --show-files >"$work/python"
+    typed="$(sed -E '\#/tests/faults/|/(test_[^/]*|conftest)\.py$#d' "$work/python")"
+    while read -r folder; do
+        grep -x "$folder/[^/]*" <<<"$typed" | tr '\n' '\0' | xargs -0 "$1/mypy" --cache-dir "$target/mypy"
+    done < <(sed -n 's#/[^/]*$##p' <<<"$typed" | sort -u)
+    python3 -B -m unittest discover -s tests/faults
+}
+
+stage_licences() {
+    if cargo_tool cargo-deny; then
+        cargo deny "${locked[@]}" check --allow duplicate --hide-inclusion-graph licenses bans sources
+    else
+        skip "licences, bans and sources" cargo-deny
+    fi
+}
+
+stage_lint() {
+    in_workspace clippy --all-targets "${denied[@]}"
+    # `--all-targets` leaves out the heavy tests.
+    in_workspace clippy --test '*' "${denied[@]}"
+    # Without the features that other crates of the workspace turn on.
+    cargo check "${locked[@]}" --profile heavy -p arsenal-actors -p arsenal-network -p arsenal-membership \
+        -p arsenal-directory -p arsenal-health
+    cargo check "${locked[@]}" --profile heavy -p arsenal-server
+}
+
+stage_quick() {
+    in_workspace test --no-run
+    # cargo has no time limit for a test.
+    timeout --foreground 20m cargo test "${locked[@]}" --workspace --profile heavy
+}
+
+stage_heavy() {
+    cargo_tool cargo-nextest
+    install_readers
+    by_apt nginx:nginx-light promtool:prometheus prometheus-alertmanager:prometheus-alertmanager \
+        systemd-analyze:systemd tmux:tmux ip:iproute2
+    build_programs
+    if is_wanted messages; then
+        start_when_idle check_messages
+    fi
+    heavy_tests 'not package(arsenal-compiler-tests)'
+}
+
+stage_faults() {
+    has_python || { skip "real nodes under faults" "Python 3.11"; return; }
+    by_apt ip:iproute2 nft:nftables
+    build_programs
+    if ! python3 -B -c 'import sys; sys.path[0] = "tests/faults"
+from rig.network import has_namespaces; sys.exit(not has_namespaces())'; then
+        skip "faults with links that the kernel cuts" "root, ip and nft"
+    fi
+    tests/faults/run short --program "$target/heavy/arsenal"
+}
+
+stage_clients() {
+    has_node && has_python || { skip "the clients" "Node.js 20 with npm, and Python 3.11 with venv"; return; }
+    build_programs
+    ARSENAL="$target/heavy/arsenal" clients/run python typescript
+}
+
+has_chromium() {
+    [[ -n "${CHROMIUM:-}" ]] || has chromium-headless-shell || has chromium
+}
+
+stage_pages() {
+    has_chromium || by_apt chromium:chromium-headless-shell chromium:fonts-dejavu-core
+    has_node && has_chromium || { skip "the pages of the dashboard" "Node.js 20 with npm, and Chromium"; return; }
+    install_node_modules
+    build_programs
+    # That example is the program `arsenal` with one operation of a user.
+    ARSENAL_PROGRAM="$target/heavy/custom-operation" npm run --silent --prefix dashboard/tests browser
+}
+
+stage_doc() {
+    RUSTDOCFLAGS="-D warnings" in_workspace doc --no-deps
+}
+
+check_messages() {
+    heavy_tests 'package(arsenal-compiler-tests)'
+}
+
+stage_messages() {
+    cargo_tool cargo-nextest
+    finish check_messages
+}
+
+# The part of the budget that only compiles.
+build_budget() {
+    has python3 || return 0
+    cargo build --release --locked --manifest-path benches/budget/Cargo.toml
+    benches/budget/budget.py operation
+}
+
+stage_budget() {
+    by_apt valgrind:valgrind
+    has valgrind && has python3 || { skip "the budget" "valgrind and python3"; return; }
+    finish build_budget
+    benches/budget/budget.py
+}
+
+# Not part of every run: it fetches a database from GitHub, and its result changes without a commit.
+stage_advisories() {
+    cargo_tool cargo-deny
+    cargo deny check advisories
+}
+
+stage_generators() {
+    build_programs
+    ARSENAL="$target/heavy/arsenal" clients/run
+}
+
+# They are workspaces of their own, so that no other stage notices if they break. They share one target folder, as
+# most of what they depend on is the same.
+stage_benches() {
+    local manifest
+    for manifest in benches/*/Cargo.toml; do
+        echo "$manifest"
+        cargo check "${locked[@]}" --manifest-path "$manifest" --workspace --all-targets --target-dir "$target/benches"
+    done
+}
