@@ -5,6 +5,7 @@ pub mod caller;
 pub mod cluster;
 pub mod groups;
 pub mod health;
+pub mod horde;
 pub mod operations;
 pub mod processes;
 pub mod registry;
