@@ -77,4 +77,5 @@ pub fn run() -> ExitCode {
 #[cfg(doctest)]
 #[doc = include_str!("../../tests/released/816309b.md")]
 #[doc = include_str!("../../tests/released/ef02e2c.md")]
+#[doc = include_str!("../../tests/released/af27b3e.md")]
 struct ReleasedPrograms;

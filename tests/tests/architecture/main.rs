@@ -73,14 +73,17 @@ const FORBIDDEN: [(&str, &[&str]); 8] = [
 const FILE_LINES_MAX: usize = 500;
 
 /// Files that a program writes. They are looked up, not read from top to bottom.
-const GENERATED: &str = "clients/rust/src/generated";
+const GENERATED: [&str; 2] = ["clients/rust/src/generated", "tests/released/src/paths"];
+
+/// The crate with released code. It names all other crates, and cannot follow new lints.
+const RELEASED: &str = "arsenal-released";
 
 /// Names without a meaning.
 const EMPTY_NAMES: [&str; 7] = ["common", "helper", "helpers", "manager", "misc", "util", "utils"];
 
 #[test]
 fn crates_depend_on_each_other_in_one_direction() {
-    for (name, dependencies) in packages() {
+    for (name, dependencies) in packages().into_iter().filter(|(name, _)| name != RELEASED) {
         let (_, allowed) = OURS
             .iter()
             .find(|(ours, _)| *ours == name)
@@ -143,7 +146,8 @@ fn files_are_short_and_say_what_they_are_for() {
     for file in sources() {
         let text = fs::read_to_string(root().join(&file)).unwrap();
         let lines = text.lines().take_while(|line| *line != "#[cfg(test)]").count();
-        let is_short = lines <= FILE_LINES_MAX || file.starts_with(GENERATED);
+        let is_generated = GENERATED.iter().any(|folder| file.starts_with(folder));
+        let is_short = lines <= FILE_LINES_MAX || is_generated;
         assert!(is_short, "{} has {lines} lines", file.display());
         for part in &file {
             let name = part.to_string_lossy();
@@ -165,7 +169,9 @@ fn every_crate_takes_the_lints_of_the_workspace() {
     for manifest in manifests() {
         let text = fs::read_to_string(&manifest).unwrap();
         let has_lints = text.contains("\n[lints]\nworkspace = true\n");
-        assert!(has_lints, "{} has no `[lints] workspace = true`", manifest.display());
+        let is_released = text.contains(&format!("name = \"{RELEASED}\""));
+        let manifest = manifest.display();
+        assert!(has_lints || is_released, "{manifest} has no `[lints] workspace = true`");
     }
 }
 

@@ -1,0 +1,4 @@
+//! The releases. Written by `generator/generate.py`.
+
+mod of_816309b;
+mod of_af27b3e;
