@@ -11,6 +11,7 @@ mod errors;
 #[cfg(test)]
 mod expansion_tests;
 mod expected;
+mod front;
 mod keys;
 mod message;
 mod operation;
@@ -60,7 +61,7 @@ use runtime_crate::RuntimeCrate;
 /// | `since = "1.2"`, `until = "2.0"` | the first version of the API with it, and the first without it | all versions |
 /// | `replaced_by = "item.show"` | the operation that replaces it | none |
 /// | `internal` | for requests between nodes: served, but left out of documents, lists and suggestions | documented |
-/// | `crate = path` | the path of `arsenal_core`, if it is renamed | `::arsenal_core` |
+/// | `crate = path` | the path of `arsenal` or `arsenal_core`, if it is renamed | the crate that exports the macro |
 ///
 /// # Arguments
 ///
@@ -97,7 +98,8 @@ pub fn operation(attribute: TokenStream, item: TokenStream) -> TokenStream {
 /// have one source. If the struct is also part of an answer, derive `serde::Serialize`, too; its
 /// `#[serde(…)]` must then name the fields as `#[param(name = …)]` does.
 ///
-/// `#[param(crate = path)]` on the struct sets the path of core, if it is renamed.
+/// `#[param(crate = path)]` on the struct sets the path of `arsenal` or `arsenal_core`, if it is
+/// renamed.
 /// `#[schemars(extend("x-key" = value))]` on the struct adds a keyword to its schema.
 #[proc_macro_derive(Parameters, attributes(param, serde, schemars))]
 pub fn parameters(item: TokenStream) -> TokenStream {
@@ -126,7 +128,7 @@ pub fn actors_blueprint(attribute: TokenStream, item: TokenStream) -> TokenStrea
 ///
 /// The function takes a `NodeContext`, runs on each node whenever somebody asks for the findings, and returns
 /// `Vec<Problem>`, `Option<Problem>`, or a `Result` of one of them. `#[detector(crate = path)]` sets the path of
-/// `arsenal_cluster`, if it is renamed.
+/// `arsenal` or `arsenal_cluster`, if it is renamed.
 #[proc_macro_attribute]
 pub fn detector(attribute: TokenStream, item: TokenStream) -> TokenStream {
     detector::expand(attribute.into(), &item.into()).into()
@@ -141,7 +143,7 @@ pub fn detector(attribute: TokenStream, item: TokenStream) -> TokenStream {
 /// * `suggestion = "…"`: a next step for the client.
 /// * `transparent`: replaces the other keys. The problem is that of the only field, which is an
 ///   `OperationError` or another error type that derives this.
-/// * `crate = path`, on the type: the path of core, if it is renamed.
+/// * `crate = path`, on the type: the path of `arsenal` or `arsenal_core`, if it is renamed.
 ///
 /// Clients get the text of `Display`; `source()` is only logged. The doc comment is the description
 /// of the code in the `OpenAPI` document.
@@ -161,7 +163,7 @@ pub fn operation_error(item: TokenStream) -> TokenStream {
 /// * `cluster`: the message can be sent to other nodes, in the format of `RactorClusterMessage`.
 ///   Fields and replies implement `ractor::BytesConvertable`.
 /// * `show`: traces may show the content of the message, formatted with `Debug`.
-/// * `crate = path`: the path of `arsenal_cluster`, if it is renamed.
+/// * `crate = path`: the path of `arsenal` or `arsenal_cluster`, if it is renamed.
 ///
 /// On a variant, `#[message(skip)]` excludes it from JSON.
 ///
@@ -185,7 +187,7 @@ pub fn actors_message(item: TokenStream) -> TokenStream {
 /// Makes the state of actors available if it is of this type, which implements `serde::Serialize`
 /// and `schemars::JsonSchema` and has no generic parameters.
 ///
-/// `#[state(crate = path)]` sets the path of `arsenal_cluster`, if it is renamed.
+/// `#[state(crate = path)]` sets the path of `arsenal` or `arsenal_cluster`, if it is renamed.
 #[proc_macro_derive(ArsenalState, attributes(state))]
 pub fn arsenal_state(item: TokenStream) -> TokenStream {
     state::expand(item.into(), RuntimeCrate::Cluster).into()
@@ -196,4 +198,53 @@ pub fn arsenal_state(item: TokenStream) -> TokenStream {
 #[proc_macro_derive(ActorsState, attributes(state))]
 pub fn actors_state(item: TokenStream) -> TokenStream {
     state::expand(item.into(), RuntimeCrate::Actors).into()
+}
+
+/// The [`macro@operation`] of `arsenal`: its expansion names that crate.
+#[doc(hidden)]
+#[proc_macro_attribute]
+pub fn front_operation(attribute: TokenStream, item: TokenStream) -> TokenStream {
+    front::reroot(operation(attribute, item).into()).into()
+}
+
+/// The [`macro@blueprint`] of `arsenal`: its expansion names that crate.
+#[doc(hidden)]
+#[proc_macro_attribute]
+pub fn front_blueprint(attribute: TokenStream, item: TokenStream) -> TokenStream {
+    front::reroot(blueprint(attribute, item).into()).into()
+}
+
+/// The [`macro@detector`] of `arsenal`: its expansion names that crate.
+#[doc(hidden)]
+#[proc_macro_attribute]
+pub fn front_detector(attribute: TokenStream, item: TokenStream) -> TokenStream {
+    front::reroot(detector(attribute, item).into()).into()
+}
+
+/// The [`macro@Parameters`] of `arsenal`: its expansion names that crate.
+#[doc(hidden)]
+#[proc_macro_derive(FrontParameters, attributes(param, serde, schemars))]
+pub fn front_parameters(item: TokenStream) -> TokenStream {
+    front::reroot(parameters(item).into()).into()
+}
+
+/// The [`macro@OperationError`] of `arsenal`: its expansion names that crate.
+#[doc(hidden)]
+#[proc_macro_derive(FrontError, attributes(problem))]
+pub fn front_error(item: TokenStream) -> TokenStream {
+    front::reroot(operation_error(item).into()).into()
+}
+
+/// The [`macro@ArsenalMessage`] of `arsenal`: its expansion names that crate.
+#[doc(hidden)]
+#[proc_macro_derive(FrontMessage, attributes(message, rpc, serde, schemars))]
+pub fn front_message(item: TokenStream) -> TokenStream {
+    front::reroot(arsenal_message(item).into()).into()
+}
+
+/// The [`macro@ArsenalState`] of `arsenal`: its expansion names that crate.
+#[doc(hidden)]
+#[proc_macro_derive(FrontState, attributes(state))]
+pub fn front_state(item: TokenStream) -> TokenStream {
+    front::reroot(arsenal_state(item).into()).into()
 }
