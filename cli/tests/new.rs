@@ -65,6 +65,11 @@ fn the_example_is_what_the_commands_write() {
     assert!(report.contains("\nNext:\n  cd greeter\n  cargo run -- dev\n"), "{report}");
 
     let written = folder.path().join("greeter");
+    let manifest = fs::read_to_string(written.join("Cargo.toml")).unwrap();
+    let ours: Vec<&str> = manifest.lines().filter(|line| line.starts_with("arsenal")).collect();
+    let [dependency] = ours.as_slice() else { panic!("{manifest}") };
+    assert!(dependency.starts_with("arsenal = { path = "), "{manifest}");
+    assert!(dependency.ends_with("/arsenal\", features = [\"cluster\"] }"), "{manifest}");
     new_operation(operation("list_greetings"), &written).unwrap();
     new_operation(operation("greeting.create"), &written.join("src")).unwrap();
     let path = Some("/api/v1/people/{person}/greetings/{name}".to_owned());
@@ -139,4 +144,40 @@ fn an_existing_crate_keeps_its_files_and_line_endings() {
     let again = new_operation(flags, folder.path()).unwrap_err();
     assert!(again.to_string().ends_with("exists already; nothing was written"), "{again}");
     assert_eq!(texts(folder.path()), after);
+}
+
+#[test]
+fn a_crate_that_depends_on_the_parts_of_arsenal_stays_with_them() {
+    let folder = tempfile::tempdir().unwrap();
+    let git = "{ git = \"file:///arsenal\" }";
+    let inherited = format!("arsenal-core = {git}\narsenal-server = {git}");
+    let root = format!("[workspace]\nmembers = []\n\n[workspace.dependencies]\n{inherited}\n");
+    fs::write(folder.path().join("Cargo.toml"), root).unwrap();
+    new_app("shop", folder.path()).unwrap();
+    let shop = folder.path().join("shop");
+    new_operation(operation("show_price"), &shop).unwrap();
+
+    let texts = texts(&shop.join("src"));
+    assert!(texts[Path::new("main.rs")].contains("arsenal_server::run()"));
+    let price = &texts[Path::new("operations/show_price.rs")];
+    assert!(
+        price.contains("use arsenal_core::prelude::*;") && !price.contains("arsenal::"),
+        "{price}"
+    );
+    let manifest = fs::read_to_string(shop.join("Cargo.toml")).unwrap();
+    let ours: Vec<&str> = manifest.lines().filter(|line| line.starts_with("arsenal")).collect();
+    assert_eq!(ours, ["arsenal-core.workspace = true", "arsenal-server.workspace = true"]);
+}
+
+#[test]
+fn a_copy_without_the_crate_arsenal_is_refused_before_anything_is_written() {
+    let folder = tempfile::tempdir().unwrap();
+    for part in ["old/arsenal-core", "old/server"] {
+        fs::create_dir_all(folder.path().join(part)).unwrap();
+        fs::write(folder.path().join(part).join("Cargo.toml"), "").unwrap();
+    }
+    let flags = AppFlags { name: "shop".to_owned(), arsenal: Some("old".to_owned()), path: None };
+    let error = new(&NewCommand::App(flags), folder.path()).unwrap_err();
+    assert!(error.to_string().contains("is older than this program"), "{error}");
+    assert!(!folder.path().join("shop").exists());
 }

@@ -2,11 +2,13 @@
 
 use std::{fs, path::Path};
 
+use toml::Table;
+
 use super::{
     changes::shown,
     command::{AppFlags, OperationFlags},
     error::NewError,
-    manifest::{OPERATION, SERVER},
+    library::Library,
     operation, package_name,
     source::Source,
     template::Operation,
@@ -28,15 +30,19 @@ pub(super) fn create(flags: &AppFlags, folder: &Path) -> Result<Vec<String>, New
     let above = crate_folder.ancestors().skip(1).find(|above| above.is_dir());
     let workspace = above.and_then(Workspace::around);
     let source = Source::find(flags.arsenal.as_deref(), folder, &crate_folder);
-    let dependencies = workspace.as_ref().map(Workspace::dependencies).transpose()?;
-    let is_inherited = dependencies.is_some_and(|dependencies| {
-        dependencies.contains_key("arsenal-core") && dependencies.contains_key(SERVER.name)
-    });
+    let inherited =
+        workspace.as_ref().map(Workspace::dependencies).transpose()?.unwrap_or_default();
+    let library = Library::of(&Table::new(), &inherited);
+    let needed = library.for_program().iter();
+    let folders: Vec<&str> = needed.filter_map(|needed| needed.folder(&inherited)).collect();
     // Before anything is written.
     let source = match source {
-        Err(error) if flags.arsenal.is_some() || !is_inherited => return Err(error),
+        Err(error) if flags.arsenal.is_some() || !folders.is_empty() => return Err(error),
         source => source.ok(),
     };
+    if let Some(source) = &source {
+        folders.iter().try_for_each(|folder| source.require(folder))?;
+    }
 
     fs::create_dir_all(&crate_folder).map_err(NewError::at(&crate_folder))?;
     let crate_folder = crate_folder.canonicalize().map_err(NewError::at(&crate_folder))?;
@@ -45,7 +51,7 @@ pub(super) fn create(flags: &AppFlags, folder: &Path) -> Result<Vec<String>, New
         drop(fs::remove_dir(&crate_folder));
         return Err(error);
     }
-    fill(&crate_folder, &name, source.as_ref())?;
+    fill(&crate_folder, &name, library, source.as_ref())?;
 
     let shown = shown(&crate_folder, folder);
     let mut report: Vec<_> = FILES.iter().map(|file| format!("created {shown}/{file}")).collect();
@@ -74,11 +80,17 @@ const FILES: [&str; 5] = [
 ];
 
 /// Writes the program and its operation into a crate that `cargo init` has created.
-fn fill(crate_folder: &Path, name: &str, source: Option<&Source>) -> Result<(), NewError> {
+fn fill(
+    crate_folder: &Path,
+    name: &str,
+    library: Library,
+    source: Option<&Source>,
+) -> Result<(), NewError> {
+    let arsenal = library.of_program();
     let main = format!(
         "//! The program `{name}`: Arsenal with the operations in `operations/`.\n\n\
          mod operations;\n\n\
-         fn main() -> std::process::ExitCode {{\n    arsenal_server::run()\n}}\n"
+         fn main() -> std::process::ExitCode {{\n    {arsenal}::run()\n}}\n"
     );
     let modules = "//! The operations of this program.\n".to_owned();
     let readme = README.replace("NAME", name);
@@ -94,9 +106,14 @@ fn fill(crate_folder: &Path, name: &str, source: Option<&Source>) -> Result<(), 
         fs::write(&path, text).map_err(NewError::at(&path))?;
     }
     let flags = OperationFlags { name: "show_greeting".to_owned(), ..OperationFlags::default() };
-    let needed = [&[SERVER][..], &OPERATION].concat();
     let found = || source.cloned().ok_or_else(|| NewError::failed("no copy of Arsenal"));
-    let prepared = operation::prepare(&Operation::new(&flags)?, &package, &needed, found)?;
+    let prepared = operation::prepare(
+        &Operation::new(&flags)?,
+        &package,
+        library,
+        library.for_program(),
+        found,
+    )?;
     prepared.changes.write(crate_folder)?;
     Ok(())
 }

@@ -22,12 +22,21 @@ pub(super) enum Origin {
     Arsenal(&'static str),
 }
 
-/// The library that runs a program.
+/// The library for operations.
+pub(super) const ARSENAL: Needed = Needed::normal("arsenal", Origin::Arsenal("arsenal"), &[]);
+
+/// The same library, able to run a program.
+pub(super) const CLUSTER: Needed = Needed { features: &["cluster"], ..ARSENAL };
+
+/// The part of that library for operations.
+pub(super) const CORE: Needed =
+    Needed::normal("arsenal-core", Origin::Arsenal("arsenal-core"), &[]);
+
+/// The part of that library that runs a program.
 pub(super) const SERVER: Needed = Needed::normal("arsenal-server", Origin::Arsenal("server"), &[]);
 
-/// The dependencies of an operation and its test.
-pub(super) const OPERATION: [Needed; 5] = [
-    Needed::normal("arsenal-core", Origin::Arsenal("arsenal-core"), &[]),
+/// The dependencies of an operation and its test, besides Arsenal.
+pub(super) const OPERATION: [Needed; 4] = [
     Needed::normal("schemars", Origin::Published("1"), &[]),
     Needed::normal("serde", Origin::Published("1"), &["derive"]),
     Needed::for_tests("serde_json", &[]),
@@ -43,8 +52,12 @@ impl Needed {
         Self { name, table: "dev-dependencies", origin: Origin::Published("1"), features }
     }
 
-    pub(super) const fn is_of_arsenal(&self) -> bool {
-        matches!(self.origin, Origin::Arsenal(_))
+    /// Returns the folder in Arsenal's repository, unless the dependency is published or inherited.
+    pub(super) fn folder(&self, inherited: &Table) -> Option<&'static str> {
+        match self.origin {
+            Origin::Arsenal(folder) if !inherited.contains_key(self.name) => Some(folder),
+            Origin::Arsenal(_) | Origin::Published(_) => None,
+        }
     }
 
     /// Returns the line for the manifest. `keys` are those of a dependency on Arsenal.

@@ -29,7 +29,7 @@ fn a_line_is_added_in_order_and_the_rest_stays() {
 
 #[test]
 fn only_missing_dependencies_and_features_are_needed() {
-    let [_, _, serde, _, tokio] = OPERATION;
+    let [_, serde, _, tokio] = OPERATION;
     let state = |needed: Needed, manifest: &str, inherited: &str| {
         needed.state(&manifest.parse().unwrap(), &inherited.parse().unwrap())
     };
@@ -46,13 +46,13 @@ fn only_missing_dependencies_and_features_are_needed() {
 
 #[test]
 fn a_workspace_passes_its_dependencies_on() {
-    let [core, _, serde, json, _] = OPERATION;
+    let [_, serde, json, _] = OPERATION;
     let keys = |folder: &str| format!("path = \"../arsenal/{folder}\"");
     let nothing = Table::new();
-    assert_eq!(core.line(&nothing, keys), "arsenal-core = { path = \"../arsenal/arsenal-core\" }");
+    assert_eq!(CORE.line(&nothing, keys), "arsenal-core = { path = \"../arsenal/arsenal-core\" }");
     assert_eq!(json.line(&nothing, keys), "serde_json = \"1\"");
     let inherited = "serde = \"1\"\nserde_json = \"1\"\narsenal-core = \"1\"".parse().unwrap();
-    assert_eq!(core.line(&inherited, keys), "arsenal-core.workspace = true");
+    assert_eq!(CORE.line(&inherited, keys), "arsenal-core.workspace = true");
     assert_eq!(json.line(&inherited, keys), "serde_json.workspace = true");
     let expected = "serde = { workspace = true, features = [\"derive\"] }";
     assert_eq!(serde.line(&inherited, keys), expected);

@@ -5,6 +5,7 @@ mod changes;
 mod command;
 mod error;
 mod grammar;
+mod library;
 mod manifest;
 mod module;
 mod name;

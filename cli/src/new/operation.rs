@@ -13,11 +13,12 @@ use super::{
     changes::Changes,
     command::OperationFlags,
     error::NewError,
+    library::Library,
     manifest::{self, Needed, OPERATION, State},
     module,
     source::Source,
     template::Operation,
-    workspace::{Package, parsed},
+    workspace::Package,
 };
 
 /// Writes the operation, and returns the text for the user.
@@ -26,8 +27,9 @@ pub(super) fn create(flags: &OperationFlags, folder: &Path) -> Result<Vec<String
     refuse_existing(&operation)?;
     let package = Package::around(folder)?;
     let source = || Source::find(flags.arsenal.as_deref(), folder, &package.folder);
+    let library = Library::of(&package.table()?, &package.inherited);
     let Prepared { changes, advice, is_library } =
-        prepare(&operation, &package, &OPERATION, source)?;
+        prepare(&operation, &package, library, library.for_operation(), source)?;
     let mut report = if flags.dry_run { changes.preview(folder) } else { changes.write(folder)? };
     if !advice.is_empty() {
         report.extend([String::new(), "Cargo.toml still needs:".to_owned()]);
@@ -35,8 +37,8 @@ pub(super) fn create(flags: &OperationFlags, folder: &Path) -> Result<Vec<String
     }
     if is_library {
         let hint = "A program serves the operations of a library only if it names the library:";
-        let line = "  arsenal_core::operations!(name_of_the_library);";
-        report.extend(["", hint, line].map(str::to_owned));
+        let line = format!("  {}::operations!(name_of_the_library);", library.of_operations());
+        report.extend(["", hint, &line].map(str::to_owned));
     }
     if !flags.dry_run {
         let test = format!("  cargo test {}", operation.function());
@@ -54,10 +56,12 @@ pub(super) struct Prepared {
     is_library: bool,
 }
 
+/// Prepares the operation and its dependencies, of which `of_arsenal` are those on Arsenal.
 pub(super) fn prepare(
     operation: &Operation,
     package: &Package,
-    needed: &[Needed],
+    library: Library,
+    of_arsenal: &[Needed],
     source: impl Fn() -> Result<Source, NewError>,
 ) -> Result<Prepared, NewError> {
     let mut changes = Changes::default();
@@ -65,12 +69,13 @@ pub(super) fn prepare(
     let before = fs::read_to_string(&declaring).map_err(NewError::at(&declaring))?;
     let function = operation.function();
     let file = folder_of_modules(&declaring).join(format!("{function}.rs"));
-    let text = formatted(operation.text(), &package.folder);
+    let text = formatted(operation.text(library), &package.folder);
     changes.create(file, text.replace('\n', module::line_ending(&before)))?;
     let is_library = declaring.ends_with("src/lib.rs");
     let after = module::declare(&before, &function);
     changes.change(declaring, before, after);
-    let (manifest, advice) = with_dependencies(package, needed, source)?;
+    let (manifest, advice) =
+        with_dependencies(package, &[of_arsenal, &OPERATION].concat(), source)?;
     changes.change(package.folder.join("Cargo.toml"), package.manifest.clone(), manifest);
     Ok(Prepared { changes, advice, is_library })
 }
@@ -152,8 +157,7 @@ fn with_dependencies(
     needed: &[Needed],
     source: impl Fn() -> Result<Source, NewError>,
 ) -> Result<(String, Vec<String>), NewError> {
-    let path = package.folder.join("Cargo.toml");
-    let table = parsed(&package.manifest, &path)?;
+    let table = package.table()?;
     let mut manifest = package.manifest.clone();
     let mut advice = Vec::new();
     for needed in needed {
@@ -166,11 +170,10 @@ fn with_dependencies(
                 advice.push(format!("  cargo add{dev} {name} --features {features}"));
             }
             State::Absent => {
-                let keys = if needed.is_of_arsenal() && !package.inherited.contains_key(name) {
-                    Some(source()?)
-                } else {
-                    None
-                };
+                let mut keys = None;
+                if let Some(folder) = needed.folder(&package.inherited) {
+                    keys.insert(source()?).require(folder)?;
+                }
                 let keys = |folder: &str| {
                     keys.map(|source| source.keys(folder, &package.folder)).unwrap_or_default()
                 };

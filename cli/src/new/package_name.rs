@@ -12,8 +12,9 @@ const KEYWORDS: [&str; 52] = [
 ];
 
 /// Names that cargo refuses, and crates that the program depends on or comes with the compiler.
-const TAKEN: [&str; 17] = [
+const TAKEN: [&str; 18] = [
     "alloc",
+    "arsenal",
     "arsenal-core",
     "arsenal-macros",
     "arsenal-server",

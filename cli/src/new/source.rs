@@ -52,6 +52,20 @@ impl Source {
         Ok(Self::Folder(folder))
     }
 
+    /// Refuses a copy without the package in this folder of the repository.
+    pub(super) fn require(&self, folder: &str) -> Result<(), NewError> {
+        match self {
+            Self::Folder(copy) if !copy.join(folder).join("Cargo.toml").is_file() => {
+                Err(NewError::usage(format!(
+                    "the copy of Arsenal in {} is older than this program, and lacks the folder \
+                     `{folder}`; update it, or name another one with --arsenal PATH_OR_URL",
+                    copy.display()
+                )))
+            }
+            Self::Folder(_) | Self::Git(_) => Ok(()),
+        }
+    }
+
     /// Returns the keys of a dependency on the package in this folder of the repository.
     pub(super) fn keys(&self, folder: &str, package: &Path) -> String {
         match self {

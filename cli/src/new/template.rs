@@ -6,6 +6,7 @@ use super::{
     command::OperationFlags,
     error::NewError,
     grammar::{self, Place},
+    library::Library,
     name::{Name, is_allowed, words},
 };
 
@@ -51,7 +52,8 @@ impl Operation {
     }
 
     /// Returns the file. Lines may be too long: rustfmt breaks them as the crate wants it.
-    pub(super) fn text(&self) -> String {
+    pub(super) fn text(&self, library: Library) -> String {
+        let arsenal = library.of_operations();
         let noun = self.name.noun.replace('_', " ");
         let answer = self.name.type_name();
         let function = self.function();
@@ -68,11 +70,11 @@ impl Operation {
         let is_created = self.method == Method::Post && self.name.verb == "create";
         let status = if is_created { ", status = 201" } else { "" };
         let Body { parameters, returned, code } = self.body(&noun, &answer);
-        let tests = self.tests();
+        let tests = self.tests(arsenal);
         format!(
             r#"//! The operation `{permanent_name}`.
 
-use arsenal_core::prelude::*;
+use {arsenal}::prelude::*;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -137,7 +139,7 @@ async fn {function}(
         if captures.is_empty() { vec!["name"] } else { captures }
     }
 
-    fn tests(&self) -> String {
+    fn tests(&self, arsenal: &str) -> String {
         let operation = self.permanent_name();
         let texts = self.texts();
         let fields = |value: &str| -> String {
@@ -155,7 +157,7 @@ async fn {function}(
         format!(
             r#"#[cfg(test)]
 mod tests {{
-    use arsenal_core::testing;
+    use {arsenal}::testing;
     use serde_json::{{Value, json}};
 
     #[tokio::test]

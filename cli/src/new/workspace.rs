@@ -42,6 +42,11 @@ impl Package {
         let is_alone = root == path;
         Ok(Self { folder, manifest, is_alone, inherited: Workspace::at(root)?.dependencies()? })
     }
+
+    /// Returns the parsed manifest.
+    pub(super) fn table(&self) -> Result<Table, NewError> {
+        parsed(&self.manifest, &self.folder.join("Cargo.toml"))
+    }
 }
 
 /// The manifest at the root of a workspace, or that of a crate without one.
@@ -71,7 +76,7 @@ impl Workspace {
     }
 }
 
-pub(super) fn parsed(manifest: &str, path: &Path) -> Result<Table, NewError> {
+fn parsed(manifest: &str, path: &Path) -> Result<Table, NewError> {
     manifest.parse().map_err(|error| NewError::failed(format_args!("{}: {error}", path.display())))
 }
 

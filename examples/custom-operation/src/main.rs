@@ -7,7 +7,7 @@
 
 use std::process::ExitCode;
 
-use arsenal_core::prelude::*;
+use arsenal::prelude::*;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -35,15 +35,15 @@ async fn create_greeting(
 }
 
 // The program's own page in the dashboard, next to the built-in ones.
-arsenal_dashboard::page!("greetings", "Greetings", "greetings.js");
+arsenal::dashboard::page!("greetings", "Greetings", "greetings.js");
 
 fn main() -> ExitCode {
-    arsenal_server::run()
+    arsenal::run()
 }
 
 #[cfg(test)]
 mod tests {
-    use arsenal_core::testing;
+    use arsenal::testing;
     use serde_json::{Value, json};
 
     use super::*;

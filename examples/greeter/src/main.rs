@@ -3,5 +3,5 @@
 mod operations;
 
 fn main() -> std::process::ExitCode {
-    arsenal_server::run()
+    arsenal::run()
 }

@@ -11,7 +11,7 @@ mod prices;
 
 use std::process::ExitCode;
 
-use arsenal_server::Program;
+use arsenal::Program;
 use prices::Prices;
 
 fn main() -> ExitCode {

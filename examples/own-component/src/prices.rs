@@ -2,11 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_cluster::{
-    component::{Component, ComponentError, ComponentExt as _, ComponentNode},
-    process::Health,
+use arsenal::{
+    node::{Component, ComponentError, ComponentExt as _, ComponentNode, Health},
+    prelude::*,
 };
-use arsenal_core::prelude::*;
 use tokio::sync::{Mutex, mpsc, oneshot};
 
 /// An item, and the place for its price.

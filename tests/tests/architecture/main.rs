@@ -13,7 +13,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 21] = [
+const OURS: [(&str, &[&str]); 22] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros"]),
@@ -49,10 +49,20 @@ const OURS: [(&str, &[&str]); 21] = [
             "arsenal-operations",
         ],
     ),
-    ("custom-operation", &["arsenal-core", "arsenal-dashboard", "arsenal-server"]),
-    ("embed", &["arsenal-cluster", "arsenal-server"]),
-    ("greeter", &["arsenal-core", "arsenal-server"]),
-    ("own-component", &["arsenal-cluster", "arsenal-core", "arsenal-server"]),
+    (
+        "arsenal",
+        &[
+            "arsenal-cluster",
+            "arsenal-core",
+            "arsenal-dashboard",
+            "arsenal-macros",
+            "arsenal-server",
+        ],
+    ),
+    ("custom-operation", &["arsenal"]),
+    ("embed", &["arsenal"]),
+    ("greeter", &["arsenal"]),
+    ("own-component", &["arsenal"]),
     ("arsenal-compiler-tests", &[]),
     ("arsenal-test-support", &[]),
     ("arsenal-tests", &["arsenal-core", "arsenal-cluster", "arsenal-server"]),
@@ -106,6 +116,7 @@ fn crates_depend_on_each_other_in_one_direction() {
 #[test]
 fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal-core", &["ractor"]);
+    assert_needs_none("arsenal", &["chitchat", "openraft", "ractor", "rustls"]);
     let of_clusters = ["axum", "chitchat", "hickory", "rustls", "tokio-rustls", "ractor_cluster "];
     assert_needs_none("arsenal-actors", &of_clusters);
 }

@@ -11,8 +11,7 @@ mod routes;
 
 use std::net::SocketAddr;
 
-use arsenal_cluster::instrument::SpawnInstrumented as _;
-use arsenal_server::Embedding;
+use arsenal::{Embedding, actors::SpawnInstrumented as _};
 use clap::Parser as _;
 use embed::{nodes, settings::Settings, tally::Tally};
 use ractor::Actor as _;

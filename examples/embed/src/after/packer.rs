@@ -1,6 +1,6 @@
 //! The packers, which pack orders from any node.
 
-use arsenal_cluster::prelude::ArsenalMessage;
+use arsenal::prelude::ArsenalMessage;
 use ractor::{Actor, ActorCell, ActorProcessingErr, ActorRef, RpcReplyPort, pg};
 
 /// The process group of the packers on all nodes.

@@ -1,6 +1,6 @@
 //! The operation `greeting.list`.
 
-use arsenal_core::prelude::*;
+use arsenal::prelude::*;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -24,7 +24,7 @@ async fn list_greetings(
 
 #[cfg(test)]
 mod tests {
-    use arsenal_core::testing;
+    use arsenal::testing;
     use serde_json::{Value, json};
 
     #[tokio::test]

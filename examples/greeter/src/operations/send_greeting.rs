@@ -1,6 +1,6 @@
 //! The operation `greeting.send`.
 
-use arsenal_core::prelude::*;
+use arsenal::prelude::*;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -26,7 +26,7 @@ async fn send_greeting(
 
 #[cfg(test)]
 mod tests {
-    use arsenal_core::testing;
+    use arsenal::testing;
     use serde_json::{Value, json};
 
     #[tokio::test]

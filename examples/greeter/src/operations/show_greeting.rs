@@ -1,6 +1,6 @@
 //! The operation `greeting.show`.
 
-use arsenal_core::prelude::*;
+use arsenal::prelude::*;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -23,7 +23,7 @@ async fn show_greeting(
 
 #[cfg(test)]
 mod tests {
-    use arsenal_core::testing;
+    use arsenal::testing;
     use serde_json::{Value, json};
 
     #[tokio::test]

@@ -1,0 +1,31 @@
+//! ractor actors that a node can observe, start and reach.
+//!
+//! | To | Use |
+//! |---|---|
+//! | count and trace the messages of an actor | [`ArsenalMessage`](macro@ArsenalMessage), [`SpawnInstrumented`], [`Instrumented`] |
+//! | show its state | [`ArsenalState`] |
+//! | start it on any node, from a name and JSON | [`blueprint`], [`Child`], [`ChildStart`] |
+//! | send it messages, wherever it runs | [`Handle`] |
+//! | give it a name in the cluster | [`NodeRuntime::register_name`](crate::node::NodeRuntime::register_name) |
+//! | list the actors of this process | [`ProcessTable`] |
+
+#[doc(inline)]
+pub use arsenal_cluster::{
+    WallClock,
+    blueprint::Child,
+    child_start::{ChildStart, InvalidState, StartReason},
+    directory::{
+        Scope,
+        names::{NameClass, NameEvent},
+    },
+    handle::{Handle, Unreached, Watch, Watched},
+    instrument::{
+        CountedFactory, Instrumented, InstrumentedLocal, SpawnInstrumented, SpawnInstrumentedLocal,
+    },
+    message::{MessageSpec, message_spec},
+    node::NameRequest,
+    process::{ProcessAddress, ProcessId, ProcessName, ProcessQuery, ProcessTable, SortKey},
+};
+
+#[doc(inline)]
+pub use crate::macros::{ArsenalMessage, ArsenalState, blueprint};

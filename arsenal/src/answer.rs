@@ -1,0 +1,6 @@
+//! Answers that are more than one value: pages, streams of events, and the answers of all nodes.
+
+#[doc(no_inline)]
+pub use arsenal_core::answer::Stream;
+#[doc(inline)]
+pub use arsenal_core::answer::{Cursor, Event, FanOut, NodeAnswer, NodeCount, Page};

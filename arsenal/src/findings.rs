@@ -1,0 +1,8 @@
+//! A program's own findings. A [`detector`] returns [`Problem`]s, which appear beside those that
+//! Arsenal finds, and become alerts if they last.
+
+#[doc(inline)]
+pub use arsenal_cluster::findings::{NextOperation, Problem};
+
+#[doc(inline)]
+pub use crate::macros::detector;

@@ -1,0 +1,177 @@
+//! **Turns Rust functions into operations, and serves them on one node or on a cluster.**
+//!
+//! An operation is an `async fn` with one attribute. Its signature and its doc comments give it a
+//! route, an OpenAPI entry, validation, a role, a deadline and metrics. In a cluster it is also a
+//! command, a form in the dashboard and a tool for agents, and it can run on any node or on all.
+//!
+//! Depend on a copy of the repository, or on its address (`git = "…"`). The crate `arsenal` in the
+//! public registry belongs to another project.
+//!
+//! ```toml
+//! [dependencies]
+//! arsenal = { path = "../arsenal/arsenal", features = ["cluster"] }
+//! schemars = "1"
+//! serde = { version = "1", features = ["derive"] }
+//! ```
+//!
+//! # Write an operation
+//!
+//! Arguments in the path come from the path. The others come from the query, or from the JSON body
+//! if the method has one. A request that breaks rules gets all its violations in one answer, and
+//! the function does not run. [`macro@operation`] lists the keys and the rules, and [`testing`]
+//! calls an operation as a client would, without a server.
+//!
+//! ```
+//! use arsenal::{prelude::*, testing};
+//! use schemars::JsonSchema;
+//! use serde::Serialize;
+//! use serde_json::{Value, json};
+//!
+//! /// The price of some portions.
+//! #[derive(Serialize, JsonSchema)]
+//! struct Quote {
+//!     cents: u32,
+//! }
+//!
+//! /// Quotes the price of a dish.
+//! #[operation(get, "/api/v1/dishes/{name}/quote", name = "dish.quote")]
+//! async fn quote_dish(
+//!     /// The name of the dish.
+//!     name: String,
+//!     /// Number of portions.
+//!     #[param(default = 1, range(min = 1, max = 20))]
+//!     portions: u32,
+//! ) -> Result<Quote, OperationError> {
+//!     match name.as_str() {
+//!         "soup" => Ok(Quote { cents: 450 * portions }),
+//!         _ => Err(OperationError::not_found(format!("there is no dish `{name}`"))),
+//!     }
+//! }
+//!
+//! # #[tokio::main(flavor = "current_thread")]
+//! # async fn main() -> Result<(), OperationError> {
+//! let quote: Value = testing::call("dish.quote", json!({ "name": "soup", "portions": 2 })).await?;
+//! assert_eq!(quote["cents"], 900);
+//!
+//! let refused = testing::call::<Value>("dish.quote", json!({ "name": "soup", "portions": 0 }));
+//! assert_eq!(refused.await.unwrap_err().status(), 422);
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! Operations need no list: a program serves all that are linked into it. [`answer`] has pages,
+//! streams and the answers of several nodes, [`error`] a program's own errors, and [`hooks`] code
+//! that runs around operations.
+//!
+//! # Serve it
+//!
+//! With the feature `cluster`, one line makes a program with all commands of `arsenal`:
+//!
+//! ```no_run
+//! # #[cfg(feature = "node")]
+//! fn main() -> std::process::ExitCode {
+//!     arsenal::run()
+//! }
+//! # #[cfg(not(feature = "node"))]
+//! # fn main() {}
+//! ```
+//!
+//! ```sh
+//! cargo run -- dev                       # three nodes; the dashboard is at http://127.0.0.1:4000
+//! cargo run -- dish quote soup           # in another terminal
+//! curl -s 127.0.0.1:4000/api/v1/dishes/soup/quote
+//! ```
+//!
+//! `Program` gives the nodes states, hooks and components. `Embedding` starts a node inside a
+//! program that has its own `main`. Without the feature, [`http`] gives the operations as an axum
+//! router.
+//!
+//! # Observe actors
+//!
+//! A node lists the [ractor](https://docs.rs/ractor) actors of its process. With a derive on the
+//! message and another call to spawn, it also counts their messages, times their handlers and
+//! traces them. This needs the feature `cluster`; the module `actors` has the rest.
+//!
+//! ```
+//! # #[cfg(feature = "node")]
+//! # mod kitchen {
+//! use arsenal::prelude::*;
+//! use ractor::{Actor, ActorProcessingErr, ActorRef};
+//!
+//! #[derive(ArsenalMessage)]
+//! struct Order;
+//!
+//! struct Cook;
+//!
+//! impl Actor for Cook {
+//!     type Msg = Order;
+//!     type State = ();
+//!     type Arguments = ();
+//!
+//!     async fn pre_start(&self, _: ActorRef<Order>, (): ()) -> Result<(), ActorProcessingErr> {
+//!         Ok(())
+//!     }
+//! }
+//!
+//! async fn open() -> Result<(), ActorProcessingErr> {
+//!     let (cook, _) = Cook::spawn_instrumented(None, Cook, ()).await?;
+//!     Ok(cook.cast(Order)?)
+//! }
+//! # }
+//! # fn main() {}
+//! ```
+//!
+//! # Features
+//!
+//! | Feature | Gives |
+//! |---|---|
+//! | none | operations, their tests, and an axum router with documentation and metrics; no ractor |
+//! | `cluster` | `node` and the three tools below it |
+//! | `node` | `run`, `Program` and `Embedding`, with command line, dashboard, MCP and TLS; the modules `actors`, `dashboard`, `findings` and `network` |
+//! | `supervisor` | `node`, and the module `supervisor` |
+//! | `sandboxes` | `supervisor`, and the module `sandboxes` |
+//! | `simulation` | `node`, and the module `simulation` |
+//! | `otel` | with `node`: traces and metrics for a collector of OpenTelemetry |
+//! | `actors`, `cli`, `mcp`, `tls` | nothing by themselves; `node` includes them |
+//!
+//! A node runs all three tools, whichever of their modules are switched on.
+//!
+//! The manual is in the folder `docs/` of the repository.
+
+#[doc(hidden)]
+#[path = "private.rs"]
+pub mod __private;
+#[cfg(feature = "node")]
+pub mod actors;
+pub mod answer;
+#[cfg(feature = "node")]
+pub mod dashboard;
+pub mod error;
+#[cfg(feature = "node")]
+pub mod findings;
+pub mod hooks;
+pub mod http;
+mod macros;
+#[cfg(feature = "node")]
+pub mod network;
+pub mod node;
+pub mod prelude;
+#[cfg(feature = "sandboxes")]
+pub mod sandboxes;
+#[cfg(feature = "simulation")]
+pub mod simulation;
+#[cfg(feature = "supervisor")]
+pub mod supervisor;
+pub mod telemetry;
+pub mod testing;
+
+#[doc(inline)]
+pub use arsenal_core::{context::NodeContext, name::NodeName, operations};
+/// The crates whose traits arguments and answers derive, in the version that Arsenal uses.
+#[doc(no_inline)]
+pub use arsenal_core::{schemars, serde};
+#[cfg(feature = "node")]
+#[doc(inline)]
+pub use arsenal_server::{Embedded, Embedding, EmbeddingError, Program, run};
+#[doc(inline)]
+pub use macros::{OperationError, Parameters, operation};
