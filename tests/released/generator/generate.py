@@ -30,7 +30,8 @@ LOST: set[Promise] = {
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--target-dir", type=Path, default=ROOT / "target")
+    # Not the usual target folder: cargo would take the crates of a release for those of today.
+    parser.add_argument("--target-dir", type=Path, default=ROOT / "target" / "paths")
     target = parser.parse_args().target_dir.resolve()
     written = set(LOST)
     for commit in RELEASES:
