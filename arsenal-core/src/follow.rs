@@ -10,6 +10,7 @@ use crate::{
     decode::read_answer,
     dispatch::dispatch,
     error::{Failure, OperationError},
+    invoke::unencodable,
 };
 
 /// An item of a stream that an operation follows.
@@ -47,14 +48,23 @@ impl NodeContext {
         arguments: &impl Serialize,
         last_event_id: Option<String>,
     ) -> Result<FollowedStream<T>, OperationError> {
+        let arguments = serde_json::to_vec(arguments).map_err(unencodable)?;
+        self.follow_encoded(operation, &arguments, last_event_id).await
+    }
+
+    /// Follows a streaming operation with arguments as JSON.
+    pub(crate) async fn follow_encoded<T: DeserializeOwned + Send + 'static>(
+        &self,
+        operation: &str,
+        arguments: &[u8],
+        last_event_id: Option<String>,
+    ) -> Result<FollowedStream<T>, OperationError> {
         let internal = |reason: String| OperationError::internal().because(reason);
         let spec = self.registry().get(operation);
         let spec = spec.ok_or_else(|| internal(format!("no operation `{operation}`")))?;
-        let arguments =
-            serde_json::to_vec(arguments).map_err(|error| internal(error.to_string()))?;
         let mut context = self.inner(self.time_left().min(spec.timeout));
         context.invocation.last_event_id = last_event_id;
-        let answered = dispatch(spec, context, Arguments::Json(&arguments)).await?;
+        let answered = dispatch(spec, context, Arguments::Json(arguments)).await?;
         let events = answered.reply.into_events()?;
         Ok(events.map(|item| read(item?)).boxed())
     }

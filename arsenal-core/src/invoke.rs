@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use bytes::Bytes;
 use serde::{Serialize, de::DeserializeOwned};
 use tokio::time::Instant;
 
@@ -11,7 +12,8 @@ use crate::{
 };
 
 impl NodeContext {
-    /// Invokes an operation by its permanent name, with all its parameters as fields of one object.
+    /// Invokes an operation by its permanent name, with all its parameters as fields of one object. The key `call` of
+    /// `#[operation]` generates a function that does the same, with types that the compiler checks.
     ///
     /// The caller and the request id are those of this invocation. The deadline is slightly
     /// earlier, so that this invocation can still report a timeout of the inner one; it is also
@@ -26,6 +28,16 @@ impl NodeContext {
         operation: &str,
         arguments: &impl Serialize,
     ) -> Result<T, OperationError> {
+        let arguments = serde_json::to_vec(arguments).map_err(unencodable)?;
+        read_reply(operation, &self.invoke_encoded(operation, &arguments).await?)
+    }
+
+    /// Invokes an operation with arguments as JSON. Not generic, so that it is compiled once.
+    pub(crate) async fn invoke_encoded(
+        &self,
+        operation: &str,
+        arguments: &[u8],
+    ) -> Result<Bytes, OperationError> {
         let internal = |reason: String| OperationError::internal().because(reason);
         let spec = self
             .registry()
@@ -34,12 +46,8 @@ impl NodeContext {
         if spec.is_stream() {
             return Err(internal(format!("`{operation}` is a stream: it cannot be invoked")));
         }
-        let arguments =
-            serde_json::to_vec(arguments).map_err(|error| internal(error.to_string()))?;
         let context = self.inner(inner_time(self.time_left(), spec.timeout));
-        let answered = dispatch(spec, context, Arguments::Json(&arguments)).await?;
-        read_answer(&answered.reply.into_json()?)
-            .map_err(|error| internal(format!("cannot decode answer of `{operation}`: {error}")))
+        dispatch(spec, context, Arguments::Json(arguments)).await?.reply.into_json()
     }
 
     /// Returns the context for an operation that this one invokes, for the same caller.
@@ -53,6 +61,21 @@ impl NodeContext {
         context.invocation.deadline = Instant::now() + time;
         context
     }
+}
+
+/// Decodes the answer of an operation.
+pub(crate) fn read_reply<T: DeserializeOwned>(
+    operation: &str,
+    reply: &[u8],
+) -> Result<T, OperationError> {
+    read_answer(reply).map_err(|error| {
+        OperationError::internal()
+            .because(format!("cannot decode answer of `{operation}`: {error}"))
+    })
+}
+
+pub(crate) fn unencodable(error: serde_json::Error) -> OperationError {
+    OperationError::internal().because(error)
 }
 
 /// Returns the time limit for an inner operation.

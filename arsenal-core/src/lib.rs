@@ -13,6 +13,8 @@ pub mod __private;
 pub mod answer;
 pub mod arguments;
 pub mod authorize;
+#[doc(hidden)]
+pub mod blocking;
 pub mod call;
 pub mod clock;
 pub mod context;
@@ -32,6 +34,8 @@ pub mod fnv;
 pub mod follow;
 mod gather;
 pub mod headers;
+#[doc(hidden)]
+pub mod health;
 pub mod hooks;
 #[cfg(feature = "http")]
 pub mod http;
@@ -65,6 +69,7 @@ mod streams;
 pub mod target;
 pub mod telemetry;
 pub mod testing;
+mod typed_call;
 pub mod versions;
 
 #[doc(hidden)]

@@ -8,7 +8,7 @@ pub use schemars::{Schema, SchemaGenerator};
 pub use serde_json::{Error as JsonError, Value, value::RawValue};
 
 pub use crate::{
-    answer::{Gather, GatherFn, NodeAnswer, Reply},
+    answer::{FanOut, Gather, GatherFn, NodeAnswer, NodeEvent, Reply},
     arguments::Arguments,
     call::{
         Answer, Gathering, Operation, State, StateOf, States, check, error_cases, gathered,
@@ -26,6 +26,7 @@ pub use crate::{
     error::{
         CodeBuffer, ErrorCases, InvalidInput, OperationError, count_cases, join_cases, own_error,
     },
+    follow::FollowedStream,
     nearest::meant,
     operation_name::{NameBuffer, tag_of_module},
     pattern::Pattern,
@@ -35,6 +36,7 @@ pub use crate::{
         StateRequirement, Target, Version, Versions,
     },
     streaming::{streaming, streaming_at_once},
+    typed_call::{ByNode, CallArguments, GatheredAs, gathers_into},
 };
 
 /// The undecoded input of a gather function.

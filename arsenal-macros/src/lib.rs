@@ -61,6 +61,7 @@ use runtime_crate::RuntimeCrate;
 /// | `since = "1.2"`, `until = "2.0"` | the first version of the API with it, and the first without it | all versions |
 /// | `replaced_by = "item.show"` | the operation that replaces it | none |
 /// | `internal` | for requests between nodes: served, but left out of documents, lists and suggestions | documented |
+/// | `call`, `call -> TYPE` | generates a function that calls the operation from Rust; see below | no such function |
 /// | `crate = path` | the path of `arsenal` or `arsenal_core`, if it is renamed | the crate that exports the macro |
 ///
 /// # Arguments
@@ -83,6 +84,19 @@ use runtime_crate::RuntimeCrate;
 /// | `deprecated` | clients should stop sending the parameter |
 /// | `flatten` | each field of a struct that derives `Parameters` becomes a parameter |
 /// | `content_type = "image/png"` | the media type of a raw body, whose Rust type is `bytes::Bytes` |
+///
+/// # Calls from Rust
+///
+/// With `call`, the function `count` gets a sibling `call_count`, with the same visibility. It takes a
+/// `&NodeContext` and the parameters, which must implement `serde::Serialize`, and runs the operation on the nodes of
+/// its target, for the caller of that context. Its answer must implement `serde::Deserialize`:
+///
+/// | Operation | Answer of the call |
+/// |---|---|
+/// | one node | `T` |
+/// | `all_nodes` | `FanOut<BTreeMap<NodeName, T>>`; `FanOut<T>` for a `Page` |
+/// | `gather = FN` | `FanOut<T>`; `FanOut<U>` with `call -> U`, if the function returns another type |
+/// | `stream` | `FollowedStream<T>`, of `NodeEvent<T>` for all nodes; the last argument is the id of the last event |
 ///
 /// The guide `docs/writing-operations.md` of the repository contains an example of each.
 #[proc_macro_attribute]

@@ -5,6 +5,7 @@ use syn::{LitInt, LitStr, Path, Token, parse::ParseStream, parse::Parser as _};
 
 use super::{
     amounts::{self, Rate, Version},
+    call::Call,
     date::{self, Date, Deprecated},
     target::Target,
 };
@@ -33,6 +34,7 @@ const KEYS: &[&str] = &[
     "until",
     "replaced_by",
     "internal",
+    "call",
     "crate",
 ];
 
@@ -83,6 +85,7 @@ pub(super) struct Attribute {
     pub(super) until: Option<(Ident, Version)>,
     pub(super) replaced_by: Option<(Ident, LitStr)>,
     pub(super) internal: Option<Ident>,
+    pub(super) call: Option<Call>,
     pub(super) core: Option<Path>,
 }
 
@@ -142,6 +145,7 @@ impl Attribute {
                 keys::set(&mut self.replaced_by, key, (key.clone(), operation_name(input)?))
             }
             "internal" => keys::set(&mut self.internal, key, key.clone()),
+            "call" => keys::set(&mut self.call, key, Call::read(key, input)?),
             "crate" => keys::set(&mut self.core, key, keys::value(input)?),
             "alias" => {
                 self.aliases.push(PathTemplate::new(keys::value(input)?, errors));

@@ -5,6 +5,7 @@ use syn::{LitStr, Path, Signature as FnSignature, Type, spanned::Spanned as _};
 use super::{
     amounts::{Rate, Version},
     attribute::{Attribute, Method},
+    call::Call,
     date::{Date, Deprecated},
     returned::{self, Returned},
     target::{Target, is_seen_by_plan, unseen},
@@ -47,6 +48,7 @@ pub(super) struct Operation {
     pub(super) until: Option<Version>,
     pub(super) replaced_by: Option<LitStr>,
     pub(super) is_internal: bool,
+    pub(super) call: Option<Call>,
     pub(super) core: Option<Path>,
     /// The arguments of the function, in order.
     pub(super) arguments: Vec<Passed>,
@@ -105,6 +107,9 @@ pub(super) fn check(
     let function_of_gather = attribute.gather.map(|(_, path)| path);
     let gather = gather(&target, function_of_gather, &returned, &parameters, errors);
     check_idempotent(attribute.idempotent.as_ref(), attribute.method, &gather, errors);
+    if let Some(call) = &attribute.call {
+        call.check(&gather, &parameters, errors);
+    }
     let method = attribute.method?;
     let is_get = method == Method::Get;
     let partition_default = if !is_get && target.is_all_nodes() { "Majority" } else { "Any" };
@@ -138,6 +143,7 @@ pub(super) fn check(
         until: attribute.until.map(|(_, version)| version),
         replaced_by: attribute.replaced_by.map(|(_, name)| name),
         is_internal: attribute.internal.is_some(),
+        call: attribute.call,
         core: attribute.core,
         target,
         arguments,

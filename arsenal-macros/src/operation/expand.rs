@@ -18,7 +18,7 @@ use crate::{
 
 /// Generates everything that follows the user's function.
 pub(super) fn expand(operation: &Operation) -> TokenStream {
-    let core = operation.core.as_ref().map_or_else(|| quote!(::arsenal_core), |core| quote!(#core));
+    let core = core(operation);
     let routes = routes(operation);
     let markers = operation.parameters.iter().map(marker_items);
     let table = table(&operation.parameters);
@@ -45,6 +45,11 @@ pub(super) fn expand(operation: &Operation) -> TokenStream {
             __arsenal::inventory::submit! { __arsenal::Registration(&__SPEC) }
         };
     }
+}
+
+/// Returns the path of `arsenal_core`.
+pub(super) fn core(operation: &Operation) -> TokenStream {
+    operation.core.as_ref().map_or_else(|| quote!(::arsenal_core), |core| quote!(#core))
 }
 
 /// Generates the marker type of the operation.
@@ -149,7 +154,7 @@ fn rehearse(operation: &Operation) -> (TokenStream, TokenStream) {
 }
 
 /// Generates `const __TAG` and `const __NAME`.
-fn name(operation: &Operation) -> TokenStream {
+pub(super) fn name(operation: &Operation) -> TokenStream {
     let function = syn::ext::IdentExt::unraw(&operation.function).to_string();
     if let Some(name) = &operation.name {
         let tag = name.value().split('.').next().unwrap_or_default().to_owned();

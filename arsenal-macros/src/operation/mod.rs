@@ -2,6 +2,7 @@
 
 mod amounts;
 mod attribute;
+mod call;
 mod check;
 mod date;
 mod expand;
@@ -42,5 +43,6 @@ fn generate(attribute: TokenStream, function: &mut ItemFn) -> Result<TokenStream
     let operation = check::check(attribute, signature, &function.sig, &mut errors);
     errors.finish()?;
     let operation = operation.expect("an operation without mistakes is complete");
-    Ok(expand::expand(&operation))
+    let (constant, call) = (expand::expand(&operation), call::expand(&operation, &function.vis));
+    Ok(quote!(#constant #call))
 }

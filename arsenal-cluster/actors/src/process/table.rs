@@ -10,15 +10,14 @@ use std::{
 };
 
 use arsenal_core::{
-    clock::WallClock, locks::IgnorePoison as _, name::NodeName, process::ProcessCounts,
+    blocking::Blocking, clock::WallClock, locks::IgnorePoison as _, name::NodeName,
+    process::ProcessCounts,
 };
 use ractor::{ActorCell, ActorId, registry};
-use tokio::sync::Semaphore;
 
 use super::{
     HealthTotals, NameTaken, Names, ProcessId, ProcessName, ProcessThresholds, SimulatedActors,
     backlogs::Backlogs,
-    blocking::BLOCKING_MAX,
     busy::Busy,
     child_specs::{ChildSpec, ChildSpecs},
     cluster_names::{ClusterNames, FurtherNames},
@@ -69,7 +68,7 @@ pub struct ProcessTable {
     /// Cached trees of many processes.
     pub(super) forests: Forests,
     /// Permits for long jobs, each of which runs on its own thread.
-    pub(super) run_blocking: Arc<Semaphore>,
+    pub(super) blocking: Blocking,
 }
 
 /// The processes that were started through Arsenal, by local number.
@@ -147,7 +146,7 @@ impl ProcessTable {
             start_order: Mutex::default(),
             kept: Kept::default(),
             forests: Forests::default(),
-            run_blocking: Arc::new(Semaphore::new(BLOCKING_MAX)),
+            blocking: Blocking::new(is_shared),
         }
     }
 

@@ -17,9 +17,8 @@ use super::{HealthStatus, ProcessId, ProcessTable};
 /// Maximum number of groups of each kind that a node reports, the worst first.
 const GROUPS_MAX: usize = 50;
 
-/// Maximum number of processes that are listed of each group.
 #[doc(hidden)]
-pub const PROCESSES_NAMED_MAX: usize = 10;
+pub use arsenal_core::health::PROCESSES_NAMED_MAX;
 
 /// The unhealthy and the failed processes of one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
