@@ -3,12 +3,13 @@
 //! [`node::Node`] owns everything that one member of a cluster needs. Operations reach it through
 //! [`node::RuntimeExt`].
 //!
-//! This crate contains the node, its sandboxes and its simulations. The layers below them are separate
-//! crates, which are re-exported here: `arsenal-actors` (counters, messages, traces, blueprints, the table
-//! of processes), `arsenal-network` (frames, calls and streams) and `arsenal-membership` (members, gossip,
-//! discovery, partitions). Only these crates may use the items that are hidden from their documentation.
+//! This crate puts a node together with its tools, and re-exports the API of the crates that contain them. Only those
+//! crates may use the items that are hidden from their documentation.
 
 extern crate self as arsenal_cluster;
+
+#[macro_use]
+mod forward;
 
 #[doc(hidden)]
 #[path = "private.rs"]
@@ -20,20 +21,16 @@ pub mod faults;
 pub mod findings;
 pub mod handle;
 pub mod health;
-mod memory;
 pub mod message;
 pub mod node;
 pub mod prelude;
 pub mod process;
-mod resources;
-#[cfg(test)]
-mod samples;
+#[cfg(feature = "sandboxes")]
 pub mod sandbox;
+#[cfg(feature = "simulation")]
 pub mod simulation;
+#[cfg(feature = "supervisor")]
 pub mod supervisor;
-#[cfg(test)]
-#[path = "../actors/src/test_log.rs"]
-mod test_log;
 pub mod voters;
 
 pub use arsenal_actors::{blueprint, blueprint_catalogue, child_start, instrument, trace};

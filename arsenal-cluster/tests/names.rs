@@ -48,6 +48,8 @@ mod checks {
     }
 
     fn verdict(cluster: &SimulatedCluster, slot: usize) -> Verdict {
+        // Outside the runtime of the node, its verdict would expire by the real clock.
+        let _entered = cluster.world().runtime(slot).unwrap().enter();
         cluster.world().node(slot).unwrap().runtime().view().quorum.verdict
     }
 
@@ -57,6 +59,7 @@ mod checks {
 
     /// Returns the generation of `b` as a node sees it.
     fn generation_of_b(cluster: &SimulatedCluster, slot: usize) -> u64 {
+        let _entered = cluster.world().runtime(slot).unwrap().enter();
         let view = cluster.world().node(slot).unwrap().runtime().view();
         view.members.iter().find(|member| member.name.as_str() == "b").unwrap().generation
     }

@@ -1,4 +1,6 @@
 //! Operations that run on the node which owns their argument: looks up the owner, then runs there.
+//!
+//! The owner is looked up after the arguments are checked, within the deadline, and also in a dry run.
 
 #[cfg(test)]
 #[path = "ownership_tests.rs"]

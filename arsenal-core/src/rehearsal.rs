@@ -1,5 +1,7 @@
 //! Dry runs of operations that determine their nodes themselves: those that invoke others on nodes
 //! that they choose.
+//!
+//! The dry run of any other operation ends on the node that received the request.
 
 use std::{future::poll_fn, pin::pin};
 

@@ -1,4 +1,6 @@
 //! Chooses the nodes that an invocation addresses. Pure.
+//!
+//! The optional parameter of `all_nodes(ARG)` narrows a fan-out to one node.
 
 use crate::{
     error::{Code, Failure, OperationError, call_error_code},

@@ -128,13 +128,14 @@
 //! | none | operations, their tests, and an axum router with documentation and metrics; no ractor |
 //! | `cluster` | `node` and the three tools below it |
 //! | `node` | `run`, `Program` and `Embedding`, with command line, dashboard, MCP and TLS; the modules `actors`, `dashboard`, `findings` and `network` |
-//! | `supervisor` | `node`, and the module `supervisor` |
-//! | `sandboxes` | `supervisor`, and the module `sandboxes` |
-//! | `simulation` | `node`, and the module `simulation` |
+//! | `supervisor` | `node`, and children that run on any node; the module `supervisor` |
+//! | `sandboxes` | `supervisor`, and sandboxes; the module `sandboxes` |
+//! | `simulation` | `node`, and simulated clusters; the module `simulation` |
 //! | `otel` | with `node`: traces and metrics for a collector of OpenTelemetry |
 //! | `actors`, `cli`, `mcp`, `tls` | nothing by themselves; `node` includes them |
 //!
-//! A node runs all three tools, whichever of their modules are switched on.
+//! A node has the operations and the findings of the tools that are switched on. Give all nodes of a cluster
+//! the same ones.
 //!
 //! The manual is in the folder `docs/` of the repository.
 
@@ -152,6 +153,9 @@ pub mod findings;
 pub mod hooks;
 pub mod http;
 mod macros;
+#[cfg(any(test, doctest))]
+#[cfg(feature = "cluster")]
+mod manual;
 #[cfg(feature = "node")]
 pub mod network;
 pub mod node;

@@ -1,16 +1,25 @@
 //! The operations that Arsenal ships. Each has its own file, in folders that follow the paths.
 
+#[cfg(feature = "cluster")]
 pub mod blueprints;
 pub mod caller;
 pub mod cluster;
+#[cfg(feature = "cluster")]
 pub mod groups;
 pub mod health;
+#[cfg(feature = "cluster")]
 pub mod horde;
 pub mod operations;
+#[cfg(feature = "cluster")]
 pub mod processes;
+#[cfg(feature = "cluster")]
 pub mod registry;
+#[cfg(feature = "simulation")]
 pub mod simulation;
+#[cfg(feature = "cluster")]
 pub mod supervisor;
+#[cfg(feature = "cluster")]
 pub mod supervisors;
 pub mod tools;
+#[cfg(feature = "cluster")]
 pub mod traces;

@@ -17,11 +17,13 @@ mod lifeline;
 #[cfg(test)]
 mod limits_tests;
 mod logs;
-#[cfg(any(test, doctest))]
-mod manual;
 mod mcp;
 mod metrics;
 mod middleware;
+#[cfg(feature = "simulation")]
+mod mode;
+#[cfg(not(feature = "simulation"))]
+#[path = "mode/absent.rs"]
 mod mode;
 mod notices;
 mod notify;
@@ -38,6 +40,7 @@ mod program;
 mod reload;
 mod routes;
 mod run;
+#[cfg(feature = "sandboxes")]
 mod sandboxes;
 mod service_manager;
 mod sessions;

@@ -59,7 +59,6 @@ use crate::{
     program::Equipment,
     reload::{Files, Reloading, Reread},
     routes::{readiness, readiness_of, routes},
-    sandboxes::{self, Launcher},
     service_manager,
     sessions::{self, Sessions},
     shutdown::{Reload, Shutdown},
@@ -275,8 +274,11 @@ pub(crate) async fn start(
             tell_chosen_voters(chosen, &data_dir);
         }
     }
-    let builder = equipment(NodeBuilder::new(registry.clone()))
-        .simulated_nodes(Arc::new(move || equipment(NodeBuilder::new(registry.clone()))))
+    let builder = equipment(NodeBuilder::new(registry.clone()));
+    #[cfg(feature = "simulation")]
+    let builder =
+        builder.simulated_nodes(Arc::new(move || equipment(NodeBuilder::new(registry.clone()))));
+    let builder = builder
         .http_address(http)
         .join(config.join.iter().copied())
         .voters(config.voters.iter().cloned())
@@ -286,8 +288,7 @@ pub(crate) async fn start(
         .without_blueprints(if config.allows_faults { &[] } else { &dev::TROUBLESOME });
     let mut builder = discovery::equip(config.equip(builder), config, &credentials)?;
     if is_program {
-        let launcher = Launcher::new(config, &data_dir).context("cannot prepare sandboxes")?;
-        builder = sandboxes::equip(builder).sandbox_launcher(Arc::new(launcher));
+        builder = with_launcher(builder, config, &data_dir)?;
     }
     if let Some(notifier) = notifier(&config.alerts)? {
         builder = builder.component(|_| notifier);
@@ -337,7 +338,38 @@ fn notifier(config: &AlertConfig) -> Result<Option<Notifier>, StartError> {
     })))
 }
 
+/// Lets the node start operating system processes for sandboxes.
+#[cfg(feature = "sandboxes")]
+fn with_launcher(
+    builder: NodeBuilder,
+    config: &ServeConfig,
+    data_dir: &DataDir,
+) -> anyhow::Result<NodeBuilder> {
+    let launcher =
+        crate::sandboxes::Launcher::new(config, data_dir).context("cannot prepare sandboxes")?;
+    Ok(crate::sandboxes::equip(builder).sandbox_launcher(Arc::new(launcher)))
+}
+
+#[cfg(not(feature = "sandboxes"))]
+fn with_launcher(
+    builder: NodeBuilder,
+    config: &ServeConfig,
+    _: &DataDir,
+) -> anyhow::Result<NodeBuilder> {
+    anyhow::ensure!(
+        config.sandbox_programs.is_empty() && std::env::var_os("ARSENAL_SANDBOX").is_none(),
+        "a program needs the feature `sandboxes` to use --sandbox-program, or to be one"
+    );
+    Ok(builder)
+}
+
+#[cfg(not(feature = "simulation"))]
+async fn simulate(_: &NodeRuntime, _: usize) -> anyhow::Result<()> {
+    anyhow::bail!("--simulate needs the feature `simulation`")
+}
+
 /// Creates a simulated cluster and addresses requests to it. The real cluster is not affected.
+#[cfg(feature = "simulation")]
 async fn simulate(runtime: &NodeRuntime, count: usize) -> anyhow::Result<()> {
     let simulations = runtime.simulations();
     let made = simulations.make(count, None, runtime.clock().time());

@@ -3,6 +3,9 @@
 //! Versions alone do not show which list replaced which: both sides of a network partition may
 //! choose voters, and clusters that never met have both counted versions. So a chosen list names
 //! the lists that it replaced.
+//!
+//! A node accepts a list that descends from its own, or that has the same voters. Any other list is evidence of a split
+//! brain, whatever the versions, until an operator chooses the voters: only a person knows which side was right.
 
 use std::collections::BTreeSet;
 

@@ -3,6 +3,9 @@
 //!
 //! The verdict counts the *expected* voters, never the live ones, so two sides cannot both have a
 //! majority.
+//!
+//! A starting node is `forming` until all voters are connected, or a majority has been stable for a while. A voter that
+//! announced its departure does not count as missing until it should be back, so changes continue.
 
 use std::{collections::BTreeSet, time::Duration};
 

@@ -1,93 +1,68 @@
-//! The current problems of the cluster, the time since when they exist, and advice. Pure, except
-//! for collecting the facts.
+//! The current problems of the cluster, the time since when they exist, and advice.
 //!
-//! Each node reports the problems of its own processes and sandboxes ([`NodeShare`]). The node that
-//! receives the request adds what it knows about the members ([`ClusterFacts`]). Detectors turn
-//! these facts into findings. A new detector is a file with a function from facts to findings, and
-//! a line in [`DETECTORS`].
+//! Each node reports its own problems ([`NodeShare`]). The node that receives the request adds what it knows about the
+//! members ([`ClusterFacts`]). Detectors turn these facts into findings. A program adds its own:
+//!
+//! ```
+//! use arsenal_cluster::findings::{Problem, detector};
+//! use arsenal_core::context::NodeContext;
+//!
+//! /// Orders that nobody has packed for an hour.
+//! #[detector]
+//! async fn late_orders(_context: NodeContext) -> Vec<Problem> {
+//!     let late = 12;
+//!     if late == 0 {
+//!         return Vec::new();
+//!     }
+//!     vec![
+//!         Problem::warning("packing", format!("{late} orders are late"))
+//!             .number("orders", late)
+//!             .meaning("Customers wait.")
+//!             .advice("See if the packing robot works."),
+//!     ]
+//! }
+//! ```
 
-mod authority;
-mod children;
-mod copies;
-mod deadlock;
-mod detector;
-mod disks;
-mod facts;
-mod failures;
-mod links;
-mod mailboxes;
-mod measured;
-mod model;
-mod names;
-mod next;
-mod nodes;
-mod own;
-mod pauses;
-mod peers;
-mod processes;
-mod purpose;
-mod readable;
-mod records;
-mod sandboxes;
-mod share;
-mod sides;
-mod stuck;
+mod evidence;
 #[cfg(test)]
 mod tests;
-mod time;
-mod tools;
-mod trees;
-mod verdict;
-mod voters;
-mod wording;
 
+use arsenal_core::{context::NodeContext, error::OperationError};
+#[doc(inline)]
+pub use arsenal_node::findings::{
+    ClusterHealth, FINDINGS_MAX, Finding, FindingCode, FindingLevel, Findings, HealthReason,
+    HealthVerdict, LookedAt, NextOperation, Problem, detector,
+};
 #[doc(hidden)]
-pub use detector::{Detected, Detecting, DetectorRegistration, detecting};
-pub use detector::{Problem, detector};
-pub use facts::ClusterFacts;
-pub use model::{Finding, FindingCode, FindingLevel, Findings, LookedAt, NextOperation};
-pub(crate) use readable::readable;
-pub use share::{LostShare, NodeShare, StoppedShare, share};
-pub use verdict::{ClusterHealth, HealthReason, HealthVerdict};
+pub use arsenal_node::findings::{Detected, Detecting, DetectorRegistration, detecting};
+use arsenal_node::findings::{Detector, Evidence, Inspection, detect};
+#[cfg(feature = "sandboxes")]
+#[doc(inline)]
+pub use arsenal_sandbox::findings::{LostShare, StoppedShare};
 
-/// The function that detects one kind of problem.
-type Detector = fn(&ClusterFacts) -> Vec<Finding>;
-
-/// All detectors; the order does not matter.
-const DETECTORS: [Detector; 21] = [
-    authority::detect,
-    voters::detect,
-    copies::detect,
-    records::detect,
-    sides::detect,
-    nodes::detect,
-    links::detect,
-    stuck::detect,
-    mailboxes::detect,
-    pauses::detect,
-    failures::detect,
-    sandboxes::detect,
-    tools::detect,
-    children::detect,
-    deadlock::detect,
-    disks::detect,
-    measured::detect,
-    names::detect,
-    peers::detect,
-    trees::detect,
-    own::detect,
-];
-
-/// Maximum number of findings in a response. The worst come first.
-pub const FINDINGS_MAX: usize = 200;
+pub use self::evidence::{ClusterFacts, NodeShare};
 
 /// Returns all findings, the critical ones first. Among findings of the same level, nodes come
 /// before processes, and current problems before past failures.
 pub fn findings(facts: &ClusterFacts) -> Vec<Finding> {
-    let mut found: Vec<Finding> = DETECTORS.iter().flat_map(|detect| detect(facts)).collect();
-    found.sort_by(|one, other| {
-        let rank = |finding: &Finding| (finding.level, finding.code);
-        rank(one).cmp(&rank(other)).then_with(|| one.id.cmp(&other.id))
-    });
-    found
+    let detectors: [Detector; _] = [
+        arsenal_runtime::findings::detect,
+        #[cfg(feature = "supervisor")]
+        arsenal_supervisor::findings::detect,
+        #[cfg(feature = "sandboxes")]
+        arsenal_sandbox::findings::detect,
+    ];
+    let mut evidence = Evidence::default();
+    evidence.add(facts);
+    evidence.set("at", &facts.partitions.updated_at);
+    detect(&evidence, detectors).expect("the facts have the members of all tools").findings
+}
+
+/// Collects the problems of this node.
+///
+/// # Errors
+///
+/// `internal` if the node is about to end.
+pub async fn share(context: &NodeContext) -> Result<NodeShare, OperationError> {
+    Inspection::of(context)?.report_at(context, None).await?.read()
 }

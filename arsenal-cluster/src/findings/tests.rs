@@ -3,7 +3,10 @@
 use arsenal_core::membership::{NodeStatus, Verdict};
 
 use super::*;
-use crate::faults::{Fault, FaultKind};
+use crate::{
+    faults::{Fault, FaultKind},
+    partitions::Reachability,
+};
 
 fn troubled() -> ClusterFacts {
     serde_json::from_str(include_str!("samples.json")).unwrap()
@@ -12,7 +15,11 @@ fn troubled() -> ClusterFacts {
 fn calm() -> ClusterFacts {
     let mut facts = troubled();
     facts.nodes.retain(|node| matches!(node.status, NodeStatus::Up | NodeStatus::Left));
-    facts.partitions.pairs.retain(|pair| links::cut_since(pair).is_none());
+    facts.partitions.pairs.retain(|pair| {
+        [&pair.one_sees_other, &pair.other_sees_one]
+            .iter()
+            .all(|look| look.sight != Reachability::Cut)
+    });
     facts.shares.clear();
     facts.partitions.quorum.verdict = Verdict::Whole;
     facts

@@ -1,66 +1,72 @@
 //! The configuration of a node before it starts.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    fmt,
-    net::SocketAddr,
-    path::PathBuf,
-    sync::Arc,
-    time::SystemTime,
-};
+use std::{fmt, net::SocketAddr, path::PathBuf, sync::Arc, time::SystemTime};
 
+#[cfg(feature = "sandboxes")]
+use arsenal_core::process::SandboxId;
 use arsenal_core::{
     clock::WallClock, context::Services, hooks::Hooks, membership::Mode, name::NodeName,
     registry::Registry, spec::Version, telemetry::MetricsSource,
 };
-
 use arsenal_directory::agreement::Storage;
 use arsenal_network::uptime::Uptime;
+use arsenal_node::component::Component as AnyComponent;
+use arsenal_runtime::start::{AddTool, Config};
+#[cfg(feature = "sandboxes")]
+use arsenal_sandbox::SandboxLauncher;
+#[cfg(feature = "simulation")]
+use arsenal_simulation::live::MakeBuilder;
+#[cfg(feature = "supervisor")]
+use arsenal_supervisor::Strategies;
 use tokio::runtime::Handle;
 
-use super::NodeRuntime;
+use super::{
+    Node, NodeRuntime, StartError,
+    component::{Adapter, Component},
+};
+#[cfg(feature = "supervisor")]
+use crate::supervisor::Place;
 use crate::{
-    component::{AnyComponent, Component},
     discovery::Strategy,
     membership::{VoterStore, Zone},
-    network::ClusterName,
-    sandbox::{SandboxId, SandboxLauncher},
-    simulation::live::MakeBuilder,
-    supervisor::{Place, Strategies},
+    network::{ClusterName, Network},
 };
 
 /// The configuration of a node. [`Self::start`] starts it.
 pub struct NodeBuilder {
-    pub(super) registry: Registry,
-    pub(super) http_address: Option<SocketAddr>,
-    pub(super) join: Vec<SocketAddr>,
-    pub(super) strategies: Vec<Box<dyn Strategy>>,
-    /// Strategies that look for the nodes known before this start.
-    pub(super) former: Vec<Box<dyn Strategy>>,
-    pub(super) voters: BTreeSet<NodeName>,
-    pub(super) voter_store: VoterStore,
-    pub(super) is_observer: bool,
-    pub(super) zone: Option<Zone>,
-    pub(super) cluster_name: Option<ClusterName>,
-    pub(super) allows_faults: bool,
-    /// Creates the clock of a simulated node.
-    pub(super) simulated_clock: fn(SystemTime) -> WallClock,
-    pub(super) mode: Mode,
-    pub(super) uptime: Option<Uptime>,
-    pub(super) states: Vec<StateFactory>,
-    pub(super) hooks: Hooks,
-    pub(super) simulated_nodes: Option<MakeBuilder>,
-    pub(super) cluster_runtime: Option<Handle>,
-    pub(super) metrics: Vec<Arc<dyn MetricsSource>>,
-    pub(super) without_blueprints: &'static [&'static str],
-    pub(super) components: Vec<ComponentFactory>,
-    pub(super) storage: Storage,
-    pub(super) data_folder: Option<PathBuf>,
-    pub(super) labels: BTreeMap<String, String>,
-    pub(super) strategies_of_children: Strategies,
-    pub(super) actors_max: Option<usize>,
-    pub(super) sandbox: Option<SandboxId>,
-    pub(super) sandbox_launcher: Option<Arc<dyn SandboxLauncher>>,
+    config: Config,
+    tools: ToolSettings,
+    states: Vec<StateFactory>,
+    components: Vec<ComponentFactory>,
+}
+
+/// The settings of the tools.
+#[derive(Default)]
+struct ToolSettings {
+    #[cfg(feature = "supervisor")]
+    placement: Strategies,
+    #[cfg(feature = "sandboxes")]
+    sandbox_launcher: Option<Arc<dyn SandboxLauncher>>,
+    #[cfg(feature = "simulation")]
+    simulated_nodes: Option<MakeBuilder<NodeBuilder>>,
+}
+
+impl ToolSettings {
+    /// Returns the tools of a node: each is one entry here.
+    #[cfg_attr(
+        not(any(feature = "supervisor", feature = "simulation")),
+        expect(clippy::unused_self, reason = "only tools have settings")
+    )]
+    fn into_tools(self) -> Vec<AddTool> {
+        vec![
+            #[cfg(feature = "supervisor")]
+            Box::new(|node| arsenal_supervisor::install(node, self.placement)),
+            #[cfg(feature = "sandboxes")]
+            Box::new(|node| arsenal_sandbox::install(node, self.sandbox_launcher)),
+            #[cfg(feature = "simulation")]
+            Box::new(|node| arsenal_simulation::install(node, self.simulated_nodes)),
+        ]
+    }
 }
 
 /// Adds a value for the operations of a node.
@@ -73,42 +79,24 @@ type ComponentFactory =
 impl NodeBuilder {
     /// Creates the configuration of a node that serves these operations.
     pub fn new(registry: Registry) -> Self {
-        Self {
-            registry,
-            http_address: None,
-            join: Vec::new(),
-            strategies: Vec::new(),
-            former: Vec::new(),
-            voters: BTreeSet::new(),
-            voter_store: VoterStore::default(),
-            is_observer: false,
-            zone: None,
-            cluster_name: None,
-            allows_faults: false,
-            simulated_clock: WallClock::set,
-            mode: Mode::Cluster,
-            uptime: None,
-            states: Vec::new(),
-            hooks: Hooks::new(),
-            simulated_nodes: None,
-            cluster_runtime: None,
-            metrics: Vec::new(),
-            without_blueprints: &[],
-            components: Vec::new(),
-            storage: Storage::default(),
-            data_folder: None,
-            labels: BTreeMap::new(),
-            strategies_of_children: Strategies::default(),
-            actors_max: None,
-            sandbox: None,
-            sandbox_launcher: None,
-        }
+        let (tools, states, components) = Default::default();
+        let config = Config::new(registry);
+        Self { config, tools, states, components }
+    }
+
+    /// Starts the node on a network, in the current tokio runtime. `now` sets its wall clock.
+    pub async fn start(
+        self,
+        network: Arc<dyn Network>,
+        now: SystemTime,
+    ) -> Result<Node, StartError> {
+        Config::from(self).start(network, now).await.map(Node::from)
     }
 
     /// Sets the name and the version of the program, which the documents of its operations show.
     #[must_use]
     pub fn called(mut self, name: &'static str, version: &'static str) -> Self {
-        self.registry = self.registry.of_program(name, version);
+        self.config.registry = self.config.registry.of_program(name, version);
         self
     }
 
@@ -116,28 +104,28 @@ impl NodeBuilder {
     /// the newest version that an operation names in `since`.
     #[must_use]
     pub fn api_version(mut self, version: Version) -> Self {
-        self.registry = self.registry.with_api_version(version);
+        self.config.registry = self.config.registry.with_api_version(version);
         self
     }
 
     /// Lets a test set the clock of a simulated node while it runs, with [`WallClock::compare`].
     #[must_use]
     pub fn adjustable_clock(mut self) -> Self {
-        self.simulated_clock = WallClock::adjustable;
+        self.config.simulated_clock = WallClock::adjustable;
         self
     }
 
     /// Sets the address at which the node serves HTTP. The node publishes it to the other nodes.
     #[must_use]
     pub fn http_address(mut self, address: SocketAddr) -> Self {
-        self.http_address = Some(address);
+        self.config.http_address = Some(address);
         self
     }
 
     /// Adds addresses of nodes to connect to.
     #[must_use]
     pub fn join(mut self, addresses: impl IntoIterator<Item = SocketAddr>) -> Self {
-        self.join.extend(addresses);
+        self.config.join.extend(addresses);
         self
     }
 
@@ -145,7 +133,7 @@ impl NodeBuilder {
     /// [`join`](Self::join).
     #[must_use]
     pub fn discover(mut self, strategy: impl Strategy) -> Self {
-        self.strategies.push(Box::new(strategy));
+        self.config.strategies.push(Box::new(strategy));
         self
     }
 
@@ -153,7 +141,7 @@ impl NodeBuilder {
     /// node does not wait for them: a node that is its own only voter decides without them.
     #[must_use]
     pub fn find_again(mut self, strategy: impl Strategy) -> Self {
-        self.former.push(Box::new(strategy));
+        self.config.former.push(Box::new(strategy));
         self
     }
 
@@ -161,7 +149,7 @@ impl NodeBuilder {
     /// [`VoterConfig`](crate::membership::VoterConfig).
     #[must_use]
     pub fn voters(mut self, voters: impl IntoIterator<Item = NodeName>) -> Self {
-        self.voters.extend(voters);
+        self.config.voters.extend(voters);
         self
     }
 
@@ -169,7 +157,7 @@ impl NodeBuilder {
     /// when the node ends.
     #[must_use]
     pub fn voter_store(mut self, store: VoterStore) -> Self {
-        self.voter_store = store;
+        self.config.voter_store = store;
         self
     }
 
@@ -177,7 +165,7 @@ impl NodeBuilder {
     /// desired state. Without it, the node keeps them in memory, and they are lost if all voters end.
     #[must_use]
     pub fn storage(mut self, storage: Storage) -> Self {
-        self.storage = storage;
+        self.config.storage = storage;
         self
     }
 
@@ -185,14 +173,14 @@ impl NodeBuilder {
     /// its disk is watched. Without a folder, they are kept in memory.
     #[must_use]
     pub fn data_folder(mut self, folder: impl Into<PathBuf>) -> Self {
-        self.data_folder = Some(folder.into());
+        self.config.data_folder = Some(folder.into());
         self
     }
 
     /// Makes the node an observer, which follows the decisions of the voters and never votes.
     #[must_use]
     pub fn observer(mut self) -> Self {
-        self.is_observer = true;
+        self.config.is_observer = true;
         self
     }
 
@@ -201,28 +189,29 @@ impl NodeBuilder {
     /// here.
     #[must_use]
     pub fn cluster_name(mut self, name: ClusterName) -> Self {
-        self.cluster_name = Some(name);
+        self.config.cluster_name = Some(name);
         self
     }
 
     /// Sets the zone that the node runs in. The node publishes it to the other nodes.
     #[must_use]
     pub fn zone(mut self, zone: Zone) -> Self {
-        self.zone = Some(zone);
+        self.config.zone = Some(zone);
         self
     }
 
     /// Adds a label to the node, by which children of the supervisor can be placed.
     #[must_use]
     pub fn label(mut self, key: impl Into<String>, value: impl Into<String>) -> Self {
-        self.labels.insert(key.into(), value.into());
+        self.config.labels.insert(key.into(), value.into());
         self
     }
 
     /// Adds a rule that chooses the nodes of children. All nodes need the same rules.
+    #[cfg(feature = "supervisor")]
     #[must_use]
     pub fn placement(mut self, name: &str, rule: impl Place) -> Self {
-        self.strategies_of_children.add(name, rule);
+        self.tools.placement.add(name, rule);
         self
     }
 
@@ -231,22 +220,24 @@ impl NodeBuilder {
     /// use. Actors that the program spawns by itself do not count, and are never refused.
     #[must_use]
     pub fn max_actors(mut self, most: usize) -> Self {
-        self.actors_max = Some(most);
+        self.config.actors_max = Some(most);
         self
     }
 
     /// Makes the node one that another node starts for a sandbox alone. It gets no other processes.
+    #[cfg(feature = "sandboxes")]
     #[must_use]
     pub fn for_sandbox(mut self, sandbox: SandboxId) -> Self {
-        self.sandbox = Some(sandbox);
+        self.config.sandbox = Some(sandbox);
         self
     }
 
     /// Sets the way to start operating system processes for sandboxes with `isolation` = `process`. Without it, the
     /// node has none.
+    #[cfg(feature = "sandboxes")]
     #[must_use]
     pub fn sandbox_launcher(mut self, launcher: Arc<dyn SandboxLauncher>) -> Self {
-        self.sandbox_launcher = Some(launcher);
+        self.tools.sandbox_launcher = Some(launcher);
         self
     }
 
@@ -254,7 +245,7 @@ impl NodeBuilder {
     /// simulated node always allows this.
     #[must_use]
     pub fn allow_faults(mut self) -> Self {
-        self.allows_faults = true;
+        self.config.allows_faults = true;
         self
     }
 
@@ -262,7 +253,7 @@ impl NodeBuilder {
     /// those below its root, and it does not measure the machine.
     #[must_use]
     pub fn simulated(mut self) -> Self {
-        self.mode = Mode::Simulated;
+        self.config.mode = Mode::Simulated;
         self
     }
 
@@ -270,15 +261,16 @@ impl NodeBuilder {
     /// clock of the machine, or the virtual clock for a simulated node.
     #[must_use]
     pub fn uptime(mut self, uptime: Uptime) -> Self {
-        self.uptime = Some(uptime);
+        self.config.uptime = Some(uptime);
         self
     }
 
     /// Sets the function that configures simulated nodes beside this one. Without it, there can be
     /// none.
+    #[cfg(feature = "simulation")]
     #[must_use]
-    pub fn simulated_nodes(mut self, make: MakeBuilder) -> Self {
-        self.simulated_nodes = Some(make);
+    pub fn simulated_nodes(mut self, make: MakeBuilder<Self>) -> Self {
+        self.tools.simulated_nodes = Some(make);
         self
     }
 
@@ -287,21 +279,21 @@ impl NodeBuilder {
     /// must be opened on this runtime, too.
     #[must_use]
     pub fn cluster_runtime(mut self, runtime: Handle) -> Self {
-        self.cluster_runtime = Some(runtime);
+        self.config.cluster_runtime = Some(runtime);
         self
     }
 
     /// Adds a source of metrics for `/metrics`.
     #[must_use]
     pub fn metrics(mut self, source: Arc<dyn MetricsSource>) -> Self {
-        self.metrics.push(source);
+        self.config.metrics.push(source);
         self
     }
 
     /// Removes built-in blueprints of Arsenal, so that they cannot be started on this node.
     #[must_use]
     pub fn without_blueprints(mut self, names: &'static [&'static str]) -> Self {
-        self.without_blueprints = names;
+        self.config.without_blueprints = names;
         self
     }
 
@@ -326,7 +318,7 @@ impl NodeBuilder {
     ) -> Self {
         self.components.push(Box::new(move |runtime, services| {
             let component = Arc::new(make(runtime));
-            (services.with(Arc::clone(&component)), component)
+            (services.with(Arc::clone(&component)), Arc::new(Adapter(component)))
         }));
         self
     }
@@ -334,13 +326,34 @@ impl NodeBuilder {
     /// Sets the hooks that run before and after operations on this node.
     #[must_use]
     pub fn hooks(mut self, hooks: Hooks) -> Self {
-        self.hooks = hooks;
+        self.config.hooks = hooks;
         self
+    }
+}
+
+#[doc(hidden)]
+impl From<NodeBuilder> for Config {
+    fn from(builder: NodeBuilder) -> Self {
+        let NodeBuilder { config, tools, states, components } = builder;
+        let program = Box::new(|services: Services| {
+            let runtime = NodeRuntime::new(&services);
+            let (mut services, mut made) = (services.with(Arc::clone(&runtime)), Vec::new());
+            for make in components {
+                let component;
+                (services, component) = make(&runtime, services);
+                made.push(component);
+            }
+            (states.into_iter().fold(services, |services, add| add(&runtime, services)), made)
+        });
+        Self { tools: tools.into_tools(), program, ..config }
     }
 }
 
 impl fmt::Debug for NodeBuilder {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.debug_struct("NodeBuilder").field("join", &self.join).finish_non_exhaustive()
+        formatter
+            .debug_struct("NodeBuilder")
+            .field("join", &self.config.join)
+            .finish_non_exhaustive()
     }
 }

@@ -17,7 +17,6 @@ use crate::{
     membership::{Electorate, VoterStore},
     node::{Node, NodeBuilder, NotElected},
     resolution::Resolution,
-    samples::{name, names},
     simulation::{Place, SimulatedCluster},
 };
 
@@ -26,6 +25,14 @@ const ADOPTION: Duration = Duration::from_secs(3);
 
 /// The contents of the nodes' data directories.
 type Disks = Arc<Mutex<BTreeMap<NodeName, Electorate>>>;
+
+fn name(text: &str) -> NodeName {
+    text.parse().unwrap()
+}
+
+fn names(text: &str) -> BTreeSet<NodeName> {
+    text.split_whitespace().map(name).collect()
+}
 
 fn store(disks: &Disks, node: &NodeName) -> VoterStore {
     let remembered = disks.lock().unwrap().get(node).cloned();
@@ -67,6 +74,8 @@ fn until(cluster: &mut SimulatedCluster, slots: &[usize], verdict: Verdict) {
 }
 
 fn verdict_of(cluster: &SimulatedCluster, slot: usize) -> Option<Verdict> {
+    // Outside the runtime of the node, its verdict would expire by the real clock.
+    let _entered = cluster.world().runtime(slot)?.enter();
     Some(cluster.world().node(slot)?.runtime().view().quorum.verdict)
 }
 
@@ -106,7 +115,8 @@ fn nodes_that_each_decided_alone_become_one_cluster_and_stay_it() {
     assert!(!cluster.run_until(PATIENCE, |cluster| {
         verdict_of(cluster, 1).is_some_and(|verdict| verdict != Verdict::Forming)
     }));
-    let seen = cluster.world().node(1).unwrap().runtime().view();
+    let runtime = cluster.world().runtime(1).unwrap().clone();
+    let seen = runtime.block_on(async { cluster.world().node(1).unwrap().runtime().view() });
     assert_eq!(seen.quorum.expected, names("a b"), "it does not decide alone again");
     cluster.start(0).unwrap();
     until(&mut cluster, &[0, 1], Verdict::Whole);

@@ -7,7 +7,7 @@ use arsenal_cluster::{
     directory::agreement::{Command, Expected, RecordKey},
     prelude::*,
     simulation::SimulatedCluster,
-    supervisor::{Backup, Restored, check_readable},
+    supervisor::{Backup, Restored},
 };
 use arsenal_core::error::Code;
 use ractor::{Actor, ActorProcessingErr, ActorRef};
@@ -208,7 +208,8 @@ fn only_an_invalid_record_can_be_deleted_as_such() {
         ("silence", "0a", "{}", false),
         ("child", "good", valid, true),
     ] {
-        assert_eq!(check_readable(kind, name, value).is_ok(), is_valid, "{name}");
+        let node = cluster.world().node(0).unwrap().runtime();
+        assert_eq!(node.check_readable(kind, name, value).is_ok(), is_valid, "{name}");
         let key = RecordKey::new(kind, name);
         let put = Command::Put { key, value: value.into(), expected: Expected::Nothing };
         let deleted = ask(&mut cluster, 0, |node| async move {

@@ -1,5 +1,7 @@
 //! Admission control: limits the concurrent runs of an operation on a node, and how often it
 //! starts.
+//!
+//! Both are checked before the arguments are decoded, so that refusing a flood is cheap.
 
 use std::sync::{Arc, Mutex};
 

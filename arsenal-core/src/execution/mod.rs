@@ -1,5 +1,8 @@
 //! Runs an operation on this node, within its limits: a panic fails only this invocation, the
 //! deadline ends it, and a repeated request with an idempotency key does not run again.
+//!
+//! If a client disconnects, its operation is cancelled, on other nodes through a `Cancel` frame. If the calling node
+//! dies, the operation ends at its deadline.
 
 mod admission;
 mod begin;

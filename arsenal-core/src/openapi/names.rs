@@ -11,11 +11,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::schemas::Definitions;
 
 /// The crates of Arsenal's own types.
-const OWN_CRATES: [&str; 8] = [
+const OWN_CRATES: [&str; 15] = [
     "arsenal_core",
     "arsenal_actors",
     "arsenal_membership",
     "arsenal_network",
+    "arsenal_directory",
+    "arsenal_health",
+    "arsenal_node",
+    "arsenal_runtime",
+    "arsenal_supervisor",
+    "arsenal_sandbox",
+    "arsenal_simulation",
     "arsenal_cluster",
     "arsenal_operations",
     "arsenal_dashboard",

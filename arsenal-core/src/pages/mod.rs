@@ -1,5 +1,8 @@
 //! One page over all nodes. Each node is asked for its share of the limit, not for `limit` rows. If
 //! some nodes cannot fill their share, the other nodes are asked for the rest by their cursors.
+//!
+//! A paged operation sees its own node only; the cursor of the client holds one cursor for each node. Sorted lists use
+//! a gather function instead: their cursor is the position after the last row.
 
 mod cursor;
 mod share;

@@ -1,4 +1,8 @@
 //! Streams from other nodes: from one of them, or from all nodes, merged into one.
+//!
+//! Streams have no time limit and no queue: an event is taken from its source when the client has room for it. An event
+//! id of a merged stream holds the last id of every node, so each node continues where it was. After a cut an event may
+//! arrive twice, but none is lost.
 
 mod closing;
 mod merge;

@@ -1,11 +1,8 @@
 //! `GET /api/v1/cluster/events`
 
-use std::sync::Arc;
-
 use arsenal_cluster::{
-    WallClock,
     activity::{EventQuery, follow_all},
-    membership::{ClusterEvent, EventFilter, EventId, EventKind, EventLog, watch_events},
+    membership::{ClusterEvent, EventFilter, EventKind},
     node::RuntimeExt as _,
 };
 use arsenal_core::{
@@ -14,6 +11,7 @@ use arsenal_core::{
     membership::MembershipView,
     prelude::*,
 };
+use arsenal_runtime::events::{Start, follow};
 use futures_util::StreamExt as _;
 
 /// Streams cluster events as this node sees them.
@@ -74,36 +72,4 @@ fn check_known(node: &NodeName, view: &MembershipView) -> Result<(), OperationEr
     let known: Vec<NodeName> = view.members.iter().map(|member| member.name.clone()).collect();
     let error = OperationError::not_found(format!("no node `{node}` in this cluster"));
     Err(error.suggest(format!("the nodes are {}", NodeName::listed(&known))))
-}
-
-/// The start of a stream.
-pub(super) struct Start<'a> {
-    /// The id of the last event that the client has received.
-    pub(super) last: Option<&'a str>,
-    /// Number of past events to send first if `last` is `None`.
-    pub(super) replay: u32,
-}
-
-/// Follows an event log of this node.
-pub(super) fn follow(
-    log: &Arc<EventLog>,
-    filter: EventFilter,
-    Start { last, replay }: Start<'_>,
-    clock: WallClock,
-) -> Result<impl Stream<Item = Result<Event<ClusterEvent>, OperationError>> + use<>, OperationError>
-{
-    let last = last.map(str::parse::<EventId>).transpose();
-    let last = last.map_err(|invalid| bad_id(&invalid))?;
-    let replay = usize::try_from(replay).unwrap_or(usize::MAX);
-    let events = watch_events(log, filter, last.as_ref(), replay, clock);
-    let (start, events) = (log.id(0), events.map_err(|unknown| bad_id(&unknown))?);
-    Ok(events.map(move |event| {
-        let id = EventId { number: event.number, ..start.clone() };
-        Ok(Event::new(id, event))
-    }))
-}
-
-fn bad_id(why: &impl ToString) -> OperationError {
-    let place = ViolationPlace::Header;
-    OperationError::invalid_input([Violation::of(place, "Last-Event-ID", why.to_string())])
 }

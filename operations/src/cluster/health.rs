@@ -1,8 +1,9 @@
 //! `GET /api/v1/cluster/health`
 
-use arsenal_cluster::findings::{ClusterHealth, Findings};
 use arsenal_core::{membership::NodeStatus, prelude::*};
-use serde_json::json;
+use arsenal_node::findings::ClusterHealth;
+
+use super::findings::list::call_findings;
 
 /// Shows the health of the cluster and of each node.
 ///
@@ -10,7 +11,7 @@ use serde_json::json;
 /// `warning` if somebody should look, and `unknown` if a node does not answer.
 #[operation(get, "/api/v1/cluster/health", tag = "cluster", timeout = "3s")]
 pub async fn health(context: NodeContext) -> Result<ClusterHealth, OperationError> {
-    let findings: Findings = context.invoke("cluster.findings", &json!({})).await?;
+    let findings = call_findings(&context, None).await?;
     let view = context.membership();
     let there = view.members.iter().filter(|member| member.status != NodeStatus::Left);
     Ok(findings.health(there.map(|member| member.name.clone())))

@@ -1,20 +1,35 @@
 //! `/api/v1/cluster/…`
 
+#[cfg(feature = "cluster")]
 pub mod activity;
+#[cfg(feature = "cluster")]
 pub mod connections;
+#[cfg(feature = "cluster")]
 pub mod distribution;
+#[cfg(feature = "cluster")]
 pub mod events;
+#[cfg(feature = "cluster")]
 pub mod failures;
+#[cfg(feature = "cluster")]
 pub mod faults;
 pub mod findings;
 pub mod health;
+#[cfg(feature = "simulation")]
 pub mod mode;
 pub mod nodes;
+#[cfg(feature = "cluster")]
 pub mod partitions;
+#[cfg(feature = "cluster")]
 pub mod processes;
+#[cfg(feature = "cluster")]
 pub mod round_trips;
+#[cfg(feature = "sandboxes")]
 pub mod sandboxes;
+#[cfg(feature = "cluster")]
 pub mod status;
+#[cfg(feature = "cluster")]
 pub mod supervision_trees;
+#[cfg(feature = "cluster")]
 pub mod topology;
+#[cfg(feature = "cluster")]
 pub mod voters;

@@ -2,20 +2,21 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_cluster::{
-    health::{
-        Aggregate, Line, NodeHistory, Range, Series, Timings, Together, Unit, read_time, rounded,
-        time_of,
-    },
-    node::RuntimeExt as _,
-};
 use arsenal_core::{
     error::{Violation, ViolationPlace},
     prelude::*,
 };
+use arsenal_node::{
+    Node,
+    health::{
+        Aggregate, Line, NodeHistory, Range, Series, Timings, Together, Unit, read_time, rounded,
+        time_of,
+    },
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
+
+use super::history_shares::call_share_history;
 
 /// The time range if a request has none, in seconds.
 const LAST: u32 = 15 * 60;
@@ -76,7 +77,7 @@ pub async fn history(
     /// Only this node.
     node: Option<NodeName>,
 ) -> Result<MeasurementHistory, OperationError> {
-    let now = second(context.runtime()?.clock().millis());
+    let now = second(Node::of(&context)?.clock().millis());
     let to = read_second("to", to.as_deref())?.unwrap_or(now).min(now);
     let from = read_second("from", from.as_deref())?.unwrap_or_else(|| to.saturating_sub(LAST));
     if from > to {
@@ -90,12 +91,9 @@ pub async fn history(
     let series =
         series.filter(|series| !series.is_empty()).unwrap_or_else(|| vec![Series::CpuPercent]);
     let range = Range::of(from, to, points, now);
-    let request = json!({
-        "node": node, "series": series, "aggregate": aggregate,
-        "from": range.from, "step": range.step, "steps": range.steps,
-    });
-    let told: FanOut<BTreeMap<NodeName, NodeHistory>> =
-        context.invoke("health.share_history", &request).await?;
+    let Range { from, step, steps } = range;
+    let told =
+        call_share_history(&context, node, series.clone(), aggregate, from, step, steps).await?;
     let each = series.iter().enumerate();
     Ok(MeasurementHistory {
         from: time_of(range.from),

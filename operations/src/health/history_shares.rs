@@ -1,10 +1,7 @@
 //! `GET /api/v1/health/history/shares`: the request that [`history`](super::history) sends to each node.
 
-use arsenal_cluster::{
-    health::{Aggregate, NodeHistory, Range, Series},
-    node::RuntimeExt as _,
-};
 use arsenal_core::prelude::*;
+use arsenal_node::health::{Aggregate, Monitor, NodeHistory, Range, Series};
 
 /// Returns the history of each node in one range.
 ///
@@ -15,7 +12,8 @@ use arsenal_core::prelude::*;
     name = "health.share_history",
     target = all_nodes(node),
     timeout = "2s",
-    internal
+    internal,
+    call
 )]
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 pub async fn share_history(
@@ -37,5 +35,5 @@ pub async fn share_history(
     steps: u32,
 ) -> Result<NodeHistory, OperationError> {
     let range = Range { from, step, steps };
-    Ok(context.runtime()?.history(&series, aggregate, &range))
+    Ok(Monitor::of(&context)?.history(&series, aggregate, &range))
 }

@@ -6,4 +6,5 @@ pub mod history_shares;
 pub mod metrics;
 pub mod silences;
 pub mod thresholds;
+#[cfg(feature = "cluster")]
 pub mod top;

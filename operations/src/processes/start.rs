@@ -1,9 +1,13 @@
 //! `POST /api/v1/processes`
 
+#[cfg(feature = "supervisor")]
 use arsenal_cluster::node::RuntimeExt as _;
-use arsenal_cluster::process::{ProcessAddress, ProcessPlan, ProcessStart, StartRequest};
+use arsenal_cluster::process::{ProcessAddress, ProcessStart, StartRequest};
 use arsenal_core::prelude::*;
-use serde::Serialize;
+
+use crate::cluster::nodes::{
+    process_plans::call_plan_process_on, processes::call_start_process_on,
+};
 
 /// Starts a process from a blueprint.
 ///
@@ -31,11 +35,12 @@ pub async fn start_process(
     /// The node that runs the process.
     node: Option<NodeName>,
 ) -> Result<ProcessStart, OperationError> {
+    #[cfg(feature = "supervisor")]
     if let Some(name) = &process.name {
         context.runtime()?.check_process_name(name)?;
     }
     let node = place(&context, node, process.supervisor.as_ref()).await?;
-    context.invoke("process.start_on", &StartOn { node: &node, process }).await
+    call_start_process_on(&context, node, process).await
 }
 
 async fn rehearse_start(
@@ -43,21 +48,13 @@ async fn rehearse_start(
     process: StartRequest,
     node: Option<NodeName>,
 ) -> Result<Vec<NodeName>, OperationError> {
+    #[cfg(feature = "supervisor")]
     if let Some(name) = &process.name {
         context.runtime()?.check_process_name(name)?;
     }
     let node = place(&context, node, process.supervisor.as_ref()).await?;
-    let request = StartOn { node: &node, process };
-    let _plan: ProcessPlan = context.invoke("process.plan_on", &request).await?;
+    call_plan_process_on(&context, node.clone(), process).await?;
     Ok(vec![node])
-}
-
-/// The input of `process.start_on` and `process.plan_on`.
-#[derive(Serialize)]
-struct StartOn<'a> {
-    node: &'a NodeName,
-    #[serde(flatten)]
-    process: StartRequest,
 }
 
 /// Selects the node that runs the process.

@@ -32,15 +32,6 @@ pub(super) struct Request {
     pub(super) change: NameChange,
 }
 
-/// The input of `registry.change`.
-#[derive(Serialize)]
-struct ChangeOn {
-    node: NodeName,
-    scope: Scope,
-    name: ProcessName,
-    change: NameChange,
-}
-
 /// Changes a name on the node that has it.
 pub(super) async fn at_holder(
     context: &NodeContext,
@@ -50,7 +41,7 @@ pub(super) async fn at_holder(
     let Some((process, _)) = names.first(&scope, &name) else {
         return Err(nobody(&name));
     };
-    context.invoke("registry.change", &ChangeOn { node: process.node, scope, name, change }).await
+    call_change_registry(context, process.node, scope, name, change).await
 }
 
 fn nobody(name: &ProcessName) -> OperationError {
@@ -66,7 +57,8 @@ fn nobody(name: &ProcessName) -> OperationError {
     tag = "registry",
     target = node(node),
     partition = any,
-    internal
+    internal,
+    call
 )]
 pub async fn change_registry(
     context: NodeContext,

@@ -1,5 +1,7 @@
 //! `GET /api/v1/horde/registry`
 
+use std::collections::BTreeMap;
+
 use arsenal_cluster::{
     directory::{
         Scope,
@@ -9,6 +11,7 @@ use arsenal_cluster::{
     process::{AnyJson, ProcessId},
 };
 use arsenal_core::prelude::*;
+use arsenal_runtime::node::children_scope;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -95,15 +98,18 @@ pub async fn list_registry(
     // The process of a child has an ordinary name. What makes it unique is the claim to the child.
     let scope = scope.unwrap_or_default();
     let has_children = scope == Scope::default();
-    let children = class.filter(|_| has_children).map(|_| runtime.own_claims()).unwrap_or_default();
+    let claims = children_scope();
+    let own_claims =
+        class.filter(|_| has_children).map(|_| names.list_own(&claims, Part::ALL, |_| true));
+    let children: BTreeMap<_, _> =
+        own_claims.into_iter().flatten().map(|claim| (claim.name, claim.class)).collect();
     let limit = usize::try_from(limit).unwrap_or(usize::MAX);
     let after = cursor.as_ref().map(Cursor::as_str);
     let is_wanted = |entry: &NameEntry| {
-        class.is_none_or(|class| {
-            children.get(&entry.name).map_or(entry.class, |claim| claim.class) == class
-        }) && value.as_ref().is_none_or(|text| {
-            entry.value.as_ref().is_some_and(|value| value.contains(text.as_str()))
-        })
+        class.is_none_or(|class| children.get(&entry.name).copied().unwrap_or(entry.class) == class)
+            && value.as_ref().is_none_or(|text| {
+                entry.value.as_ref().is_some_and(|value| value.contains(text.as_str()))
+            })
     };
     // Each node lists its own names, so that a node that does not answer is reported.
     let rows = match &name {
@@ -120,7 +126,7 @@ pub async fn list_registry(
         ),
     };
     let rows = rows.into_iter().map(|mut entry| {
-        if has_children && let Some(claim) = runtime.own_claim(&entry.name) {
+        if has_children && let Some(claim) = names.own_entry(&claims, &entry.name) {
             (entry.class, entry.stamp) = (claim.class, claim.stamp);
         }
         RegisteredName::shown(entry, runtime)

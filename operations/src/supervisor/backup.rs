@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use arsenal_cluster::{node::RuntimeExt as _, supervisor::Backup};
+use arsenal_cluster::node::RuntimeExt as _;
 use arsenal_core::prelude::*;
+use arsenal_runtime::voters::Backup;
 
 /// Maximum time for the voters to confirm that the copy of this node is current.
 const CONFIRMED_WITHIN: Duration = Duration::from_secs(10);

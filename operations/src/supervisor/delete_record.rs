@@ -1,7 +1,8 @@
 //! `DELETE /api/v1/supervisor/records`
 
-use arsenal_cluster::{node::RuntimeExt as _, supervisor::BackupRecord};
+use arsenal_cluster::node::RuntimeExt as _;
 use arsenal_core::prelude::*;
+use arsenal_runtime::voters::BackupRecord;
 
 /// Removes an invalid record of the voters, which the operation for its kind may be unable to name or to read.
 ///

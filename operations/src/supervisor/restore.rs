@@ -1,11 +1,8 @@
 //! `POST /api/v1/supervisor/restore`
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
-    process::AnyJson,
-    supervisor::{Backup, BackupRecord, Restored},
-};
+use arsenal_cluster::{node::RuntimeExt as _, process::AnyJson};
 use arsenal_core::prelude::*;
+use arsenal_runtime::voters::{Backup, BackupRecord, Restored};
 use serde_json::{json, value::to_raw_value};
 
 /// Maximum number of records in one request.

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use arsenal_cluster::{node::RuntimeExt as _, supervisor::Backup};
+use arsenal_cluster::node::RuntimeExt as _;
 use arsenal_core::prelude::*;
+use arsenal_runtime::voters::Backup;
 
 /// Returns a backup from the copy of this node, which may be out of date.
 ///

@@ -1,7 +1,7 @@
 //! `GET /api/v1/tools`
 
-use arsenal_cluster::{component::ComponentStatus, node::RuntimeExt as _};
 use arsenal_core::prelude::*;
+use arsenal_node::{Node, component::ComponentStatus};
 
 use super::of_all;
 
@@ -23,5 +23,5 @@ pub async fn list_tools(
     #[expect(unused_variables, reason = "used by the target")]
     node: Option<NodeName>,
 ) -> Result<Vec<ComponentStatus>, OperationError> {
-    Ok(context.runtime()?.components().list())
+    Ok(Node::of(&context)?.components().list())
 }

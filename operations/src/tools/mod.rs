@@ -4,8 +4,8 @@ pub mod list;
 pub mod restart;
 pub mod show;
 
-use arsenal_cluster::component::ComponentStatus;
 use arsenal_core::answer::NodeAnswer;
+use arsenal_node::component::ComponentStatus;
 
 /// Merges the components of all nodes, sorted by name and node.
 fn of_all(answers: Vec<NodeAnswer<Vec<ComponentStatus>>>) -> Vec<ComponentStatus> {

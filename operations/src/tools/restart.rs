@@ -1,7 +1,7 @@
 //! `POST /api/v1/tools/{name}/restart`
 
-use arsenal_cluster::{component::ComponentStatus, node::RuntimeExt as _};
 use arsenal_core::prelude::*;
+use arsenal_node::{Node, component::ComponentStatus};
 
 /// Restarts a component of one node, and waits until it runs again.
 ///
@@ -26,5 +26,5 @@ pub async fn restart_tool(
     #[expect(unused_variables, reason = "used by the target")]
     node: NodeName,
 ) -> Result<ComponentStatus, OperationError> {
-    context.runtime()?.components().restart(&name, context.time_left()).await
+    Node::of(&context)?.components().restart(&name, context.time_left()).await
 }

@@ -3,7 +3,8 @@
 
 use arsenal_cluster::trace::{SessionId, SessionShare};
 use arsenal_core::{error::Failure, prelude::*};
-use serde::Serialize;
+
+use super::shares::{call_end_shares, call_find_shares};
 
 /// The shares of a session, and the relevant nodes that did not respond. For a session on a single
 /// process, only the node of that process is relevant.
@@ -13,11 +14,6 @@ pub(super) struct Found {
     pub(super) failures: Vec<Failure>,
 }
 
-#[derive(Serialize)]
-struct ByIdRequest {
-    id: SessionId,
-}
-
 /// Finds a session.
 ///
 /// # Errors
@@ -25,7 +21,7 @@ struct ByIdRequest {
 /// If no node has the session, returns `not_found`, or the worst failure if some nodes did not
 /// respond.
 pub(super) async fn find(context: &NodeContext, id: SessionId) -> Result<Found, OperationError> {
-    of_nodes(context, "trace.find_shares", id).await
+    found(id, call_find_shares(context, id).await?)
 }
 
 /// Ends a session on all nodes that have it.
@@ -34,15 +30,10 @@ pub(super) async fn find(context: &NodeContext, id: SessionId) -> Result<Found, 
 ///
 /// See [`find`].
 pub(super) async fn end(context: &NodeContext, id: SessionId) -> Result<Found, OperationError> {
-    of_nodes(context, "trace.end_shares", id).await
+    found(id, call_end_shares(context, id).await?)
 }
 
-async fn of_nodes(
-    context: &NodeContext,
-    operation: &str,
-    id: SessionId,
-) -> Result<Found, OperationError> {
-    let asked: FanOut<Vec<SessionShare>> = context.invoke(operation, &ByIdRequest { id }).await?;
+fn found(id: SessionId, asked: FanOut<Vec<SessionShare>>) -> Result<Found, OperationError> {
     let FanOut { data: shares, mut failures, nodes, failures_omitted: _ } = asked;
     if let Some(share) = shares.first() {
         failures.retain(|failure| share.plan.concerns(&failure.node));

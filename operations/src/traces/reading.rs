@@ -5,12 +5,11 @@ use arsenal_cluster::trace::{
 };
 use arsenal_core::{error::Failure, prelude::*};
 use futures_util::future::join_all;
-use serde::Serialize;
 
 use super::{
     finding::{Found, find},
     lost::lost,
-    shares::PAGE_MAX,
+    shares::{PAGE_MAX, call_read_share},
     split::split,
 };
 
@@ -60,14 +59,6 @@ pub(super) async fn read(
     Ok(Read { session, events, omitted, failures })
 }
 
-#[derive(Serialize)]
-struct ReadRequest<'a> {
-    id: SessionId,
-    node: &'a NodeName,
-    after: u64,
-    limit: u32,
-}
-
 /// The first events of one node, with the node's share of the session.
 struct Part {
     share: SessionShare,
@@ -86,8 +77,7 @@ async fn of_node(
     while part.events.len() < most {
         let left = u32::try_from(most - part.events.len()).unwrap_or(u32::MAX).min(PAGE_MAX);
         let (id, node, after) = (share.plan.id, &share.node, part.events.len() as u64);
-        let request = ReadRequest { id, node, after, limit: left };
-        let page: Result<ShareEvents, _> = context.invoke("trace.read_share", &request).await;
+        let page = call_read_share(context, id, node.clone(), after, left).await;
         match page {
             Ok(ShareEvents { share, events }) if events.is_empty() => {
                 part.share = share;

@@ -23,7 +23,8 @@ pub(super) const PAGE_MAX: u32 = 1_000;
     target = all_nodes,
     gather = of_all,
     partition = any,
-    internal
+    internal,
+    call -> Vec<SessionShare>
 )]
 pub async fn start_shares(
     context: NodeContext,
@@ -51,7 +52,8 @@ fn of_all(answers: Vec<NodeAnswer<SessionShare>>) -> Vec<SessionShare> {
     tag = "trace",
     target = all_nodes,
     gather = of_some,
-    internal
+    internal,
+    call -> Vec<SessionShare>
 )]
 pub async fn find_shares(
     context: NodeContext,
@@ -71,7 +73,8 @@ pub async fn find_shares(
     target = all_nodes,
     gather = of_some,
     partition = any,
-    internal
+    internal,
+    call -> Vec<SessionShare>
 )]
 pub async fn end_shares(
     context: NodeContext,
@@ -93,7 +96,8 @@ fn of_some(answers: Vec<NodeAnswer<Option<SessionShare>>>) -> Vec<SessionShare> 
     "/api/v1/traces/{id}/shares/{node}",
     tag = "trace",
     target = node(node),
-    internal
+    internal,
+    call
 )]
 pub async fn read_share(
     context: NodeContext,

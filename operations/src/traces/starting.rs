@@ -4,7 +4,7 @@ use std::num::NonZeroU64;
 
 use arsenal_cluster::{
     node::RuntimeExt as _,
-    trace::{SessionId, SessionShare, TraceSession, Traced},
+    trace::{SessionId, TraceSession, Traced},
 };
 use arsenal_core::{error::Failure, prelude::*};
 use schemars::JsonSchema;
@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     TraceOptions,
     finding::{Found, end},
+    shares::call_start_shares,
 };
 
 /// A tracing session, with the nodes on which the request failed.
@@ -82,17 +83,8 @@ async fn on_all(
     on: Traced,
     options: TraceOptions,
 ) -> Result<TraceOnNodes, OperationError> {
-    let request = StartRequest { id, on, options };
-    let started: FanOut<Vec<SessionShare>> = context.invoke("trace.start_shares", &request).await?;
+    let started = call_start_shares(context, id, on, options).await?;
     TraceOnNodes::of(Found { shares: started.data, failures: started.failures })
-}
-
-#[derive(Serialize)]
-struct StartRequest {
-    id: SessionId,
-    on: Traced,
-    #[serde(flatten)]
-    options: TraceOptions,
 }
 
 fn new_id() -> Result<SessionId, OperationError> {

@@ -7,9 +7,9 @@ use std::{
     str::FromStr as _,
 };
 
-use arsenal_cluster::{
-    membership::Zone, network::ClusterName, node::NodeBuilder, simulation::live::NODES_MAX,
-};
+#[cfg(feature = "simulation")]
+use arsenal_cluster::simulation::live::NODES_MAX;
+use arsenal_cluster::{membership::Zone, network::ClusterName, node::NodeBuilder};
 use arsenal_core::name::NodeName;
 use http::Uri;
 
@@ -33,6 +33,10 @@ const HTTP_DEFAULT: SocketAddr = loopback(4000);
 const JOINED: &str =
     "an address or a host with a port, such as 10.0.0.7:7000 or node-b.example.org:7000";
 const NAME_SERVER: &str = "the address of a name server, such as 10.0.0.53 or 10.0.0.53:5353";
+
+/// Any number passes, so that the start can name the missing feature.
+#[cfg(not(feature = "simulation"))]
+const NODES_MAX: usize = usize::MAX;
 
 /// The configuration of one node.
 #[derive(Clone, Debug, PartialEq, Eq)]

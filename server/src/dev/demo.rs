@@ -21,6 +21,9 @@ const KNOWN_WITHIN: Duration = Duration::from_secs(5);
 
 /// Creates the demo sandbox, unless the cluster still has one from its last run.
 pub(super) async fn start(node: &NodePlan, token: &Path) -> anyhow::Result<()> {
+    if cfg!(not(feature = "sandboxes")) {
+        bail!("it needs the feature `sandboxes`");
+    }
     let until = Instant::now() + KNOWN_WITHIN;
     loop {
         let supervisor = get(node, token, "/api/v1/supervisor").await?;

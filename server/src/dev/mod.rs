@@ -12,6 +12,7 @@ mod session;
 mod shell;
 mod sign_in;
 mod summary;
+#[cfg(feature = "sandboxes")]
 mod trouble;
 pub(crate) mod workload;
 

@@ -10,19 +10,23 @@ pub(super) fn text(plan: &Plan, page: &str) -> String {
     let path = shell::quoted(&token);
     let program = shell::quoted(&plan.program.display().to_string());
     let http = plan.nodes.first().map_or_else(String::new, |node| node.http.to_string());
+    let mut fault = String::new();
+    if cfg!(feature = "sandboxes") {
+        let request = format!(r#"http://{http}/api/v1/trouble --oauth2-bearer "$(cat {path})""#);
+        fault = format!("  try a fault    curl -s -X POST {request}\n");
+    }
     format!(
-        r#"
+        "
 {nodes}; Ctrl-C stops them. If a node ends, the command to restart it is printed here.
 
   token          {token}
   documentation  http://{http}/docs
   in a terminal  {program} top, {program} cluster findings, {program} --help
-  try a fault    curl -s -X POST http://{http}/api/v1/trouble --oauth2-bearer "$(cat {path})"
-
+{fault}
 Open the dashboard; this address signs you in once:
 
   {page}
-"#
+"
     )
 }
 

@@ -11,6 +11,22 @@ use tracing_subscriber::EnvFilter;
 /// rmcp logs each request twice.
 const ALWAYS: &str = "ractor=off,ractor_cluster=error,openraft=off,rmcp=warn";
 
+/// The modules of `arsenal_cluster` that log, and the crates and modules that contain their code.
+const CLUSTER_MODULES: [(&str, &str); 12] = [
+    ("::alerts", "arsenal_node::alerts"),
+    ("::component", "arsenal_node::component"),
+    ("::findings", "arsenal_node::findings"),
+    ("::health", "arsenal_node::health"),
+    ("::handle", "arsenal_runtime::node::handle"),
+    ("::node", "arsenal_runtime::node"),
+    ("::node", "arsenal_runtime::start"),
+    ("::process", "arsenal_runtime::process"),
+    ("::sandbox", "arsenal_sandbox::sandbox"),
+    ("::simulation", "arsenal_simulation"),
+    ("::supervisor::backup", "arsenal_runtime::voters::backup"),
+    ("::supervisor", "arsenal_supervisor::supervisor"),
+];
+
 const LEVELS: [&str; 6] = ["off", "error", "warn", "info", "debug", "trace"];
 
 /// A valid log filter. It is parsed early, so that a typo is reported as a configuration error.
@@ -24,8 +40,18 @@ impl LogFilter {
     }
 
     pub(super) fn directives(&self) -> EnvFilter {
-        EnvFilter::new(format!("{ALWAYS},{}", self.0))
+        let implied: Vec<String> = self.0.split(',').flat_map(implied).collect();
+        EnvFilter::new(format!("{ALWAYS},{},{}", implied.join(","), self.0))
     }
+}
+
+/// Returns what a directive for `arsenal_cluster`, or for one of its modules, means for the crates behind that facade.
+fn implied(directive: &str) -> impl Iterator<Item = String> {
+    CLUSTER_MODULES.iter().filter_map(move |(module, target)| {
+        let rest = directive.strip_prefix("arsenal_cluster")?;
+        let rest = if rest.starts_with("::") { rest.strip_prefix(module)? } else { rest };
+        Some(format!("{target}{rest}"))
+    })
 }
 
 impl Default for LogFilter {
@@ -84,6 +110,18 @@ mod tests {
         for (wrong, said) in [("inof", "`info`"), ("info,shop=degub", "`debug`"), (" ", "`off`")] {
             assert!(read(wrong).unwrap_err().contains(said), "{wrong}: {:?}", read(wrong));
         }
+    }
+
+    #[test]
+    fn a_level_for_the_facade_applies_to_the_crates_behind_it() {
+        let shown = |filter: &str| filter.parse::<LogFilter>().unwrap().directives().to_string();
+        let all = shown("warn,arsenal_cluster=debug");
+        assert!(all.contains("arsenal_runtime::node=debug"), "{all}");
+        assert!(all.contains("arsenal_node::alerts=debug"), "{all}");
+        let one = shown("warn,arsenal_cluster::supervisor::run=trace");
+        assert!(one.contains("arsenal_supervisor::supervisor::run=trace"), "{one}");
+        assert!(!one.contains("arsenal_runtime"), "{one}");
+        assert!(!shown("warn").contains("arsenal"));
     }
 
     #[test]

@@ -63,6 +63,7 @@ pub(crate) enum LogFormat {
 
 impl LogFormat {
     /// Returns the name that [`Self::parse`] reads.
+    #[cfg(feature = "sandboxes")]
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Text => "text",

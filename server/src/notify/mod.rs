@@ -27,9 +27,9 @@ use arsenal_cluster::{
     node::NodeRuntime,
     process::Health,
 };
-use arsenal_core::{error::OperationError, locks::IgnorePoison as _, membership::Cluster as _};
+use arsenal_core::{locks::IgnorePoison as _, membership::Cluster as _};
+use arsenal_node::alerts::call_share_alerts;
 use futures_util::future::join;
-use serde_json::json;
 use tokio::time::{Instant, timeout};
 
 use self::{
@@ -157,11 +157,10 @@ impl Notifier {
             }
             alerts.retain(|alert| webhook::is_news(alert, alert.notified_at_ms));
             if is_told && !alerts.is_empty() {
-                let told = runtime.alerts_notified(&alerts);
-                let request = json!({ "from": runtime.me().id.name, "alerts": told });
+                let told = runtime.alerts_notified(&alerts).iter().map(Alert::to_json).collect();
+                let (context, me) = (node.context(LOOK_EVERY), runtime.me().id.name.clone());
                 // A node that does not hear of it may notify again.
-                let _told: Result<serde_json::Value, OperationError> =
-                    node.context(LOOK_EVERY).invoke("alert.share", &request).await;
+                let _told = call_share_alerts(&context, me, None, told).await;
             }
         }
     }

@@ -26,6 +26,12 @@ LOST: set[Promise] = {
     ("arsenal_cluster::sandbox::Records", "{ fn f() { _ = <It>::get; } }"),
     ("arsenal_cluster::sandbox::Records", "{ fn f() { _ = <It>::list; } }"),
 }
+# Functions that have become generic. Every call compiles as before, but a bare name has no type.
+CALLED: dict[Promise, str] = {
+    ("arsenal_cluster::simulation::live::Simulation", "{ fn f() { _ = <It>::start; } }"): (
+        "{ fn f(a0: arsenal_cluster::simulation::live::SimulationPlan) { _ = <It>::start(a0); } }"
+    ),
+}
 
 
 def main() -> None:
@@ -97,7 +103,7 @@ def blocks(release: Release, written: set[Promise]) -> list[str]:
     for export in release.exports:
         if export.item is None:
             continue
-        all_lines = members(release, export.item)
+        all_lines = [CALLED.get((export.path, it), it) for it in members(release, export.item)]
         new = tuple(line for line in all_lines if (export.path, line) not in written)
         written.update((export.path, line) for line in new)
         if new:

@@ -3,6 +3,8 @@
 #[cfg(test)]
 mod features;
 #[cfg(test)]
+mod modules;
+#[cfg(test)]
 mod naming;
 #[cfg(test)]
 mod workspace;
@@ -13,7 +15,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 22] = [
+const OURS: [(&str, &[&str]); 27] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros"]),
@@ -21,23 +23,76 @@ const OURS: [(&str, &[&str]); 22] = [
     ("arsenal-membership", &["arsenal-core", "arsenal-network"]),
     ("arsenal-directory", &["arsenal-core", "arsenal-network"]),
     ("arsenal-health", &[]),
+    ("arsenal-node", &["arsenal-core", "arsenal-health", "arsenal-macros"]),
+    (
+        "arsenal-runtime",
+        &[
+            "arsenal-actors",
+            "arsenal-core",
+            "arsenal-directory",
+            "arsenal-membership",
+            "arsenal-network",
+            "arsenal-node",
+        ],
+    ),
+    (
+        "arsenal-supervisor",
+        &[
+            "arsenal-actors",
+            "arsenal-core",
+            "arsenal-directory",
+            "arsenal-membership",
+            "arsenal-network",
+            "arsenal-node",
+            "arsenal-runtime",
+        ],
+    ),
+    (
+        "arsenal-sandbox",
+        &[
+            "arsenal-actors",
+            "arsenal-core",
+            "arsenal-directory",
+            "arsenal-membership",
+            "arsenal-node",
+            "arsenal-runtime",
+            "arsenal-supervisor",
+        ],
+    ),
+    (
+        "arsenal-simulation",
+        &[
+            "arsenal-actors",
+            "arsenal-core",
+            "arsenal-directory",
+            "arsenal-network",
+            "arsenal-node",
+            "arsenal-runtime",
+        ],
+    ),
     (
         "arsenal-cluster",
         &[
             "arsenal-actors",
             "arsenal-core",
             "arsenal-directory",
-            "arsenal-health",
-            "arsenal-macros",
             "arsenal-membership",
             "arsenal-network",
+            "arsenal-node",
+            "arsenal-runtime",
+            "arsenal-sandbox",
+            "arsenal-simulation",
+            "arsenal-supervisor",
         ],
     ),
     ("arsenal-cli", &["arsenal-client", "arsenal-core"]),
     ("arsenal-client", &[]),
     ("arsenal-dashboard", &["arsenal-core"]),
     ("arsenal-mcp", &["arsenal-core"]),
-    ("arsenal-operations", &["arsenal-core", "arsenal-cluster"]),
+    (
+        "arsenal-operations",
+        &["arsenal-cluster", "arsenal-core", "arsenal-node", "arsenal-runtime", "arsenal-sandbox"],
+    ),
     (
         "arsenal-server",
         &[
@@ -46,6 +101,7 @@ const OURS: [(&str, &[&str]); 22] = [
             "arsenal-cluster",
             "arsenal-dashboard",
             "arsenal-mcp",
+            "arsenal-node",
             "arsenal-operations",
         ],
     ),
@@ -69,13 +125,17 @@ const OURS: [(&str, &[&str]); 22] = [
 ];
 
 /// Crates with external dependencies that they must not have directly.
-const FORBIDDEN: [(&str, &[&str]); 8] = [
+const FORBIDDEN: [(&str, &[&str]); 12] = [
     ("arsenal-core", &["ractor", "ractor_cluster"]),
     ("arsenal-dashboard", &["ractor", "ractor_cluster"]),
     ("arsenal-actors", &["ractor_cluster"]),
     ("arsenal-network", &["axum"]),
     ("arsenal-membership", &["axum", "ractor_cluster"]),
     ("arsenal-directory", &["axum", "ractor", "ractor_cluster"]),
+    ("arsenal-runtime", &["axum", "hickory-resolver", "ractor_cluster"]),
+    ("arsenal-supervisor", &["axum", "hickory-resolver", "ractor_cluster"]),
+    ("arsenal-sandbox", &["axum", "hickory-resolver", "ractor_cluster"]),
+    ("arsenal-simulation", &["axum", "hickory-resolver", "ractor_cluster"]),
     ("arsenal-cluster", &["axum", "hickory-resolver", "ractor_cluster"]),
     ("arsenal-operations", &["axum", "ractor", "ractor_cluster"]),
 ];
@@ -119,11 +179,25 @@ fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal", &["chitchat", "openraft", "ractor", "rustls"]);
     let of_clusters = ["axum", "chitchat", "hickory", "rustls", "tokio-rustls", "ractor_cluster "];
     assert_needs_none("arsenal-actors", &of_clusters);
+    let of_members = ["ractor", "openraft", "chitchat", "axum", "rustls"];
+    assert_needs_none("arsenal-node", &of_members);
+    assert_needs_none("arsenal-operations", &of_members);
+    let tools = ["arsenal-supervisor", "arsenal-sandbox", "arsenal-simulation"];
+    assert_needs_none("arsenal-server", &tools);
 }
 
-/// Asserts that a package depends on no package with these beginnings of names, not even indirectly.
+/// Asserts that a package without features depends on no package with these beginnings of names, not even indirectly.
 fn assert_needs_none(package: &str, forbidden: &[&str]) {
-    let tree = cargo(&["tree", "--package", package, "--edges", "normal", "--prefix", "none"]);
+    let tree = cargo(&[
+        "tree",
+        "--package",
+        package,
+        "--edges",
+        "normal",
+        "--prefix",
+        "none",
+        "--no-default-features",
+    ]);
     assert!(tree.contains("serde_json v"), "{tree}");
     for line in tree.lines() {
         let is_forbidden = forbidden.iter().any(|name| line.starts_with(name));

@@ -3,6 +3,8 @@
 //! Each message is stamped with a *tick*, a tenth of a second. The tick comes from a counter that a
 //! dedicated thread advances, because reading a real clock twice would cost a tenth of what ractor
 //! needs for a message. Simulated nodes read their virtual time instead.
+//!
+//! Of the handlers, one in 64 and one per tick are measured; the others are assumed to take as long.
 
 use std::{
     sync::{

@@ -1,8 +1,6 @@
 //! The health of a process, computed from its counters. Pure.
 
 pub use arsenal_core::health::{Health, HealthStatus, Threshold};
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
 
 use super::ProcessCounters;
 

@@ -1,4 +1,6 @@
 //! The report of a node about its copy of the agreed state, so that the cluster notices a voter that does not work.
+//!
+//! The findings compare the copies by the digests in these reports, which costs no messages of its own.
 
 use std::{collections::BTreeMap, time::Duration};
 

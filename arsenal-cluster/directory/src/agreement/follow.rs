@@ -1,5 +1,7 @@
 //! Keeps the nodes that do not vote up to date: they ask a voter for the decisions after their own last
 //! one, and the voter answers as soon as there are any.
+//!
+//! They take no part in a decision, so that a large cluster does not slow it down.
 
 use std::time::Duration;
 

@@ -3,6 +3,9 @@
 //! Each node is the only writer of its own names. It sends each change to all other nodes at once, and
 //! tells the digest of its names in gossip, so that a node that missed something notices. Look-ups read
 //! the table of their own node and never wait.
+//!
+//! The voters do not decide on them unless they are strict, so both sides of a partition go on. The names of a node
+//! that is cut off are hidden, not forgotten.
 
 mod changes;
 mod event;

@@ -1,4 +1,7 @@
 //! The known addresses of one strategy: takes answers and failures, returns addresses. Pure.
+//!
+//! An address is kept for a while after the last answer that had it; for complete answers (seed file, local) until one
+//! lacks it.
 
 use std::{
     collections::{BTreeMap, BTreeSet},

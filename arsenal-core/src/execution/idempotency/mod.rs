@@ -7,6 +7,10 @@
 //!
 //! A repeated request is not a run. It passes the `before` hooks, which may refuse it, and is
 //! counted as a replay. The `after` hooks see only the run.
+//!
+//! A key belongs to a principal, an operation and one node, in memory: a restart of the node forgets it. A repeated
+//! fan-out runs only on the nodes on which it did not run before. A `here` operation that is repeated on another node
+//! runs there.
 
 mod input;
 mod shelf;

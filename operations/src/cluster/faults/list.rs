@@ -1,23 +1,4 @@
 //! `GET /api/v1/cluster/faults`
 
-use arsenal_cluster::{
-    faults::{NodeFaults, merge_faults},
-    node::RuntimeExt as _,
-};
-use arsenal_core::prelude::*;
-
-/// Lists the faults that operators started, and the nodes that allow faults.
-///
-/// During a cut, one of the two ends may be unreachable. The fault is then reported by the other
-/// end only.
-#[operation(
-    get,
-    "/api/v1/cluster/faults",
-    tag = "fault",
-    target = all_nodes,
-    gather = merge_faults,
-    timeout = "2s"
-)]
-pub async fn list_faults(context: NodeContext) -> Result<NodeFaults, OperationError> {
-    Ok(context.runtime()?.faults())
-}
+#[doc(inline)]
+pub use arsenal_runtime::faults::operations::list::list_faults;

@@ -1,33 +1,13 @@
-//! `GET /api/v1/cluster/findings/shares`: the request that [`findings`](super::list) sends to each
-//! node.
+//! The report of a node, with the types of all tools. `arsenal-node` has the operation that nodes ask each other with.
 
-use arsenal_cluster::{
-    findings::{NodeShare, share},
-    node::RuntimeExt as _,
-};
+use arsenal_cluster::findings::NodeShare;
 use arsenal_core::prelude::*;
+use arsenal_node::findings::Inspection;
 
-/// Returns the problems of the processes and sandboxes of each node.
-///
-/// Used between nodes, as input for `cluster.findings`. The timeout is short, so that one
-/// unresponsive node does not delay the findings.
-#[operation(
-    get,
-    "/api/v1/cluster/findings/shares",
-    name = "cluster.share_findings",
-    target = all_nodes,
-    timeout = "1s",
-    concurrency = 8,
-    internal
-)]
+/// Returns the problems of this node, now or at a moment of the last 15 minutes (RFC 3339).
 pub async fn share_findings(
     context: NodeContext,
-    /// The problems at this moment (RFC 3339). By default, those of now.
-    #[param(length(max = 40))]
     at: Option<String>,
 ) -> Result<NodeShare, OperationError> {
-    match at {
-        Some(at) => Ok(context.runtime()?.moment(&at)?.share),
-        None => share(&context).await,
-    }
+    Inspection::of(&context)?.report_at(&context, at.as_deref()).await?.read()
 }

@@ -40,7 +40,8 @@ pub struct KnownMember {
     tag = "node",
     target = node(node),
     timeout = "2s",
-    internal
+    internal,
+    call
 )]
 pub async fn describe_node(
     context: NodeContext,

@@ -1,14 +1,14 @@
 //! `GET /api/v1/cluster/nodes/{node}/health`
 
-use arsenal_cluster::{
-    findings::{Finding, Findings, HealthVerdict},
+use arsenal_core::prelude::*;
+use arsenal_node::{
+    findings::{Finding, HealthVerdict},
     health::NodeMeasurements,
 };
-use arsenal_core::prelude::*;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
-use std::collections::BTreeMap;
+
+use crate::{cluster::findings::list::call_findings, health::metrics::call_metrics};
 
 /// The health of a node.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -44,10 +44,9 @@ pub async fn node_health(
     if view.member(node.as_str()).is_none() {
         return Err(OperationError::not_found(format!("no node `{node}` in this cluster")));
     }
-    let findings: Findings = context.invoke("cluster.findings", &json!({})).await?;
+    let findings = call_findings(&context, None).await?;
     let health = findings.health([node.clone()]);
-    let measured: Result<FanOut<BTreeMap<NodeName, NodeMeasurements>>, _> =
-        context.invoke("health.metrics", &json!({ "node": node })).await;
+    let measured = call_metrics(&context, Some(node.clone())).await;
     Ok(NodeHealth {
         status: health.nodes.get(&node).copied().unwrap_or(HealthVerdict::Unknown),
         findings: findings.of_node(&node).cloned().collect(),

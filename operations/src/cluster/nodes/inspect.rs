@@ -13,9 +13,8 @@ use arsenal_core::{
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 
-use super::describe::{KnownMember, SelfDescription};
+use super::describe::{KnownMember, SelfDescription, call_describe_node};
 
 /// A node in detail: its description of itself, or the last known data if the node does not
 /// respond.
@@ -89,7 +88,7 @@ pub async fn inspect_node(
         Some((known, _)) if !known.status.is_callable() => {
             Err(OperationError::new(Code::NodeUnavailable, known.reason))
         }
-        Some(_) | None => context.invoke("node.describe", &json!({ "node": node })).await,
+        Some(_) | None => call_describe_node(&context, node.clone()).await,
     };
     // The call may have shown that the node does not respond, so its status is read again.
     match (said, look()) {

@@ -13,7 +13,8 @@ use arsenal_core::prelude::*;
     "/api/v1/cluster/nodes/{node}/processes/plan",
     name = "process.plan_on",
     target = node(node),
-    internal
+    internal,
+    call
 )]
 pub async fn plan_process_on(
     context: NodeContext,

@@ -15,7 +15,8 @@ use arsenal_core::prelude::*;
     status = 201,
     timeout = "30s",
     idempotent,
-    internal
+    internal,
+    call
 )]
 pub async fn start_process_on(
     context: NodeContext,

@@ -11,7 +11,7 @@ use arsenal_core::{
     membership::{Member, NodeStatus},
     prelude::*,
 };
-use serde_json::json;
+use arsenal_sandbox::operations::owned::call_delete_owned;
 
 use super::parse_id;
 
@@ -44,8 +44,8 @@ pub async fn delete_sandbox(
         return delete_within(&context, &sandbox, within).await;
     }
     // The voters may not know it yet.
-    let arguments = json!({ "node": sandbox.owner(), "sandbox": sandbox, "stop_ms": stop_ms });
-    let deleted = context.invoke("sandbox.delete_owned", &arguments).await;
+    let deleted =
+        call_delete_owned(&context, sandbox.owner().clone(), sandbox.clone(), stop_ms).await;
     match deleted {
         Err(error)
             if *error.code() == Code::NodeUnavailable && is_gone(&context, sandbox.owner()) =>

@@ -1,10 +1,7 @@
 //! `POST /api/v1/health/alerts/{alert}/acknowledge`
 
-use std::collections::BTreeMap;
-
-use arsenal_cluster::{alerts::Alert, node::RuntimeExt as _};
 use arsenal_core::prelude::*;
-use serde_json::json;
+use arsenal_node::alerts::{Alert, Alerts, call_share_alerts};
 
 /// Tells others that somebody takes care of an alert.
 ///
@@ -19,12 +16,10 @@ pub async fn acknowledge_alert(
     #[param(length(max = 1000))]
     note: Option<String>,
 ) -> Result<Alert, OperationError> {
-    let runtime = context.runtime()?;
     let by = context.principal().name().to_owned();
-    let alert = runtime.acknowledge_alert(&alert, by, note)?;
-    let told = json!({ "from": context.node(), "alerts": [alert] });
+    let alert = Alerts::of(&context)?.acknowledge_alert(&alert, by, note)?;
     // A node that does not answer learns of it with the next change of the alert.
-    let _told: Result<FanOut<BTreeMap<NodeName, bool>>, _> =
-        context.invoke("alert.share", &told).await;
+    let _told =
+        call_share_alerts(&context, context.node().clone(), None, vec![alert.to_json()]).await;
     Ok(alert)
 }

@@ -2,8 +2,11 @@
 
 use std::sync::Arc;
 
-use arsenal_cluster::{alerts::Alert, node::RuntimeExt as _};
 use arsenal_core::{answer::Stream, prelude::*};
+use arsenal_node::{
+    Node,
+    alerts::{Alert, Alerts},
+};
 use futures_util::stream;
 
 /// Streams alerts when they are raised, change or end.
@@ -17,20 +20,20 @@ pub async fn watch_alerts(
     #[param(default = true)]
     include_firing: bool,
 ) -> Result<impl Stream<Item = Result<Event<Alert>, OperationError>>, OperationError> {
-    let runtime = Arc::clone(context.runtime()?);
+    let alerts = Arc::clone(Alerts::of(&context)?);
     let last = context.last_event_id().and_then(|id| id.parse().ok());
     let (firing, since) = match last {
         Some(last) => (Vec::new(), last),
-        None if include_firing => (runtime.alerts().0, runtime.clock().millis()),
-        None => (Vec::new(), runtime.clock().millis()),
+        None if include_firing => (alerts.alerts().0, Node::of(&context)?.clock().millis()),
+        None => (Vec::new(), Node::of(&context)?.clock().millis()),
     };
     let mut first = firing;
     first.sort_by_key(|alert| alert.changed_at_ms);
-    let changes = runtime.alert_changes();
-    let start = (runtime, changes, since, first);
-    let events = stream::unfold(start, async |(runtime, mut changes, mut since, mut waiting)| {
+    let changes = alerts.alert_changes();
+    let start = (alerts, changes, since, first);
+    let events = stream::unfold(start, async |(alerts, mut changes, mut since, mut waiting)| {
         while waiting.is_empty() {
-            waiting = runtime.alerts_changed_since(since);
+            waiting = alerts.alerts_changed_since(since);
             if let Some(last) = waiting.last() {
                 since = last.changed_at_ms;
             } else {
@@ -39,7 +42,7 @@ pub async fn watch_alerts(
         }
         let alert = waiting.remove(0);
         let event = Event::new(alert.changed_at_ms, alert);
-        Some((Ok(event), (runtime, changes, since, waiting)))
+        Some((Ok(event), (alerts, changes, since, waiting)))
     });
     Ok(events)
 }

@@ -1,7 +1,7 @@
 //! `GET /api/v1/health/alerts`
 
-use arsenal_cluster::{alerts::Alert, node::RuntimeExt as _};
 use arsenal_core::prelude::*;
+use arsenal_node::alerts::{self, Alert};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -25,7 +25,7 @@ pub async fn list_alerts(
     #[param(range(max = 1000), default = 100)]
     ended: u32,
 ) -> Result<Alerts, OperationError> {
-    let (firing, mut over) = context.runtime()?.alerts();
+    let (firing, mut over) = alerts::Alerts::of(&context)?.alerts();
     over.truncate(usize::try_from(ended).unwrap_or(usize::MAX));
     Ok(Alerts { firing, ended: over })
 }

@@ -1,7 +1,10 @@
 //! `POST /api/v1/health/silences`
 
-use arsenal_cluster::{alerts::Silence, findings::FindingCode, node::RuntimeExt as _};
 use arsenal_core::{error::Violation, prelude::*};
+use arsenal_node::{
+    alerts::{Alerts, Silence},
+    findings::{ClusterClock, FindingCode},
+};
 
 /// Silences alerts for a while, for example during a planned restart.
 ///
@@ -32,7 +35,7 @@ pub async fn create_silence(
     #[param(length(max = Silence::REASON_MAX))]
     reason: Option<String>,
 ) -> Result<Silence, OperationError> {
-    let runtime = context.runtime()?;
+    let alerts = Alerts::of(&context)?;
     let view = context.membership();
     if let Some(node) = &node
         && view.member(node.as_str()).is_none()
@@ -46,9 +49,10 @@ pub async fn create_silence(
         alert,
         code,
         node,
-        until_ms: runtime.deadline_base_ms(&context).await + i64::from(minutes) * 60_000,
+        until_ms: ClusterClock::of(&context)?.deadline_base_ms(&context).await
+            + i64::from(minutes) * 60_000,
         by: context.principal().name().to_owned(),
         reason,
     };
-    runtime.silence(silence, context.time_left() / 2).await
+    alerts.silence(silence, context.time_left() / 2).await
 }

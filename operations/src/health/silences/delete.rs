@@ -1,7 +1,7 @@
 //! `DELETE /api/v1/health/silences/{silence}`
 
-use arsenal_cluster::{alerts::Silence, node::RuntimeExt as _};
 use arsenal_core::prelude::*;
+use arsenal_node::alerts::{Alerts, Silence};
 
 /// Ends a silence.
 #[operation(
@@ -18,5 +18,5 @@ pub async fn delete_silence(
     #[param(values = "silence.list", length(max = 64))]
     silence: String,
 ) -> Result<Silence, OperationError> {
-    context.runtime()?.end_silence(&silence, context.time_left() / 2).await
+    Alerts::of(&context)?.end_silence(&silence, context.time_left() / 2).await
 }

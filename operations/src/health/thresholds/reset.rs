@@ -1,10 +1,7 @@
 //! `DELETE /api/v1/health/thresholds/{name}`
 
-use arsenal_cluster::{
-    health::{ThresholdName, ThresholdRow},
-    node::RuntimeExt as _,
-};
 use arsenal_core::prelude::*;
+use arsenal_node::health::{Monitor, ThresholdName, ThresholdRow};
 
 /// Restores the default values of a threshold, on all nodes.
 #[operation(
@@ -21,6 +18,6 @@ pub async fn reset_threshold(
     /// The threshold.
     name: ThresholdName,
 ) -> Result<ThresholdRow, OperationError> {
-    context.runtime()?.set_threshold(name, None, context.time_left() / 2).await?;
+    Monitor::of(&context)?.set_threshold(name, None, context.time_left() / 2).await?;
     Ok(name.row(None))
 }

@@ -1,11 +1,7 @@
 //! `PUT /api/v1/health/thresholds/{name}`
 
-use arsenal_cluster::{
-    health::{ThresholdName, ThresholdRow},
-    node::RuntimeExt as _,
-    process::Threshold,
-};
-use arsenal_core::prelude::*;
+use arsenal_core::{health::Threshold, prelude::*};
+use arsenal_node::health::{Monitor, ThresholdName, ThresholdRow};
 
 /// Sets the values from which on something is a problem, on all nodes.
 ///
@@ -28,8 +24,8 @@ pub async fn set_threshold(
     /// The value from which on it is critical.
     critical: u64,
 ) -> Result<ThresholdRow, OperationError> {
-    let runtime = context.runtime()?;
+    let monitor = Monitor::of(&context)?;
     let threshold = Threshold { warning, critical };
-    runtime.set_threshold(name, Some(threshold), context.time_left() / 2).await?;
+    monitor.set_threshold(name, Some(threshold), context.time_left() / 2).await?;
     Ok(name.row(Some(threshold)))
 }

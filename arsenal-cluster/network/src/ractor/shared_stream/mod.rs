@@ -8,6 +8,8 @@
 //! A message of the session begins with its length (`u64`, big endian), so its first byte is always
 //! zero. A frame begins with [`FRAME`] and its length (`u32`, little endian). Frames are sent only to
 //! a peer whose hello message says that it reads them.
+//!
+//! Sessions that a program opened get their frames as messages.
 
 mod gate;
 mod reader;

@@ -1,0 +1,30 @@
+//! What a node knows about its own health: measurements, their history, and what is wrong in them.
+
+#[doc(inline)]
+pub use arsenal_node::health::{
+    Aggregate, Line, MeasuredTroubles, NodeHistory, NodeMeasurements, OperationTrouble, Range,
+    Resource, SamplingRate, SamplingReason, Series, SeriesDeviation, ShortResource, ThresholdName,
+    ThresholdRow, Thresholds, Timings, Together, Unit, judging, read_time, rounded, time_of,
+};
+#[doc(inline)]
+pub use arsenal_runtime::findings::TopBy;
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    findings::{ClusterFacts, NodeShare},
+    process::NodeRanking,
+    topology::Topology,
+};
+
+/// A node's view of the cluster at a moment.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Moment {
+    /// The nodes and their connections.
+    pub topology: Topology,
+    /// What the node knew about the others, without their reports.
+    pub facts: ClusterFacts,
+    /// The problems of the node itself.
+    pub share: NodeShare,
+    /// The actors of the node that were busy, or had many messages.
+    pub top: Vec<(TopBy, NodeRanking)>,
+}

@@ -1,0 +1,33 @@
+//! The supervisor of the cluster: children that run somewhere, whatever happens to single nodes.
+//!
+//! The voters keep the list of [`DesiredChild`]ren. Each node compares it with what runs, and starts what it
+//! is responsible for: an `eventual` child belongs to the node that claims its name, a `strict` one to the
+//! node that the leader of the voters gave it to. The claims are names in the scope `children`; their values
+//! are the [`ChildReport`]s that every node can read.
+//!
+//! A program can add a rule that chooses the nodes of children:
+//!
+//! ```
+//! use arsenal_cluster::supervisor::{Candidates, Place};
+//! use arsenal_core::{name::NodeName, process::ProcessName};
+//!
+//! /// The last node by name.
+//! struct LastNode;
+//!
+//! impl Place for LastNode {
+//!     fn choose(&self, _child: &ProcessName, nodes: &Candidates<'_>) -> Option<NodeName> {
+//!         nodes.keys().next_back().map(|node| (*node).clone())
+//!     }
+//! }
+//! ```
+
+#[doc(inline)]
+pub use arsenal_runtime::voters::{Backup, BackupRecord, RESTORED_RECORD_BYTES_MAX, Restored};
+#[doc(inline)]
+pub use arsenal_supervisor::{
+    Candidate, Candidates, ChildClass, ChildReport, ChildRow, ChildState, ChildTrouble,
+    DesiredChild, MAX_RESTARTS_DEFAULT, MAX_SECONDS_DEFAULT, MOVES_MAX, MOVES_OF_LEAVING_MAX,
+    NewChild, Place, Placement, PlannedMove, Redistribution, RestartPolicy, SHUTDOWN_MS_DEFAULT,
+    Strategy, SupervisorState, TroubledChild, UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX,
+    check_child_size, new_child_name,
+};

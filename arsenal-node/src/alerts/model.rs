@@ -1,0 +1,119 @@
+//! Alerts, as operations show them and as nodes tell them each other.
+
+use std::collections::BTreeSet;
+
+use arsenal_core::name::NodeName;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::findings::{Finding, FindingCode};
+
+/// A finding that has lasted.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+pub struct Alert {
+    /// Identifier: that of the finding. An alert that comes again has the same one.
+    pub id: String,
+    /// True as long as the finding lasts, and a little longer.
+    pub is_firing: bool,
+    /// The time at which the finding was first seen (RFC 3339).
+    pub since: String,
+    /// The time at which it became an alert, in ms since 1970.
+    pub fired_at_ms: i64,
+    /// The time at which the alert ended, in ms since 1970.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ended_at_ms: Option<i64>,
+    /// The finding, as it was seen last, with the worst level that it has had.
+    pub finding: Finding,
+    /// All nodes that it has concerned so far.
+    #[serde(default)]
+    pub concerned: BTreeSet<NodeName>,
+    /// Set if somebody takes care of it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub acknowledged: Option<Acknowledgement>,
+    /// The silence because of which nobody is notified.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub silenced_by: Option<String>,
+    /// The node that watches the cluster and raised it.
+    pub raised_by: NodeName,
+    /// The time of the last change, in ms since 1970.
+    pub changed_at_ms: i64,
+    /// The last change that others were notified of.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub notified_at_ms: Option<i64>,
+}
+
+impl Alert {
+    /// Returns the node that the alert is named after, such as `c` of `node_down:c`. It may have recovered.
+    pub fn named_node(&self) -> Option<&NodeName> {
+        self.named_after().map(|(node, _)| node)
+    }
+
+    /// Returns the alert as nodes tell it to each other: they skip those that only a later release understands.
+    #[doc(hidden)]
+    pub fn to_json(&self) -> serde_json::Value {
+        serde_json::to_value(self).expect("an alert has only text keys")
+    }
+
+    pub(super) fn named_after(&self) -> Option<(&NodeName, [&str; 2])> {
+        named_after(&self.id, self.concerned.iter().chain(&self.finding.nodes))
+    }
+}
+
+/// Splits an id that is named after one of these nodes into that node and the kind of its finding: `disk_short:c.soon`
+/// into `c`, and `disk_short` with `.soon`.
+pub(super) fn named_after<'a>(
+    id: &'a str,
+    nodes: impl IntoIterator<Item = &'a NodeName>,
+) -> Option<(&'a NodeName, [&'a str; 2])> {
+    let (code, subject) = id.split_once(':')?;
+    nodes.into_iter().find_map(|node| {
+        let rest = subject.strip_prefix(node.as_str())?;
+        (rest.is_empty() || rest.starts_with('.')).then_some((node, [code, rest]))
+    })
+}
+
+/// Somebody takes care of an alert.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Acknowledgement {
+    /// The caller.
+    pub by: String,
+    /// The time, in ms since 1970.
+    pub at_ms: i64,
+    /// A note for others.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
+}
+
+/// Alerts that nobody is to be notified of for a while. The voters keep it as JSON.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Silence {
+    /// Identifier.
+    #[serde(default)]
+    pub id: String,
+    /// Only this alert.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub alert: Option<String>,
+    /// Only alerts of this kind.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub code: Option<FindingCode>,
+    /// Only alerts that concern this node.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub node: Option<NodeName>,
+    /// The time at which it ends, in ms since 1970.
+    pub until_ms: i64,
+    /// The caller.
+    pub by: String,
+    /// The reason, for others.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+}
+
+impl Silence {
+    /// Returns true if nobody is to be notified of an alert at this time.
+    pub fn covers(&self, alert: &Alert, now_ms: i64) -> bool {
+        now_ms < self.until_ms
+            && self.alert.as_ref().is_none_or(|id| *id == alert.id)
+            && self.code.is_none_or(|code| code == alert.finding.code)
+            && self.node.as_ref().is_none_or(|node| alert.finding.nodes.contains(node))
+    }
+}

@@ -1,0 +1,52 @@
+//! The state of a component, as operations show it.
+
+use arsenal_core::{health::Health, name::NodeName};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// The state of a component on one node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Tool")]
+#[non_exhaustive]
+pub struct ComponentStatus {
+    /// The name of the component.
+    pub name: String,
+    /// The node.
+    pub node: NodeName,
+    /// The phase of its life.
+    pub state: ComponentState,
+    /// Its health; `critical` if it does not run.
+    pub health: Health,
+    /// Time of the last change of `state`, or of its last restart (RFC 3339).
+    pub since: String,
+    /// Number of restarts since the node started.
+    pub restarts: u32,
+    /// The last failure; absent if there was none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_error: Option<String>,
+    /// Time of the last failure (RFC 3339); absent if there was none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_error_at: Option<String>,
+    /// The components that must run before this one starts.
+    pub needs: Vec<String>,
+}
+
+/// A phase in the life of a component.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[schemars(rename = "ToolState")]
+#[non_exhaustive]
+pub enum ComponentState {
+    /// It is being started.
+    Starting,
+    /// It runs.
+    Running,
+    /// It failed, and is about to be restarted.
+    Restarting,
+    /// It failed too often, and is not restarted by itself.
+    Failed,
+    /// It is being stopped.
+    Stopping,
+    /// It was stopped.
+    Stopped,
+}

@@ -1,0 +1,219 @@
+//! Detects what is wrong in the measurements of nodes: resources that run out, operations that fail or take long,
+//! and series that suddenly differ from their past.
+
+use std::{cmp::Ordering, collections::BTreeMap};
+
+use arsenal_core::{health::HealthStatus, name::NodeName};
+
+use super::{
+    Facts, Finding, FindingCode, FindingLevel, next,
+    time::before,
+    wording::{list, many, span},
+};
+use crate::health::{OperationTrouble, Resource, SeriesDeviation, ShortResource, Unit};
+
+pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
+    let mut found = Vec::new();
+    let mut resources: BTreeMap<(Resource, bool), Vec<(&NodeName, &ShortResource)>> =
+        BTreeMap::new();
+    let mut operations: BTreeMap<(&str, bool), Vec<(&NodeName, &OperationTrouble)>> =
+        BTreeMap::new();
+    for (node, share) in &facts.shares {
+        let measured = &share.measured;
+        for one in &measured.resources {
+            resources.entry((one.resource, one.for_s.is_some())).or_default().push((node, one));
+        }
+        found.extend(measured.deviations.iter().map(|one| deviation(facts, node, one)));
+        for one in &measured.operations {
+            for (is_failing, status) in [(true, one.failing), (false, one.slowness)] {
+                if status.is_some() {
+                    operations.entry((&one.operation, is_failing)).or_default().push((node, one));
+                }
+            }
+        }
+    }
+    // Nodes on one machine share its memory and its disk.
+    let resources = resources
+        .into_iter()
+        .filter_map(|((one, is_short), group)| resource(facts, one, is_short, &group));
+    found.extend(resources);
+    let operations = operations
+        .into_iter()
+        .map(|((name, is_failing), group)| operation(facts, name, is_failing, &group));
+    found.extend(operations);
+    found
+}
+
+fn resource(
+    facts: &Facts,
+    resource: Resource,
+    is_short: bool,
+    group: &[(&NodeName, &ShortResource)],
+) -> Option<Finding> {
+    let (first, _) = group.first()?;
+    let (_, worst) = group.iter().max_by(|(_, one), (_, other)| {
+        (one.status, one.percent)
+            .partial_cmp(&(other.status, other.percent))
+            .unwrap_or(Ordering::Equal)
+    })?;
+    let ShortResource { percent, status, full_in_s, .. } = worst;
+    let (code, what, meaning, advice, series) = match resource {
+        Resource::Memory => (
+            FindingCode::MemoryShort,
+            "memory",
+            "Without free memory, the operating system ends a process.",
+            "Find the actors with the most waiting messages, or give the node more memory.",
+            "memory_percent",
+        ),
+        Resource::OpenFiles => (
+            FindingCode::FilesShort,
+            "open files",
+            "At the limit, the node accepts no more connections.",
+            "Find out who opens so many connections, or raise the limit (LimitNOFILE, ulimit -n).",
+            "open_files_percent",
+        ),
+        Resource::Disk => (
+            FindingCode::DiskShort,
+            "disk space",
+            "Without free space, the node cannot store what the cluster decides.",
+            "Delete files from the disk of the data directory, or enlarge it.",
+            "disk_percent",
+        ),
+    };
+    let nodes: Vec<NodeName> = group.iter().map(|(node, _)| (*node).clone()).collect();
+    let (noun, verb) = match (nodes.len(), is_short) {
+        (1, true) => ("Node", "runs"),
+        (1, false) => ("Node", "will run"),
+        (_, true) => ("Nodes", "run"),
+        (_, false) => ("Nodes", "will run"),
+    };
+    let trend =
+        full_in_s.map(|time| format!("; full in {} if it goes on like this", span(time * 1000)));
+    let for_s = group.iter().filter_map(|(_, one)| one.for_s).max();
+    // If it is not short yet, that is another finding.
+    let subject = if is_short { first.to_string() } else { format!("{first}.soon") };
+    let mut found = Finding {
+        summary: format!("{noun} {} {verb} out of {what}", list(&nodes)),
+        since: for_s.map(|time| before(&facts.at, u64::from(time) * 1000)),
+        evidence: format!("{percent} % used{}", trend.unwrap_or_default()),
+        measure: Some(String::from("percent")),
+        meaning: meaning.to_owned(),
+        advice: advice.to_owned(),
+        next: vec![next::show_history(series, Some(first)), next::show_node(first)],
+        ..Finding::new(code, FindingLevel::of(Some(*status)), &subject)
+    };
+    found.nodes = nodes;
+    found.float("percent", *percent);
+    if let Some(time) = full_in_s {
+        found.number("full_in_s", *time);
+    }
+    Some(found)
+}
+
+fn operation(
+    facts: &Facts,
+    name: &str,
+    is_failing: bool,
+    group: &[(&NodeName, &OperationTrouble)],
+) -> Finding {
+    let sum = |of: fn(&OperationTrouble) -> u64| group.iter().map(|(_, one)| of(one)).sum::<u64>();
+    let (runs, faults, slow) = (sum(|one| one.runs), sum(|one| one.faults), sum(|one| one.slow));
+    let limit = group.iter().map(|(_, one)| one.limit_ms).max().unwrap_or_default();
+    let status = |one: &OperationTrouble| if is_failing { one.failing } else { one.slowness };
+    let status: Option<HealthStatus> = group.iter().filter_map(|(_, one)| status(one)).max();
+    let nodes: Vec<NodeName> = group.iter().map(|(node, _)| (*node).clone()).collect();
+    let for_s = group.iter().map(|(_, one)| one.for_s).max().unwrap_or_default();
+    let runs_text = many(runs, "run");
+    let (code, summary, evidence, meaning, advice) = if is_failing {
+        (
+            FindingCode::OperationFailing,
+            format!("Operation {name} fails on {}", list(&nodes)),
+            format!("{faults} of {runs_text} in the last minute"),
+            "Its callers get errors that they cannot mend.",
+            "The log of the node has the reason of each failure.",
+        )
+    } else {
+        (
+            FindingCode::OperationSlow,
+            format!("Operation {name} takes long on {}", list(&nodes)),
+            format!(
+                "{slow} of {runs_text} in the last minute took more than {}, half of its time limit",
+                span(limit / 2)
+            ),
+            "Its callers wait, and soon get timeouts.",
+            "See what it waits for: an actor that falls behind, another service, or a busy machine.",
+        )
+    };
+    let mut found = Finding {
+        summary,
+        since: Some(before(&facts.at, for_s * 1000)),
+        evidence,
+        measure: Some(String::from(if is_failing { "faults" } else { "slow" })),
+        meaning: meaning.to_owned(),
+        advice: advice.to_owned(),
+        next: vec![
+            next::show_operation(name),
+            next::list_processes_by("handling_time"),
+            next::show_history("operation_p99_ms", None),
+        ],
+        ..Finding::new(code, FindingLevel::of(status), name)
+    };
+    found.nodes = nodes;
+    found.number("runs", runs);
+    found.number("faults", faults);
+    found.number("slow", slow);
+    found
+}
+
+fn deviation(facts: &Facts, node: &NodeName, deviation: &SeriesDeviation) -> Finding {
+    let SeriesDeviation { series, expected, seen, confidence, for_s } = deviation;
+    let name = series.as_str();
+    let value = |value: f64| amount(value, series.unit());
+    let mut found = Finding {
+        summary: format!("{} of node {node} is unusually high", title(name)),
+        nodes: vec![node.clone()],
+        since: Some(before(&facts.at, for_s * 1000)),
+        evidence: format!(
+            "{} instead of about {}; {:.0} % sure",
+            value(*seen),
+            value(*expected),
+            confidence * 100.0
+        ),
+        measure: Some(name.to_owned()),
+        meaning: String::from("Something on the node has changed."),
+        advice: String::from("Look what began at that time: a release, a new client, or a job."),
+        next: vec![next::show_history(name, Some(node)), next::list_processes_by("busy")],
+        ..Finding::new(FindingCode::Anomaly, FindingLevel::of(None), &format!("{node}.{name}"))
+    };
+    found.float(name, *seen);
+    found.float("expected", *expected);
+    found.float("confidence", *confidence);
+    found
+}
+
+/// Returns the name of a series as the beginning of a sentence.
+pub fn title(series: &str) -> String {
+    let words = match series {
+        "cpu_percent" => "CPU time",
+        "memory_bytes" => "Memory",
+        "mailbox_messages" => "The number of waiting messages",
+        "operation_p99_ms" => "The duration of operations",
+        "handler_p99_ms" => "The duration of message handlers",
+        "runtime_delay_ms" => "The waiting time of tasks",
+        "round_trip_ms" => "The round-trip time to other nodes",
+        other => other,
+    };
+    words.to_owned()
+}
+
+/// Formats a value with its unit.
+pub fn amount(value: f64, unit: Unit) -> String {
+    match unit {
+        Unit::Percent => format!("{value:.0} %"),
+        Unit::Bytes if value >= 1e9 => format!("{:.1} GB", value / 1e9),
+        Unit::Bytes | Unit::BytesPerS => format!("{:.0} MB", value / 1e6),
+        Unit::Ms if value < 10.0 => format!("{value:.1} ms"),
+        Unit::Ms => format!("{value:.0} ms"),
+        Unit::Count | Unit::PerS => format!("{value:.0}"),
+    }
+}

@@ -1,0 +1,36 @@
+//! The current problems of the cluster, the time since when they exist, and advice.
+//!
+//! Each node reports its own problems, and the node that is asked adds what it knows about the others. Detectors, which
+//! are pure, turn this [`Evidence`] into findings. A tool takes part as an [`Inspector`]; its detectors read the members
+//! of the evidence that they know.
+
+mod clocks;
+mod detector;
+mod disks;
+mod evidence;
+mod inspection;
+mod measured;
+mod model;
+pub mod next;
+mod operation;
+mod own;
+mod report;
+mod rewind;
+pub mod time;
+mod tools;
+mod verdict;
+pub mod wording;
+
+use self::report::Facts;
+pub use self::{
+    clocks::{ClusterClock, ClusterTime},
+    detector::{Detected, Detecting, DetectorRegistration, Problem, detecting, detector},
+    evidence::Evidence,
+    inspection::{Detector, Inspection, Inspector, detect},
+    measured::{amount, title},
+    model::{Finding, FindingCode, FindingLevel, Findings, LookedAt, NextOperation},
+    verdict::{ClusterHealth, HealthReason, HealthVerdict},
+};
+
+/// Maximum number of findings in a response. The worst come first.
+pub const FINDINGS_MAX: usize = 200;

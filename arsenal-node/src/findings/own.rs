@@ -1,0 +1,40 @@
+//! The problems that detectors of the program have found: the same one of several nodes is one finding.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use arsenal_core::name::NodeName;
+
+use super::{Facts, Finding, FindingCode, FindingLevel, Problem};
+
+pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
+    let mut groups: BTreeMap<(&str, &str), Vec<(&NodeName, &Problem)>> = BTreeMap::new();
+    for (node, share) in &facts.shares {
+        for problem in &share.own {
+            let key = (problem.detector.as_str(), problem.subject.as_str());
+            groups.entry(key).or_default().push((node, problem));
+        }
+    }
+    groups.into_iter().filter_map(|(key, group)| describe(key, &group)).collect()
+}
+
+fn describe((detector, subject): (&str, &str), group: &[(&NodeName, &Problem)]) -> Option<Finding> {
+    let (_, worst) = group.iter().min_by_key(|(node, problem)| (problem.level, Reverse(*node)))?;
+    let subject =
+        if subject.is_empty() { detector.to_owned() } else { format!("{detector}:{subject}") };
+    let mut found = Finding {
+        detector: Some(detector.to_owned()),
+        summary: worst.summary.clone(),
+        nodes: group.iter().map(|(node, _)| (*node).clone()).collect(),
+        evidence: worst.evidence.clone(),
+        numbers: worst.numbers.clone(),
+        meaning: worst.meaning.clone(),
+        advice: worst.advice.clone(),
+        next: worst.next.clone(),
+        ..Finding::new(FindingCode::Custom, FindingLevel::Warning, &subject)
+    };
+    found.level = worst.level;
+    for (_, problem) in group {
+        found.name_processes(&problem.processes);
+    }
+    Some(found)
+}

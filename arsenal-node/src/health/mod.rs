@@ -1,0 +1,63 @@
+//! What a node knows about its own health: measurements, their history, and what is wrong in them.
+
+mod deviations;
+mod history;
+mod history_file;
+mod machine;
+mod memory_limits;
+mod monitor;
+mod operations;
+mod pace;
+mod resources;
+mod sampling;
+mod thresholds;
+mod time;
+
+use std::collections::BTreeMap;
+
+pub use arsenal_health::{
+    history::{Aggregate, Line, Range},
+    judging,
+    series::{Series, Together, Unit, Values},
+    timings::Timings,
+};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+pub use self::{
+    deviations::SeriesDeviation,
+    history::{NodeHistory, NodeMeasurements, rounded},
+    machine::as_f64,
+    memory_limits::MemoryLimits,
+    monitor::Monitor,
+    operations::OperationTrouble,
+    pace::{SamplingRate, SamplingReason},
+    resources::{Resource, ShortResource},
+    sampling::{Probe, Totals},
+    thresholds::{THRESHOLD, ThresholdName, ThresholdRow, Thresholds},
+    time::{read_time, time_of},
+};
+use crate::readable::readable;
+
+/// Problems in the measurements of a node.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct MeasuredTroubles {
+    /// Resources that are nearly used up, or will be soon.
+    #[serde(deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]
+    pub resources: Vec<ShortResource>,
+    /// Operations that fail or take long.
+    #[serde(deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]
+    pub operations: Vec<OperationTrouble>,
+    /// Series that differ from their past.
+    #[serde(deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]
+    pub deviations: Vec<SeriesDeviation>,
+    /// The averages of the last minute that nodes compare with each other.
+    pub levels: BTreeMap<String, f64>,
+}
+
+impl MeasuredTroubles {
+    pub(crate) fn is_calm(&self) -> bool {
+        self.resources.is_empty() && self.operations.is_empty() && self.deviations.is_empty()
+    }
+}

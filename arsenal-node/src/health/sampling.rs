@@ -1,0 +1,130 @@
+//! Measures a node: the machine, the runtime, the actors, the operations and the paths to other nodes.
+
+use std::time::Duration;
+
+use arsenal_core::telemetry::OperationReading;
+use arsenal_health::{
+    history::Sample,
+    series::{Series, Values},
+    timings::Timings,
+};
+use tokio::{runtime::Handle, time::Instant};
+
+use super::{Thresholds, machine::as_f64};
+use crate::node::Node;
+
+/// The source of the measurements of actors and of other nodes.
+pub trait Probe: Send + Sync + 'static {
+    /// Takes the thresholds that hold from now on. Called before each measurement.
+    fn set_thresholds(&self, thresholds: &Thresholds);
+
+    /// Sets the series that it knows, and returns its counters.
+    fn read(&self, values: &mut Values) -> Totals;
+}
+
+/// The numbers of a [`Probe`] that only grow.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Totals {
+    /// The durations of message handlers.
+    pub handlers: Timings,
+    /// Number of handled messages.
+    pub messages: u64,
+    /// Number of actors that failed.
+    pub failures: u64,
+    /// Number of actors that were restarted.
+    pub restarts: u64,
+    /// Number of frames that were sent to other nodes.
+    pub frames: u64,
+}
+
+/// Measures a node. Rates are those since the last measurement, so the first one has none.
+pub(super) struct Sampler<'a> {
+    node: &'a Node,
+    probe: &'a dyn Probe,
+    before: Option<(Instant, Counters)>,
+}
+
+/// Numbers that only grow.
+#[derive(Clone, Copy, Debug, Default)]
+struct Counters {
+    operations: Timings,
+    runs: u64,
+    faults: u64,
+    probed: Totals,
+    /// Time for which the threads of the runtime were busy.
+    busy: Duration,
+}
+
+impl<'a> Sampler<'a> {
+    pub(super) fn new(node: &'a Node, probe: &'a dyn Probe) -> Self {
+        Self { node, probe, before: None }
+    }
+
+    /// Takes a sample. `machine` is what was read there; `None` for a simulated node, which has none. `late` is the time
+    /// by which this task ran later than planned.
+    pub(super) fn sample(
+        &mut self,
+        operations: &[OperationReading],
+        machine: Option<Values>,
+        late: Duration,
+    ) -> Sample {
+        let now = Instant::now();
+        let mut values = machine.unwrap_or_default();
+        let counters = Counters::read(self.probe.read(&mut values), operations);
+        values.set(Series::RuntimeDelayMs, Some(late.as_secs_f64() * 1e3));
+        let mut sample = Sample { at: second(self.node), ..Sample::default() };
+        if let Some((at, before)) = self.before.replace((now, counters)) {
+            let seconds = now.saturating_duration_since(at).as_secs_f64().max(0.001);
+            sample.operations = counters.operations - before.operations;
+            sample.handlers = counters.probed.handlers - before.probed.handlers;
+            write_rates(&before, &counters, seconds, &mut values);
+            values.set(Series::OperationP99Ms, sample.operations.quantile_ms(0.99));
+            values.set(Series::HandlerP99Ms, sample.handlers.quantile_ms(0.99));
+        }
+        if machine.is_some() {
+            let queue = Handle::current().metrics().global_queue_depth();
+            values.set(Series::RuntimeQueue, Some(as_f64(queue as u64)));
+        } else {
+            values.set(Series::RuntimeBusyPercent, None);
+        }
+        Sample { values, ..sample }
+    }
+}
+
+impl Counters {
+    fn read(probed: Totals, operations: &[OperationReading]) -> Self {
+        let mut read = Self { probed, ..Self::default() };
+        for OperationReading { runs, faults, durations, .. } in operations {
+            read.runs += runs;
+            read.faults += faults;
+            for (bound, count) in durations {
+                // A little below the bound, which belongs to the bucket.
+                let nanos = u64::try_from(bound.as_nanos()).unwrap_or(u64::MAX);
+                read.operations.add(nanos.saturating_sub(1), *count);
+            }
+        }
+        let metrics = Handle::current().metrics();
+        read.busy = (0..metrics.num_workers())
+            .map(|worker| metrics.worker_total_busy_duration(worker))
+            .sum::<Duration>()
+            / u32::try_from(metrics.num_workers()).unwrap_or(1).max(1);
+        read
+    }
+}
+
+fn write_rates(before: &Counters, now: &Counters, seconds: f64, values: &mut Values) {
+    let per_second = |now: u64, before: u64| Some(as_f64(now.saturating_sub(before)) / seconds);
+    values.set(Series::OperationsPerS, per_second(now.runs, before.runs));
+    values.set(Series::OperationErrorsPerS, per_second(now.faults, before.faults));
+    values.set(Series::MessagesPerS, per_second(now.probed.messages, before.probed.messages));
+    values.set(Series::FailuresPerS, per_second(now.probed.failures, before.probed.failures));
+    values.set(Series::RestartsPerS, per_second(now.probed.restarts, before.probed.restarts));
+    values.set(Series::FramesPerS, per_second(now.probed.frames, before.probed.frames));
+    let busy = now.busy.saturating_sub(before.busy).as_secs_f64() / seconds;
+    values.set(Series::RuntimeBusyPercent, Some((100.0 * busy).min(100.0)));
+}
+
+/// Returns the seconds since 1970, by the clock of the node.
+pub(super) fn second(node: &Node) -> u32 {
+    u32::try_from(node.clock().millis() / 1000).unwrap_or_default()
+}

@@ -1,0 +1,19 @@
+//! **What every node of Arsenal has**, with or without actors and other nodes.
+//!
+//! This crate knows neither an actor library, nor a way to reach other nodes, nor any tool. Those come in through small
+//! traits: [`Settings`], [`health::Probe`], [`findings::Inspector`] and [`component::Component`].
+//!
+//! Its items are public for the other crates of Arsenal. Programs may rely on those that `arsenal` and
+//! `arsenal-cluster` re-export.
+
+pub mod alerts;
+pub mod component;
+pub mod findings;
+pub mod health;
+mod node;
+mod readable;
+mod settings;
+
+pub use node::{Node, NodeBasics, service};
+pub use readable::readable;
+pub use settings::Settings;

@@ -1,0 +1,97 @@
+//! The activity of people, tools and processes on a node. It is kept for a while, beside the events
+//! that the node sees in its cluster.
+//!
+//! [`Activity`] has its own log, so that neither kind of event displaces the other. [`follow_all`](crate::events::follow_all)
+//! reads both together, with the activity of all nodes.
+
+mod processes;
+mod streaks;
+
+use std::{
+    fmt,
+    sync::{Arc, Mutex, MutexGuard},
+};
+
+use arsenal_actors::process::ProcessTable;
+use arsenal_core::{
+    clock::WallClock,
+    locks::IgnorePoison as _,
+    name::NodeName,
+    telemetry::{ChangeLog, ChangeMade},
+};
+use arsenal_membership::{Change, EventKind, EventLog};
+use tokio::time::Instant;
+
+use self::streaks::{Key, Streaks};
+
+/// The activity of one node. Repeated events are combined.
+pub struct Activity {
+    log: Arc<EventLog>,
+    clock: WallClock,
+    streaks: Mutex<Streaks>,
+}
+
+impl Activity {
+    pub(crate) fn new(node: NodeName, generation: u64, clock: WallClock) -> Self {
+        let log = Arc::new(EventLog::new(node, generation));
+        Self { log, clock, streaks: Mutex::default() }
+    }
+
+    /// Returns the log of the last events.
+    pub fn log(&self) -> &Arc<EventLog> {
+        &self.log
+    }
+
+    /// Records an event that is never combined with others.
+    #[doc(hidden)]
+    pub fn tell(&self, change: Change) {
+        self.log.push(change, self.clock.now());
+    }
+
+    /// Records an event that is combined with others of its kind, if there are many.
+    #[doc(hidden)]
+    pub fn tell_combined(&self, change: Change) {
+        self.tell_unless_repeated(Key(change.kind(), [""; 3]), || change);
+    }
+
+    /// Records failures and restarts of processes, and the combined events that are due.
+    pub(crate) fn beat(&self, processes: &ProcessTable, now: Instant) {
+        self.tell_of_processes(processes);
+        let due = self.streaks().due(now);
+        for change in due {
+            self.log.push(change, self.clock.at(now));
+        }
+    }
+
+    fn tell_unless_repeated(&self, key: Key<'_>, change: impl FnOnce() -> Change) {
+        let now = Instant::now();
+        let told = self.streaks().happened(key, now, change);
+        if let Some(change) = told {
+            self.log.push(change, self.clock.at(now));
+        }
+    }
+
+    fn streaks(&self) -> MutexGuard<'_, Streaks> {
+        self.streaks.lock().ignore_poison()
+    }
+}
+
+impl ChangeLog for Activity {
+    fn changed(&self, made: ChangeMade<'_>) {
+        let ChangeMade { operation, path, by, outcome } = made;
+        let like = Key(EventKind::Changed, [operation, by, outcome]);
+        self.tell_unless_repeated(like, || Change::Changed {
+            operation: operation.to_owned(),
+            path: path.to_owned(),
+            by: by.to_owned(),
+            outcome: outcome.to_owned(),
+            times: 1,
+        });
+    }
+}
+
+impl fmt::Debug for Activity {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("Activity").field("log", &self.log).finish_non_exhaustive()
+    }
+}

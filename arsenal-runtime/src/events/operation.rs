@@ -1,0 +1,50 @@
+//! `GET /api/v1/cluster/activity`
+
+use arsenal_core::{answer::Stream, prelude::*};
+use arsenal_membership::{ClusterEvent, EventFilter, EventKind};
+
+use super::{Start, follow};
+use crate::node::ClusterNode;
+
+/// Streams the activity of users, tools and processes on all nodes.
+///
+/// Activity events are: mutating requests, with their caller and outcome; failures and restarts of
+/// instrumented processes; sandboxes; links that operators cut. They never contain bodies or
+/// credentials. Repeated events are combined into one, and `times` counts them. Each node keeps its
+/// last 1,000 events. `/api/v1/cluster/events?include_activity=true` combines this stream with the
+/// cluster events that one node sees.
+#[operation(
+    get,
+    "/api/v1/cluster/activity",
+    name = "cluster.activity",
+    target = all_nodes(node),
+    stream,
+    call
+)]
+pub async fn activity(
+    context: NodeContext,
+    /// Only events of this kind. May be repeated.
+    #[param(name = "kind", length(max = 32))]
+    kinds: Option<Vec<EventKind>>,
+    /// Only the activity of this node.
+    #[expect(unused_variables, reason = "used by the target")]
+    node: Option<NodeName>,
+    /// Starts with events since this time (RFC 3339, UTC). Ignored if the request has a
+    /// `Last-Event-ID`.
+    #[param(
+        pattern = r"^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z$",
+        example = "2026-11-24T09:00:00Z"
+    )]
+    since: Option<String>,
+    /// Starts with this many of the last events of each node, if neither `since` nor
+    /// `Last-Event-ID` is set.
+    #[param(range(max = 1000), default = 0)]
+    replay: u32,
+) -> Result<impl Stream<Item = Result<Event<ClusterEvent>, OperationError>>, OperationError> {
+    let runtime = ClusterNode::of(&context)?;
+    let log = runtime.activity().log();
+    let filter = EventFilter { kinds: kinds.into_iter().flatten().collect(), node: None };
+    let since = since.map(|since| log.id(log.before(&since)).to_string());
+    let start = Start { last: context.last_event_id().or(since.as_deref()), replay };
+    follow(log, filter, start, *runtime.clock())
+}

@@ -1,0 +1,99 @@
+//! The injected faults on the links of a node.
+
+use std::time::Duration;
+
+use arsenal_core::{duration::milliseconds, error::OperationError, name::NodeName};
+use arsenal_network::{CutLink, FaultyNetwork, Peer, PeerId};
+use tokio::time::Instant;
+
+use crate::{
+    faults::{Fault, FaultKind, NodeFaults},
+    node::ClusterNode,
+};
+
+/// The delay before a node cuts a link, so that its response can still be sent over the link.
+const CUT_AFTER: Duration = Duration::from_millis(300);
+
+/// Returns the faults on the links of this node. Also reports if the node allows faults.
+pub fn faults_of(node: &ClusterNode) -> NodeFaults {
+    let links = node.faulty.as_ref().map(|network| network.links()).unwrap_or_default();
+    let faults = links.iter().map(|link| fault(node, link)).collect();
+    NodeFaults { is_allowed: node.faulty.is_some(), faults }
+}
+
+/// Cuts this node's end of the link to another node, after a short delay.
+///
+/// # Errors
+///
+/// `forbidden` if this node does not allow faults; `conflict` if it has no link to the other
+/// node.
+pub fn cut_link(
+    node: &ClusterNode,
+    peer: &NodeName,
+    by: &str,
+    duration: Duration,
+) -> Result<Fault, OperationError> {
+    let network = faulty(node)?;
+    let begins_at = Instant::now() + CUT_AFTER;
+    let link = CutLink {
+        peer: reached(node, peer)?,
+        by: by.to_owned(),
+        begins_at,
+        ends_at: begins_at + duration,
+    };
+    let fault = fault(node, &link);
+    network.cut(link);
+    Ok(fault)
+}
+
+/// Heals this node's end of the links to the selected nodes. Returns the faults that this
+/// ended.
+pub fn heal_links(node: &ClusterNode, is_meant: impl Fn(&NodeName) -> bool) -> Vec<Fault> {
+    let Some(network) = &node.faulty else { return Vec::new() };
+    let mut links = network.links();
+    links.retain(|link| is_meant(&link.peer.id.name));
+    let now = Instant::now();
+    for link in &links {
+        network.heal(&link.peer.id.name, now);
+    }
+    links.iter().map(|link| fault(node, link)).collect()
+}
+
+fn faulty(node: &ClusterNode) -> Result<&FaultyNetwork, OperationError> {
+    node.faulty.as_deref().ok_or_else(|| {
+        let detail = format!("node `{}` does not allow faults", node.me.id.name);
+        OperationError::forbidden(detail).suggest(
+            "start it with --allow-faults (or ARSENAL_ALLOW_FAULTS=true), or try the fault in a \
+                 simulated cluster: POST /api/v1/simulation",
+        )
+    })
+}
+
+/// Returns a peer that this node has a path to. A link without a path cannot be cut.
+fn reached(node: &ClusterNode, other: &NodeName) -> Result<Peer, OperationError> {
+    let members = node.members();
+    let state = members.others().get(other).filter(|state| state.path.is_some());
+    let peer = state.and_then(|state| {
+        let id = PeerId { name: other.clone(), generation: state.generation };
+        Some(Peer { id, address: state.address? })
+    });
+    peer.ok_or_else(|| {
+        let detail = format!("node `{}` has no link to node `{other}`", node.me.id.name);
+        OperationError::conflict(detail)
+    })
+}
+
+fn fault(node: &ClusterNode, link: &CutLink) -> Fault {
+    let mut between = vec![node.me.id.name.clone(), link.peer.id.name.clone()];
+    between.sort();
+    let left = link.ends_at.saturating_duration_since(Instant::now());
+    Fault {
+        kind: FaultKind::Cut,
+        between,
+        by: link.by.clone(),
+        begins_at: node.clock.at(link.begins_at),
+        ends_at: node.clock.at(link.ends_at),
+        ends_in_ms: milliseconds(left),
+        said_by: vec![node.me.id.name.clone()],
+    }
+}

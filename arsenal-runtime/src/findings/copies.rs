@@ -1,0 +1,47 @@
+//! Detects copies of what the voters decided that are not equal.
+
+use arsenal_core::name::NodeName;
+use arsenal_directory::agreement::{CopyRole, CopyTrouble};
+use arsenal_node::findings::wording::list;
+
+use super::{
+    Facts, Finding, FindingCode, FindingLevel, next,
+    voters::{leader, reports},
+};
+use crate::voters::CopyReport;
+
+pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
+    let votes = |report: &CopyReport| report.condition.role != CopyRole::Observer;
+    let first_voter = || reports(facts).find(|(_, report)| votes(report));
+    let Some((first, reference)) = leader(facts).or_else(first_voter) else { return Vec::new() };
+    let differing = reports(facts).filter(|(_, CopyReport { condition, .. })| {
+        condition.trouble == Some(CopyTrouble::Ahead)
+            || condition.differs_from(&reference.condition)
+    });
+    let differing: Vec<(&NodeName, &CopyReport)> = differing.collect();
+    let nodes: Vec<NodeName> = differing.iter().map(|(node, _)| (*node).clone()).collect();
+    let Some(one) = nodes.first() else { return Vec::new() };
+    let (advice, help) = if differing.iter().any(|(_, report)| votes(report)) {
+        let advice = "Repair them. You see the differences first, and no record is dropped before you say so.";
+        (advice, next::plan_repair())
+    } else {
+        (
+            "Restart these nodes. They do not vote, and get a new copy at their start.",
+            next::show_node(one),
+        )
+    };
+    vec![Finding {
+        summary: String::from("The copies of what the voters decided differ"),
+        evidence: format!(
+            "After the same decisions, the copy of {first} is not that of {}",
+            list(&nodes)
+        ),
+        meaning: String::from(
+            "Changes that were acknowledged may be missing, and children may run twice or not at all.",
+        ),
+        advice: String::from(advice),
+        next: vec![help],
+        nodes,
+        ..Finding::new(FindingCode::CopiesDiffer, FindingLevel::Critical, "")
+    }]
+}

@@ -1,0 +1,106 @@
+//! Detects nodes that do not answer.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use arsenal_core::{membership::NodeStatus, name::NodeName};
+use arsenal_membership::{REASON_CLOSED, topology::NodeInfo};
+use arsenal_node::findings::wording::{list, many, sentence};
+
+use super::{Facts, Finding, FindingCode, FindingLevel, links::cut_since, next};
+
+/// Time that a node that was never met may take to start before this counts as a problem.
+const STARTING: Duration = Duration::from_secs(10);
+
+/// Combines nodes that went away for the same reason into one finding, because this is rarely a
+/// coincidence.
+pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
+    // Nodes that are cut off are reported with the cut, whichever node makes the findings.
+    let is_cut_known = facts.partitions.sides.len() > 1
+        || facts.partitions.pairs.iter().any(|pair| cut_since(pair).is_some());
+    let mut groups: BTreeMap<(FindingCode, &str), Vec<&NodeInfo>> = BTreeMap::new();
+    for node in &facts.nodes {
+        let code = match node.status {
+            NodeStatus::Up | NodeStatus::Left => continue,
+            NodeStatus::Partitioned if is_cut_known => continue,
+            NodeStatus::Down if is_starting(node, &facts.partitions.updated_at) => continue,
+            NodeStatus::Partitioned => FindingCode::NodeCutOff,
+            NodeStatus::Suspect => FindingCode::NodeSilent,
+            NodeStatus::Down => FindingCode::NodeDown,
+        };
+        groups.entry((code, &node.reason)).or_default().push(node);
+    }
+    groups
+        .into_iter()
+        .filter_map(|((code, reason), nodes)| describe(code, reason, &nodes))
+        .collect()
+}
+
+/// True if the node is still expected to start, and is not late yet.
+fn is_starting(node: &NodeInfo, now: &str) -> bool {
+    let time = humantime::parse_rfc3339;
+    let age =
+        time(now).ok().zip(time(&node.since).ok()).map(|(now, since)| now.duration_since(since));
+    node.generation == 0 && age.is_some_and(|age| age.unwrap_or_default() < STARTING)
+}
+
+fn describe(code: FindingCode, reason: &str, nodes: &[&NodeInfo]) -> Option<Finding> {
+    let first = nodes.iter().min_by_key(|node| (&node.since, &node.name))?;
+    let names: Vec<NodeName> = nodes.iter().map(|node| node.name.clone()).collect();
+    let counts = nodes.iter().filter_map(|node| node.processes.as_ref());
+    let ran: usize = counts.map(|counts| counts.total.saturating_sub(counts.internal)).sum();
+    let (level, state, meaning, advice) = words(code, nodes.len(), reason);
+    let (noun, verb) = if nodes.len() == 1 { ("Node", "is") } else { ("Nodes", "are") };
+    let ended = match ran {
+        0 => String::new(),
+        ran => format!("; {} ran there", many(ran as u64, "process")),
+    };
+    let mut found = Finding {
+        summary: format!("{noun} {} {verb} {state}", list(&names)),
+        since: Some(first.since.clone()),
+        evidence: format!("{}{ended}", sentence(reason)),
+        meaning: meaning.to_owned(),
+        advice: advice.to_owned(),
+        next: vec![next::show_node(&first.name), next::show_connections()],
+        ..Finding::new(code, level, first.name.as_str())
+    };
+    found.number("nodes", names.len());
+    found.number("processes", ran);
+    found.nodes = names;
+    Some(found)
+}
+
+/// Returns the level, the state, the meaning and the advice.
+fn words(
+    code: FindingCode,
+    nodes: usize,
+    reason: &str,
+) -> (FindingLevel, &'static str, &'static str, &'static str) {
+    if code == FindingCode::NodeSilent {
+        return (
+            FindingLevel::Warning,
+            "silent",
+            "Within seconds, the node either answers again or counts as down.",
+            "Wait a few seconds. A node on an overloaded machine is silent, too.",
+        );
+    }
+    if code == FindingCode::NodeCutOff {
+        return (
+            FindingLevel::Critical,
+            "cut off",
+            "Other nodes reach it, but there is no path from here.",
+            "Check the network between them, not the node.",
+        );
+    }
+    // Only a process that ends closes its connections.
+    let has_ended = reason == REASON_CLOSED;
+    let advice = match (has_ended, nodes) {
+        (true, _) => "The process has probably ended. Its log says why. Start it again.",
+        (false, 1) => {
+            "See if its process runs. If it is frozen or overloaded, let it go on. If it works, check the network."
+        }
+        (false, _) => {
+            "Several nodes at once: check the network and the machine first, and restart nothing."
+        }
+    };
+    (FindingLevel::Critical, "down", "What ran there has ended or cannot be reached.", advice)
+}

@@ -1,0 +1,24 @@
+//! Links that an operator has cut on purpose. Nothing is wrong with the network there.
+
+use arsenal_membership::partitions::Pair;
+use arsenal_node::findings::wording::span;
+
+use super::{Facts, Finding, next};
+use crate::faults::Fault;
+
+/// Marks a finding as intended if all of its links are cut on purpose, and offers to end that.
+pub(super) fn told(mut found: Finding, facts: &Facts, pairs: &[&Pair]) -> Finding {
+    let faults: Option<Vec<&Fault>> = pairs.iter().map(|pair| fault_of(facts, pair)).collect();
+    let faults = faults.unwrap_or_default();
+    let Some(last) = faults.iter().max_by_key(|fault| fault.ends_in_ms) else { return found };
+    found.evidence =
+        format!("Cut on purpose by {}; the cut ends in {}", last.by, span(last.ends_in_ms));
+    found.advice = String::from("End the cut, or wait until it ends by itself.");
+    found.next = vec![next::show_partitions(), next::end_cuts(&faults)];
+    found
+}
+
+fn fault_of<'a>(facts: &'a Facts, pair: &Pair) -> Option<&'a Fault> {
+    let ends = [&pair.one, &pair.other];
+    facts.faults.iter().find(|fault| ends.iter().all(|end| fault.between.contains(end)))
+}

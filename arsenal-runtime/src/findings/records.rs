@@ -1,0 +1,53 @@
+//! Detects records of the voters that have no effect: they cannot be read, or are held back.
+
+use std::collections::BTreeMap;
+
+use arsenal_node::findings::wording::many;
+
+use super::{Facts, Finding, FindingCode, FindingLevel, next, voters::reports};
+use crate::voters::UnreadableRecord;
+
+pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
+    let mut unreadable = BTreeMap::new();
+    for (node, report) in reports(facts) {
+        for record in &report.unreadable {
+            let found = unreadable.entry((&record.kind, &record.name));
+            found.or_insert_with(|| describe(record)).nodes.push(node.clone());
+        }
+    }
+    let held = reports(facts).max_by_key(|(_, report)| report.condition.revision);
+    let held = held.map(|(_, report)| report.held as u64).filter(|held| *held > 0);
+    unreadable.into_values().chain(held.map(held_back)).collect()
+}
+
+fn describe(UnreadableRecord { kind, name, why }: &UnreadableRecord) -> Finding {
+    Finding {
+        summary: format!("The record of the {kind} `{name}` cannot be read"),
+        evidence: why.clone(),
+        meaning: String::from("It has no effect, and its name is not free."),
+        advice: String::from(
+            "If a later release wrote it, upgrade these nodes. Otherwise delete it, and create it again.",
+        ),
+        next: vec![next::delete_record(kind, name)],
+        ..Finding::new(
+            FindingCode::RecordUnreadable,
+            FindingLevel::Critical,
+            &format!("{kind}/{name}"),
+        )
+    }
+}
+
+fn held_back(count: u64) -> Finding {
+    let mut found = Finding {
+        summary: format!("A repair has held {} back", many(count, "record")),
+        evidence: String::from("They were missing on some voters, or had other values there"),
+        meaning: String::from("Children and sandboxes among them do not run."),
+        advice: String::from(
+            "Keep those that were lost (`voter keep-held`), and drop those that were deleted (`voter drop-held`).",
+        ),
+        next: vec![next::list_held_records()],
+        ..Finding::new(FindingCode::RecordsHeld, FindingLevel::Warning, "")
+    };
+    found.number("records", count);
+    found
+}

@@ -1,0 +1,154 @@
+//! Requests between the runtimes of two nodes that are no operations: they carry children and messages, and
+//! do not wait behind requests of clients.
+//!
+//! A request begins with [`TAG`] and then has the format of postcard: variants and fields are only ever added
+//! at the end. A node of an earlier release answers with the error of an operation.
+
+use std::{sync::Arc, time::Duration};
+
+use arsenal_core::{membership::CallError, process::ProcessId};
+use arsenal_network::{PeerId, endpoint::Priority};
+use bytes::Bytes;
+use futures_util::{FutureExt as _, future::BoxFuture};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use tokio::sync::Semaphore;
+
+use super::ClusterNode;
+use crate::node::handle::{Delivered, Delivery};
+
+/// The first byte of each request and answer.
+const TAG: u8 = 0xD2;
+
+/// The room for a message before it has to grow.
+const USUAL_BYTES: usize = 256;
+
+/// A request to the runtime of another node.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum DirectRequest {
+    /// Holds the place of the first request of the [`Supervision`](super::Supervision), which decodes it.
+    OfSupervision,
+    /// The same for its second one.
+    OfSupervisionToo,
+    /// To put a message into the mailbox of a process, and to return the reply.
+    Deliver(Delivery),
+    /// To tell when a process has ended, or that it still runs after this time.
+    AwaitEnd {
+        /// The process.
+        process: ProcessId,
+        /// The time, in ms.
+        wait_ms: u32,
+    },
+}
+
+/// Limits the requests to other nodes that wait at the same time, far below the room for urgent ones.
+#[derive(Debug)]
+pub(crate) struct DirectRoom {
+    messages: Semaphore,
+    watches: Semaphore,
+}
+
+impl Default for DirectRoom {
+    fn default() -> Self {
+        Self { messages: Semaphore::new(2_048), watches: Semaphore::new(1_024) }
+    }
+}
+
+/// The answer.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum DirectAnswer {
+    /// Holds the place of the first answer of the supervision.
+    OfSupervision,
+    /// The same for its second one.
+    OfSupervisionToo,
+    /// To `Deliver`.
+    Delivered(Delivered),
+    /// To `AwaitEnd`: the reason of the end, if the process has ended.
+    End(Option<String>),
+}
+
+impl ClusterNode {
+    /// Sends a request to another node.
+    ///
+    /// # Errors
+    ///
+    /// There is no answer. `Unavailable` also for a node of a release that does not know the request.
+    pub(crate) async fn ask_node(
+        &self,
+        to: &PeerId,
+        request: &DirectRequest,
+        within: Duration,
+    ) -> Result<DirectAnswer, CallError> {
+        // Requests that wait for long must leave room for the voters.
+        let room = match request {
+            DirectRequest::Deliver(_) => Some(&self.direct_room().messages),
+            DirectRequest::AwaitEnd { .. } => Some(&self.direct_room().watches),
+            DirectRequest::OfSupervision | DirectRequest::OfSupervisionToo => None,
+        };
+        let _room = match room {
+            Some(room) => Some(room.acquire().await.map_err(|_closed| CallError::Unavailable)?),
+            None => None,
+        };
+        self.ask_directly(to, request, within).await
+    }
+
+    /// Sends a request of any type, without waiting for room. The two requests of the supervision are the first two
+    /// variants of its own enum.
+    pub async fn ask_directly<A: DeserializeOwned>(
+        &self,
+        to: &PeerId,
+        request: &(impl Serialize + Sync),
+        within: Duration,
+    ) -> Result<A, CallError> {
+        let endpoint = self.endpoint().ok_or(CallError::Unavailable)?;
+        let answer = endpoint.call_with(Priority::Urgent, to, encode(request), within).await?;
+        decode(&answer).ok_or(CallError::Unavailable)
+    }
+
+    /// Begins to answer a request of another node; `None` if it is none of these. Called in the order in
+    /// which the other node sent its requests.
+    pub(super) fn answer_node(
+        self: &Arc<Self>,
+        body: &Bytes,
+        time_left: Duration,
+    ) -> Option<BoxFuture<'static, Option<Bytes>>> {
+        if body.first() != Some(&TAG) {
+            return None;
+        }
+        let Some(request) = decode(body) else { return Some(Box::pin(async { None })) };
+        let runtime = Arc::clone(self);
+        if let DirectRequest::Deliver(delivery) = request {
+            // At once: messages arrive in the order in which they were sent.
+            let delivered = self.deliver(delivery, time_left);
+            let encoded = |delivered| Some(encode(&DirectAnswer::Delivered(delivered)));
+            return Some(Box::pin(delivered.map(encoded)));
+        }
+        let body = body.clone();
+        Some(Box::pin(async move {
+            let answer = match request {
+                DirectRequest::Deliver(_) => return None,
+                DirectRequest::AwaitEnd { process, wait_ms } => {
+                    let wait = Duration::from_millis(wait_ms.into());
+                    DirectAnswer::End(runtime.end_of_process(&process, wait).await)
+                }
+                DirectRequest::OfSupervision | DirectRequest::OfSupervisionToo => {
+                    return runtime.supervision()?.answer(&body, time_left).await;
+                }
+            };
+            Some(encode(&answer))
+        }))
+    }
+}
+
+/// Encodes a request or an answer.
+pub fn encode(message: &impl Serialize) -> Bytes {
+    let mut bytes = Vec::with_capacity(USUAL_BYTES);
+    bytes.push(TAG);
+    let bytes = postcard::to_extend(message, bytes).expect("messages have no unknown lengths");
+    bytes.into()
+}
+
+/// Decodes a request or an answer.
+pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
+    let (tag, message) = bytes.split_first()?;
+    (*tag == TAG).then(|| postcard::from_bytes(message).ok())?
+}

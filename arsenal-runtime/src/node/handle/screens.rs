@@ -1,0 +1,110 @@
+//! Screens of processes that may lose the right to act: their messages go to whoever has it now.
+
+use std::sync::{
+    Weak,
+    atomic::{AtomicBool, AtomicU64, Ordering},
+};
+
+use arsenal_actors::instrument::Screen;
+use arsenal_core::process::ProcessName;
+use arsenal_directory::{Scope, agreement::Revision};
+use ractor::message::SerializedMessage;
+
+use super::Recipient;
+use crate::node::{ClusterNode, children_scope};
+
+/// The screen of a process that has moved: it handles nothing more.
+#[derive(Debug)]
+pub struct MovedAway {
+    /// The node that it was on.
+    pub runtime: Weak<ClusterNode>,
+    /// Its name.
+    pub name: ProcessName,
+}
+
+impl Screen for MovedAway {
+    fn may_handle(&self) -> bool {
+        false
+    }
+
+    fn close(&self) {}
+
+    fn redirect(&self, message: SerializedMessage) {
+        redirect(&self.runtime, Scope::default(), &self.name, message);
+    }
+}
+
+/// The screen of a process with strict names: it acts only while its node owns all of them.
+#[derive(Debug)]
+pub struct Fence {
+    runtime: Weak<ClusterNode>,
+    /// The number of the process on its node.
+    local: u64,
+    /// The name by which others find the process.
+    found_as: (Scope, ProcessName),
+    /// For a strict child of the cluster, the epoch with which the node owns it; zero for other processes.
+    epoch_of_child: AtomicU64,
+    is_over: AtomicBool,
+}
+
+impl Fence {
+    /// Returns the fence of a process that registers strict names.
+    pub(crate) const fn of_names(
+        runtime: Weak<ClusterNode>,
+        local: u64,
+        found_as: (Scope, ProcessName),
+    ) -> Self {
+        let (epoch_of_child, is_over) = (AtomicU64::new(0), AtomicBool::new(false));
+        Self { runtime, local, found_as, epoch_of_child, is_over }
+    }
+
+    /// Returns the fence of a strict child.
+    pub fn of_child(
+        runtime: Weak<ClusterNode>,
+        local: u64,
+        name: ProcessName,
+        epoch: Revision,
+    ) -> Self {
+        let fence = Self::of_names(runtime, local, (Scope::default(), name));
+        fence.renew(epoch);
+        fence
+    }
+}
+
+impl Screen for Fence {
+    fn may_handle(&self) -> bool {
+        let Some(runtime) = self.runtime.upgrade() else { return false };
+        let may_act = |scope: &Scope, name: &ProcessName, epoch| {
+            runtime.directory().agreement().may_act(scope, name) == Some(epoch)
+        };
+        let epoch = self.epoch_of_child.load(Ordering::Relaxed);
+        // If a late renewal brings the same epoch back, no other process has had the name meanwhile.
+        !self.is_over.load(Ordering::Relaxed)
+            && (epoch == 0 || may_act(&children_scope(), &self.found_as.1, epoch))
+            && runtime.owns_strict_names_of(self.local)
+    }
+
+    fn close(&self) {
+        self.is_over.store(true, Ordering::Relaxed);
+    }
+
+    fn renew(&self, epoch: u64) {
+        self.epoch_of_child.store(epoch, Ordering::Relaxed);
+    }
+
+    fn redirect(&self, message: SerializedMessage) {
+        let (scope, name) = &self.found_as;
+        redirect(&self.runtime, scope.clone(), name, message);
+    }
+}
+
+fn redirect(
+    runtime: &Weak<ClusterNode>,
+    scope: Scope,
+    name: &ProcessName,
+    message: SerializedMessage,
+) {
+    if let Some(runtime) = runtime.upgrade() {
+        runtime.redirect(Recipient::Name(scope, name.clone()), message);
+    }
+}

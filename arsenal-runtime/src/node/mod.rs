@@ -1,0 +1,48 @@
+//! A node: the state and the parts of one member of a cluster.
+
+mod adoption;
+mod agent;
+mod background;
+mod catch_up;
+mod cluster;
+mod convergence;
+mod counting;
+mod current;
+pub mod direct;
+mod draining;
+mod election;
+mod facts;
+pub mod handle;
+mod links;
+mod measurements;
+mod metrics;
+mod nameless;
+pub mod operations;
+mod owner;
+pub(crate) mod parts;
+mod refresh;
+mod registering;
+mod runtime;
+mod spawning;
+#[cfg(test)]
+mod tests;
+mod tool;
+mod views;
+
+#[cfg(test)]
+pub(crate) use self::background::BACKGROUND_MAX;
+pub(crate) use self::{
+    agent::Agent, cluster::Leased, draining::Departure, measurements::Measurements,
+    owner::nobody_named, refresh::Refresh, tool::Tools,
+};
+pub use self::{
+    catch_up::CatchUp,
+    convergence::RegistryMember,
+    draining::{Drained, GRACE_DEFAULT},
+    election::NotElected,
+    nameless::NamelessProcess,
+    registering::NameRequest,
+    runtime::ClusterNode,
+    spawning::SpawnError,
+    tool::{Successor, Supervision, Tool, children_scope},
+};

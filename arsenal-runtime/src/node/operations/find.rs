@@ -1,0 +1,33 @@
+//! `GET /api/v1/cluster/processes/named/{name}`
+
+use arsenal_actors::process::NamedProcess;
+use arsenal_core::{prelude::*, process::ProcessName};
+
+use crate::node::ClusterNode;
+
+/// Finds the processes with a given name on all nodes.
+///
+/// Searches the names that Arsenal gave and the names in ractor. A name is unique on its node, so
+/// the result has several processes only if several nodes use the name. Operations that take the id
+/// of a process use this search to resolve a name. The timeout is short, so that one unresponsive
+/// node does not delay them.
+#[operation(
+    get,
+    "/api/v1/cluster/processes/named/{name}",
+    tag = "process",
+    target = all_nodes,
+    gather = of_all,
+    timeout = "1s",
+    call
+)]
+pub async fn find_processes(
+    context: NodeContext,
+    /// The whole name.
+    name: ProcessName,
+) -> Result<Vec<NamedProcess>, OperationError> {
+    Ok(ClusterNode::of(&context)?.processes().find_named(&name))
+}
+
+fn of_all(answers: Vec<NodeAnswer<Vec<NamedProcess>>>) -> Vec<NamedProcess> {
+    answers.into_iter().flat_map(|answer| answer.answer).collect()
+}

@@ -1,0 +1,21 @@
+//! Discovery as a component.
+
+use std::sync::Arc;
+
+use arsenal_core::context::NodeParts;
+use arsenal_membership::discovery::Discoveries;
+use arsenal_node::component::{Component, ComponentError};
+use async_trait::async_trait;
+
+pub(crate) struct DiscoveryPart(pub(crate) Discoveries);
+
+#[async_trait]
+impl Component for DiscoveryPart {
+    fn name(&self) -> &'static str {
+        "discovery"
+    }
+
+    async fn run(self: Arc<Self>, _parts: &Arc<NodeParts>) -> Result<(), ComponentError> {
+        Ok(self.0.keep_looking().await?)
+    }
+}

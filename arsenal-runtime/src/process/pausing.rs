@@ -1,0 +1,127 @@
+//! Pauses processes, and sets how closely their handlers are measured.
+
+use std::time::Duration;
+
+use arsenal_actors::{
+    instrument::{Flag, Record, clock},
+    process::millis,
+};
+use arsenal_core::{
+    context::NodeContext,
+    error::OperationError,
+    process::{ProcessAddress, ProcessId},
+};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use tokio::time::Instant;
+
+use super::instrumented;
+use crate::node::ClusterNode;
+
+/// The pause of a process.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ProcessPause {
+    /// The process.
+    pub pid: ProcessId,
+    /// True if the process is paused: it handles no further messages.
+    pub paused: bool,
+    /// True if the process was already paused before.
+    pub was_paused: bool,
+    /// The time at which the pause ends by itself (RFC 3339); absent if the process is not paused.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+    /// Running time of the current handler, which a pause does not interrupt, in ms; absent if no
+    /// handler runs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub handling_for_ms: Option<u64>,
+    /// Number of waiting messages; known if their type derives `ArsenalMessage`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mailbox_depth: Option<u64>,
+}
+
+/// The selection of handlers that are measured.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum MeasureMode {
+    /// One of 64 handlers, and the first in each tenth of a second.
+    Sampled,
+    /// Every handler.
+    Full,
+}
+
+/// The selection of handlers that are measured of a process.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ProcessMeasure {
+    /// The process.
+    pub pid: ProcessId,
+    /// The selection of handlers.
+    pub mode: MeasureMode,
+}
+
+/// Pauses a process for this long.
+///
+/// # Errors
+///
+/// `not_found`; `forbidden` if the process is protected; `conflict` if it is not instrumented.
+pub fn pause(
+    context: &NodeContext,
+    address: &ProcessAddress,
+    time: Duration,
+) -> Result<ProcessPause, OperationError> {
+    let runtime = ClusterNode::of(context)?;
+    let cell = runtime.processes().find_free(address)?;
+    let record = instrumented(&cell, "be paused")?;
+    let was_paused = record.paused_until().is_some();
+    let until = record.pause(time);
+    Ok(shown(runtime, &record, was_paused, Some(until)))
+}
+
+/// Resumes a paused process.
+///
+/// # Errors
+///
+/// As [`pause`].
+pub fn resume(
+    context: &NodeContext,
+    address: &ProcessAddress,
+) -> Result<ProcessPause, OperationError> {
+    let runtime = ClusterNode::of(context)?;
+    let cell = runtime.processes().find_free(address)?;
+    let record = instrumented(&cell, "be paused")?;
+    let was_paused = record.resume();
+    Ok(shown(runtime, &record, was_paused, None))
+}
+
+fn shown(
+    runtime: &ClusterNode,
+    record: &Record,
+    was_paused: bool,
+    until: Option<Instant>,
+) -> ProcessPause {
+    let handling = record.handling(clock::nanos());
+    ProcessPause {
+        pid: runtime.processes().id(record.local),
+        paused: until.is_some(),
+        was_paused,
+        until: until.map(|until| runtime.clock().at(until)),
+        handling_for_ms: handling.map(|handling| millis(handling.duration)),
+        mailbox_depth: record.depth(),
+    }
+}
+
+/// Measures every handler of a process, or only samples again.
+///
+/// # Errors
+///
+/// As [`pause`].
+pub fn measure(
+    context: &NodeContext,
+    address: &ProcessAddress,
+    mode: MeasureMode,
+) -> Result<ProcessMeasure, OperationError> {
+    let runtime = ClusterNode::of(context)?;
+    let cell = runtime.processes().find_free(address)?;
+    let record = instrumented(&cell, "be measured")?;
+    record.set(Flag::Full, mode == MeasureMode::Full);
+    Ok(ProcessMeasure { pid: runtime.processes().id(record.local), mode })
+}

@@ -1,0 +1,59 @@
+//! Measures the resources that this process uses.
+
+use std::time::Duration;
+
+use arsenal_membership::Resources;
+use sysinfo::{Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System};
+
+/// Samples the resource usage of this process only. CPU usage is measured between two samples, so
+/// the first sample has none.
+#[derive(Debug)]
+pub(crate) struct Sampler {
+    /// `None` if the operating system is not supported: no value is known then.
+    system: Option<System>,
+    has_sampled: bool,
+}
+
+impl Sampler {
+    pub(crate) fn new() -> Self {
+        Self { system: System::new().ok(), has_sampled: false }
+    }
+
+    pub(crate) fn sample(&mut self) -> Resources {
+        let Some(system) = &mut self.system else { return Resources::default() };
+        let pid = Pid::from_u32(std::process::id());
+        let what = ProcessRefreshKind::nothing().with_cpu().with_memory();
+        system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, what);
+        let had_sampled = std::mem::replace(&mut self.has_sampled, true);
+        let process = system.process(pid);
+        Resources {
+            cpu_percent: process.filter(|_| had_sampled).map(Process::cpu_usage),
+            memory_bytes: process.map(Process::memory),
+            load_one_minute: System::load_average().ok().map(|load| load.one),
+        }
+    }
+}
+
+/// The resource usage of this process, for metrics.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Usage {
+    pub(crate) cpu: Duration,
+    pub(crate) memory_bytes: u64,
+    pub(crate) open_files: Option<usize>,
+    pub(crate) open_files_max: Option<usize>,
+}
+
+/// Returns the current usage; `None` if the operating system is not supported.
+pub(crate) fn usage() -> Option<Usage> {
+    let mut system = System::new().ok()?;
+    let pid = Pid::from_u32(std::process::id());
+    let what = ProcessRefreshKind::nothing().with_cpu().with_memory();
+    system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, what);
+    let process = system.process(pid)?;
+    Some(Usage {
+        cpu: Duration::from_millis(process.accumulated_cpu_time()),
+        memory_bytes: process.memory(),
+        open_files: process.open_files(),
+        open_files_max: process.open_files_limit(),
+    })
+}

@@ -1,0 +1,78 @@
+//! Puts a node together, and starts its parts in the order of their dependencies.
+
+mod actor_budget;
+mod assembly;
+mod config;
+mod error;
+mod running;
+mod shared;
+
+use std::{sync::Arc, time::SystemTime};
+
+use arsenal_actors::{blueprint_catalogue::BlueprintCatalogue, process::Supervisor};
+use arsenal_core::context::NodeParts;
+use arsenal_network::{Network, endpoint::Endpoint};
+use ractor::{Actor as _, ActorCell};
+use tokio::runtime::Handle;
+
+pub use self::{
+    actor_budget::ACTOR_BYTES,
+    assembly::Assembly,
+    config::{AddProgram, AddTool, Config},
+    error::StartError,
+    running::Running,
+};
+use crate::node::{Agent, ClusterNode, parts::NamesOfNode};
+
+impl Config {
+    /// Starts the node on a network, in the current tokio runtime. `now` sets its wall clock.
+    pub async fn start(
+        mut self,
+        network: Arc<dyn Network>,
+        now: SystemTime,
+    ) -> Result<Running, StartError> {
+        let is_simulated = self.is_simulated();
+        let blueprints = BlueprintCatalogue::from_linked().map_err(StartError::Blueprints)?;
+        let blueprints = blueprints.without(self.without_blueprints);
+        let node = Arc::new_cyclic(|this| self.node(network, blueprints, now, this));
+        node.share_process_names();
+        node.be_current();
+        node.processes().set_cluster_names(NamesOfNode(Arc::downgrade(&node)));
+
+        let Assembly { services, components, metrics, .. } = Assembly::of(&node, &mut self);
+        let (services, of_program) = (self.program)(services);
+        self.registry.check_states(&services).map_err(StartError::Registry)?;
+        let (name, registry) = (node.me().id.name.clone(), Arc::new(self.registry));
+        let parts = NodeParts::new(name, Arc::clone(&node) as _, registry, services, self.mode)
+            .with_change_log(Arc::clone(node.activity()) as _);
+        let parts = metrics.into_iter().fold(parts, NodeParts::with_metrics);
+        let parts = if is_simulated { parts.with_wall_clock(now) } else { parts };
+        let parts = Arc::new(parts.with_hooks(&self.hooks).map_err(StartError::Hooks)?);
+
+        let root = start_root(&node).await?;
+        let agent = Arc::new(Agent { parts: Arc::clone(&parts), runtime: Arc::clone(&node) });
+        let urgent = self.cluster_runtime.unwrap_or_else(Handle::current);
+        let endpoint = {
+            let work = Handle::current();
+            let _its_tasks_run_there = urgent.enter();
+            Endpoint::start_apart(Arc::clone(&node.network), agent, node.uptime.clone(), work)
+        };
+        let _only_once = node.endpoint.set(Arc::downgrade(&endpoint));
+        // If a component does not start, dropping this ends all that has started already.
+        let running = Running { node, parts, root, endpoint };
+        running.node.components().start(&running.parts, urgent, components, of_program).await?;
+        Ok(running)
+    }
+}
+
+async fn start_root(node: &Arc<ClusterNode>) -> Result<ActorCell, StartError> {
+    let (root, _) =
+        Supervisor::spawn(None, Supervisor, node.child_ended()).await.map_err(StartError::Root)?;
+    let root = root.get_cell();
+    let local = root.get_id().pid();
+    node.processes().started(local, None);
+    node.processes().set_label(local, "Root");
+    node.processes().set_root(root.clone());
+    let _only_once = node.root.set(root.clone());
+    Ok(root)
+}

@@ -1,0 +1,174 @@
+//! Writes the records of a backup, after all of them have been checked.
+
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
+
+use arsenal_core::{
+    decode::Misread,
+    error::{Code, OperationError, Violation},
+    membership::Ran,
+};
+use arsenal_directory::agreement::{Answer, Command, Expected, RecordKey};
+use futures_util::{StreamExt as _, stream};
+use serde_json::Value;
+use tokio::{sync::Semaphore, time::Instant};
+
+use super::{Backup, BackupRecord, Epochs, Restored, is_epochs};
+use crate::voters::Voters;
+
+/// Maximum number of records that are written at the same time.
+const AT_ONCE: usize = 256;
+
+/// Maximum size of those records together, so that other decisions are not delayed. A larger record is written alone.
+const BYTES_AT_ONCE: u32 = 256 << 10;
+
+/// Maximum time for the voters to answer before the first record is written.
+const ANSWERED_WITHIN: Duration = Duration::from_secs(10);
+
+/// Maximum number of characters of a kind or a name in a violation.
+const NAME_SHOWN_MAX: usize = 80;
+
+impl Voters {
+    /// Checks all records of a backup, and returns it.
+    ///
+    /// # Errors
+    ///
+    /// `invalid_input` with the violations of all records.
+    pub async fn check_backup(self: &Arc<Self>, backup: Backup) -> Result<Backup, OperationError> {
+        let voters = Arc::clone(self);
+        self.node.run_blocking(move || {
+            let violations = voters.violations_of(&backup.records);
+            if violations.is_empty() {
+                return Ok(backup);
+            }
+            Err(OperationError::invalid_input(violations).suggest(
+                "nothing was written; correct these records, or leave them out (`--skip-invalid` on the command line)",
+            ))
+        })
+        .await?
+    }
+
+    /// Writes the records of a backup. Those that exist are replaced only if that is wanted.
+    ///
+    /// # Errors
+    ///
+    /// `invalid_input` if any record is invalid, and nothing is written. `distributed_timeout` if the voters do not
+    /// decide on all of them in time; those written so far stay.
+    pub async fn restore(
+        self: &Arc<Self>,
+        backup: Backup,
+        replaces: bool,
+        time: Duration,
+    ) -> Result<Restored, OperationError> {
+        let until = Instant::now() + time;
+        let left = || until.saturating_duration_since(Instant::now());
+        let records = self.check_backup(backup).await?.records;
+        let total = records.len();
+        let (epochs, records): (Vec<_>, Vec<_>) =
+            records.into_iter().partition(|record| is_epochs(&record.kind, &record.name));
+        let epochs = epochs.first().and_then(|it| serde_json::from_str(it.value.0.get()).ok());
+
+        self.node.catch_up_with_voters(left().min(ANSWERED_WITHIN)).await?;
+        let is_raised = self.continue_epochs(epochs, left().min(ANSWERED_WITHIN)).await?;
+        let written = self.write_records(records, replaces, until).await?;
+        let written = written + usize::from(is_raised && epochs.is_some());
+        Ok(Restored { written, kept: total - written })
+    }
+
+    /// Writes records that have been checked. Returns the number of those that did not stay as they were.
+    pub(crate) async fn write_records(
+        self: &Arc<Self>,
+        records: Vec<BackupRecord>,
+        replaces: bool,
+        until: Instant,
+    ) -> Result<usize, OperationError> {
+        let left = || until.saturating_duration_since(Instant::now());
+        let mut written = 0;
+        let voters = Arc::clone(self);
+        let changes = self.node.run_blocking(move || voters.changes(records, replaces)).await?;
+        let expected = if replaces { Expected::Anything } else { Expected::Nothing };
+        let room = &Semaphore::new(BYTES_AT_ONCE as usize);
+        let writes = changes.into_iter().map(|(key, value)| async move {
+            let bytes = u32::try_from(value.len()).unwrap_or(u32::MAX).min(BYTES_AT_ONCE);
+            let _room = room.acquire_many(bytes).await;
+            self.node.decide(Command::Put { key, value, expected }, left()).await
+        });
+        let mut writes = stream::iter(writes).buffer_unordered(AT_ONCE);
+        while let Some(answer) = writes.next().await {
+            let answer = answer.map_err(|undecided| {
+                let detail = format!("{undecided}; at least {written} records were written");
+                let is_untouched = written == 0 && undecided.ran == Ran::No;
+                let code =
+                    if is_untouched { Code::ClusterUnstable } else { Code::DistributedTimeout };
+                OperationError::new(code, detail)
+                    .suggest("repeat the restore: it continues with the records that are missing")
+            })?;
+            written += usize::from(matches!(answer, Answer::Done(_)));
+        }
+        Ok(written)
+    }
+
+    fn violations_of(&self, records: &[BackupRecord]) -> Vec<Violation> {
+        let mut seen = BTreeMap::new();
+        let mut violations = Vec::new();
+        for (index, BackupRecord { kind, name, value }) in records.iter().enumerate() {
+            let mut mistakes = self.check_record(kind, name, value.0.get());
+            if seen.insert((kind, name), value.0.get()).is_some_and(|it| it != value.0.get()) {
+                let message = String::from("is given twice, with different values");
+                mistakes.push(Misread { pointer: String::from("/name"), message });
+            }
+            violations.extend(mistakes.into_iter().map(|Misread { pointer, message }| {
+                let message =
+                    format!("{message} ({kind:.NAME_SHOWN_MAX$} `{name:.NAME_SHOWN_MAX$}`)");
+                let pointer = format!("/records/{index}{pointer}");
+                Violation { pointer, ..Violation::of_body("records", message) }
+            }));
+        }
+        violations
+    }
+
+    /// Lets new epochs continue above those of a backup. Returns false if they stay as they are.
+    async fn continue_epochs(
+        self: &Arc<Self>,
+        epochs: Option<Epochs>,
+        time: Duration,
+    ) -> Result<bool, OperationError> {
+        let agreement = self.node.directory().agreement();
+        let highest = epochs.map(|epochs| epochs.highest);
+        let Some(raise) = agreement.raise_epochs(highest, self.node.clock().millis()) else {
+            return Ok(false);
+        };
+        if self.all_add_epoch_offsets() {
+            self.node.decide(raise, time).await?;
+            return Ok(true);
+        }
+        // A child that moved to a node of an earlier release would get a lower epoch. A backup of this very cluster
+        // needs no raise, and its bound is at most the present one.
+        if highest.is_some_and(|highest| agreement.is_beyond_epochs(highest)) {
+            let detail =
+                "nodes of an earlier release cannot continue above the epochs of this backup";
+            return Err(OperationError::conflict(detail).suggest("upgrade all nodes first"));
+        }
+        tracing::warn!("a restore does not raise the epochs: some nodes run an earlier release");
+        Ok(false)
+    }
+
+    fn all_add_epoch_offsets(&self) -> bool {
+        let members = self.node.members();
+        let mut facts = members.others().values().filter_map(|state| state.facts.as_ref());
+        facts.all(|(facts, _)| facts.node.adds_epoch_offsets)
+    }
+
+    /// Returns the records that have to be written, without the spaces of their file.
+    fn changes(&self, records: Vec<BackupRecord>, replaces: bool) -> BTreeMap<RecordKey, Box<str>> {
+        let agreement = self.node.directory().agreement();
+        let read = |text: &str| serde_json::from_str::<Value>(text).ok();
+        let changes = records.into_iter().filter_map(|BackupRecord { kind, name, value }| {
+            let (key, value) = (RecordKey::new(&kind, &name), read(value.0.get())?);
+            let known = agreement.look(|agreed| agreed.record(&key).map(|it| it.value.clone()));
+            let stays =
+                known.is_some_and(|known| !replaces || read(&known).as_ref() == Some(&value));
+            (!stays).then(|| (key, value.to_string().into()))
+        });
+        changes.collect()
+    }
+}

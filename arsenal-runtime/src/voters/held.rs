@@ -1,0 +1,147 @@
+//! The records that a repair has held back, and the choice of an operator about them.
+
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
+
+use arsenal_actors::process::AnyJson;
+use arsenal_core::error::OperationError;
+use arsenal_directory::agreement::{Agreed, HeldRecord};
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, value::RawValue};
+use tokio::time::Instant;
+
+use super::{Backup, BackupRecord};
+use crate::voters::Voters;
+
+/// Number of records that are forgotten at the same time.
+const AT_ONCE: usize = 64;
+
+/// A version of a record that has no effect until it is kept.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct HeldRow {
+    /// Identifies this version.
+    pub id: String,
+    /// The kind of record.
+    pub kind: String,
+    /// Its name within its kind.
+    pub name: String,
+    /// True if another version is in effect.
+    pub has_other_version: bool,
+    /// Its content.
+    pub value: AnyJson,
+}
+
+/// Some of the records that are held back.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HeldChoice {
+    /// All of them.
+    All,
+    /// Those with these ids.
+    Ids(BTreeSet<String>),
+}
+
+/// The result of keeping or dropping records.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct HeldOutcome {
+    /// Number of records that were kept or dropped.
+    pub done: usize,
+    /// Number of records that are still held back.
+    pub held: usize,
+}
+
+impl Voters {
+    /// Returns records that are held back, by id, beginning after this one.
+    pub fn held_records(&self, after: &str, limit: usize) -> Vec<HeldRow> {
+        self.node.directory().agreement().look(|agreed| {
+            let row = |held: HeldRecord| {
+                let has_other_version = agreed.record(&held.key).is_some();
+                let BackupRecord { kind, name, value } = as_in_backup(&held);
+                HeldRow { id: held.id, kind, name, has_other_version, value }
+            };
+            agreed.held_after(after).take(limit).map(row).collect()
+        })
+    }
+
+    /// Puts records into effect, as a restore would. One that has another version in effect stays held back, unless it
+    /// `replaces` that.
+    ///
+    /// # Errors
+    ///
+    /// `not_found` for an unknown id; those of [`restore`](Self::restore).
+    pub async fn keep_held(
+        self: &Arc<Self>,
+        choice: &HeldChoice,
+        replaces: bool,
+        time: Duration,
+    ) -> Result<HeldOutcome, OperationError> {
+        let until = Instant::now() + time;
+        let mut chosen = self.chosen(choice)?;
+        // Of several versions of a record, only one can be in effect.
+        let mut keys = BTreeSet::new();
+        chosen.retain(|held| keys.insert(held.key.clone()));
+        let records = chosen.iter().map(as_in_backup).collect();
+        let records = self.check_backup(Backup { records }).await?.records;
+        self.write_records(records, replaces, until).await?;
+        // They were written in another spelling of the same JSON.
+        let read = |text: &str| serde_json::from_str::<Value>(text).ok();
+        chosen.retain(|held| {
+            let known =
+                self.node.directory().agreement().look(|agreed| agreed.record(&held.key).cloned());
+            known.is_some_and(|known| read(&known.value) == read(&held.value))
+        });
+        self.forget(chosen, until).await
+    }
+
+    /// Forgets records for good.
+    ///
+    /// # Errors
+    ///
+    /// `not_found` for an unknown id; the voters do not decide.
+    pub async fn drop_held(
+        self: &Arc<Self>,
+        choice: &HeldChoice,
+        time: Duration,
+    ) -> Result<HeldOutcome, OperationError> {
+        self.forget(self.chosen(choice)?, Instant::now() + time).await
+    }
+
+    fn chosen(&self, choice: &HeldChoice) -> Result<Vec<HeldRecord>, OperationError> {
+        let mut held: Vec<HeldRecord> =
+            self.node.directory().agreement().look(|agreed| agreed.held_after("").collect());
+        if let HeldChoice::Ids(ids) = choice {
+            held.retain(|held| ids.contains(&held.id));
+            let is_unknown = |id: &&String| held.binary_search_by_key(id, |held| &held.id).is_err();
+            if let Some(id) = ids.iter().find(is_unknown) {
+                return Err(OperationError::not_found(format!("no record `{id}` is held back")));
+            }
+        }
+        Ok(held)
+    }
+
+    async fn forget(
+        self: &Arc<Self>,
+        records: Vec<HeldRecord>,
+        until: Instant,
+    ) -> Result<HeldOutcome, OperationError> {
+        let done = records.len();
+        let forget = |held: HeldRecord| {
+            self.node.decide(held.forget(), until.saturating_duration_since(Instant::now()))
+        };
+        let forgotten = stream::iter(records).map(forget).buffer_unordered(AT_ONCE);
+        forgotten.map_ok(drop).try_collect::<()>().await?;
+        Ok(HeldOutcome { done, held: self.node.directory().agreement().look(Agreed::held_count) })
+    }
+}
+
+fn as_in_backup(held: &HeldRecord) -> BackupRecord {
+    // Damaged bytes are shown as `null`, which cannot be kept.
+    let value = RawValue::from_string(held.value.to_string()).unwrap_or_default();
+    BackupRecord {
+        kind: held.key.kind.to_string(),
+        name: held.key.name.to_string(),
+        value: AnyJson(value),
+    }
+}

@@ -1,0 +1,145 @@
+//! Sandboxes as a source of findings.
+
+mod detect;
+mod next;
+
+use std::collections::BTreeMap;
+
+use arsenal_actors::instrument::shortened;
+use arsenal_core::{
+    error::OperationError,
+    membership::{Cluster as _, MembershipView},
+    name::NodeName,
+};
+use arsenal_membership::topology::NodeInfo;
+use arsenal_node::findings::{Detector, Evidence, Findings, Inspector};
+use async_trait::async_trait;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::sandbox::{Sandbox, SandboxId, SandboxState, Sandboxes, Share, ShareState};
+
+/// Maximum number of lost shares that a node reports, and of orphaned ones.
+const LOST_MAX: usize = 100;
+
+/// The evidence, as the detector reads it.
+#[derive(Deserialize)]
+struct Facts {
+    nodes: Vec<NodeInfo>,
+    shares: BTreeMap<NodeName, Report>,
+}
+
+/// The part of sandboxes in the report of a node.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct Report {
+    /// Number of sandboxes that the node owns.
+    sandboxes: usize,
+    lost: Vec<LostShare>,
+    /// Shares that nobody can use any more.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    orphans: Vec<SandboxId>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    stopped: Vec<StoppedShare>,
+}
+
+/// A share of a sandbox that ended with its node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct LostShare {
+    /// The sandbox.
+    pub sandbox: SandboxId,
+    /// The name of the sandbox, for people.
+    pub name: String,
+    /// The node that ran the share.
+    pub node: NodeName,
+    /// Number of processes that were started in the share.
+    pub processes: u32,
+}
+
+/// Processes of a sandbox that their node has given up or cannot start, or that have no node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct StoppedShare {
+    /// The sandbox.
+    pub sandbox: SandboxId,
+    /// The name of the sandbox, for people.
+    pub name: String,
+    /// The node that should run them; absent if no node fits them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub node: Option<NodeName>,
+    /// The reason for which they do not run.
+    pub reason: String,
+}
+
+#[async_trait]
+impl Inspector for Sandboxes {
+    async fn report(&self, report: &mut Evidence) -> Result<bool, OperationError> {
+        let (listed, view) = (self.sandboxes_after(None, usize::MAX), self.node.view());
+        let lost = listed.iter().flat_map(|sandbox| lost_shares(sandbox, &view));
+        report.add(&Report {
+            sandboxes: listed.len(),
+            lost: lost.take(LOST_MAX).collect(),
+            orphans: orphans(self),
+            stopped: stopped(self, &listed),
+        });
+        Ok(false)
+    }
+
+    fn detector(&self) -> Detector {
+        detect
+    }
+}
+
+/// Adds the findings about sandboxes.
+pub fn detect(evidence: &Evidence, found: &mut Findings) -> Result<(), OperationError> {
+    let facts: Facts = evidence.read()?;
+    found.findings.extend(detect::findings(&facts));
+    found.looked_at.sandboxes = facts.shares.values().map(|report| report.sandboxes).sum();
+    Ok(())
+}
+
+fn lost_shares(sandbox: &Sandbox, view: &MembershipView) -> impl Iterator<Item = LostShare> {
+    // A failed one has ended everywhere, and says why.
+    let runs = sandbox.state != SandboxState::Failed;
+    // No other finding is about a node that the cluster has forgotten, or has never had.
+    let is_lost = |share: &Share| {
+        share.state == ShareState::Lost || view.member(share.node.as_str()).is_none()
+    };
+    let lost =
+        sandbox.shares.iter().filter(move |share| runs && share.processes > 0 && is_lost(share));
+    lost.map(|share| LostShare {
+        sandbox: sandbox.id.clone(),
+        name: sandbox.name.clone(),
+        node: share.node.clone(),
+        processes: share.processes,
+    })
+}
+
+/// Returns the shares that this node has given up or cannot start, and the processes of these sandboxes that have no node.
+fn stopped(sandboxes: &Sandboxes, listed: &[Sandbox]) -> Vec<StoppedShare> {
+    let me = &sandboxes.node.me().id.name;
+    let given_up = sandboxes.shares().stopped().into_iter().map(|(sandbox, name, reason)| {
+        let node = Some(me.sandbox_host().unwrap_or_else(|| me.clone()));
+        let name = name.unwrap_or_else(|| sandbox.to_string());
+        StoppedShare { sandbox, name, node, reason: shortened(&reason) }
+    });
+    let running = listed.iter().filter(|sandbox| sandbox.state != SandboxState::Failed);
+    let unplaced = running.filter_map(|sandbox| {
+        let (name, reason) = (sandbox.name.clone(), sandbox.unplaced()?);
+        Some(StoppedShare { sandbox: sandbox.id.clone(), name, node: None, reason })
+    });
+    given_up.chain(unplaced).take(LOST_MAX).collect()
+}
+
+/// Returns the shares of this node that nobody can use any more: their sandbox was deleted, but its processes have
+/// not ended, or the owner does not answer and nobody else knows the sandbox.
+fn orphans(sandboxes: &Sandboxes) -> Vec<SandboxId> {
+    let view = sandboxes.node.view();
+    let is_lost = |owner: &NodeName| {
+        let owner = view.member(owner.as_str());
+        owner.is_none_or(|owner| !owner.status.is_callable())
+    };
+    let shares = sandboxes.shares().owners().into_iter().map(|(sandbox, _)| sandbox);
+    let unowned =
+        shares.filter(|sandbox| is_lost(sandbox.owner()) && !sandboxes.is_agreed_sandbox(sandbox));
+    sandboxes.shares().lingering().into_iter().chain(unowned).take(LOST_MAX).collect()
+}

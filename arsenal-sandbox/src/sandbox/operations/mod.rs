@@ -1,0 +1,4 @@
+//! The operations that nodes call on each other for sandboxes.
+
+pub mod owned;
+pub mod shares;

@@ -1,0 +1,131 @@
+//! Requests to a share that runs on this node: its report, a restart, and the end of a process that moves.
+
+use std::time::Duration;
+
+use arsenal_actors::{
+    instrument::records,
+    process::{AnyJson, below},
+};
+use arsenal_core::{
+    context::NodeContext,
+    error::{Code, OperationError},
+    process::{ProcessName, SandboxId},
+};
+use tokio::{
+    sync::{mpsc, oneshot},
+    time::timeout,
+};
+
+use super::{KeeperHandle, keeper::Order};
+use crate::sandbox::{HandedOver, Sandboxes, ShareReport};
+
+/// The part of the caller's time that is reserved for sending the response.
+const ON_ITS_WAY: Duration = Duration::from_millis(100);
+
+/// Returns the report of a share of this node, once it has followed this revision of its record, or the time is almost
+/// over.
+///
+/// # Errors
+///
+/// `gone` if this node runs no share of the sandbox.
+pub async fn report_share(
+    context: &NodeContext,
+    sandbox: &SandboxId,
+    revision: u64,
+) -> Result<ShareReport, OperationError> {
+    let sandboxes = Sandboxes::of(context)?;
+    let patience = context.time_left().saturating_sub(ON_ITS_WAY);
+    if let Some(host) = sandboxes.shares().hosted(sandbox) {
+        return host.report(context, revision, patience).await;
+    }
+    let mut status = until_kept(context, sandbox, patience, |keeper| keeper.status.clone()).await?;
+    // Late or not, the last report is the answer.
+    drop(timeout(patience, status.wait_for(|status| status.revision >= revision)).await);
+    let mut report = status.borrow().report.clone();
+    report.faults = sandboxes.shares().faults(sandbox);
+    let Some(supervisor) = sandboxes.shares().supervisor(sandbox) else { return Ok(report) };
+    let counted = sandboxes.node.run_blocking(move || {
+        let actors = below(vec![supervisor]).into_iter().skip(1);
+        let depths = actors.map(|cell| records::get(cell.get_id().pid()).and_then(|it| it.depth()));
+        depths.fold((0_u32, 0_u64), |(actors, waiting), depth| {
+            (actors + 1, waiting + depth.unwrap_or_default())
+        })
+    });
+    (report.actors, report.waiting_messages) = counted.await?;
+    Ok(report)
+}
+
+/// Restarts all processes of a share of this node, those of one blueprint, or the one with this name. Returns their
+/// number.
+///
+/// # Errors
+///
+/// `gone` if this node runs no share of the sandbox.
+pub async fn restart_share(
+    context: &NodeContext,
+    sandbox: &SandboxId,
+    only: Option<String>,
+) -> Result<u32, OperationError> {
+    if let Some(host) = Sandboxes::of(context)?.shares().hosted(sandbox) {
+        return host.restart(context, only).await;
+    }
+    let orders = orders(context, sandbox).await?;
+    let (answer, restarted) = oneshot::channel();
+    orders.send(Order::Restart { only, answer }).await.map_err(|_ended| ending(sandbox))?;
+    restarted.await.map_err(|_ended| ending(sandbox))
+}
+
+/// Ends a process of this node that moves to another one, and returns its state.
+///
+/// # Errors
+///
+/// `gone` if this node runs no share of the sandbox.
+pub async fn hand_over(
+    context: &NodeContext,
+    sandbox: &SandboxId,
+    process: ProcessName,
+) -> Result<HandedOver, OperationError> {
+    let orders = orders(context, sandbox).await?;
+    let (answer, state) = oneshot::channel();
+    orders.send(Order::HandOver { process, answer }).await.map_err(|_ended| ending(sandbox))?;
+    let state = state.await.map_err(|_ended| ending(sandbox))?;
+    Ok(HandedOver { state: state.map(AnyJson) })
+}
+
+async fn orders(
+    context: &NodeContext,
+    sandbox: &SandboxId,
+) -> Result<mpsc::Sender<Order>, OperationError> {
+    until_kept(context, sandbox, STARTED_WITHIN, |keeper| keeper.orders.clone()).await
+}
+
+/// Maximum time to wait for a share that is about to start.
+const STARTED_WITHIN: Duration = Duration::from_secs(1);
+
+/// The interval at which a share that starts is looked at.
+const LOOK_EVERY: Duration = Duration::from_millis(10);
+
+/// Waits until a share runs, because the decision of the voters may still be on its way to this node.
+async fn until_kept<T>(
+    context: &NodeContext,
+    sandbox: &SandboxId,
+    time: Duration,
+    look: impl Fn(&KeeperHandle) -> T,
+) -> Result<T, OperationError> {
+    let sandboxes = Sandboxes::of(context)?;
+    let found = async {
+        loop {
+            if let Some(found) = sandboxes.shares().keeper(sandbox, &look) {
+                return found;
+            }
+            tokio::time::sleep(LOOK_EVERY).await;
+        }
+    };
+    timeout(time.min(STARTED_WITHIN), found).await.map_err(|_elapsed| {
+        OperationError::new(Code::Gone, format!("this node runs no share of `{sandbox}`"))
+    })
+}
+
+fn ending(sandbox: &SandboxId) -> OperationError {
+    OperationError::conflict(format!("the share of `{sandbox}` is about to end"))
+}

@@ -1,0 +1,165 @@
+//! Starts one process of a share, with all that belongs below it.
+
+use std::{
+    panic::{AssertUnwindSafe, catch_unwind},
+    sync::Arc,
+    time::Duration,
+};
+
+use arsenal_actors::{
+    child_start::{ChildStart, StartReason},
+    process::{AnyJson, ChildSpec},
+};
+use arsenal_core::{
+    context::NodeParts,
+    error::OperationError,
+    execution::panic_text,
+    name::NodeName,
+    process::{ProcessAddress, ProcessName, SandboxId},
+};
+use futures_util::future::BoxFuture;
+use ractor::ActorCell;
+use serde_json::{Map, Value};
+use tokio::time::{Instant, timeout_at};
+
+use super::processes::{ProcessKey, Wanted};
+use crate::sandbox::{
+    HandedOver, InSandbox, SandboxChild, Sandboxes, operations::shares::call_hand_over, starting_in,
+};
+
+/// Maximum number of processes that are started before other tasks run, so that pings are answered
+/// in the meantime.
+pub(super) const STARTED_IN_A_ROW_MAX: usize = 64;
+
+/// Maximum time for a process to start, with all below it. Shorter than that of a request, so that its user learns why.
+const STARTED_WITHIN: Duration = Duration::from_secs(20);
+
+/// Maximum time for another node to hand a process over. Otherwise, the process starts without its state.
+const HANDED_OVER_WITHIN: Duration = Duration::from_secs(5);
+
+/// Starts the processes of a share.
+pub(super) struct Starter<'a> {
+    pub(super) sandboxes: &'a Arc<Sandboxes>,
+    pub(super) parts: &'a Arc<NodeParts>,
+    pub(super) sandbox: &'a SandboxId,
+    pub(super) wanted: &'a Wanted,
+}
+
+impl Starter<'_> {
+    /// Starts a process and all below it. Returns its local number.
+    pub(super) async fn start(
+        &self,
+        supervisor: &ActorCell,
+        key: &ProcessKey,
+        reason: &StartReason,
+    ) -> Result<u64, OperationError> {
+        let child = self.wanted.child(key).ok_or_else(OperationError::internal)?;
+        let name = format!("{}.{}.{}", self.sandbox, key.blueprint, key.number);
+        let name: ProcessName =
+            name.parse().map_err(|error| OperationError::internal().because(error))?;
+        let mut start = ChildStart { reason: reason.clone(), ..ChildStart::default() };
+        if let (Some(from), StartReason::Fresh) = (&child.from, reason)
+            && *from != self.sandboxes.node.me().id.name
+        {
+            start = self.taken_over(from, &name).await;
+        }
+        let recipe = self.recipe(&child.blueprint, &child.arguments)?;
+        let until = Instant::now() + STARTED_WITHIN;
+        let late = |_elapsed| {
+            let seconds = STARTED_WITHIN.as_secs();
+            OperationError::conflict(format!("`{name}` did not start within {seconds} s"))
+        };
+        let starting = self.start_one(supervisor, Some(name.clone()), recipe, start);
+        let cell = timeout_at(until, starting).await.map_err(late)??;
+        let local = cell.get_id().pid();
+        let below = timeout_at(until, self.start_below(&cell, &name, &child.children)).await;
+        if let Err(error) = below.map_err(late).flatten() {
+            cell.kill();
+            self.sandboxes.node.processes().ended(local);
+            return Err(error);
+        }
+        Ok(local)
+    }
+
+    fn recipe(
+        &self,
+        blueprint: &str,
+        arguments: &Map<String, Value>,
+    ) -> Result<ChildSpec, OperationError> {
+        let spec = self.sandboxes.node.blueprints().get(blueprint).ok_or_else(|| {
+            OperationError::not_found(format!("this node has no blueprint `{blueprint}`"))
+        })?;
+        let arguments = serde_json::to_vec(arguments)
+            .map_err(|error| OperationError::internal().because(error))?;
+        Ok(ChildSpec { blueprint: spec, arguments: arguments.into() })
+    }
+
+    /// Starts processes below another one, which supervises them.
+    fn start_below<'b>(
+        &'b self,
+        supervisor: &'b ActorCell,
+        above: &'b ProcessName,
+        children: &'b [SandboxChild],
+    ) -> BoxFuture<'b, Result<(), OperationError>> {
+        Box::pin(async move {
+            for child in children {
+                let recipe = self.recipe(&child.blueprint, &child.arguments)?;
+                for number in 0..child.count.get() {
+                    // Deep below, names become too long. Processes need none.
+                    let name = format!("{above}.{}.{number}", child.blueprint).parse().ok();
+                    let start = ChildStart::default();
+                    let starting = self.start_one(supervisor, name.clone(), recipe.clone(), start);
+                    let cell = starting.await?;
+                    self.start_below(&cell, name.as_ref().unwrap_or(above), &child.children)
+                        .await?;
+                }
+            }
+            Ok(())
+        })
+    }
+
+    async fn start_one(
+        &self,
+        supervisor: &ActorCell,
+        name: Option<ProcessName>,
+        recipe: ChildSpec,
+        start: ChildStart,
+    ) -> Result<ActorCell, OperationError> {
+        let inside = InSandbox {
+            id: self.sandbox.clone(),
+            name: self.wanted.request.name.clone(),
+            node: self.sandboxes.node.me().id.name.clone(),
+            nodes: self.wanted.rules().nodes.clone(),
+        };
+        let build =
+            || start.during(|| inside.during(|| (recipe.blueprint.build)(&recipe.arguments)));
+        let child = catch_unwind(AssertUnwindSafe(build)).unwrap_or_else(|panic| {
+            let (blueprint, why) = (recipe.blueprint.name, panic_text(&*panic));
+            Err(OperationError::conflict(format!("the blueprint `{blueprint}` panicked: {why}")))
+        })?;
+        let spawned = self.sandboxes.node.spawn_under(supervisor, name, child);
+        let pid = starting_in(self.sandbox, spawned).await?;
+        self.sandboxes.node.processes().set_recipe(pid.local, recipe);
+        self.sandboxes.node.processes().find(&ProcessAddress::Id(pid)).map_err(|_ended| {
+            OperationError::conflict("the process ended as soon as it had started")
+        })
+    }
+
+    /// Asks another node for a process that moves here. If it does not answer, the process starts without its state.
+    async fn taken_over(&self, from: &NodeName, process: &ProcessName) -> ChildStart {
+        let context = self.parts.own_context(HANDED_OVER_WITHIN);
+        let ended =
+            call_hand_over(&context, from.clone(), self.sandbox.clone(), process.clone()).await;
+        match ended {
+            Ok(HandedOver { state }) => {
+                let moved_state = state.map(|AnyJson(state)| state);
+                let reason = StartReason::Moved { from: from.clone() };
+                ChildStart { reason, moved_state, ..ChildStart::default() }
+            }
+            Err(_) => {
+                let reason = StartReason::TakenOver { from: Some(from.clone()) };
+                ChildStart { reason, ..ChildStart::default() }
+            }
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! The supervisor as a source of findings.
+
+mod detect;
+mod next;
+
+use std::collections::BTreeMap;
+
+use arsenal_core::{error::OperationError, name::NodeName};
+use arsenal_node::{
+    findings::{Detector, Evidence, Findings, Inspector},
+    readable,
+};
+use async_trait::async_trait;
+use serde::{Deserialize, Serialize};
+
+use crate::supervisor::{ChildRow, Supervisor, TroubledChild};
+
+/// The evidence, as the detector reads it.
+#[derive(Deserialize)]
+struct Facts {
+    /// The time of the evidence (RFC 3339).
+    at: String,
+    shares: BTreeMap<NodeName, Report>,
+    /// The children that have not run for a while, and the times since which.
+    missing_children: Vec<(String, ChildRow)>,
+}
+
+/// The part of the supervisor in the report of a node.
+#[derive(Serialize, Deserialize)]
+struct Report {
+    #[serde(default, deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]
+    children: Vec<TroubledChild>,
+}
+
+#[async_trait]
+impl Inspector for Supervisor {
+    async fn report(&self, report: &mut Evidence) -> Result<bool, OperationError> {
+        report.add(&Report { children: self.troubled_children() });
+        Ok(false)
+    }
+
+    fn observe(&self, facts: &mut Evidence) {
+        facts.set("missing_children", &self.missing_children());
+    }
+
+    fn detector(&self) -> Detector {
+        detect
+    }
+}
+
+/// Adds the findings about children.
+pub fn detect(evidence: &Evidence, found: &mut Findings) -> Result<(), OperationError> {
+    found.findings.extend(detect::findings(&evidence.read()?));
+    Ok(())
+}

@@ -1,0 +1,30 @@
+//! **The supervisor of the cluster**: children that run somewhere, whatever happens to single nodes.
+//!
+//! The voters keep the list of [`DesiredChild`]ren. Each node compares it with what runs, and starts what it
+//! is responsible for: an `eventual` child belongs to the node that claims its name, a `strict` one to the
+//! node that the leader of the voters gave it to. The claims are names in the scope `children`; their values
+//! are the [`ChildReport`]s that every node can read.
+//!
+//! Its items are public for the other crates of Arsenal. Programs may rely on those that `arsenal` and
+//! `arsenal-cluster` re-export.
+
+pub mod findings;
+mod records;
+mod supervisor;
+
+use std::sync::Arc;
+
+use arsenal_runtime::start::Assembly;
+
+pub use self::supervisor::*;
+
+/// Adds the supervisor to a node, with these placement rules.
+pub fn install(assembly: &mut Assembly, strategies: Strategies) {
+    let node = Arc::clone(&assembly.node);
+    let supervisor = Arc::new(Supervisor::new(node, strategies, &assembly.storage));
+    assembly.add_tool(&supervisor);
+    assembly.set_supervision(&supervisor);
+    assembly.record_kinds.extend(records::kinds(&supervisor));
+    assembly.inspectors.push(Arc::clone(&supervisor) as _);
+    assembly.components.push(supervisor);
+}

@@ -1,0 +1,90 @@
+//! The supervisor as a component of each node.
+
+use std::sync::{Arc, MutexGuard};
+
+use arsenal_core::{
+    context::{NodeContext, NodeParts},
+    error::OperationError,
+    locks::IgnorePoison as _,
+};
+use arsenal_directory::agreement::Storage;
+use arsenal_node::{
+    component::{Component, ComponentError},
+    service,
+};
+use arsenal_runtime::node::ClusterNode;
+use async_trait::async_trait;
+use futures_util::future::join;
+use tokio::sync::{Mutex, mpsc};
+
+use super::{
+    Strategies, TroubledChild, health::Missing, requests::Request, run::Run,
+    unconfirmed::Unconfirmed, watchers::Watchers,
+};
+
+/// Maximum number of requests that wait for the supervisor of a node.
+const REQUESTS_MAX: usize = 1_024;
+
+/// The part of the supervisor on one node.
+#[derive(Debug)]
+pub struct Supervisor {
+    pub(crate) node: Arc<ClusterNode>,
+    pub(super) strategies: Strategies,
+    pub(super) requests: mpsc::Sender<Request>,
+    /// Held while the component runs.
+    incoming: Mutex<mpsc::Receiver<Request>>,
+    pub(super) unconfirmed: Unconfirmed,
+    pub(super) watchers: Watchers,
+    missing: std::sync::Mutex<Missing>,
+    troubles: std::sync::Mutex<Vec<TroubledChild>>,
+}
+
+impl Supervisor {
+    pub(crate) fn new(node: Arc<ClusterNode>, strategies: Strategies, storage: &Storage) -> Self {
+        let (requests, incoming) = mpsc::channel(REQUESTS_MAX);
+        Self {
+            node,
+            strategies,
+            requests,
+            incoming: Mutex::new(incoming),
+            unconfirmed: Unconfirmed::new(storage),
+            watchers: Watchers::default(),
+            missing: std::sync::Mutex::default(),
+            troubles: std::sync::Mutex::default(),
+        }
+    }
+
+    /// Returns the supervisor of the node that runs an operation.
+    pub fn of(context: &NodeContext) -> Result<&Arc<Self>, OperationError> {
+        service(context)
+    }
+
+    pub(super) fn troubles(&self) -> MutexGuard<'_, Vec<TroubledChild>> {
+        self.troubles.lock().ignore_poison()
+    }
+
+    pub(super) fn missing_since(&self) -> MutexGuard<'_, Missing> {
+        self.missing.lock().ignore_poison()
+    }
+}
+
+#[async_trait]
+impl Component for Supervisor {
+    fn name(&self) -> &'static str {
+        "supervisor"
+    }
+
+    fn needs(&self) -> &'static [&'static str] {
+        &["directory"]
+    }
+
+    async fn start(&self, _parts: &Arc<NodeParts>) -> Result<(), ComponentError> {
+        Ok(self.unconfirmed.load().await?)
+    }
+
+    async fn run(self: Arc<Self>, _parts: &Arc<NodeParts>) -> Result<(), ComponentError> {
+        let mut incoming = self.incoming.lock().await;
+        join(Run::new(&self).go_on(&mut incoming), self.unconfirmed.run(&self)).await;
+        Ok(())
+    }
+}

@@ -1,0 +1,75 @@
+//! Starts the process of a child.
+
+use std::{panic::AssertUnwindSafe, sync::Arc};
+
+use arsenal_actors::{child_start::ChildStart, instrument::records};
+use arsenal_core::{
+    execution::panic_text,
+    process::{ProcessAddress, ProcessName},
+};
+use arsenal_runtime::node::handle::Fence;
+use futures_util::FutureExt as _;
+use ractor::ActorCell;
+
+use super::{
+    DesiredChild, Supervisor,
+    own::Phase,
+    run::{Outcome, Parent, Run, TaskEnd},
+};
+
+/// The start of a process.
+struct Launch {
+    supervisor: Arc<Supervisor>,
+    parent: Arc<Parent>,
+    name: ProcessName,
+    child: Arc<DesiredChild>,
+    start: ChildStart,
+}
+
+impl Launch {
+    async fn go(self) -> Result<ActorCell, String> {
+        let Self { supervisor, parent, name, child, start } = self;
+        let blueprint = supervisor.node.blueprints().get(&child.blueprint);
+        let blueprint =
+            blueprint.ok_or_else(|| supervisor.node.blueprints().unknown(&child.blueprint))?;
+        let arguments = serde_json::to_vec(&child.arguments).map_err(|error| error.to_string())?;
+        let epoch = start.epoch;
+        let shown = epoch.map(|began_at| supervisor.node.directory().agreement().epoch(began_at));
+        let start = ChildStart { epoch: shown, ..start };
+        let described = start.during(|| (blueprint.build)(&arguments));
+        let described = described.map_err(|error| error.to_string())?;
+        let parent = parent.get(&supervisor).await.map_err(|error| error.to_string())?;
+        let pid = supervisor.node.spawn_under(parent, Some(name.clone()), described).await;
+        let pid = pid.map_err(|error| error.to_string())?;
+        let cell = supervisor.node.processes().find(&ProcessAddress::Id(pid.clone()));
+        let cell = cell.map_err(|error| error.to_string())?;
+        if let (Some(epoch), Some(record)) = (epoch, records::get(pid.local)) {
+            let node = Arc::downgrade(&supervisor.node);
+            record.screen(Fence::of_child(node, pid.local, name, epoch));
+        }
+        Ok(cell)
+    }
+}
+
+impl Run {
+    /// Starts the process of a child, and reports the result as the end of a task.
+    pub(super) fn launch(&mut self, name: &ProcessName, number: u64) {
+        let Some(own) = self.own.get_mut(name) else { return };
+        own.phase = Phase::Starting;
+        let launch = Launch {
+            supervisor: Arc::clone(&self.supervisor),
+            parent: Arc::clone(&self.parent),
+            name: name.clone(),
+            child: Arc::clone(&own.child),
+            start: own.start.clone(),
+        };
+        self.tasks.spawn(async move {
+            let name = launch.name.clone();
+            let launched = AssertUnwindSafe(launch.go()).catch_unwind().await;
+            let launched = launched.unwrap_or_else(|panic| {
+                Err(format!("its blueprint panicked: {}", panic_text(&*panic)))
+            });
+            TaskEnd { name, number, outcome: Outcome::Launched(launched) }
+        });
+    }
+}

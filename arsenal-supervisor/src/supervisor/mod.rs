@@ -1,0 +1,51 @@
+//! The children of the cluster, and the handle through which they are changed.
+
+mod budget;
+mod checks;
+mod compare;
+mod component;
+mod duty;
+mod health;
+mod launch;
+mod lifecycle;
+mod listing;
+mod model;
+mod moving;
+mod new_child;
+mod own;
+mod part_of_node;
+mod placement;
+mod requests;
+mod room;
+mod run;
+mod surroundings;
+mod transfer;
+mod troubles;
+mod unconfirmed;
+mod wanted;
+mod watchers;
+
+use arsenal_runtime::{node::children_scope as scope, voters::SETTING};
+
+pub use self::{
+    budget::Budget,
+    checks::{PlannedMove, check_child_size, new_child_name},
+    component::Supervisor,
+    listing::{ChildRow, SupervisorState},
+    model::{
+        ChildClass, ChildReport, ChildState, DesiredChild, MAX_RESTARTS_DEFAULT,
+        MAX_SECONDS_DEFAULT, Placement, Redistribution, RestartPolicy, SHUTDOWN_MS_DEFAULT,
+        Strategy,
+    },
+    new_child::NewChild,
+    placement::{Candidate, Candidates, Place, Strategies, mixed},
+    room::{MOVES_MAX, MOVES_OF_LEAVING_MAX},
+    troubles::{ChildTrouble, TroubledChild},
+    unconfirmed::{UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX},
+};
+
+/// The kind of the records of children.
+pub(crate) const CHILD: &str = "child";
+
+/// The name of the record with the [`Redistribution`].
+pub(crate) const REDISTRIBUTION: &str = "redistribution";

@@ -1,0 +1,257 @@
+//! Moves a running child to another node, with its state and without losing a message.
+//!
+//! The source pauses the process between two messages and reads its state. The target takes the child: that is
+//! the only point of no return. Then the source passes on every message that still waits, and ends its copy. If
+//! the answer of the target is lost, the process stays paused until it is known who has the child.
+
+use std::{sync::Arc, time::Duration};
+
+use arsenal_actors::instrument::{Record, records};
+use arsenal_core::{
+    membership::{NodeStatus, Ran},
+    name::NodeName,
+    process::ProcessName,
+};
+use arsenal_directory::agreement::{Answer, Command, Revision};
+use arsenal_network::PeerId;
+use arsenal_runtime::node::handle::MovedAway;
+use ractor::ActorCell;
+use serde::{Deserialize, Serialize};
+use tokio::time::{Instant, sleep, timeout};
+
+use super::{ChildClass, DesiredChild, Supervisor, scope};
+
+/// Maximum time for the target to take a child.
+const TAKEN_WITHIN: Duration = Duration::from_secs(5);
+
+/// Maximum time for a process to show its state: its handler may be running.
+const STATE_WITHIN: Duration = Duration::from_secs(2);
+
+/// The longest time that messages may wait meanwhile. A process that is paused for longer resumes.
+const PAUSED_MAX: Duration = Duration::from_mins(1);
+
+/// The time for a process that has moved to pass on its messages, before its time to stop begins.
+const PASSED_ON_WITHIN: Duration = Duration::from_secs(1);
+
+/// The interval at which an unclear move is looked at.
+const LOOK_EVERY: Duration = Duration::from_millis(250);
+
+/// A request to the supervisor of another node. Its variants are the first two of all direct requests between nodes, so
+/// there can be no more.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) enum DirectRequest {
+    /// To run a child from now on.
+    TakeChild(TakeChild),
+    /// To tell if the node runs a child.
+    HasChild(String),
+}
+
+/// The answer.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) enum DirectAnswer {
+    Taken(TakeAnswer),
+    Has(bool),
+}
+
+/// A child that a node is to run from now on.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct TakeChild {
+    pub(super) name: ProcessName,
+    /// The [`DesiredChild`] as JSON: the list of children may arrive later.
+    pub(super) child: String,
+    /// The revision of that list on the node that sent this.
+    pub(super) known_at: Revision,
+    /// The node that it runs on now, or that it ran on.
+    pub(super) from: Option<NodeName>,
+    /// Set if the child moves.
+    pub(super) moves: Option<Moves>,
+}
+
+/// The present owner of a child that moves.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Moves {
+    /// The stamp of its claim, or its epoch.
+    pub(super) stamp: u64,
+    /// The state of its process, as JSON.
+    pub(super) state: Option<String>,
+}
+
+/// The answer of that node.
+pub(crate) type TakeAnswer = Result<(), String>;
+
+/// The outcome of a move, for the node that the child was on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Moved {
+    /// The child runs on the other node.
+    Gone(NodeName),
+    /// It still runs here.
+    Stayed {
+        why: String,
+        /// The new epoch of a strict child, if it got one.
+        epoch: Option<Revision>,
+    },
+}
+
+impl Moved {
+    const fn stayed(why: String) -> Self {
+        Self::Stayed { why, epoch: None }
+    }
+}
+
+/// A child that runs here and is to run somewhere else.
+pub(super) struct Leaving {
+    pub(super) supervisor: Arc<Supervisor>,
+    pub(super) name: ProcessName,
+    pub(super) child: Arc<DesiredChild>,
+    pub(super) cell: ActorCell,
+    /// The stamp of its claim, or its epoch.
+    pub(super) stamp: u64,
+    pub(super) to: NodeName,
+}
+
+impl Leaving {
+    /// Moves the child. To be completed, whatever happens to whoever asked for it.
+    pub(super) async fn go(self) -> Moved {
+        let record = records::get(self.cell.get_id().pid());
+        if let Some(record) = &record {
+            record.halt(Some(Instant::now() + PAUSED_MAX));
+        }
+        let state = match &record {
+            Some(record) => self.state(record).await,
+            None => Ok(None),
+        };
+        let moved = match state {
+            Ok(state) => self.give(state).await,
+            Err(why) => Moved::stayed(why),
+        };
+        if let Moved::Gone(_) = &moved {
+            self.pass_on(record.as_deref()).await;
+        } else if let Some(record) = &record {
+            record.halt(None);
+        }
+        moved
+    }
+
+    /// Reads the state; `None` if its type cannot be shown. The child then starts anew on the other node.
+    async fn state(&self, record: &Record) -> Result<Option<String>, String> {
+        if record.types.state_spec.is_none() {
+            return Ok(None);
+        }
+        let asked = self.supervisor.node.root().and_then(|via| record.ask_state(&self.cell, via));
+        let asked = asked.ok_or("too many requests read its state")?;
+        match timeout(STATE_WITHIN, asked).await {
+            Ok(Ok(Ok(state))) => Ok(Some(state.get().to_owned())),
+            Ok(Ok(Err(error))) => Err(error.to_string()),
+            Ok(Err(_ended)) => Err(String::from("its process has ended")),
+            Err(_elapsed) => Err(String::from("its handler is busy")),
+        }
+    }
+
+    async fn give(&self, state: Option<String>) -> Moved {
+        let Some(peer) = self.target() else {
+            return Moved::stayed(format!("node `{}` does not answer", self.to));
+        };
+        let request = DirectRequest::TakeChild(TakeChild {
+            name: self.name.clone(),
+            child: serde_json::to_string(&*self.child).expect("it has only text keys"),
+            known_at: self.supervisor.node.directory().agreement().revision(),
+            from: Some(self.supervisor.node.me().id.name.clone()),
+            moves: Some(Moves { stamp: self.stamp, state }),
+        });
+        let asked_at = Instant::now();
+        match self.supervisor.node.ask_directly(&peer, &request, TAKEN_WITHIN).await {
+            Ok(DirectAnswer::Taken(Ok(()))) => Moved::Gone(self.to.clone()),
+            // The target may have asked the voters, and not know their answer.
+            Ok(DirectAnswer::Taken(Err(why))) if self.child.class == ChildClass::Strict => {
+                match self.find_out(&peer, asked_at).await {
+                    Moved::Stayed { epoch, .. } => Moved::Stayed { why, epoch },
+                    gone @ Moved::Gone(_) => gone,
+                }
+            }
+            Ok(DirectAnswer::Taken(Err(why))) => Moved::stayed(why),
+            Ok(DirectAnswer::Has(_)) => Moved::stayed(String::from("unexpected answer")),
+            Err(error) if error.ran() == Ran::No => {
+                Moved::stayed(format!("node `{}` does not answer", self.to))
+            }
+            // Taken or not: after the deadline, it will not be taken any more.
+            Err(_) => self.find_out(&peer, asked_at).await,
+        }
+    }
+
+    /// Finds out who has the child after the answer was lost.
+    async fn find_out(&self, peer: &PeerId, asked_at: Instant) -> Moved {
+        loop {
+            let why = || format!("node `{}` did not take it", self.to);
+            if self.child.class == ChildClass::Strict {
+                // The child gets a new epoch here. From then on, nobody can move it by its old one.
+                let agreement = self.supervisor.node.directory().agreement();
+                let Some(session) = agreement.session() else {
+                    sleep(LOOK_EVERY).await;
+                    continue;
+                };
+                let (scope, name) = (scope(), self.name.clone());
+                let renew = Command::Move { scope, name, epoch: self.stamp, to: session };
+                match self.supervisor.node.decide(renew, TAKEN_WITHIN).await {
+                    Ok(Answer::Done(epoch)) => {
+                        if let Some(record) = records::get(self.cell.get_id().pid()) {
+                            record.renew_screen(epoch);
+                        }
+                        return Moved::Stayed { why: why(), epoch: Some(epoch) };
+                    }
+                    Ok(_) => return Moved::Gone(self.to.clone()),
+                    Err(_undecided) => {
+                        sleep(LOOK_EVERY).await;
+                        continue;
+                    }
+                }
+            }
+            sleep(LOOK_EVERY).await;
+            let request = DirectRequest::HasChild(self.name.to_string());
+            match self.supervisor.node.ask_directly(peer, &request, LOOK_EVERY).await {
+                Ok(DirectAnswer::Has(true)) => return Moved::Gone(self.to.clone()),
+                // Until then, its copy may still be starting.
+                Ok(_) if asked_at.elapsed() > TAKEN_WITHIN + LOOK_EVERY => {
+                    return Moved::stayed(why());
+                }
+                // Its copy ended with the node, if there was one.
+                Err(_) if self.is_target_gone(peer) => return Moved::stayed(why()),
+                Ok(_) | Err(_) => {}
+            }
+        }
+    }
+
+    fn target(&self) -> Option<PeerId> {
+        let members = self.supervisor.node.members();
+        let state = members.others().get(&self.to).filter(|state| state.path.is_some())?;
+        Some(PeerId { name: self.to.clone(), generation: state.generation })
+    }
+
+    fn is_target_gone(&self, peer: &PeerId) -> bool {
+        let members = self.supervisor.node.members();
+        members.others().get(&self.to).is_none_or(|state| {
+            state.generation != peer.generation
+                || matches!(state.status, NodeStatus::Down | NodeStatus::Left)
+        })
+    }
+
+    /// Passes on all messages that wait, and ends the process.
+    async fn pass_on(&self, record: Option<&Record>) {
+        if let Some(record) = record {
+            // A strict child has a screen already.
+            let runtime = Arc::downgrade(&self.supervisor.node);
+            record.screen(MovedAway { runtime, name: self.name.clone() });
+            record.close_screen();
+            record.halt(None);
+            record.resume();
+        }
+        // From now on, its name means the process on the other node.
+        self.supervisor.node.processes().names().forget(self.cell.get_id().pid());
+        // An error means that it is ending already.
+        let _ends_already = self.cell.drain();
+        let patience = PASSED_ON_WITHIN + Duration::from_millis(self.child.shutdown_ms.into());
+        if self.cell.wait(Some(patience)).await.is_err() {
+            self.cell.kill();
+        }
+        self.supervisor.node.processes().found_ended(self.cell.get_id().pid());
+    }
+}

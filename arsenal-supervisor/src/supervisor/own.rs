@@ -1,0 +1,101 @@
+//! One child on the node that is responsible for it.
+
+use std::{sync::Arc, time::Duration};
+
+use arsenal_actors::child_start::ChildStart;
+use arsenal_core::process::ProcessId;
+use arsenal_directory::agreement::Revision;
+use ractor::ActorCell;
+use tokio::{sync::oneshot, time::Instant};
+
+use super::{ChildReport, ChildState, DesiredChild, budget::Budget, moving::TakeAnswer, run::End};
+
+/// A child that this node is responsible for.
+pub(super) struct OwnChild {
+    pub(super) child: Arc<DesiredChild>,
+    /// Distinguishes it from an earlier one with the same name, whose tasks may still end.
+    pub(super) number: u64,
+    pub(super) phase: Phase,
+    /// The circumstances of the next start.
+    pub(super) start: ChildStart,
+    /// The stamp of its claim. Until the claim is made: that of the node it moves from.
+    pub(super) stamp: u64,
+    /// True if the claim is made only once the process runs: it still runs somewhere else.
+    pub(super) is_arriving: bool,
+    /// The decisions that the node knew that sent the child here. If this node knows them, too, and the child
+    /// is not among those that should run, it was terminated.
+    pub(super) known_at: Revision,
+    pub(super) budget: Budget,
+    pub(super) last_error: Option<String>,
+    /// The time since which it runs on the wrong node.
+    pub(super) misplaced_since: Option<Instant>,
+    /// True if its process ends because somebody asked for a restart.
+    pub(super) is_to_restart: bool,
+    /// The end of its process, if that was reported during a move.
+    pub(super) end_in_move: Option<End>,
+    /// Told once the process runs.
+    pub(super) answer: Option<(oneshot::Sender<TakeAnswer>, Instant)>,
+}
+
+/// The stage of its process.
+pub(super) enum Phase {
+    Starting,
+    Running(ActorCell),
+    /// To be started again after a delay.
+    Waiting,
+    GaveUp,
+    /// Over for good, as soon as the voters know it.
+    Done,
+    /// On its way to another node.
+    Leaving(ActorCell),
+    /// Ending for good.
+    Stopping,
+}
+
+impl OwnChild {
+    pub(super) fn new(
+        child: Arc<DesiredChild>,
+        number: u64,
+        start: ChildStart,
+        known_at: Revision,
+    ) -> Self {
+        let period = Duration::from_secs(child.max_seconds.into());
+        let budget = Budget::new(child.max_restarts, period);
+        Self {
+            child,
+            number,
+            phase: Phase::Starting,
+            start,
+            stamp: 0,
+            is_arriving: false,
+            known_at,
+            budget,
+            last_error: None,
+            misplaced_since: None,
+            is_to_restart: false,
+            end_in_move: None,
+            answer: None,
+        }
+    }
+
+    /// Returns what other nodes see of the child.
+    pub(super) fn report(&mut self, since: String, id: impl Fn(&ActorCell) -> ProcessId) -> String {
+        let (state, pid) = match &self.phase {
+            Phase::Starting => (ChildState::Starting, None),
+            Phase::Running(cell) => (ChildState::Running, Some(id(cell))),
+            Phase::Waiting | Phase::Stopping => (ChildState::Waiting, None),
+            Phase::GaveUp => (ChildState::GaveUp, None),
+            Phase::Done => (ChildState::Done, None),
+            Phase::Leaving(cell) => (ChildState::Moving, Some(id(cell))),
+        };
+        let report = ChildReport {
+            state,
+            pid,
+            restarts: self.budget.total(),
+            restarts_left: self.budget.left(Instant::now()),
+            last_error: self.last_error.clone(),
+            since,
+        };
+        serde_json::to_string(&report).expect("it has only text keys")
+    }
+}

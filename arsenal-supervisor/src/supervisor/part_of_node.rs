@@ -1,0 +1,71 @@
+//! The supervisor as its node calls it.
+
+use std::{sync::Arc, time::Duration};
+
+use arsenal_core::{context::NodeParts, error::OperationError, process::ProcessName};
+use arsenal_directory::agreement::RecordKey;
+use arsenal_runtime::node::{Drained, Successor, Supervision, Tool, direct};
+use async_trait::async_trait;
+use bytes::Bytes;
+use tokio::time::Instant;
+
+use super::{
+    CHILD, Supervisor,
+    moving::{DirectAnswer, DirectRequest},
+    scope,
+};
+
+#[async_trait]
+impl Tool for Supervisor {
+    /// Lets the children go on elsewhere, before anything ends.
+    async fn leave(&self, _parts: &Arc<NodeParts>, until: Instant, _drained: &mut Drained) {
+        for name in self.leave_children(until.saturating_duration_since(Instant::now()) / 2).await {
+            tracing::warn!(%name, "a child of the cluster ends here: it fits no other node, or did not move");
+        }
+    }
+}
+
+#[async_trait]
+impl Supervision for Supervisor {
+    fn is_expected(&self, name: &ProcessName) -> bool {
+        let (directory, key) = (self.node.directory(), RecordKey::new(CHILD, name.as_str()));
+        directory.agreement().look(|agreed| agreed.record(&key).is_some())
+            || directory.names().first(&scope(), name).is_some()
+    }
+
+    fn missing(&self, name: &ProcessName) -> Option<OperationError> {
+        self.missing_child(name)
+    }
+
+    async fn until_started(&self, name: &ProcessName, time: Duration) {
+        // An error means that it was removed meanwhile.
+        let _child = self.started_child(name, time).await;
+    }
+
+    async fn restart(
+        &self,
+        local: u64,
+        patience: Duration,
+    ) -> Result<Option<Successor>, OperationError> {
+        let Some(name) = self.child_of_process(local) else { return Ok(None) };
+        let previous = self.node.processes().id(local);
+        let before = self.child(&name).and_then(|row| row.report);
+        self.restart_own_child(&name).await?;
+        let row = self.changed_child(&name, before.as_ref(), patience).await?;
+        let pid = row.report.and_then(|report| report.pid).filter(|pid| *pid != previous);
+        let pid = pid.ok_or_else(|| {
+            let why = row.why_not_running.unwrap_or_else(|| String::from("it is still ending"));
+            OperationError::conflict(format!("the child `{name}` does not run again yet: {why}"))
+        })?;
+        Ok(Some(Successor { pid, name, blueprint: row.desired.blueprint }))
+    }
+
+    async fn answer(&self, request: &[u8], time_left: Duration) -> Option<Bytes> {
+        Some(direct::encode(&match direct::decode(request)? {
+            DirectRequest::TakeChild(child) => {
+                DirectAnswer::Taken(self.take_child(child, time_left).await)
+            }
+            DirectRequest::HasChild(name) => DirectAnswer::Has(self.has_child(&name)),
+        }))
+    }
+}

@@ -1,0 +1,140 @@
+//! The children that should run, as the voters agreed on them.
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use arsenal_core::process::ProcessName;
+use arsenal_directory::agreement::{Command, RecordKey, Revision};
+use tokio::time::Instant;
+
+use super::{CHILD, DesiredChild, own::Phase, run::Run};
+
+/// A child that should run.
+#[derive(Clone, Debug)]
+pub(super) struct Wanted {
+    pub(super) child: Arc<DesiredChild>,
+    /// The revision of its record; `None` while it is unconfirmed.
+    pub(super) revision: Option<Revision>,
+    pub(super) claim: Claim,
+}
+
+/// The claim to a child, as far as this node has seen it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Claim {
+    /// No node has had one, or that node was lost.
+    Never,
+    Held,
+    /// It is gone since this time.
+    Vacant(Instant),
+}
+
+impl Run {
+    /// Takes in what the voters decided since the last time.
+    pub(super) fn decided(&mut self) {
+        let supervisor = Arc::clone(&self.supervisor);
+        let agreement = supervisor.node.directory().agreement();
+        let Some((decisions, revision)) = agreement.since(self.revision) else {
+            self.read_all();
+            return self.compare_all();
+        };
+        self.revision = revision;
+        let (mut concerned, mut is_all) = (BTreeSet::new(), false);
+        for (_, command) in decisions {
+            match command {
+                Command::Put { key, .. } | Command::Remove { key, .. } if *key.kind == *CHILD => {
+                    concerned.extend(key.name.parse());
+                }
+                Command::Put { .. } | Command::Remove { .. } => self.read_settings(),
+                Command::Claim { scope, name, .. }
+                | Command::Release { scope, name, .. }
+                | Command::Move { scope, name, .. } => {
+                    if scope == self.scope {
+                        concerned.insert(name);
+                    }
+                }
+                Command::Enter { .. } => {}
+                // Its names are free now.
+                Command::End { .. } => is_all = true,
+            }
+        }
+        for name in &concerned {
+            self.read_one(name);
+        }
+        if is_all {
+            self.compare_all();
+        } else {
+            for name in &concerned {
+                self.compare(name);
+            }
+        }
+    }
+
+    /// Reads all children from the agreed state.
+    pub(super) fn read_all(&mut self) {
+        let supervisor = Arc::clone(&self.supervisor);
+        let agreement = supervisor.node.directory().agreement();
+        self.revision = agreement.revision();
+        let mut known = agreement.look(|agreed| {
+            let names = agreed.records(CHILD).map(|(name, _)| name.parse().ok());
+            names.flatten().collect::<BTreeSet<ProcessName>>()
+        });
+        known.extend(self.wanted.keys().cloned());
+        known.extend(supervisor.unconfirmed.children().keys().cloned());
+        for name in &known {
+            self.read_one(name);
+        }
+        self.read_settings();
+    }
+
+    /// Reads one child from the agreed state, or else from the unconfirmed ones.
+    pub(super) fn read_one(&mut self, name: &ProcessName) {
+        let supervisor = &self.supervisor;
+        supervisor.watchers.wake(name);
+        // Read first: a child leaves these only after the voters have it.
+        let unconfirmed = supervisor.unconfirmed.get(name);
+        let key = RecordKey::new(CHILD, name.as_str());
+        let known = self.wanted.get(name).and_then(|wanted| wanted.revision);
+        let record = self.supervisor.node.directory().agreement().look(|agreed| {
+            let record = agreed.record(&key)?;
+            // Most records have not changed.
+            Some((Some(record.revision) != known).then(|| record.clone()))
+        });
+        match (record, unconfirmed) {
+            (Some(Some(record)), _) => match serde_json::from_str(&record.value) {
+                Ok(child) => self.want(name, Arc::new(child), Some(record.revision)),
+                Err(error) => tracing::error!(%name, %error, "a child cannot be read"),
+            },
+            (Some(None), _) => {}
+            (None, Some(child)) => self.want(name, child, None),
+            (None, None) => drop(self.wanted.remove(name)),
+        }
+    }
+
+    fn want(&mut self, name: &ProcessName, child: Arc<DesiredChild>, revision: Option<Revision>) {
+        let claim = self.wanted.get(name).map_or(Claim::Never, |wanted| wanted.claim);
+        self.wanted.insert(name.clone(), Wanted { child: Arc::clone(&child), revision, claim });
+        let Some(own) = self.own.get_mut(name) else { return };
+        let before = std::mem::replace(&mut own.child, child);
+        let child = &own.child;
+        if matches!(own.phase, Phase::Done) && before.created_at != child.created_at {
+            // The name has a new child, which must not be removed in place of the one that is done.
+            self.stop(name, "it is done");
+        } else if before.restart_requests < child.restart_requests
+            || before.blueprint != child.blueprint
+            || before.arguments != child.arguments
+        {
+            self.restart(name);
+        }
+    }
+
+    fn read_settings(&mut self) {
+        let new = self.supervisor.redistribution();
+        if new.rebalances > self.redistribution.rebalances {
+            self.rebalanced.extend(self.own.keys().cloned());
+        }
+        if new != self.redistribution {
+            self.redistribution = new;
+            self.see_nodes();
+            self.compare_all();
+        }
+    }
+}
