@@ -9,6 +9,7 @@ in_workspace() {
 # Builds all test programs, and with them `arsenal` and the examples.
 build_programs() {
     in_workspace test --quiet --no-run --test '*'
+    wait_for_background
 }
 
 # Runs the heavy tests that a filter of nextest selects. They are the test programs with `test = false`.
@@ -70,11 +71,13 @@ stage_lint() {
     # Without the features that other crates of the workspace turn on.
     cargo check "${locked[@]}" --profile heavy -p arsenal-actors -p arsenal-network -p arsenal-membership \
         -p arsenal-directory -p arsenal-health
-    cargo check "${locked[@]}" --profile heavy -p arsenal-server
+    # Without the tools, and without OpenTelemetry.
+    cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features "${denied[@]}"
 }
 
 stage_quick() {
     in_workspace test --no-run
+    wait_for_background
     # cargo has no time limit for a test.
     timeout --foreground 20m cargo test "${locked[@]}" --workspace --profile heavy
 }
@@ -85,10 +88,8 @@ stage_heavy() {
     by_apt nginx:nginx-light promtool:prometheus prometheus-alertmanager:prometheus-alertmanager \
         systemd-analyze:systemd tmux:tmux ip:iproute2
     build_programs
-    if is_wanted messages; then
-        start_when_idle check_messages
-    fi
-    heavy_tests 'not package(arsenal-compiler-tests)'
+    # `real_processes_show_the_same` includes that test.
+    heavy_tests 'not (package(arsenal-compiler-tests) or test(=the_simulated_world_shows_every_scenario))'
 }
 
 stage_faults() {
@@ -125,13 +126,9 @@ stage_doc() {
     RUSTDOCFLAGS="-D warnings" in_workspace doc --no-deps
 }
 
-check_messages() {
-    heavy_tests 'package(arsenal-compiler-tests)'
-}
-
 stage_messages() {
     cargo_tool cargo-nextest
-    finish check_messages
+    heavy_tests 'package(arsenal-compiler-tests)'
 }
 
 # The part of the budget that only compiles.

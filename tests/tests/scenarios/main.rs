@@ -54,19 +54,15 @@ use crate::{
 
 arsenal_core::operations!(arsenal_server);
 
+// `.ci/run` leaves this one out, because the next test includes it.
 #[test]
 fn the_simulated_world_shows_every_scenario() {
-    let outcomes = simulated(&all());
-    let figures: Vec<_> = outcomes.iter().flat_map(Outcome::figures).copied().collect();
-    tell(&table("simulated, virtual time", &figures));
-    let failed: Vec<String> = outcomes.iter().filter_map(Outcome::failure).collect();
-    assert!(failed.is_empty(), "{}", failed.join("\n"));
-    assert_in_time(&figures);
+    assert_simulated();
 }
 
 #[test]
 fn real_processes_show_the_same() {
-    let report = Report { simulated: simulated(&all()), real: real(&all()) };
+    let report = Report { simulated: assert_simulated(), real: real(&all()) };
     tell(&report.to_string());
     let figures: Vec<_> = report.real.iter().flat_map(Outcome::figures).copied().collect();
     tell(&table("real processes", &figures));
@@ -83,6 +79,17 @@ fn real_processes_show_the_same() {
 #[test]
 fn the_document_lists_the_scenarios() {
     document::assert_lists(&all());
+}
+
+#[cfg(test)]
+fn assert_simulated() -> Vec<Outcome> {
+    let outcomes = simulated(&all());
+    let figures: Vec<_> = outcomes.iter().flat_map(Outcome::figures).copied().collect();
+    tell(&table("simulated, virtual time", &figures));
+    let failed: Vec<String> = outcomes.iter().filter_map(Outcome::failure).collect();
+    assert!(failed.is_empty(), "{}", failed.join("\n"));
+    assert_in_time(&figures);
+    outcomes
 }
 
 #[cfg(test)]
