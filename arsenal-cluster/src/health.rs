@@ -21,7 +21,7 @@ use crate::{
 pub struct Moment {
     /// The nodes and their connections.
     pub topology: Topology,
-    /// What the node knew about the others, without their reports.
+    /// The knowledge of the node about the others, without their reports.
     pub facts: ClusterFacts,
     /// The problems of the node itself.
     pub share: NodeShare,

@@ -31,7 +31,7 @@ pub(crate) enum Outcome {
     Passed(&'static str, Shown),
     /// The first check that failed.
     Failed(&'static str, String),
-    /// What the scenario needs and the stage lacks.
+    /// The scenario needs something that the stage lacks.
     Skipped(&'static str, String),
 }
 
