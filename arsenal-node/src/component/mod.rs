@@ -64,4 +64,9 @@ pub trait Component: Any + Send + Sync {
     fn is_urgent(&self) -> bool {
         false
     }
+
+    /// The value that operations find by its type, if the component only wraps it.
+    fn wrapped(&self) -> Option<Arc<dyn Any + Send + Sync>> {
+        None
+    }
 }

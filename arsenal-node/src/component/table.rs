@@ -261,14 +261,12 @@ impl Components {
         self.find(name).map(|entry| self.status(&entry)).ok_or_else(|| self.unknown(name))
     }
 
-    /// Returns the last component in which `find` finds a `C`, if it runs.
-    pub fn running<C>(
-        &self,
-        find: impl Fn(&dyn Any) -> Option<Arc<C>>,
-    ) -> Result<ComponentRef<C>, OperationError> {
+    /// Returns the last component that is or wraps a `C`, if it runs.
+    pub fn running<C: Any + Send + Sync>(&self) -> Result<ComponentRef<C>, OperationError> {
         let entries: Vec<Arc<Supervised>> = self.entries().clone();
         for entry in entries.into_iter().rev() {
-            if let Some(component) = find(&*entry.component) {
+            let any = entry.component.wrapped().unwrap_or_else(|| Arc::clone(&entry.component) as _);
+            if let Ok(component) = any.downcast() {
                 return ComponentRef::new(component, &entry, &self.node);
             }
         }

@@ -70,7 +70,7 @@ impl Config {
                 cluster: Weak::clone(this) as _,
                 settings: Box::new(AgreedSettings(Weak::clone(this))),
             })),
-            discovery: Arc::new(DiscoveryPart(discoveries)),
+            discovery: Arc::new(DiscoveryPart(Arc::new(discoveries))),
             gossip: Arc::default(),
             directory: Arc::new(DirectoryPart::new(&me.id, self.storage.clone(), &uptime)),
             forwarding: Arc::new(Forwarding::new()),

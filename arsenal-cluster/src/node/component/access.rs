@@ -24,9 +24,7 @@ pub trait ComponentExt {
 
 impl ComponentExt for NodeContext {
     fn component<C: Component>(&self) -> Result<ComponentRef<C>, OperationError> {
-        Node::of(self)?
-            .components()
-            .running(|any| Some(Arc::clone(&any.downcast_ref::<Adapter<C>>()?.0)))
+        Node::of(self)?.components().running()
     }
 }
 

@@ -1,6 +1,6 @@
 //! A component of the program as the node runs it.
 
-use std::sync::Arc;
+use std::{any::Any, sync::Arc};
 
 use arsenal_core::{context::NodeParts, health::Health};
 use async_trait::async_trait;
@@ -41,5 +41,9 @@ impl<C: Component> arsenal_node::component::Component for Adapter<C> {
 
     fn is_urgent(&self) -> bool {
         self.0.is_urgent()
+    }
+
+    fn wrapped(&self) -> Option<Arc<dyn Any + Send + Sync>> {
+        Some(Arc::clone(&self.0) as _)
     }
 }

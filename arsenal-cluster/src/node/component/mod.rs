@@ -2,6 +2,7 @@
 
 mod access;
 mod adapter;
+mod built_in;
 #[cfg(test)]
 mod tests;
 

@@ -183,6 +183,16 @@ async fn a_component_that_fails_again_and_again_waits_for_somebody() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn built_in_components_are_found_by_their_types() {
+    let node = start(|builder| builder).await.unwrap();
+    let context = context(&node);
+    assert_eq!(context.component::<crate::trace::Sessions>().unwrap().name(), "tracing");
+    assert_eq!(context.component::<crate::discovery::Discoveries>().unwrap().name(), "discovery");
+    let simulations = context.component::<crate::simulation::live::Simulations>().unwrap();
+    assert_eq!(simulations.name(), "simulations");
+}
+
+#[tokio::test(start_paused = true)]
 async fn components_come_and_go_while_the_node_runs() {
     let node = start(|builder| builder).await.unwrap();
     let components = node.runtime().components();

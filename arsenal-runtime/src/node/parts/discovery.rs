@@ -1,13 +1,13 @@
 //! Discovery as a component.
 
-use std::sync::Arc;
+use std::{any::Any, sync::Arc};
 
 use arsenal_core::context::NodeParts;
 use arsenal_membership::discovery::Discoveries;
 use arsenal_node::component::{Component, ComponentError};
 use async_trait::async_trait;
 
-pub(crate) struct DiscoveryPart(pub(crate) Discoveries);
+pub(crate) struct DiscoveryPart(pub(crate) Arc<Discoveries>);
 
 #[async_trait]
 impl Component for DiscoveryPart {
@@ -17,5 +17,9 @@ impl Component for DiscoveryPart {
 
     async fn run(self: Arc<Self>, _parts: &Arc<NodeParts>) -> Result<(), ComponentError> {
         Ok(self.0.keep_looking().await?)
+    }
+
+    fn wrapped(&self) -> Option<Arc<dyn Any + Send + Sync>> {
+        Some(Arc::clone(&self.0) as _)
     }
 }

@@ -1,6 +1,6 @@
 //! Tracing as a component.
 
-use std::sync::Arc;
+use std::{any::Any, sync::Arc};
 
 use arsenal_actors::trace::Sessions;
 use arsenal_core::context::NodeParts;
@@ -18,5 +18,9 @@ impl Component for TracingPart {
     async fn run(self: Arc<Self>, _parts: &Arc<NodeParts>) -> Result<(), ComponentError> {
         self.0.keep().await;
         Ok(())
+    }
+
+    fn wrapped(&self) -> Option<Arc<dyn Any + Send + Sync>> {
+        Some(Arc::clone(&self.0) as _)
     }
 }
