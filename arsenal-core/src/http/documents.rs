@@ -10,40 +10,25 @@ use axum::{
     response::Response,
     routing::{self, MethodRouter},
 };
-use bytes::Bytes;
 use http::{
     HeaderValue, StatusCode,
-    header::{CONTENT_ENCODING, ETAG, IF_NONE_MATCH, LOCATION},
+    header::{ETAG, IF_NONE_MATCH, LOCATION},
     request::Parts,
 };
-use utoipa_swagger_ui::{Config, SwaggerFile, serve};
 
 use super::{
     examples,
     refused::MethodNotAllowed,
     respond::{Responder, Surface},
+    swagger,
     versioned_document::{Tagged, VersionedDocument},
 };
 use crate::{
     answer::JSON_MEDIA_TYPE,
     context::NodeParts,
-    error::{Code, OperationError},
+    error::OperationError,
     openapi::{document, document_3_0},
 };
-
-/// The address of the document with examples, relative to `/docs/`, so that the router can be mounted
-/// under a prefix.
-const DOCUMENT_FROM_PAGES: &str = "openapi.json";
-
-/// A file of the pages, and the styles that are added to it: a closed padlock means that a token is
-/// needed and was not entered yet. Swagger's own padlocks are closed if no token is missing, even
-/// if anyone may read.
-const STYLE_SHEET: &str = "index.css";
-const PADLOCKS: &[u8] = br"
-.swagger-ui .authorization__btn.locked { display: none }
-.swagger-ui .authorization__btn.unlocked svg { display: none }
-.swagger-ui .authorization__btn.unlocked::after { content: '\01F512' }
-";
 
 /// Serves `/openapi.json` and `/openapi-3.0.json`, and the pages under `/docs`. `?version=1.4`
 /// selects the documents of another version of the API. On the pages, a bearer token can be entered
@@ -52,14 +37,12 @@ pub fn documents_router(node: Arc<NodeParts>) -> Router {
     let surface = Arc::new(Surface::new(node));
     let newer = VersionedDocument::new(surface.registry(), document);
     let older = VersionedDocument::new(surface.registry(), document_3_0);
-    let config = Arc::new(page_config());
-    let page = move |responder: &Responder, head: &Parts| page(responder, head.uri.path(), &config);
     Router::new()
         .route("/openapi.json", get(&surface, json(newer)))
         .route("/openapi-3.0.json", get(&surface, json(older)))
         .route("/docs", get(&surface, |responder, _| to_pages(responder)))
         .route("/docs/openapi.json", examples::route(&surface))
-        .route("/docs/", get(&surface, page.clone()))
+        .route("/docs/", get(&surface, page))
         .route("/docs/{*file}", get(&surface, page))
 }
 
@@ -112,46 +95,11 @@ fn to_pages(responder: &Responder) -> Response {
     response
 }
 
-fn page(responder: &Responder, path: &str, config: &Arc<Config<'static>>) -> Response {
-    let file = path.rsplit_once("/docs/").map_or("", |(_, file)| file);
-    match serve(file, Arc::clone(config)) {
-        Ok(Some(mut found)) => {
-            if file == STYLE_SHEET && !found.gzpipped {
-                found.bytes.to_mut().extend_from_slice(PADLOCKS);
-            }
-            file_response(responder, found)
-        }
-        Ok(None) => {
-            let detail = format!("the documentation has no file `{file}`");
-            responder.problem(&OperationError::not_found(detail).suggest("see `/docs/`"))
-        }
-        Err(error) => {
-            let detail = "failed to serve the documentation";
-            tracing::error!(%error, detail);
-            responder.problem(&OperationError::new(Code::Internal, detail))
-        }
-    }
-}
-
-fn file_response(responder: &Responder, file: SwaggerFile<'static>) -> Response {
-    let media_type = HeaderValue::from_str(&file.content_type)
-        .unwrap_or_else(|_| HeaderValue::from_static("application/octet-stream"));
-    let bytes = Bytes::from(file.bytes.into_owned());
-    let mut response = responder.response(StatusCode::OK.as_u16(), media_type, bytes.into());
-    if file.gzpipped {
-        response.headers_mut().insert(CONTENT_ENCODING, HeaderValue::from_static("gzip"));
-    }
-    response
-}
-
-fn page_config() -> Config<'static> {
-    Config::from(DOCUMENT_FROM_PAGES)
-        .deep_linking(true)
-        .display_operation_id(true)
-        .display_request_duration(true)
-        .doc_expansion("list")
-        .filter(true)
-        .persist_authorization(true)
-        .try_it_out_enabled(true)
-        .validator_url("none")
+fn page(responder: &Responder, head: &Parts) -> Response {
+    let name = head.uri.path().rsplit_once("/docs/").map_or("", |(_, name)| name);
+    let Some((media_type, bytes)) = swagger::file(name) else {
+        let detail = format!("the documentation has no file `{name}`");
+        return responder.problem(&OperationError::not_found(detail).suggest("see `/docs/`"));
+    };
+    responder.response(StatusCode::OK.as_u16(), HeaderValue::from_static(media_type), bytes.into())
 }

@@ -17,6 +17,7 @@ mod refused;
 mod respond;
 mod router;
 mod service;
+mod swagger;
 mod versioned;
 mod versioned_document;
 

@@ -38,11 +38,13 @@
 //! ```
 
 mod answer;
+#[cfg(feature = "operations")]
 mod call;
 mod client;
 mod error;
 mod events;
 mod gathered;
+#[cfg(feature = "operations")]
 #[expect(
     clippy::doc_markdown,
     clippy::struct_field_names,
@@ -51,15 +53,20 @@ mod gathered;
 )]
 #[rustfmt::skip] // The generator has its own layout.
 mod generated;
+#[cfg(feature = "operations")]
 mod prelude;
 mod request;
+#[doc(hidden)]
+pub mod transport;
 
 /// The arguments and answers of the built-in operations.
+#[cfg(feature = "operations")]
 pub mod types {
     pub use crate::generated::*;
 }
 
 pub use answer::{About, Answer};
+#[cfg(feature = "operations")]
 pub use call::Call;
 pub use client::{Client, address, is_loopback};
 pub use error::{Error, NodeFailure, Problem, Violation};
