@@ -1,6 +1,6 @@
 //! The client: one server, one credential, many requests.
 
-use std::{error::Error as _, fmt, time::Duration};
+use std::{fmt, time::Duration};
 
 use bytes::Bytes;
 use futures_util::{Stream, TryStreamExt as _};
@@ -8,16 +8,14 @@ use http::{
     HeaderName, HeaderValue,
     header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE},
 };
-use reqwest::{Certificate, Response};
+use reqwest::Response;
 use serde::de::DeserializeOwned;
 
 use crate::{
     About, Answer, Error, Events, Problem, Request,
     request::{Body, UNSENDABLE},
+    transport::{self, reason},
 };
-
-/// The time after which an address that does not answer is given up.
-const CONNECT_MAX: Duration = Duration::from_secs(5);
 
 /// The longest time limit of an operation is a minute. The answer may take a little longer.
 const ANSWER_MAX: Duration = Duration::from_secs(70);
@@ -57,17 +55,7 @@ impl Client {
     /// The address or a certificate cannot be used.
     pub fn with_authorities(server: &str, certificates: &[u8]) -> Result<Self, Error> {
         let server = address(server)?;
-        let certificates = Certificate::from_pem_bundle(certificates)
-            .map_err(|error| Error::Unusable(format!("cannot read a certificate: {error}")))?;
-        let builder = reqwest::Client::builder()
-            .user_agent(concat!("arsenal-client/", env!("CARGO_PKG_VERSION")))
-            .connect_timeout(CONNECT_MAX)
-            .redirect(reqwest::redirect::Policy::none());
-        // A proxy cannot reach the loopback interface of this machine.
-        let builder = if is_loopback(&server) { builder.no_proxy() } else { builder };
-        let builder =
-            if certificates.is_empty() { builder } else { builder.tls_certs_merge(certificates) };
-        let http = builder.build().map_err(|error| Error::Unusable(chain(&error)))?;
+        let http = transport::client(&server, certificates)?;
         Ok(Self { http, server, token: None, mode: None })
     }
 
@@ -289,19 +277,6 @@ pub fn is_loopback(server: &str) -> bool {
     let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
     host == "localhost"
         || host.parse::<std::net::IpAddr>().is_ok_and(|address| address.is_loopback())
-}
-
-fn reason(error: &reqwest::Error) -> String {
-    if error.is_timeout() { String::from("timed out") } else { chain(error) }
-}
-
-/// Returns the innermost reason: the outer ones repeat the address.
-fn chain(error: &reqwest::Error) -> String {
-    let mut innermost = error.source();
-    while let Some(next) = innermost.and_then(std::error::Error::source) {
-        innermost = Some(next);
-    }
-    innermost.map_or_else(|| error.to_string(), ToString::to_string)
 }
 
 #[cfg(test)]

@@ -3,25 +3,22 @@
 use std::{
     error::Error,
     io,
-    net::IpAddr,
     sync::{Arc, Mutex},
     time::Duration,
 };
 
+use arsenal_client::transport::{client, reason};
 use arsenal_core::{error::Problem, headers::MODE, locks::IgnorePoison as _};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use http::{
     HeaderMap, HeaderValue,
     header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE},
 };
-use reqwest::{Certificate, Client, RequestBuilder, Response, Url, redirect};
+use reqwest::{Client, RequestBuilder, Response, Url};
 use serde_json::Value;
 
 use super::{StdioServer, message::error};
 use crate::{PATH, tools::text_of};
-
-/// Maximum time to connect to the node.
-const CONNECT_MAX: Duration = Duration::from_secs(5);
 
 /// Maximum time to wait for an answer. Operations have shorter limits, unless their node hangs.
 const ANSWER_MAX: Duration = Duration::from_mins(5);
@@ -38,6 +35,7 @@ const VERSION_OF_REQUEST: &str = "/_meta/io.modelcontextprotocol~1protocolVersio
 #[derive(Clone, Debug)]
 pub(super) struct Forwarder {
     client: Client,
+    headers: HeaderMap,
     url: Url,
     /// The version that client and node agreed on.
     version: Arc<Mutex<Option<String>>>,
@@ -60,18 +58,8 @@ impl Forwarder {
         if let Some(mode) = settings.mode {
             headers.insert(MODE, HeaderValue::from_static(mode));
         }
-        let authorities = Certificate::from_pem_bundle(&settings.authorities).map_err(invalid)?;
-        let client = Client::builder()
-            .default_headers(headers)
-            .connect_timeout(CONNECT_MAX)
-            .timeout(ANSWER_MAX)
-            .redirect(redirect::Policy::none());
-        // A proxy cannot reach the loopback interface of this machine, and must not get the token.
-        let client = if is_loopback(&url) { client.no_proxy() } else { client };
-        let client =
-            if authorities.is_empty() { client } else { client.tls_certs_merge(authorities) };
-        let client = client.build().map_err(io::Error::other)?;
-        Ok(Self { client, url, version: Arc::default() })
+        let client = client(&settings.server, &settings.authorities).map_err(invalid)?;
+        Ok(Self { client, headers, url, version: Arc::default() })
     }
 
     /// Sends a request. The future returns the answer of the node, or an error on its behalf.
@@ -83,6 +71,7 @@ impl Forwarder {
         params: &Value,
     ) -> impl Future<Output = String> + Send + use<> {
         let request = self.client.post(self.url.clone()).body(line.to_owned());
+        let request = request.headers(self.headers.clone()).timeout(ANSWER_MAX);
         let request = request.header(CONTENT_TYPE, "application/json");
         let request = request.header(ACCEPT, "application/json, text/event-stream");
         let request = self.with_version(request, method, params);
@@ -157,23 +146,6 @@ impl Forwarder {
         };
         error(id, &text, None)
     }
-}
-
-/// Returns the innermost reason: the outer ones repeat the address.
-fn reason(failure: &reqwest::Error) -> String {
-    if failure.is_timeout() {
-        return String::from("timed out");
-    }
-    let mut reason: &dyn Error = failure;
-    while let Some(source) = reason.source() {
-        reason = source;
-    }
-    reason.to_string()
-}
-
-fn is_loopback(url: &Url) -> bool {
-    let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
-    host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 
 /// Maximum number of characters of an unknown answer that an error repeats.

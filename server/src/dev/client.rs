@@ -1,45 +1,45 @@
-//! A small HTTP client for the requests of `arsenal dev` to its nodes.
+//! The requests of `arsenal dev` to its nodes.
 
-use std::{net::SocketAddr, time::Duration};
+use std::{path::Path, time::Duration};
 
 use anyhow::anyhow;
-use bytes::Bytes;
-use http::{Request, StatusCode, header};
-use http_body_util::{BodyExt as _, Full, Limited};
-use hyper::client::conn::http1;
-use hyper_util::rt::TokioIo;
-use tokio::{net::TcpStream, time::timeout};
+use arsenal_client::{Client, Method, Request};
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+use super::plan::NodePlan;
+use crate::credentials::Token;
 
 /// Maximum duration of a request with its response.
 const EXCHANGE_MAX: Duration = Duration::from_secs(10);
 
-/// Maximum size of a response body.
-const ANSWER_BYTES_MAX: usize = 1 << 20;
+/// A client of one node.
+pub(super) struct NodeClient(Client);
 
-/// Sends one request over a new connection and reads the whole response.
-pub(super) async fn send(
-    address: SocketAddr,
-    mut request: Request<Full<Bytes>>,
-) -> anyhow::Result<(StatusCode, Bytes)> {
-    let host = address.to_string().parse()?;
-    request.headers_mut().insert(header::HOST, host);
-    timeout(EXCHANGE_MAX, exchange(address, request)).await?
-}
+impl NodeClient {
+    /// Returns a client that may only read.
+    pub(super) fn new(node: &NodePlan) -> anyhow::Result<Self> {
+        Ok(Self(Client::new(&format!("http://{}", node.http))?))
+    }
 
-async fn exchange(
-    address: SocketAddr,
-    request: Request<Full<Bytes>>,
-) -> anyhow::Result<(StatusCode, Bytes)> {
-    let stream = TcpStream::connect(address).await?;
-    let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
-    let answer = async move {
-        let response = sender.send_request(request).await?;
-        let status = response.status();
-        let body = Limited::new(response.into_body(), ANSWER_BYTES_MAX).collect().await;
-        // The sender is dropped here, which ends the connection.
-        Ok((status, body.map_err(|error| anyhow!(error))?.to_bytes()))
-    };
-    let (answer, connection) = tokio::join!(answer, connection);
-    connection?;
-    answer
+    /// Returns a client with the token in this file.
+    pub(super) fn with_token(node: &NodePlan, token: &Path) -> anyhow::Result<Self> {
+        Ok(Self(Self::new(node)?.0.with_token(Token::read(token)?.expose())?))
+    }
+
+    pub(super) async fn get<T: DeserializeOwned>(&self, path: &str) -> anyhow::Result<T> {
+        self.send(Request::get(path)).await
+    }
+
+    pub(super) async fn post<T: DeserializeOwned>(&self, path: &str, body: Value) -> anyhow::Result<T> {
+        self.send(Request::new(Method::POST, path).json(body)).await
+    }
+
+    async fn send<T: DeserializeOwned>(&self, request: Request) -> anyhow::Result<T> {
+        let answer = self.0.call(&request.timeout(EXCHANGE_MAX)).await;
+        answer.map(|answer| answer.value).map_err(|error| match error.problem() {
+            Some(problem) => anyhow!("{}: {}", problem.code, problem.detail),
+            None => error.into(),
+        })
+    }
 }

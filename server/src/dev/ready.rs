@@ -1,19 +1,15 @@
 //! Waits until every node is ready.
 
-use std::{net::SocketAddr, time::Duration};
+use std::time::Duration;
 
 use arsenal_core::{
-    error::Problem,
     membership::{Quorum, Verdict},
     name::NodeName,
 };
-use bytes::Bytes;
-use http::{Request, StatusCode};
-use http_body_util::Full;
 use serde::Deserialize;
 use tokio::time::{Instant, sleep};
 
-use super::{client, console::say, plan::NodePlan};
+use super::{client::NodeClient, console::say, plan::NodePlan};
 
 /// The path of the cluster status.
 const STATUS: &str = "/api/v1/cluster/status";
@@ -32,7 +28,7 @@ pub(super) async fn wait_for_all(nodes: &[NodePlan]) -> bool {
     loop {
         let mut still = Vec::new();
         for node in waiting {
-            match ask(node.http).await {
+            match ask(node).await {
                 Ok(()) => say(format_args!("node {} is ready: http://{}", node.name, node.http)),
                 Err(reason) => still.push((node, reason)),
             }
@@ -62,14 +58,9 @@ struct Status {
 /// `arsenal dev` wants to know.
 ///
 /// `Err` has the reason why the node is not ready.
-async fn ask(address: SocketAddr) -> Result<(), String> {
-    let request = Request::get(STATUS).body(Full::default()).map_err(|error| error.to_string())?;
-    let answer = client::send(address, request).await;
-    let (status, body) = answer.map_err(|error| format!("{error:#}"))?;
-    if status != StatusCode::OK {
-        return Err(detail(status, &body));
-    }
-    let Status { quorum } = serde_json::from_slice(&body).map_err(|error| error.to_string())?;
+async fn ask(node: &NodePlan) -> Result<(), String> {
+    let status = async { NodeClient::new(node)?.get(STATUS).await };
+    let Status { quorum } = status.await.map_err(|error| format!("{error:#}"))?;
     if matches!(quorum.verdict, Verdict::Solo | Verdict::Whole) {
         return Ok(());
     }
@@ -81,10 +72,3 @@ fn missing(quorum: &Quorum) -> String {
     if let [name] = names.as_slice() { format!("{name} is") } else { names.join(", ") + " are" }
 }
 
-/// Summarises a problem document in one line.
-pub(super) fn detail(status: StatusCode, body: &Bytes) -> String {
-    serde_json::from_slice::<Problem>(body).map_or_else(
-        |_| format!("HTTP status {status}"),
-        |problem| format!("{}: {}", problem.code, problem.detail),
-    )
-}

@@ -5,7 +5,7 @@ use std::path::Path;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::{demo::post, plan::NodePlan};
+use super::{client::NodeClient, plan::NodePlan};
 
 /// The response to a request for a sign-in code.
 #[derive(Deserialize)]
@@ -16,11 +16,8 @@ struct Made {
 /// Returns the address of the dashboard. If the node does not issue a code, the address has no
 /// sign-in.
 pub(super) async fn address(node: &NodePlan, token: &Path) -> String {
-    let made = match post(node, token, "/-/session/codes", &json!({})).await {
-        Ok(answer) => serde_json::from_slice(&answer).map_err(anyhow::Error::from),
-        Err(error) => Err(error),
-    };
-    let Made { path } = made.unwrap_or_else(|error| {
+    let made = async { NodeClient::with_token(node, token)?.post("/-/session/codes", json!({})).await };
+    let Made { path } = made.await.unwrap_or_else(|error| {
         tracing::warn!("cannot get a sign-in code from node {}: {error:#}", node.name);
         Made { path: String::from("/") }
     });

@@ -17,7 +17,7 @@ mod webhook;
 
 use std::{
     collections::BTreeMap,
-    sync::{Arc, Mutex, MutexGuard},
+    sync::{Mutex, MutexGuard},
     time::Duration,
 };
 
@@ -62,7 +62,7 @@ const TOLD_FOR_MS: i64 = 24 * 3_600_000;
 /// The component that notifies others.
 pub(crate) struct Notifier {
     targets: Targets,
-    sender: Arc<Sender>,
+    sender: Sender,
     /// The targets whose last delivery failed, by their index.
     failing: Mutex<BTreeMap<usize, Failing>>,
 }
@@ -72,7 +72,7 @@ type Served<'a, T> = (usize, &'a Target, T);
 
 impl Notifier {
     pub(crate) fn new(targets: Targets) -> Self {
-        Self { targets, sender: Arc::new(Sender::new()), failing: Mutex::default() }
+        Self { targets, sender: Sender::default(), failing: Mutex::default() }
     }
 
     fn failing(&self) -> MutexGuard<'_, BTreeMap<usize, Failing>> {
@@ -123,7 +123,7 @@ impl Notifier {
                     post = due(runtime.deadline_base_ms(&node.context(LOOK_EVERY * 2)).await);
                 }
                 if let Some((body, next)) = post {
-                    if self.send(runtime, *index, target, Post::plain(target, body)).await.is_err()
+                    if self.send(*index, target, Post::plain(target, body)).await.is_err()
                     {
                         continue;
                     }
@@ -180,7 +180,7 @@ impl Notifier {
         for alert in delivered.due(alerts) {
             let body = webhook::body(alert, &self.labels(runtime));
             let post = Post::signed(target, webhook::id(alert), body, self.targets.key.as_ref());
-            match self.send(runtime, index, target, post).await {
+            match self.send(index, target, post).await {
                 Ok(()) => delivered.insert(alert),
                 // What is wrong with one request may be right with the next.
                 Err(Failure::Refused(_)) => is_told = false,

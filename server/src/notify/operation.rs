@@ -1,7 +1,5 @@
 //! `POST /api/v1/health/alerts/test`
 
-use std::sync::Arc;
-
 use arsenal_cluster::{component::ComponentExt as _, node::RuntimeExt as _};
 use arsenal_core::prelude::*;
 use schemars::JsonSchema;
@@ -48,8 +46,7 @@ pub(crate) async fn test_alerts(context: NodeContext) -> Result<Vec<Delivery>, O
             }
             TargetKind::Alertmanager => Post::plain(target, String::from("[]")),
         };
-        let sender = Arc::clone(&notifier.sender);
-        let sent = context.runtime()?.run_blocking(move || sender.send(&post)).await?;
+        let sent = notifier.sender.send(post).await;
         deliveries.push(Delivery {
             target: target.to_string(),
             error: sent.err().map(|failure| failure.to_string()),

@@ -1,8 +1,7 @@
 //! Sends requests, and pauses the targets that fail.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
-use arsenal_cluster::node::NodeRuntime;
 use tokio::time::Instant;
 
 use super::{
@@ -31,14 +30,11 @@ impl Notifier {
     /// Sends a request, and records its failure.
     pub(super) async fn send(
         &self,
-        runtime: &NodeRuntime,
         index: usize,
         target: &Target,
         post: Post,
     ) -> Result<(), Failure> {
-        let sender = Arc::clone(&self.sender);
-        let sent = runtime.run_blocking(move || sender.send(&post)).await;
-        sent.map_err(|ending| Failure::Unreached(ending.to_string()))?.inspect_err(|failure| {
+        self.sender.send(post).await.inspect_err(|failure| {
             tracing::warn!(%target, error = %failure, "an alert was not delivered");
             let longest = match target.kind {
                 TargetKind::Webhook => RETRY_MAX,

@@ -1,18 +1,20 @@
-//! Sends notifications over HTTP. Blocks, so it runs on a thread of its own.
+//! Sends notifications over HTTP.
 
-use std::io::Read as _;
+use std::{collections::BTreeMap, sync::Mutex};
 
-use ureq::Agent;
+use arsenal_client::transport::{client, reason};
+use arsenal_core::locks::IgnorePoison as _;
+use reqwest::Client;
 
 use super::{SigningKey, Target};
-use crate::outgoing::agent;
+use crate::outgoing::SENT_WITHIN;
 
 /// Maximum length of an answer that a message repeats.
-const ANSWER_MAX: u64 = 500;
+const ANSWER_MAX: usize = 500;
 
-/// Sends requests.
-#[derive(Debug)]
-pub(super) struct Sender(Agent);
+/// Sends requests, with a client for each address.
+#[derive(Default)]
+pub(super) struct Sender(Mutex<BTreeMap<String, Client>>);
 
 /// A request.
 #[derive(Debug)]
@@ -56,32 +58,37 @@ impl Post {
 }
 
 impl Sender {
-    pub(super) fn new() -> Self {
-        Self(agent())
-    }
-
     /// Sends a request.
     ///
     /// # Errors
     ///
     /// The receiver did not take it.
-    pub(super) fn send(&self, post: &Post) -> Result<(), Failure> {
-        let mut request = self.0.post(&post.url).header("content-type", "application/json");
-        for (name, value) in &post.headers {
-            request = request.header(*name, value);
+    pub(super) async fn send(&self, post: Post) -> Result<(), Failure> {
+        let mut request = self.client(&post.url)?.post(&post.url).timeout(SENT_WITHIN);
+        for (name, value) in post.headers {
+            request = request.header(name, value);
         }
-        let mut answer =
-            request.send(&post.body).map_err(|error| Failure::Unreached(error.to_string()))?;
+        let sent = request.header("content-type", "application/json").body(post.body).send();
+        let mut answer = sent.await.map_err(|error| Failure::Unreached(reason(&error)))?;
         if answer.status().is_success() {
             return Ok(());
         }
-        let mut text = Vec::new();
         // The beginning is enough, and the status tells the most.
-        let _read = answer.body_mut().as_reader().take(ANSWER_MAX).read_to_end(&mut text);
+        let mut text = answer.chunk().await.ok().flatten().unwrap_or_default();
+        text.truncate(ANSWER_MAX);
         let text = String::from_utf8_lossy(&text);
         // It goes into the log, which a terminal may show.
         let text = text.lines().next().unwrap_or_default().trim().replace(char::is_control, " ");
         let separator = if text.is_empty() { "" } else { ": " };
         Err(Failure::Refused(format!("it answers {}{separator}{text}", answer.status())))
+    }
+
+    fn client(&self, url: &str) -> Result<Client, Failure> {
+        let mut clients = self.0.lock().ignore_poison();
+        if let Some(known) = clients.get(url) {
+            return Ok(known.clone());
+        }
+        let new = client(url, &[]).map_err(|error| Failure::Unreached(error.to_string()))?;
+        Ok(clients.entry(url.to_owned()).or_insert(new).clone())
     }
 }

@@ -1,25 +1,39 @@
 //! The HTTP client of the exporters. It blocks their own threads.
 
+use arsenal_client::transport::{client, reason};
+use http::{HeaderValue, header::CONNECTION};
 use opentelemetry_http::{Bytes, HttpClient, HttpError, Request, Response};
+use tokio::runtime::Builder;
 
-use crate::outgoing::agent;
+use crate::outgoing::SENT_WITHIN;
 
 /// Sends requests like those of notifications: through the same proxies, with the same certificates.
 #[derive(Debug)]
-pub(super) struct Client(ureq::Agent);
+pub(super) struct Client(reqwest::Client);
 
-impl Default for Client {
-    fn default() -> Self {
-        Self(agent())
+impl Client {
+    pub(super) fn new(collector: &str) -> anyhow::Result<Self> {
+        Ok(Self(client(collector, &[])?))
+    }
+
+    async fn exchange(&self, request: Request<Bytes>) -> reqwest::Result<Response<Bytes>> {
+        let (mut head, body) = request.into_parts();
+        // A connection cannot outlive its runtime.
+        head.headers.insert(CONNECTION, HeaderValue::from_static("close"));
+        let request = self.0.request(head.method, head.uri.to_string()).headers(head.headers);
+        let answer = request.body(body).timeout(SENT_WITHIN).send().await?;
+        let (status, headers) = (answer.status(), answer.headers().clone());
+        let mut response = Response::new(answer.bytes().await?);
+        (*response.status_mut(), *response.headers_mut()) = (status, headers);
+        Ok(response)
     }
 }
 
 #[async_trait::async_trait]
 impl HttpClient for Client {
     async fn send_bytes(&self, request: Request<Bytes>) -> Result<Response<Bytes>, HttpError> {
-        let (head, body) = request.into_parts();
-        let answer = self.0.run(Request::from_parts(head, body.to_vec()))?;
-        let (head, mut body) = answer.into_parts();
-        Ok(Response::from_parts(head, body.read_to_vec()?.into()))
+        // The threads of the SDK have no runtime, and send their last batch after that of the node has ended.
+        let runtime = Builder::new_current_thread().enable_all().build()?;
+        Ok(runtime.block_on(self.exchange(request)).map_err(|error| reason(&error))?)
     }
 }

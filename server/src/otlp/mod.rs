@@ -56,7 +56,7 @@ impl Otlp {
     /// Prepares the connection to a collector, such as `http://127.0.0.1:4318`.
     pub(crate) fn start(collector: &Uri, node: &str) -> anyhow::Result<Self> {
         let at = |path| below(collector, &[TRACES, METRICS], path);
-        let client = Arc::new(Client::default());
+        let client = Arc::new(Client::new(&collector.to_string())?);
         let spans = SpanExporter::builder()
             .with_http()
             .with_shared_http_client(Arc::clone(&client) as _)

@@ -88,15 +88,16 @@ const OURS: [(&str, &[&str]); 27] = [
     ("arsenal-cli", &["arsenal-client", "arsenal-core"]),
     ("arsenal-client", &[]),
     ("arsenal-dashboard", &["arsenal-core"]),
-    ("arsenal-mcp", &["arsenal-core"]),
+    ("arsenal-mcp", &["arsenal-client", "arsenal-core"]),
     (
         "arsenal-operations",
-        &["arsenal-cluster", "arsenal-core", "arsenal-node", "arsenal-runtime", "arsenal-sandbox"],
+        &["arsenal-cluster", "arsenal-core", "arsenal-node", "arsenal-runtime", "arsenal-sandbox", "arsenal-supervisor"],
     ),
     (
         "arsenal-server",
         &[
             "arsenal-cli",
+            "arsenal-client",
             "arsenal-core",
             "arsenal-cluster",
             "arsenal-dashboard",
@@ -211,7 +212,7 @@ fn concrete_parts_are_named_where_they_belong() {
     assert_named_only(
         "arsenal-core/src",
         "utoipa",
-        &["arsenal-core/src/openapi/frame.rs", "arsenal-core/src/http/documents.rs"],
+        &["arsenal-core/src/openapi/frame.rs", "arsenal-core/src/http/swagger.rs"],
     );
     assert_named_only(
         "arsenal-cluster/network/src",

@@ -1,0 +1,43 @@
+//! The one HTTP client of Arsenal's crates: for nodes, webhooks and collectors alike.
+
+use std::{error::Error as _, time::Duration};
+
+use reqwest::{Certificate, Client, redirect::Policy};
+
+use crate::{Error, is_loopback};
+
+/// The time after which an address that does not answer is given up.
+const CONNECT_MAX: Duration = Duration::from_secs(5);
+
+/// Returns a client for one server. It trusts the authorities of the system and these (PEM), takes proxies from the
+/// environment, and follows no redirects.
+pub fn client(server: &str, authorities: &[u8]) -> Result<Client, Error> {
+    let authorities = Certificate::from_pem_bundle(authorities)
+        .map_err(|error| Error::Unusable(format!("cannot read a certificate: {error}")))?;
+    let builder = || {
+        let builder = Client::builder()
+            .user_agent(concat!("arsenal/", env!("CARGO_PKG_VERSION")))
+            .connect_timeout(CONNECT_MAX)
+            .redirect(Policy::none());
+        // A proxy cannot reach the loopback interface of this machine, and must not get the token.
+        if is_loopback(server) { builder.no_proxy() } else { builder }
+    };
+    let without_system = || builder().tls_certs_only(authorities.clone()).build();
+    // Reading the authorities of the system takes longer than a local request.
+    let built = if server.starts_with("http:") && is_loopback(server) {
+        without_system()
+    } else {
+        // A system may have none, as small containers do. A request over TLS then fails by itself.
+        builder().tls_certs_merge(authorities.clone()).build().or_else(|_none| without_system())
+    };
+    built.map_err(|error| Error::Unusable(reason(&error)))
+}
+
+/// Returns the innermost reason of an error: the outer ones repeat the address, which may hold a secret.
+pub fn reason(error: &reqwest::Error) -> String {
+    if error.is_timeout() {
+        return String::from("timed out");
+    }
+    let causes = std::iter::successors(error.source(), |&cause| cause.source());
+    causes.last().map_or_else(|| String::from("the request failed"), ToString::to_string)
+}
