@@ -6,6 +6,7 @@
 //! Its items are public for the other crates of Arsenal. Programs may rely on those that `arsenal` and
 //! `arsenal-cluster` re-export.
 
+pub mod acting;
 pub mod alerts;
 pub mod component;
 pub mod findings;

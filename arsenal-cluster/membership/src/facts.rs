@@ -89,6 +89,15 @@ pub struct NodeCard {
     pub blueprints: Option<std::sync::Arc<BTreeSet<String>>>,
 }
 
+impl NodeCard {
+    /// Returns the labels by which processes are placed. The label `zone` is the zone.
+    #[doc(hidden)]
+    pub fn placement_labels(&self) -> BTreeMap<String, String> {
+        let zone = self.zone.iter().map(|zone| (String::from("zone"), zone.to_string()));
+        self.labels.clone().into_iter().chain(zone).collect()
+    }
+}
+
 /// The quorum verdict of a node, as it publishes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuorumReport {

@@ -23,6 +23,7 @@ use tokio::{
 
 use super::{Acknowledgement, Alert, Silence, book::Book, call_share_alerts};
 use crate::{
+    acting::Precedence,
     component::{Component, ComponentError},
     findings::{ClusterClock, Finding, FindingCode, FindingLevel, Inspection},
     node::{Node, service},
@@ -114,11 +115,11 @@ impl Alerts {
     fn is_led(&self) -> bool {
         let Some(view) = self.node.view() else { return false };
         let me = self.node.name();
-        let mut others = view.members.iter().filter(|member| member.name != *me);
-        if others.all(|member| member.name > *me || member.status != NodeStatus::Up) {
+        let up = view.members.iter().filter(|member| member.status == NodeStatus::Up);
+        if Precedence::ByName.first(up.map(|member| &member.name).chain([me])) == Some(me) {
             return false;
         }
-        // One of an earlier release watches nothing, and tells nothing.
+        // It may have failed to watch, and then tells nothing.
         let led_until = *self.led_until.lock().ignore_poison();
         let led_until = led_until.unwrap_or_else(|| self.started_at + self.every() * SILENT_FOR);
         Instant::now() < led_until

@@ -15,7 +15,8 @@ use arsenal_core::{
     process::SandboxId,
 };
 use arsenal_directory::agreement::Revision;
-use arsenal_membership::{MemberState, NodeCard};
+use arsenal_membership::MemberState;
+use arsenal_node::acting::Precedence;
 use arsenal_runtime::node::CatchUp;
 use tokio::{task::JoinSet, time::Instant};
 
@@ -53,9 +54,6 @@ const STAND_IN_AFTER: Duration = Duration::from_secs(3);
 
 /// The time before the end of a sandbox from which on a node reads the clocks of the others, in ms.
 const CLOCKS_READ_BEFORE_MS: i64 = 2_000;
-
-/// The label that a node has for its zone.
-const ZONE: &str = "zone";
 
 /// The work of one node for the sandboxes that the voters know.
 struct Following {
@@ -312,10 +310,8 @@ impl Following {
     /// True if this node acts for a sandbox: its owner, or the first node if that is lost.
     fn is_responsible(&self, sandbox: &Sandbox, nodes: &SeenNodes) -> bool {
         let may_act = |(_, seen): &(&NodeName, &SeenNode)| !seen.is_lost && seen.takes_more;
-        let mut able = nodes.iter().filter(may_act).map(|(node, _)| node);
-        let first = able.clone().next();
-        able.find(|node| **node == sandbox.owner).or(first)
-            == Some(&self.sandboxes.node.me().id.name)
+        let able = nodes.iter().filter(may_act).map(|(node, _)| node);
+        Precedence::Owner(&sandbox.owner).first(able) == Some(&self.sandboxes.node.me().id.name)
     }
 
     fn expire(&mut self, sandbox: &Sandbox, revision: Revision) {
@@ -399,17 +395,13 @@ impl Sandboxes {
 
     /// Returns the members of the cluster as the placement of sandboxes needs them.
     pub(super) fn seen_nodes(&self) -> SeenNodes {
-        let labels = |card: &NodeCard| {
-            let zone = card.zone.iter().map(|zone| (ZONE.to_owned(), zone.to_string()));
-            card.labels.clone().into_iter().chain(zone).collect()
-        };
         let count = |total: usize| u32::try_from(total).unwrap_or(u32::MAX);
         let me = SeenNode {
             generation: self.node.me().id.generation,
             is_lost: false,
             takes_more: self.node.card().follows_sandboxes
                 && self.node.refusal_of_leaving().is_none(),
-            labels: labels(self.node.card()),
+            labels: self.node.card().placement_labels(),
             processes: count(self.node.counts_now().total),
         };
         let seen = |state: &MemberState| {
@@ -420,7 +412,7 @@ impl Sandboxes {
                 is_lost: is_gone && state.since.elapsed() >= LOST_AFTER,
                 takes_more: state.status == NodeStatus::Up
                     && facts.is_some_and(|facts| facts.node.follows_sandboxes && !facts.is_leaving),
-                labels: facts.map(|facts| labels(&facts.node)).unwrap_or_default(),
+                labels: facts.map(|facts| facts.node.placement_labels()).unwrap_or_default(),
                 processes: facts.map(|facts| count(facts.processes.total)).unwrap_or_default(),
             }
         };

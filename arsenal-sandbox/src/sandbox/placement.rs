@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::{fnv::Fnv, name::NodeName};
-use arsenal_supervisor::mixed;
+use arsenal_core::name::NodeName;
+use arsenal_node::acting::Precedence;
 
 use super::{Assigned, PlacementStrategy, SandboxChild};
 
@@ -105,7 +105,8 @@ impl<'a> Board<'a> {
         used.extend(&free);
         if by == PlacementStrategy::Uniform {
             for number in free {
-                let chosen = nodes.iter().max_by_key(|node| hash(&child.blueprint, number, node));
+                let process = format!("{}.{number}", child.blueprint);
+                let chosen = Precedence::Spread(&process).first(nodes.iter().copied());
                 let Some(chosen) = chosen else { return };
                 self.numbers.entry((chosen, index)).or_default().insert(number);
             }
@@ -182,11 +183,6 @@ fn length(numbers: Option<&BTreeSet<u32>>) -> u32 {
 
 fn wide(count: u32) -> usize {
     usize::try_from(count).unwrap_or(usize::MAX)
-}
-
-fn hash(blueprint: &str, number: u32, node: &NodeName) -> u64 {
-    let hash = Fnv::new().with(blueprint.as_bytes()).with(&number.to_le_bytes());
-    mixed(hash.with(node.as_str().as_bytes()).get())
 }
 
 #[cfg(test)]

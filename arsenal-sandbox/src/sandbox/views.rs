@@ -10,6 +10,7 @@ use arsenal_core::{
     membership::{Cluster as _, MembershipView, NodeStatus},
     name::NodeName,
 };
+use arsenal_node::acting::Precedence;
 
 use super::{
     SANDBOXES_MAX, Sandbox, SandboxDefinition, SandboxId, SandboxState, Share, ShareState,
@@ -58,10 +59,8 @@ impl Sandboxes {
         let members = view.members.iter().filter(|member| is_there(member.status));
         let alive: Vec<&NodeName> = members.map(|member| &member.name).collect();
         let is_ours = |sandbox: &Sandbox| {
-            let responsible = alive.iter().find(|node| ***node == sandbox.owner);
-            responsible
-                .or_else(|| alive.first())
-                .is_some_and(|node| **node == self.node.me().id.name)
+            let responsible = Precedence::Owner(&sandbox.owner).first(alive.iter().copied());
+            responsible == Some(&self.node.me().id.name)
         };
         let is_later = |id: &SandboxId| after.is_none_or(|after| id > after);
         let agreed: Vec<Arc<Sandbox>> = self.look_at_agreed(|agreed| {

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use arsenal_core::{name::NodeName, process::ProcessName};
+use arsenal_node::acting::Precedence;
 
 use super::{
     DesiredChild, Strategies, Strategy,
-    placement::{ChildNodes, by_hash, fits},
+    placement::{ChildNodes, fits},
 };
 
 /// The cluster as one node sees it when it looks for its duties.
@@ -58,7 +59,7 @@ pub(super) fn duty(
     let best = || strategies.choose(name, child, nodes);
     match holder {
         Holder::Elsewhere => Duty::Nothing,
-        Holder::Nobody if by_hash(name, alive.iter()) != Some(me) => Duty::Nothing,
+        Holder::Nobody if Precedence::Spread(name.as_str()).first(alive) != Some(me) => Duty::Nothing,
         Holder::Nobody => match best() {
             Some(node) if node == *me => Duty::Run,
             Some(node) => Duty::Pass(node),

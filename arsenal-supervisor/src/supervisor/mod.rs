@@ -38,7 +38,7 @@ pub use self::{
         Strategy,
     },
     new_child::NewChild,
-    placement::{Candidate, Candidates, Place, Strategies, mixed},
+    placement::{Candidate, Candidates, Place, Strategies},
     room::{MOVES_MAX, MOVES_OF_LEAVING_MAX},
     troubles::{ChildTrouble, TroubledChild},
     unconfirmed::{UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX},

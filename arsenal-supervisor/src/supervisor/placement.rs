@@ -6,7 +6,8 @@ use std::{
     sync::Arc,
 };
 
-use arsenal_core::{fnv::Fnv, name::NodeName, process::ProcessName};
+use arsenal_core::{name::NodeName, process::ProcessName};
+use arsenal_node::acting::Precedence;
 
 use super::{DesiredChild, Placement, Strategy};
 
@@ -133,30 +134,13 @@ fn listed(nodes: &BTreeSet<NodeName>) -> String {
     NodeName::listed(nodes)
 }
 
-/// Spreads children by their names: the highest hash of child and node wins, so that a node that comes or
-/// goes concerns only its own children.
+/// Spreads children by their names.
 struct Uniform;
 
 impl Place for Uniform {
     fn choose(&self, child: &ProcessName, nodes: &Candidates<'_>) -> Option<NodeName> {
-        by_hash(child, nodes.keys().copied()).cloned()
+        Precedence::Spread(child.as_str()).first(nodes.keys().copied()).cloned()
     }
-}
-
-/// Returns the node with the highest hash for a child.
-pub(super) fn by_hash<'a>(
-    child: &ProcessName,
-    nodes: impl Iterator<Item = &'a NodeName>,
-) -> Option<&'a NodeName> {
-    let child = Fnv::new().with(child.as_str().as_bytes()).with(&[0]);
-    nodes.max_by_key(|node| mixed(child.with(node.as_str().as_bytes()).get()))
-}
-
-/// Lets each bit of a hash depend on all others, which FNV does not for its last bytes.
-pub const fn mixed(hash: u64) -> u64 {
-    let hash = (hash ^ (hash >> 33)).wrapping_mul(0xff51_afd7_ed55_8ccd);
-    let hash = (hash ^ (hash >> 33)).wrapping_mul(0xc4ce_b9fe_1a85_ec53);
-    hash ^ (hash >> 33)
 }
 
 /// Takes the node with the fewest children.
@@ -166,7 +150,7 @@ impl Place for LeastLoaded {
     fn choose(&self, child: &ProcessName, nodes: &Candidates<'_>) -> Option<NodeName> {
         let least = nodes.values().map(|node| node.children).min()?;
         let idle = nodes.iter().filter(|(_, node)| node.children == least);
-        by_hash(child, idle.map(|(name, _)| *name)).cloned()
+        Precedence::Spread(child.as_str()).first(idle.map(|(name, _)| *name)).cloned()
     }
 }
 

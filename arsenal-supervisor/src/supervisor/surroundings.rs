@@ -13,9 +13,6 @@ use super::{
     scope,
 };
 
-/// The label that a node has for its zone.
-const ZONE: &str = "zone";
-
 impl Supervisor {
     /// Returns the nodes that are alive, and those of them that may run children.
     pub(super) fn child_nodes(
@@ -25,8 +22,7 @@ impl Supervisor {
     ) -> (BTreeSet<NodeName>, ChildNodes) {
         let loads = self.node.directory().names().count_by_node(&scope());
         let candidate = |node: &NodeName, card: &NodeCard| {
-            let zone = card.zone.iter().map(|zone| (ZONE.to_owned(), zone.to_string()));
-            let labels = card.labels.clone().into_iter().chain(zone).collect();
+            let labels = card.placement_labels();
             let children = loads.get(node).copied().unwrap_or_default();
             ChildNode {
                 candidate: Candidate { labels, children },
