@@ -430,7 +430,7 @@ pub struct ShareStarted {
     pub processes: u32,
 }
 
-/// A process that has ended because it moves to another node.
+/// A process that moves to another node.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct HandedOver {
     /// Its state; absent if it has none to show.

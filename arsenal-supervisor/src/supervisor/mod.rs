@@ -4,6 +4,7 @@ mod budget;
 mod checks;
 mod compare;
 mod component;
+mod departure;
 mod duty;
 mod health;
 mod launch;
@@ -31,6 +32,7 @@ pub use self::{
     budget::Budget,
     checks::{PlannedMove, check_child_size, new_child_name},
     component::Supervisor,
+    departure::Departure,
     listing::{ChildRow, SupervisorState},
     model::{
         ChildClass, ChildReport, ChildState, DesiredChild, MAX_RESTARTS_DEFAULT,

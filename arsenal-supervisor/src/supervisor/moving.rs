@@ -6,7 +6,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_actors::instrument::{Record, records};
+use arsenal_actors::instrument::records;
 use arsenal_core::{
     membership::{NodeStatus, Ran},
     name::NodeName,
@@ -14,24 +14,14 @@ use arsenal_core::{
 };
 use arsenal_directory::agreement::{Answer, Command, Revision};
 use arsenal_network::PeerId;
-use arsenal_runtime::node::handle::MovedAway;
 use ractor::ActorCell;
 use serde::{Deserialize, Serialize};
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, sleep};
 
-use super::{ChildClass, DesiredChild, Supervisor, scope};
+use super::{ChildClass, Departure, DesiredChild, Supervisor, scope};
 
 /// Maximum time for the target to take a child.
 const TAKEN_WITHIN: Duration = Duration::from_secs(5);
-
-/// Maximum time for a process to show its state: its handler may be running.
-const STATE_WITHIN: Duration = Duration::from_secs(2);
-
-/// The longest time that messages may wait meanwhile. A process that is paused for longer resumes.
-const PAUSED_MAX: Duration = Duration::from_mins(1);
-
-/// The time for a process that has moved to pass on its messages, before its time to stop begins.
-const PASSED_ON_WITHIN: Duration = Duration::from_secs(1);
 
 /// The interval at which an unclear move is looked at.
 const LOOK_EVERY: Duration = Duration::from_millis(250);
@@ -112,39 +102,18 @@ pub(super) struct Leaving {
 impl Leaving {
     /// Moves the child. To be completed, whatever happens to whoever asked for it.
     pub(super) async fn go(self) -> Moved {
-        let record = records::get(self.cell.get_id().pid());
-        if let Some(record) = &record {
-            record.halt(Some(Instant::now() + PAUSED_MAX));
-        }
-        let state = match &record {
-            Some(record) => self.state(record).await,
-            None => Ok(None),
-        };
-        let moved = match state {
-            Ok(state) => self.give(state).await,
+        let departure = Departure::begin(&self.supervisor.node, self.name.clone(), self.cell.clone());
+        let moved = match departure.state().await {
+            Ok(state) => self.give(state.map(|state| state.get().to_owned())).await,
             Err(why) => Moved::stayed(why),
         };
-        if let Moved::Gone(_) = &moved {
-            self.pass_on(record.as_deref()).await;
-        } else if let Some(record) = &record {
-            record.halt(None);
+        match moved {
+            Moved::Gone(_) => {
+                departure.finish(Duration::from_millis(self.child.shutdown_ms.into())).await;
+            }
+            Moved::Stayed { .. } => departure.cancel(),
         }
         moved
-    }
-
-    /// Reads the state; `None` if its type cannot be shown. The child then starts anew on the other node.
-    async fn state(&self, record: &Record) -> Result<Option<String>, String> {
-        if record.types.state_spec.is_none() {
-            return Ok(None);
-        }
-        let asked = self.supervisor.node.root().and_then(|via| record.ask_state(&self.cell, via));
-        let asked = asked.ok_or("too many requests read its state")?;
-        match timeout(STATE_WITHIN, asked).await {
-            Ok(Ok(Ok(state))) => Ok(Some(state.get().to_owned())),
-            Ok(Ok(Err(error))) => Err(error.to_string()),
-            Ok(Err(_ended)) => Err(String::from("its process has ended")),
-            Err(_elapsed) => Err(String::from("its handler is busy")),
-        }
     }
 
     async fn give(&self, state: Option<String>) -> Moved {
@@ -234,24 +203,4 @@ impl Leaving {
         })
     }
 
-    /// Passes on all messages that wait, and ends the process.
-    async fn pass_on(&self, record: Option<&Record>) {
-        if let Some(record) = record {
-            // A strict child has a screen already.
-            let runtime = Arc::downgrade(&self.supervisor.node);
-            record.screen(MovedAway { runtime, name: self.name.clone() });
-            record.close_screen();
-            record.halt(None);
-            record.resume();
-        }
-        // From now on, its name means the process on the other node.
-        self.supervisor.node.processes().names().forget(self.cell.get_id().pid());
-        // An error means that it is ending already.
-        let _ends_already = self.cell.drain();
-        let patience = PASSED_ON_WITHIN + Duration::from_millis(self.child.shutdown_ms.into());
-        if self.cell.wait(Some(patience)).await.is_err() {
-            self.cell.kill();
-        }
-        self.supervisor.node.processes().found_ended(self.cell.get_id().pid());
-    }
 }

@@ -11,7 +11,7 @@ use arsenal_core::{
 use crate::sandbox::{
     AppliedFault, HandedOver, LoadRequest, NodeRun, SandboxFault, ShareChild, ShareReport,
     ShareRequest, ShareRules, ShareStarted, ShareStopped, end_fault_share as end_faults_here,
-    fault_share as fault_here, hand_over as end_and_show, keep_share as keep,
+    fault_share as fault_here, hand_over as show_state, keep_share as keep,
     load_share as load_here, report_load as run_here, report_share as report,
     restart_share as restart, start_share as start, stop_load_share as stop_load_here,
     stop_share as stop,
@@ -149,7 +149,7 @@ pub async fn restart_share(
     restart(&context, &sandbox, only).await
 }
 
-/// Ends a process of a sandbox that moves to another node, and returns its state.
+/// Returns the state of a process of a sandbox that moves to another node.
 ///
 /// Used between nodes. To move processes, use `sandbox.migrate`.
 #[operation(
@@ -172,7 +172,7 @@ pub async fn hand_over(
     /// The name of the process.
     process: ProcessName,
 ) -> Result<HandedOver, OperationError> {
-    end_and_show(&context, &sandbox, process).await
+    show_state(&context, &sandbox, process).await
 }
 
 /// Ends one node's share of a sandbox.

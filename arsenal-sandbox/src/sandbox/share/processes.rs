@@ -14,6 +14,13 @@ pub(super) struct ProcessKey {
 }
 
 impl ProcessKey {
+    /// Returns the process of a sandbox that has a name.
+    pub(super) fn of(sandbox: &SandboxId, name: &ProcessName) -> Option<Self> {
+        let own = name.as_str().strip_prefix(&format!("{sandbox}."))?;
+        let (blueprint, number) = own.rsplit_once('.')?;
+        Some(Self { blueprint: blueprint.into(), number: number.parse().ok()? })
+    }
+
     /// Returns the name of the process; `None` if it would be too long.
     pub(super) fn name(&self, sandbox: &SandboxId) -> Option<ProcessName> {
         format!("{sandbox}.{}.{}", self.blueprint, self.number).parse().ok()

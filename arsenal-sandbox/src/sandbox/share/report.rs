@@ -1,4 +1,4 @@
-//! Requests to a share that runs on this node: its report, a restart, and the end of a process that moves.
+//! Requests to a share that runs on this node: its report, a restart, and the state of a process that moves.
 
 use std::time::Duration;
 
@@ -75,11 +75,11 @@ pub async fn restart_share(
     restarted.await.map_err(|_ended| ending(sandbox))
 }
 
-/// Ends a process of this node that moves to another one, and returns its state.
+/// Returns the state of a process that moves to another node. It ends here once it runs there, and passes its messages on.
 ///
 /// # Errors
 ///
-/// `gone` if this node runs no share of the sandbox.
+/// `gone` if this node runs no share of the sandbox; `conflict` if the state cannot be read now.
 pub async fn hand_over(
     context: &NodeContext,
     sandbox: &SandboxId,
@@ -88,7 +88,7 @@ pub async fn hand_over(
     let orders = orders(context, sandbox).await?;
     let (answer, state) = oneshot::channel();
     orders.send(Order::HandOver { process, answer }).await.map_err(|_ended| ending(sandbox))?;
-    let state = state.await.map_err(|_ended| ending(sandbox))?;
+    let state = state.await.map_err(|_ended| ending(sandbox))?.map_err(OperationError::conflict)?;
     Ok(HandedOver { state: state.map(AnyJson) })
 }
 

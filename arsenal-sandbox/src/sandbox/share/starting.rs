@@ -12,7 +12,7 @@ use arsenal_actors::{
 };
 use arsenal_core::{
     context::NodeParts,
-    error::OperationError,
+    error::{Code, OperationError},
     execution::panic_text,
     name::NodeName,
     process::{ProcessAddress, ProcessName, SandboxId},
@@ -20,7 +20,7 @@ use arsenal_core::{
 use futures_util::future::BoxFuture;
 use ractor::ActorCell;
 use serde_json::{Map, Value};
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, sleep, timeout_at};
 
 use super::processes::{ProcessKey, Wanted};
 use crate::sandbox::{
@@ -35,7 +35,10 @@ pub(super) const STARTED_IN_A_ROW_MAX: usize = 64;
 const STARTED_WITHIN: Duration = Duration::from_secs(20);
 
 /// Maximum time for another node to hand a process over. Otherwise, the process starts without its state.
-const HANDED_OVER_WITHIN: Duration = Duration::from_secs(5);
+const HANDED_OVER_WITHIN: Duration = Duration::from_secs(10);
+
+/// The pause before it is asked again.
+const ASK_EVERY: Duration = Duration::from_millis(250);
 
 /// Starts the processes of a share.
 pub(super) struct Starter<'a> {
@@ -145,21 +148,28 @@ impl Starter<'_> {
         })
     }
 
-    /// Asks another node for a process that moves here. If it does not answer, the process starts without its state.
+    /// Asks another node for a process that moves here. If that fails, the process starts without its state.
     async fn taken_over(&self, from: &NodeName, process: &ProcessName) -> ChildStart {
         let context = self.parts.own_context(HANDED_OVER_WITHIN);
-        let ended =
-            call_hand_over(&context, from.clone(), self.sandbox.clone(), process.clone()).await;
-        match ended {
-            Ok(HandedOver { state }) => {
-                let moved_state = state.map(|AnyJson(state)| state);
-                let reason = StartReason::Moved { from: from.clone() };
-                ChildStart { reason, moved_state, ..ChildStart::default() }
+        let error = loop {
+            match call_hand_over(&context, from.clone(), self.sandbox.clone(), process.clone()).await {
+                Ok(HandedOver { state }) => {
+                    let moved_state = state.map(|AnyJson(state)| state);
+                    let reason = StartReason::Moved { from: from.clone() };
+                    return ChildStart { reason, moved_state, ..ChildStart::default() };
+                }
+                Err(error) => {
+                    // A busy handler, or a lost answer.
+                    let may_pass = [Code::Conflict, Code::DistributedExit].contains(error.code());
+                    if !may_pass || context.time_left() <= ASK_EVERY {
+                        break error;
+                    }
+                }
             }
-            Err(_) => {
-                let reason = StartReason::TakenOver { from: Some(from.clone()) };
-                ChildStart { reason, ..ChildStart::default() }
-            }
-        }
+            sleep(ASK_EVERY).await;
+        };
+        tracing::warn!(%process, %from, %error, "a process that has moved starts without its state");
+        let reason = StartReason::TakenOver { from: Some(from.clone()) };
+        ChildStart { reason, ..ChildStart::default() }
     }
 }

@@ -1,5 +1,6 @@
 //! Keeps the processes of one share as they are wanted: starts and ends them, and restarts those that fail.
 
+mod moves;
 mod upkeep;
 
 use std::{
@@ -10,7 +11,7 @@ use std::{
 
 use arsenal_actors::{
     child_start::StartReason,
-    instrument::{ActorQuota, records},
+    instrument::ActorQuota,
     process::{Rest, WholeTree},
 };
 use arsenal_core::{
@@ -23,12 +24,12 @@ use futures_util::{
     stream::{self, FuturesUnordered},
 };
 use ractor::ActorCell;
-use serde_json::value::RawValue;
 use tokio::{
     sync::{mpsc, oneshot, watch},
-    time::{Instant, sleep_until, timeout},
+    time::{Instant, sleep_until},
 };
 
+use self::moves::{Departures, HELD_FOR, Shown};
 use super::{
     limits::Gauge,
     processes::{ProcessKey, Wanted},
@@ -45,12 +46,6 @@ pub(super) const LOOK_EVERY: Duration = Duration::from_millis(250);
 /// Duration of a pause that is not renewed, because the node or this task has failed.
 const PAUSED_FOR: Duration = Duration::from_secs(30);
 
-/// Maximum time for a process to show its state before it moves.
-const STATE_WITHIN: Duration = Duration::from_secs(2);
-
-/// The time for which a process that moves to another node waits for that node.
-const HELD_FOR: Duration = Duration::from_secs(15);
-
 /// The end of a process: its local number, and the error if it failed.
 pub(super) type End = (u64, Option<String>);
 
@@ -59,8 +54,8 @@ pub(super) type End = (u64, Option<String>);
 pub(in crate::sandbox) enum Order {
     /// To restart all processes, or those of one blueprint, or the one with this name.
     Restart { only: Option<String>, answer: oneshot::Sender<u32> },
-    /// To end a process that moves to another node, and to return its state.
-    HandOver { process: ProcessName, answer: oneshot::Sender<Option<Box<RawValue>>> },
+    /// To pause a process that moves to another node, and to return its state.
+    HandOver { process: ProcessName, answer: oneshot::Sender<Shown> },
 }
 
 /// The state of a share, as its keeper publishes it.
@@ -88,6 +83,7 @@ pub(super) struct Keeper {
     due: Option<(Instant, BTreeSet<ProcessKey>)>,
     /// The processes that another node is about to take, and the end of the time for it.
     held: BTreeMap<ProcessKey, Instant>,
+    departures: Departures,
     /// The processes that were killed because of a limit, and the reason.
     condemned: BTreeMap<u64, String>,
     rules: RestartRules,
@@ -127,6 +123,7 @@ impl Keeper {
             failures: 0,
             due: None,
             held: BTreeMap::new(),
+            departures: Departures::default(),
             condemned: BTreeMap::new(),
             budget: budget(&rules),
             rules,
@@ -152,6 +149,11 @@ impl Keeper {
                 biased;
                 why = self.share.quota.refused(), if self.gave_up.is_none() => self.give_up(why).await,
                 Some((local, error)) = self.share.ends.recv() => self.ended(local, error).await,
+                Some(is_outdated) = self.departures.next(self.wanted.revision()) => {
+                    if is_outdated {
+                        self.follow().await;
+                    }
+                }
                 Some(order) = self.share.orders.recv() => self.ordered(order).await,
                 changed = self.share.wanted.changed() => {
                     if changed.is_err() {
@@ -204,7 +206,7 @@ impl Keeper {
         self.end(surplus).await;
         if self.gave_up.is_none() {
             let due = self.due.iter().flat_map(|(_, keys)| keys);
-            let waiting: BTreeSet<&ProcessKey> = due.chain(self.over.keys()).collect();
+            let waiting: BTreeSet<&ProcessKey> = due.chain(self.over.keys()).chain(self.departures.keys()).collect();
             let missing = keys
                 .iter()
                 .filter(|key| !self.share.running.contains_key(*key) && !waiting.contains(key))
@@ -393,37 +395,8 @@ impl Keeper {
                 // The caller may have given up.
                 let _gone = answer.send(count);
             }
-            Order::HandOver { process, answer } => {
-                let key = self.held.keys().chain(self.share.running.keys());
-                let mut keys =
-                    key.filter(|key| key.name(&self.share.sandbox).as_ref() == Some(&process));
-                let state = match keys.next().cloned() {
-                    Some(key) => {
-                        self.held.remove(&key);
-                        let state = self.state(&key).await;
-                        self.end(vec![key]).await;
-                        // The other node takes them one after the other.
-                        let until = Instant::now() + HELD_FOR;
-                        self.held.values_mut().for_each(|held| *held = until);
-                        state
-                    }
-                    None => None,
-                };
-                let _gone = answer.send(state);
-            }
+            Order::HandOver { process, answer } => self.hand_over(&process, answer),
         }
-    }
-
-    /// Reads the state of a process; `None` if it cannot be shown in time.
-    async fn state(&self, key: &ProcessKey) -> Option<Box<RawValue>> {
-        let local = *self.share.running.get(key)?;
-        let record = records::get(local)?;
-        record.types.state_spec?;
-        record.pause(PAUSED_FOR);
-        let processes = self.share.sandboxes.node.processes();
-        let cell = processes.find(&ProcessAddress::Id(processes.id(local))).ok()?;
-        let asked = record.ask_state(&cell, self.share.sandboxes.node.root()?)?;
-        timeout(STATE_WITHIN, asked).await.ok()?.ok()?.ok()
     }
 
     /// Publishes the state of the share for those who ask.
@@ -444,7 +417,8 @@ impl Keeper {
         };
         self.share.status.send_if_modified(|told| {
             // Until then, processes still move to other nodes.
-            let revision = if self.held.is_empty() { wanted.revision() } else { told.revision };
+            let is_moving = !self.held.is_empty() || self.departures.keys().next().is_some();
+            let revision = if is_moving { told.revision } else { wanted.revision() };
             let start_error = self.unstarted.values().next().cloned();
             let new = ShareStatus { revision, report, start_error };
             let is_changed = *told != new;

@@ -30,6 +30,9 @@ impl Keeper {
         }
         let late = self.held.extract_if(.., |_, until| *until <= now).map(|(key, _)| key);
         let late: Vec<ProcessKey> = late.collect();
+        if !late.is_empty() {
+            tracing::warn!(sandbox = %self.share.sandbox, processes = late.len(), "processes end without a move: their new node has not asked for them");
+        }
         self.end(late).await;
         let is_paused = self.is_paused;
         self.pause(is_paused);
