@@ -10,14 +10,14 @@ use arsenal_runtime::voters::{Mistakes, RecordKind, SETTING, fields, reads};
 use serde_json::{Map, Value};
 
 use crate::supervisor::{
-    CHILD, DesiredChild, NewChild, Placement, REDISTRIBUTION, Redistribution, Supervisor,
+    CHILD, ChildGroup, DesiredChild, GROUP, NewChild, Placement, REDISTRIBUTION, Redistribution, Supervisor,
 };
 
 static CHILD_FIELDS: LazyLock<BTreeSet<String>> = LazyLock::new(fields::<DesiredChild>);
 static PLACEMENT_FIELDS: LazyLock<BTreeSet<String>> = LazyLock::new(fields::<Placement>);
 
-pub(crate) fn kinds(supervisor: &Arc<Supervisor>) -> [Arc<dyn RecordKind>; 2] {
-    [Arc::new(Children(Arc::clone(supervisor))), Arc::new(Settings)]
+pub(crate) fn kinds(supervisor: &Arc<Supervisor>) -> [Arc<dyn RecordKind>; 3] {
+    [Arc::new(Children(Arc::clone(supervisor))), Arc::new(Groups), Arc::new(Settings)]
 }
 
 struct Children(Arc<Supervisor>);
@@ -62,6 +62,29 @@ impl RecordKind for Children {
             }
         }
         found.read::<DesiredChild>(value);
+    }
+}
+
+struct Groups;
+
+impl RecordKind for Groups {
+    fn kind(&self) -> &'static str {
+        GROUP
+    }
+
+    fn check_name(&self, name: &str) -> Result<(), String> {
+        name.parse::<ProcessName>().map(drop).map_err(|error| error.to_string())
+    }
+
+    fn check_readable(&self, _name: &str, value: &str) -> Result<(), String> {
+        reads::<ChildGroup>(value)
+    }
+
+    fn check(&self, _name: &str, _value: &str, object: &Map<String, Value>, found: &mut Mistakes) {
+        found.unknown("", object, &fields::<ChildGroup>());
+        if let Some(group) = found.request::<ChildGroup>(object.clone()) {
+            found.extend(&group.violations());
+        }
     }
 }
 

@@ -1,5 +1,6 @@
 //! The definition of a sandbox: what a user asks for.
 
+use arsenal_supervisor::RestartStrategy;
 use std::collections::BTreeMap;
 
 use arsenal_core::{Parameters, name::NodeName};
@@ -136,21 +137,6 @@ pub enum NodeLoss {
     Reschedule,
     /// The whole sandbox ends, and says why.
     Fail,
-}
-
-/// The processes that start again if one of them fails.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum RestartStrategy {
-    /// None.
-    #[default]
-    Never,
-    /// The failed one.
-    OneForOne,
-    /// All of the sandbox on its node.
-    OneForAll,
-    /// The failed one, and those on its node that were started after it.
-    RestForOne,
 }
 
 /// The reaction to a process that fails.

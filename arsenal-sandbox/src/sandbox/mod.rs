@@ -28,13 +28,14 @@ mod views;
 
 pub(crate) use agreed::SANDBOX;
 pub use arsenal_core::process::{InvalidSandboxId, SandboxId};
+pub use arsenal_supervisor::RestartStrategy;
 pub use bounds::{ARGUMENTS_BYTES_MAX, LABEL_BYTES_MAX, LABELS_MAX};
 pub use change::{SandboxMove, extend, migrate, restart, scale, set_paused};
 pub use checks::check_definition;
 pub use component::Sandboxes;
 pub use create::{create, create_best_effort, nodes_for_sandbox};
 pub use definition::{
-    ChildRequest as SandboxChild, Isolation, NodeLoss, RestartRules, RestartStrategy,
+    ChildRequest as SandboxChild, Isolation, NodeLoss, RestartRules,
     SandboxDefinition, SandboxLimits, SandboxProgram, TIME_TO_LIVE_MAX,
 };
 pub use delete::{delete, delete_orphaned, delete_unreadable, delete_within};

@@ -73,6 +73,7 @@ impl Run {
             return self.keep(name);
         }
         let child = Arc::clone(&wanted.child);
+        self.follow_siblings(name);
         if child.placement.strategy != Strategy::default() {
             self.update_loads();
         }

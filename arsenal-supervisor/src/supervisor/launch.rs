@@ -56,6 +56,7 @@ impl Run {
     pub(super) fn launch(&mut self, name: &ProcessName, number: u64) {
         let Some(own) = self.own.get_mut(name) else { return };
         own.phase = Phase::Starting;
+        own.beside.clear();
         let launch = Launch {
             supervisor: Arc::clone(&self.supervisor),
             parent: Arc::clone(&self.parent),

@@ -137,6 +137,7 @@ impl Run {
             return self.kill(name);
         }
         self.report(name);
+        self.follow_siblings(name);
         let answer = self.own.get_mut(name).and_then(|own| own.answer.take());
         if let Some((answer, _)) = answer {
             let _gone = answer.send(Ok(()));
@@ -173,6 +174,7 @@ impl Run {
             }
         }
         if std::mem::take(&mut own.is_to_restart) {
+            own.is_planned = true;
             let number = own.number;
             return self.launch(&name, number);
         }
@@ -198,7 +200,7 @@ impl Run {
             self.own.remove(name);
             return;
         }
-        own.last_error = Some(error);
+        (own.last_error, own.is_planned) = (Some(error), false);
         let (number, epoch) = (own.number, own.start.epoch);
         match own.budget.take(Instant::now()) {
             Some(delay) => {

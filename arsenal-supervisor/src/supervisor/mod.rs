@@ -6,6 +6,7 @@ mod compare;
 mod component;
 mod departure;
 mod duty;
+mod groups;
 mod health;
 mod launch;
 mod lifecycle;
@@ -19,6 +20,8 @@ mod placement;
 mod requests;
 mod room;
 mod run;
+mod siblings;
+mod strategy;
 mod surroundings;
 mod transfer;
 mod troubles;
@@ -33,6 +36,7 @@ pub use self::{
     checks::{PlannedMove, check_child_size, new_child_name},
     component::Supervisor,
     departure::Departure,
+    groups::{ChildGroup, GROUP_CHILDREN_MAX, GROUPS_MAX, GroupRow},
     listing::{ChildRow, SupervisorState},
     model::{
         ChildClass, ChildReport, ChildState, DesiredChild, MAX_RESTARTS_DEFAULT,
@@ -42,12 +46,16 @@ pub use self::{
     new_child::NewChild,
     placement::{Candidate, Candidates, Place, Strategies},
     room::{MOVES_MAX, MOVES_OF_LEAVING_MAX},
+    strategy::RestartStrategy,
     troubles::{ChildTrouble, TroubledChild},
     unconfirmed::{UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX},
 };
 
 /// The kind of the records of children.
 pub(crate) const CHILD: &str = "child";
+
+/// The kind of the records of groups.
+pub(crate) const GROUP: &str = "group";
 
 /// The name of the record with the [`Redistribution`].
 pub(crate) const REDISTRIBUTION: &str = "redistribution";

@@ -1,11 +1,12 @@
 //! One child on the node that is responsible for it.
 
-use std::{sync::Arc, time::Duration};
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use arsenal_actors::child_start::ChildStart;
-use arsenal_core::process::ProcessId;
+use arsenal_actors::child_start::{ChildStart, StartReason};
+use arsenal_core::process::{ProcessId, ProcessName};
 use arsenal_directory::agreement::Revision;
 use ractor::ActorCell;
+use serde::{Deserialize, Serialize};
 use tokio::{sync::oneshot, time::Instant};
 
 use super::{ChildReport, ChildState, DesiredChild, budget::Budget, moving::TakeAnswer, run::End};
@@ -31,10 +32,23 @@ pub(super) struct OwnChild {
     pub(super) misplaced_since: Option<Instant>,
     /// True if its process ends because somebody asked for a restart.
     pub(super) is_to_restart: bool,
+    /// True if its process replaces one that has moved or was restarted on purpose, not one that has failed.
+    pub(super) is_planned: bool,
+    /// The last known processes of the children that it depends on.
+    pub(super) beside: BTreeMap<ProcessName, ProcessId>,
     /// The end of its process, if that was reported during a move.
     pub(super) end_in_move: Option<End>,
     /// Told once the process runs.
     pub(super) answer: Option<(oneshot::Sender<TakeAnswer>, Instant)>,
+}
+
+/// The value of the claim to a child.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Claimed {
+    #[serde(flatten)]
+    pub(super) report: ChildReport,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_planned: bool,
 }
 
 /// The stage of its process.
@@ -65,6 +79,8 @@ impl OwnChild {
             child,
             number,
             phase: Phase::Starting,
+            is_planned: matches!(start.reason, StartReason::Moved { .. }),
+            beside: BTreeMap::new(),
             start,
             stamp: 0,
             is_arriving: false,
@@ -96,6 +112,6 @@ impl OwnChild {
             last_error: self.last_error.clone(),
             since,
         };
-        serde_json::to_string(&report).expect("it has only text keys")
+        serde_json::to_string(&Claimed { report, is_planned: self.is_planned }).expect("it has only text keys")
     }
 }

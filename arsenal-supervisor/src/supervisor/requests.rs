@@ -106,7 +106,7 @@ impl Supervisor {
 
     /// Waits until the voters have a child that this node has accepted without them. Otherwise a change could be
     /// undone when the child is handed to them. Also waits until the copy of this node is current, if it lacks the child.
-    async fn confirmed(
+    pub(super) async fn confirmed(
         self: &Arc<Self>,
         name: &ProcessName,
         until: Instant,
@@ -291,7 +291,7 @@ impl Supervisor {
         sent.map_err(|_closed| OperationError::internal().because("the supervisor has ended"))
     }
 
-    async fn decided(
+    pub(super) async fn decided(
         self: &Arc<Self>,
         command: Command,
         until: Instant,

@@ -23,6 +23,7 @@ use super::{
     placement::ChildNodes,
     requests::Request,
     scope,
+    siblings::Siblings,
     wanted::{Claim, Wanted},
 };
 
@@ -113,6 +114,7 @@ pub(super) struct Run {
     pub(super) alive: BTreeSet<NodeName>,
     pub(super) nodes: ChildNodes,
     pub(super) redistribution: Redistribution,
+    pub(super) siblings: Siblings,
     /// The children that are to be on the node that their placement prefers.
     pub(super) rebalanced: BTreeSet<ProcessName>,
     pub(super) next_number: u64,
@@ -151,6 +153,7 @@ impl Run {
             alive: BTreeSet::new(),
             nodes: BTreeMap::new(),
             redistribution: Redistribution::default(),
+            siblings: Siblings::default(),
             rebalanced: BTreeSet::new(),
             next_number: 1,
             moving: 0,
@@ -249,6 +252,10 @@ impl Run {
                 self.supervisor.watchers.wake(&entry.name);
                 if let Some(wanted) = self.wanted.get_mut(&entry.name) {
                     wanted.claim = Claim::Held;
+                }
+                let needing = self.siblings.needing(&entry.name).into_iter();
+                for name in needing.filter(|it| self.own.contains_key(*it)).cloned().collect::<Vec<_>>() {
+                    self.follow_siblings(&name);
                 }
             }
             None => {}

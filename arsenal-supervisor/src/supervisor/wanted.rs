@@ -6,7 +6,7 @@ use arsenal_core::process::ProcessName;
 use arsenal_directory::agreement::{Command, RecordKey, Revision};
 use tokio::time::Instant;
 
-use super::{CHILD, DesiredChild, own::Phase, run::Run};
+use super::{CHILD, DesiredChild, GROUP, own::Phase, run::Run, siblings::Siblings};
 
 /// A child that should run.
 #[derive(Clone, Debug)]
@@ -37,11 +37,14 @@ impl Run {
             return self.compare_all();
         };
         self.revision = revision;
-        let (mut concerned, mut is_all) = (BTreeSet::new(), false);
+        let (mut concerned, mut is_all, mut are_groups_new) = (BTreeSet::new(), false, false);
         for (_, command) in decisions {
             match command {
                 Command::Put { key, .. } | Command::Remove { key, .. } if *key.kind == *CHILD => {
                     concerned.extend(key.name.parse());
+                }
+                Command::Put { key, .. } | Command::Remove { key, .. } if *key.kind == *GROUP => {
+                    (are_groups_new, is_all) = (true, true);
                 }
                 Command::Put { .. } | Command::Remove { .. } => self.read_settings(),
                 Command::Claim { scope, name, .. }
@@ -58,6 +61,9 @@ impl Run {
         }
         for name in &concerned {
             self.read_one(name);
+        }
+        if are_groups_new {
+            self.siblings = Siblings::new(supervisor.groups());
         }
         if is_all {
             self.compare_all();
@@ -82,6 +88,7 @@ impl Run {
         for name in &known {
             self.read_one(name);
         }
+        self.siblings = Siblings::new(supervisor.groups());
         self.read_settings();
     }
 

@@ -19,7 +19,7 @@ pub(super) use self::kinds::kinds_of_node;
 use crate::voters::Voters;
 
 /// The kinds of records in the format of a backup. A backup has all of them, also those of a tool that this node lacks.
-const KINDS: [&str; 5] = ["child", SETTING, "sandbox", SILENCE, THRESHOLD];
+const KINDS: [&str; 6] = ["child", "group", SETTING, "sandbox", SILENCE, THRESHOLD];
 
 /// The kind of the records with settings of the cluster.
 pub const SETTING: &str = "setting";

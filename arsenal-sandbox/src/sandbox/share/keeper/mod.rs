@@ -300,20 +300,15 @@ impl Keeper {
         let rules = self.rules.clone();
         self.last_error = Some(error);
         self.failures = self.failures.saturating_add(u32::try_from(keys.len()).unwrap_or(u32::MAX));
-        let again: BTreeSet<ProcessKey> = match rules.strategy {
-            RestartStrategy::Never => {
-                self.over.extend(keys.into_iter().map(|key| (key, true)));
-                return;
-            }
-            RestartStrategy::OneForOne => keys,
-            RestartStrategy::OneForAll => self.share.running.keys().cloned().chain(keys).collect(),
-            RestartStrategy::RestForOne => {
-                // Numbers grow with each start.
-                let running = self.share.running.iter();
-                let later = running.filter(|(_, other)| local.is_some_and(|local| **other > local));
-                later.map(|(key, _)| key.clone()).chain(keys).collect()
-            }
-        };
+        if rules.strategy == RestartStrategy::Never {
+            self.over.extend(keys.into_iter().map(|key| (key, true)));
+            return;
+        }
+        // Numbers grow with each start.
+        let failed = local.unwrap_or(u64::MAX);
+        let running = self.share.running.iter();
+        let others = running.filter(|(_, other)| rules.strategy.includes(&failed, other));
+        let others: Vec<ProcessKey> = others.map(|(key, _)| key.clone()).collect();
         let now = Instant::now();
         let Some(delay) = self.budget.take(now) else {
             let error = self.last_error.as_deref().unwrap_or_default();
@@ -324,12 +319,10 @@ impl Keeper {
                 ))
                 .await;
         };
-        let others =
-            again.iter().filter(|key| self.share.running.contains_key(*key)).cloned().collect();
-        self.end(others).await;
+        self.end(others.clone()).await;
         let (due, waiting) = self.due.get_or_insert_with(|| (now + delay, BTreeSet::new()));
         *due = (*due).max(now + delay);
-        waiting.extend(again);
+        waiting.extend(keys.into_iter().chain(others));
     }
 
     /// Ends all processes until somebody asks for a restart.

@@ -1,0 +1,15 @@
+//! `DELETE /api/v1/supervisor/groups/{name}`
+
+use arsenal_core::{prelude::*, process::ProcessName};
+use arsenal_supervisor::{GroupRow, Supervisor};
+
+/// Deletes a group. Its children go on, and restart alone.
+#[operation(delete, "/api/v1/supervisor/groups/{name}", tag = "supervisor", timeout = "10s", idempotent)]
+pub async fn delete_group(
+    context: NodeContext,
+    /// The name of the group.
+    #[param(values = "supervisor.list_groups")]
+    name: ProcessName,
+) -> Result<GroupRow, OperationError> {
+    Supervisor::of(&context)?.delete_group(&name, context.time_left() / 2).await
+}

@@ -1,0 +1,20 @@
+//! `PUT /api/v1/supervisor/groups/{name}`
+
+use arsenal_core::{prelude::*, process::ProcessName};
+use arsenal_supervisor::{ChildGroup, GroupRow, Supervisor};
+
+/// Lets children restart together, on whichever nodes they run.
+///
+/// Once a child that has failed or was lost with its node runs again, the strategy says which others restart. A move or a
+/// requested restart of a child restarts no other.
+#[operation(put, "/api/v1/supervisor/groups/{name}", tag = "supervisor", timeout = "10s", idempotent)]
+pub async fn set_group(
+    context: NodeContext,
+    /// The name of the group. A group with this name is replaced.
+    name: ProcessName,
+    /// The group.
+    #[param(flatten)]
+    group: ChildGroup,
+) -> Result<GroupRow, OperationError> {
+    Supervisor::of(&context)?.set_group(name, group, context.time_left() / 2).await
+}
