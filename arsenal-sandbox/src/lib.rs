@@ -1,8 +1,8 @@
 //! **Sandboxes**: groups of processes on several nodes that are started and ended together.
 //!
 //! The voters keep the record of each sandbox, so any node can act on it. Every chosen node runs a *share* of it: the
-//! part of the sandbox on that node, under one supervisor. A new sandbox starts on all its nodes or on none. From then
-//! on, each node follows the record, and one of them changes it when a node is lost.
+//! part of the sandbox on that node, under one supervisor. Each node follows the record, and one of them changes it when
+//! a node is lost. Restart strategies, restart budgets and the move of a process are those of `arsenal-supervisor`.
 //!
 //! Its items are public for the other crates of Arsenal. Programs may rely on those that `arsenal` and
 //! `arsenal-cluster` re-export.

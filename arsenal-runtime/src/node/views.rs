@@ -123,7 +123,7 @@ impl ClusterNode {
     pub fn has_earlier_release(&self) -> bool {
         let members = self.members();
         let mut facts = members.others().values().filter_map(|state| state.facts.as_ref());
-        facts.any(|(facts, _)| !facts.node.follows_sandboxes)
+        facts.any(|(facts, _)| !facts.node.follows_sandboxes && facts.node.sandbox.is_none())
     }
 
     /// Builds a report from the known state. Each part of the state locks the members by itself,

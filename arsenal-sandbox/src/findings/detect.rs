@@ -67,7 +67,7 @@ fn orphaned(facts: &Facts) -> Vec<Finding> {
             meaning: String::from("They go on working, although nobody can use or delete them any more."),
             advice: String::from(
                 "If their handlers keep a thread busy, only a restart of the node ends them. Otherwise, they end by \
-                 themselves once their owner is known to be lost.",
+                 themselves once their cleanup (`post_stop`) returns.",
             ),
             next: vec![next::list_processes_by("handling_time"), next::show_node(node)],
             ..Finding::new(FindingCode::SandboxOrphaned, FindingLevel::Warning, node.as_str())

@@ -36,7 +36,7 @@ struct Report {
     /// Number of sandboxes that the node owns.
     sandboxes: usize,
     lost: Vec<LostShare>,
-    /// Shares that nobody can use any more.
+    /// Deleted sandboxes whose processes have not ended.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     orphans: Vec<SandboxId>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -78,7 +78,7 @@ impl Inspector for Sandboxes {
         report.add(&Report {
             sandboxes: listed.len(),
             lost: lost.take(LOST_MAX).collect(),
-            orphans: orphans(self),
+            orphans: self.shares().lingering().into_iter().take(LOST_MAX).collect(),
             stopped: stopped(self, &listed),
         });
         Ok(false)
@@ -130,16 +130,3 @@ fn stopped(sandboxes: &Sandboxes, listed: &[Sandbox]) -> Vec<StoppedShare> {
     given_up.chain(unplaced).take(LOST_MAX).collect()
 }
 
-/// Returns the shares of this node that nobody can use any more: their sandbox was deleted, but its processes have
-/// not ended, or the owner does not answer and nobody else knows the sandbox.
-fn orphans(sandboxes: &Sandboxes) -> Vec<SandboxId> {
-    let view = sandboxes.node.view();
-    let is_lost = |owner: &NodeName| {
-        let owner = view.member(owner.as_str());
-        owner.is_none_or(|owner| !owner.status.is_callable())
-    };
-    let shares = sandboxes.shares().owners().into_iter().map(|(sandbox, _)| sandbox);
-    let unowned =
-        shares.filter(|sandbox| is_lost(sandbox.owner()) && !sandboxes.is_agreed_sandbox(sandbox));
-    sandboxes.shares().lingering().into_iter().chain(unowned).take(LOST_MAX).collect()
-}

@@ -2,14 +2,14 @@
 //!
 //! A sandbox is one record: its definition, and the part of each node. Every change is a conditional write of it, and
 //! the nodes follow, so a lost answer loses nothing. Its `owner`, which is part of its id, is the node that created it:
-//! that node knows it until the voters do, and is the first to act for it.
+//! that node is the first to know it, and to act for it.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use arsenal_core::{
     context::NodeContext,
     decode::read_answer,
-    error::{Code, OperationError},
+    error::OperationError,
     locks::IgnorePoison as _,
     membership::Ran,
 };
@@ -24,8 +24,9 @@ use crate::sandbox::operations::owned::call_inspect_owned;
 /// The kind of the records.
 pub(crate) const SANDBOX: &str = "sandbox";
 
-/// Maximum time for the voters to decide on a new or a removed record. The janitor tries again.
-const DECIDED_WITHIN: Duration = Duration::from_secs(2);
+/// Maximum time for the voters to decide on a new record, and the time after which they are asked again.
+const DECIDED_WITHIN: Duration = Duration::from_secs(10);
+const ASKED_FOR: Duration = Duration::from_secs(2);
 
 /// A sandbox that the voters know.
 #[derive(Clone, Debug)]
@@ -118,31 +119,37 @@ impl Sandboxes {
         self.node.directory().agreement().look(|agreed| agreed.record(&key(id)).is_some())
     }
 
-    /// Lets the voters keep the record of a new sandbox. Returns its revision.
+    /// Lets the voters keep the record of a new sandbox, in a part of this time. Returns its revision.
     pub(super) async fn agree_on_sandbox(
         self: &Arc<Self>,
         sandbox: &Sandbox,
+        time: Duration,
     ) -> Result<Revision, Undecided> {
-        // An earlier answer may have been lost.
-        let known = || self.agreed_sandbox(&sandbox.id).map(|known| known.revision);
-        if let Some(revision) = known() {
-            return Ok(revision);
+        let until = Instant::now() + DECIDED_WITHIN.min(time / 2);
+        let mut ran = Ran::No;
+        loop {
+            let error = match self.node.decide(put(sandbox, Expected::Nothing), ASKED_FOR).await {
+                Ok(Answer::Done(revision)) => return Ok(revision),
+                // They have it, and another node has changed it already.
+                Ok(_) => {
+                    let why = String::from("this node has not received their decision");
+                    Undecided { ran: Ran::Unknown, why }
+                }
+                Err(undecided) => undecided,
+            };
+            // The answer may have been lost.
+            if let Some(known) = self.agreed_sandbox(&sandbox.id) {
+                return Ok(known.revision);
+            }
+            if error.ran != Ran::No {
+                ran = Ran::Unknown;
+            }
+            if Instant::now() >= until {
+                let why = format!("{}; the sandbox is withdrawn", error.why);
+                return Err(Undecided { ran, why });
+            }
+            tokio::time::sleep(LOOK_EVERY).await;
         }
-        match self.node.decide(put(sandbox, Expected::Nothing), DECIDED_WITHIN).await {
-            Ok(Answer::Done(revision)) => Ok(revision),
-            // They have it, and another node has changed it already.
-            Ok(_) => known().ok_or_else(|| Undecided {
-                ran: Ran::Unknown,
-                why: String::from("this node has not received their decision"),
-            }),
-            Err(undecided) => known().ok_or(undecided),
-        }
-    }
-
-    /// Lets the voters forget a sandbox that they may not know. Returns false if they do not decide now.
-    pub(super) async fn have_voters_forgotten(self: &Arc<Self>, id: &SandboxId) -> bool {
-        let remove = Command::Remove { key: key(id), expected: Expected::Anything };
-        self.node.decide(remove, DECIDED_WITHIN).await.is_ok()
     }
 
     /// Lets the voters forget a sandbox, if its record is as expected.
@@ -158,17 +165,11 @@ impl Sandboxes {
     ) -> Result<(), OperationError> {
         // Also if this node does not know the record: it may be a little behind.
         let is_certain = expected != Expected::Anything;
-        match self.node.decide(Command::Remove { key: key(id), expected }, time).await {
-            Ok(Answer::Done(_)) => Ok(()),
-            Ok(_) if is_certain => {
-                Err(OperationError::conflict(format!("`{id}` has changed meanwhile")))
-            }
-            // Nodes of an earlier release keep their sandboxes without the voters.
-            Err(error) if self.is_agreed_sandbox(id) || !self.node.has_earlier_release() => {
-                Err(error.into())
-            }
-            _ => Ok(()),
+        let answer = self.node.decide(Command::Remove { key: key(id), expected }, time).await?;
+        if is_certain && !matches!(answer, Answer::Done(_)) {
+            return Err(OperationError::conflict(format!("`{id}` has changed meanwhile")));
         }
+        Ok(())
     }
 
     /// Returns a sandbox that another node may have created or changed just now.
@@ -184,14 +185,13 @@ impl Sandboxes {
         if let Some(sandbox) = self.sandbox(id) {
             return Ok(sandbox);
         }
-        let not_found = || OperationError::not_found(format!("no sandbox `{id}`"));
         let owner = id.owner();
         if *owner == self.node.me().id.name {
-            return Err(not_found());
+            return Err(not_found(id));
         }
         let created = call_inspect_owned(context, owner.clone(), id.clone()).await;
         // Without its owner, this node knows all that the voters know.
-        let created = created.map_err(|_error| not_found())?;
+        let created = created.map_err(|_error| not_found(id))?;
         let until = Instant::now() + LEARNT_WITHIN;
         while Instant::now() < until {
             if let Some(sandbox) = self.sandbox(id) {
@@ -218,7 +218,7 @@ impl Sandboxes {
         // A write whose answer was lost is repeated, and refused if another one has followed it.
         let mut may_have_run = false;
         loop {
-            let known = self.agreed_sandbox(id).ok_or_else(|| self.not_agreed(id))?;
+            let known = self.agreed_sandbox(id).ok_or_else(|| not_found(id))?;
             let mut sandbox = Sandbox::clone(&known.sandbox);
             change(&mut sandbox)?;
             let put = put(&sandbox, Expected::Revision(known.revision));
@@ -244,13 +244,6 @@ impl Sandboxes {
         }
     }
 
-    fn not_agreed(&self, id: &SandboxId) -> OperationError {
-        if self.records().contains(id) {
-            let detail = format!("the voters have not decided on `{id}` yet");
-            return OperationError::new(Code::ClusterUnstable, detail).retry_after(LOOK_EVERY);
-        }
-        OperationError::not_found(format!("no sandbox `{id}`"))
-    }
 }
 
 /// Maximum time for this node to learn what the voters have decided.
@@ -258,6 +251,10 @@ const LEARNT_WITHIN: Duration = Duration::from_secs(2);
 
 /// The interval at which a changed record is looked for.
 const LOOK_EVERY: Duration = Duration::from_millis(10);
+
+fn not_found(id: &SandboxId) -> OperationError {
+    OperationError::not_found(format!("no sandbox `{id}`"))
+}
 
 fn put(sandbox: &Sandbox, expected: Expected) -> Command {
     let value = serde_json::to_string(sandbox).expect("it has only text keys").into();

@@ -2,13 +2,12 @@
 //! follow it.
 
 use std::{
-    sync::Arc,
     time::{Duration, UNIX_EPOCH},
 };
 
 use arsenal_core::{
     context::NodeContext,
-    error::{Code, Failure, OperationError, Violation},
+    error::{Failure, OperationError, Violation},
     name::NodeName,
 };
 use futures_util::future::join_all;
@@ -313,27 +312,12 @@ pub(super) async fn change(
 ) -> Result<Sandbox, OperationError> {
     let sandboxes = Sandboxes::of(context)?;
     sandboxes.find_sandbox(context, id).await?;
-    let agreed = sandboxes.change_sandbox(id, DECIDED_WITHIN.min(context.time_left()), |sandbox| {
-        sandboxes.check_followers(sandbox)?;
-        change(sandbox)
-    });
+    let agreed = sandboxes.change_sandbox(id, DECIDED_WITHIN.min(context.time_left()), change);
     let agreed = agreed.await?;
     Ok(settled(context, Sandbox::clone(&agreed.sandbox), agreed.revision).await)
 }
 
 impl Sandboxes {
-    /// Checks that the nodes of a sandbox can follow changes.
-    fn check_followers(self: &Arc<Self>, sandbox: &Sandbox) -> Result<(), OperationError> {
-        let members = self.node.members();
-        let old = sandbox.shares.iter().find(|share| {
-            let state = members.others().get(&share.node);
-            let facts = state.and_then(|state| state.facts.as_ref());
-            facts.is_some_and(|(facts, _)| !facts.node.follows_sandboxes)
-        });
-        let Some(Share { node, .. }) = old else { return Ok(()) };
-        let detail = format!("node `{node}` runs a release whose sandboxes cannot change");
-        Err(OperationError::new(Code::Conflict, detail))
-    }
 
     /// Returns the time in so many seconds (RFC 3339). If the clocks were read lately, and that of this node is wrong, it
     /// is the time of the cluster.

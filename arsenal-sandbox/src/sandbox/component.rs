@@ -19,7 +19,7 @@ use async_trait::async_trait;
 use futures_util::future::join;
 
 use super::{
-    Cleanups, Records, SandboxLauncher, Shares, agreed::AgreedSandboxes, following::follow,
+    Records, SandboxLauncher, Shares, agreed::AgreedSandboxes, following::follow,
     janitor::janitor, share::StartMarks,
 };
 
@@ -29,7 +29,6 @@ pub struct Sandboxes {
     pub(super) cluster_clock: Arc<ClusterClock>,
     records: Records,
     shares: Shares,
-    cleanups: Cleanups,
     pub(super) marks: StartMarks,
     pub(super) agreed: Mutex<AgreedSandboxes>,
     pub(super) launcher: Option<Arc<dyn SandboxLauncher>>,
@@ -40,8 +39,8 @@ impl Sandboxes {
         let (node, cluster_clock) =
             (Arc::clone(&assembly.node), Arc::clone(&assembly.cluster_clock));
         let marks = StartMarks::read(assembly.data_folder.as_deref());
-        let (records, shares, cleanups, agreed) = Default::default();
-        Self { node, cluster_clock, records, shares, cleanups, marks, agreed, launcher }
+        let (records, shares, agreed) = Default::default();
+        Self { node, cluster_clock, records, shares, marks, agreed, launcher }
     }
 
     /// Returns those of the node that runs an operation.
@@ -49,7 +48,7 @@ impl Sandboxes {
         service(context)
     }
 
-    /// Returns the sandboxes of this node that the voters do not know yet.
+    /// Returns the sandboxes whose creation on this node has failed.
     pub fn records(&self) -> &Records {
         &self.records
     }
@@ -59,10 +58,6 @@ impl Sandboxes {
         &self.shares
     }
 
-    /// Returns the shares that are to end on other nodes.
-    pub(crate) fn cleanups(&self) -> &Cleanups {
-        &self.cleanups
-    }
 }
 
 #[async_trait]
@@ -78,9 +73,9 @@ impl Component for Sandboxes {
     async fn run(self: Arc<Self>, parts: &Arc<NodeParts>) -> Result<(), ComponentError> {
         if self.node.card().sandbox.is_some() {
             // The node that started this one follows the records.
-            janitor(&self, parts).await;
+            janitor(&self).await;
         }
-        join(janitor(&self, parts), follow(&self, parts)).await;
+        join(janitor(&self), follow(&self, parts)).await;
         Ok(())
     }
 }

@@ -1,40 +1,25 @@
-//! Creates a sandbox: checks the whole request, chooses the nodes, and starts every share, or
-//! leaves nothing behind.
+//! Creates a sandbox: checks the whole request, and chooses the nodes.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    time::Duration,
-};
+use std::collections::BTreeSet;
 
 use arsenal_core::{
     context::NodeContext,
-    error::{Code, Failure, OperationError},
-    membership::{MembershipView, NodeStatus, Ran},
+    error::{Code, OperationError},
+    membership::{MembershipView, NodeStatus},
     name::NodeName,
     spec::Target,
     target,
 };
-use arsenal_directory::agreement::{Revision, Undecided};
-use futures_util::{StreamExt as _, stream::FuturesUnordered};
-use tokio::time::{Instant, sleep};
 
 use super::{
-    Isolation, NodeLoss, PlacementStrategy, RestartRules, Sandbox, SandboxChild, SandboxDefinition,
-    SandboxId, SandboxLimits, SandboxProgram, SandboxState, Sandboxes, Share, ShareRequest, bounds,
+    Sandbox, SandboxDefinition, SandboxId, SandboxProgram, SandboxState, Sandboxes, Share, bounds,
     checks::{check_new, violation},
-    delete::delete,
     duty::{SeenNodes, room, shares_of},
-    following::{children_of, rules},
-    leftovers::Leftovers,
+    earlier::check_release,
     placement::{Plan, Room, adjust},
     settling::settled,
+    starting::start_whole,
 };
-
-/// Maximum time for the voters to decide on a new sandbox.
-const DECIDED_WITHIN: Duration = Duration::from_secs(10);
-
-/// The interval at which the voters are asked again.
-const ASK_EVERY: Duration = Duration::from_millis(50);
 
 /// Creates a sandbox that this node owns.
 ///
@@ -42,30 +27,30 @@ const ASK_EVERY: Duration = Duration::from_millis(50);
 ///
 /// `invalid_input` with pointers for unknown blueprints and invalid arguments; `not_found` or
 /// `node_unavailable` for the requested nodes. Otherwise the worst error of the nodes; in this case
-/// no process of the sandbox is left running, or it will be ended as soon as its node can be
-/// reached.
+/// the sandbox is deleted, and its processes end as soon as their nodes know that.
 pub async fn create(
     context: &NodeContext,
     definition: impl Into<SandboxDefinition>,
 ) -> Result<Sandbox, OperationError> {
     let sandboxes = Sandboxes::of(context)?;
     let definition = checked(context, definition.into()).await?;
-    let sandbox = start_somewhere(context, &definition).await?;
-    if let Err(undecided) = agreed(context, &sandbox).await {
-        for share in &sandbox.shares {
-            sandboxes.cleanups().add(share.node.clone(), share.generation, sandbox.id.clone());
+    let mut gone = BTreeSet::new();
+    loop {
+        let sandbox = planned_wholly(context, &definition, &gone)?;
+        let Err(error) = start_whole(context, &sandbox).await else {
+            sandboxes.record_created(&sandbox);
+            return Ok(sandbox);
+        };
+        // A node that the request does not name is left out once it is unavailable.
+        let known = gone.len();
+        if definition.nodes.is_none() && *error.code() == Code::NodeUnavailable {
+            let others = error.failures().iter().map(|failure| &failure.node);
+            gone.extend(others.filter(|node| *node != context.node()).cloned());
         }
-        return Err(undecided);
+        if gone.len() == known || sandboxes.node.refusal_of_leaving().is_some() {
+            return Err(error);
+        }
     }
-    if let Some(leaving) = sandboxes.node.refusal_of_leaving()
-        && sandboxes.records().contains(&sandbox.id)
-    {
-        // The voters do not keep it, and the shutdown of this node may have listed its sandboxes already.
-        drop(delete(context, &sandbox.id).await);
-        return Err(leaving);
-    }
-    sandboxes.record_created(&sandbox);
-    Ok(sandbox)
 }
 
 /// Creates a sandbox with those of its processes that can run now. The others start as soon as they can.
@@ -81,7 +66,9 @@ pub async fn create_best_effort(
     let sandboxes = Sandboxes::of(context)?;
     let definition = checked(context, definition.into()).await?;
     let sandbox = planned_as_possible(context, &definition)?;
-    let revision = agreed(context, &sandbox).await?.unwrap_or_default();
+    let attempt = sandboxes.records().attempt(&sandbox.id);
+    let revision = sandboxes.agree_on_sandbox(&sandbox, context.time_left()).await?;
+    attempt.settle();
     sandboxes.record_created(&sandbox);
     Ok(settled(context, sandbox, revision).await)
 }
@@ -101,43 +88,20 @@ async fn checked(
     Ok(definition)
 }
 
-/// Lets the voters keep a new sandbox. Returns the revision of its record; `None` if that has to wait for nodes of an
-/// earlier release, which do not vote on sandboxes.
-///
-/// # Errors
-///
-/// They do not decide in time.
-async fn agreed(
+/// Returns a new sandbox with all its processes, on other nodes than these.
+fn planned_wholly(
     context: &NodeContext,
-    sandbox: &Sandbox,
-) -> Result<Option<Revision>, OperationError> {
-    let sandboxes = Sandboxes::of(context)?;
-    // If the request ends before they decide, the janitor tells them.
-    let _requested = sandboxes.records().insert(sandbox.clone());
-    let mut ran = Ran::No;
-    let until = Instant::now() + DECIDED_WITHIN.min(context.time_left() / 2);
-    loop {
-        let error = match sandboxes.agree_on_sandbox(sandbox).await {
-            Ok(revision) => {
-                sandboxes.records().agreed(&sandbox.id);
-                return Ok(Some(revision));
-            }
-            Err(error) => error,
-        };
-        if error.ran != Ran::No {
-            ran = Ran::Unknown;
-        }
-        if sandboxes.node.has_earlier_release() {
-            return Ok(None);
-        }
-        if Instant::now() >= until {
-            // They may still have heard of it. The janitor lets them forget it.
-            sandboxes.records().delete(&sandbox.id);
-            let why = format!("{}; the processes of the sandbox are ended", error.why);
-            return Err(Undecided { ran, why }.into());
-        }
-        sleep(ASK_EVERY).await;
-    }
+    definition: &SandboxDefinition,
+    without: &BTreeSet<NodeName>,
+) -> Result<Sandbox, OperationError> {
+    let (sandboxes, view) = (Sandboxes::of(context)?, context.membership());
+    let mut nodes = choose_nodes(sandboxes, definition, &view)?;
+    nodes.retain(|node, _| !without.contains(node));
+    // Each of them has a share, even without processes.
+    let members = view.members.iter().filter(|member| nodes.contains_key(&member.name));
+    let shares = members.map(|member| Share::empty(member.name.clone(), member.generation));
+    let sandbox = Sandbox { shares: shares.collect(), ..new_sandbox(context, definition)? };
+    planned(&sandbox, whole_plan(&sandbox, &nodes)?, &sandboxes.seen_nodes())
 }
 
 /// Returns a new sandbox with those of its processes that can run now.
@@ -178,16 +142,12 @@ pub fn nodes_for_sandbox(
     let sandboxes = Sandboxes::of(context)?;
     check_new(sandboxes, definition)?;
     check_names(context, definition)?;
-    if is_best_effort {
-        let shares = planned_as_possible(context, definition)?.shares;
-        return Ok(shares.into_iter().map(|share| share.node).collect());
-    }
-    let sandbox = new_sandbox(context, definition)?;
-    let nodes = choose_nodes(sandboxes, definition, &context.membership())?;
-    let mut plan = whole_plan(&sandbox, &nodes)?;
-    planned(&sandbox, plan.clone(), &sandboxes.seen_nodes())?;
-    plan.retain(|_, assigned| !assigned.is_empty());
-    Ok(plan.into_keys().collect())
+    let shares = if is_best_effort {
+        planned_as_possible(context, definition)?.shares
+    } else {
+        planned_wholly(context, definition, &BTreeSet::new())?.shares
+    };
+    Ok(shares.into_iter().filter(|share| share.processes > 0).map(|share| share.node).collect())
 }
 
 /// Checks that all named nodes exist.
@@ -204,41 +164,6 @@ fn check_names(
         }
     }
     Ok(())
-}
-
-/// Starts the shares. If a node becomes unavailable in the meantime, they are started without that
-/// node, unless the request names the nodes.
-async fn start_somewhere(
-    context: &NodeContext,
-    definition: &SandboxDefinition,
-) -> Result<Sandbox, OperationError> {
-    let sandboxes = Sandboxes::of(context)?;
-    let mut gone = BTreeSet::new();
-    loop {
-        let sandbox = new_sandbox(context, definition)?;
-        let all = sandboxes.seen_nodes();
-        let mut nodes = choose_nodes(sandboxes, definition, &context.membership())?;
-        nodes.retain(|node, _| !gone.contains(node));
-        let plan = whole_plan(&sandbox, &nodes)?;
-        planned(&sandbox, plan.clone(), &all)?;
-        let error = match start(context, &sandbox, &plan).await {
-            Ok(started) => {
-                let mut shares =
-                    shares_of(&Sandbox { shares: started, ..sandbox.clone() }, plan, &all);
-                shares.sort_by(|a, b| a.node.cmp(&b.node));
-                return Ok(Sandbox { shares, ..sandbox });
-            }
-            Err(error) => error,
-        };
-        let known = gone.len();
-        if definition.nodes.is_none() && *error.code() == Code::NodeUnavailable {
-            let others = error.failures().iter().map(|failure| &failure.node);
-            gone.extend(others.filter(|node| *node != context.node()).cloned());
-        }
-        if gone.len() == known || sandboxes.node.refusal_of_leaving().is_some() {
-            return Err(error);
-        }
-    }
 }
 
 /// Returns the program with its hash, so that all nodes run the same one.
@@ -317,8 +242,6 @@ fn choose_nodes(
     view: &MembershipView,
 ) -> Result<Room, OperationError> {
     let all = sandboxes.seen_nodes();
-    let follows = |node: &NodeName| all.get(node).is_some_and(|seen| seen.takes_more);
-    let is_plain = is_plain(definition);
     let has_labels = |node: &NodeName| {
         let labels = all.get(node).map(|seen| &seen.labels);
         definition
@@ -330,17 +253,16 @@ fn choose_nodes(
         let one = Target::Node { parameter: "nodes" };
         for node in wanted {
             target::choose(one, Some(node.as_str()), view)?;
-            if !is_plain && !follows(node) {
-                let detail = format!("node `{node}` runs a release that has simple sandboxes only");
-                return Err(OperationError::conflict(detail));
+            check_release(sandboxes, node)?;
+            if let Some(id) = sandboxes.node.sandbox_of_node(node) {
+                return Err(OperationError::conflict(format!("node `{node}` runs `{id}` alone")));
             }
         }
         wanted.iter().filter(|node| has_labels(node)).cloned().collect()
     } else {
         let up = view.members.iter().filter(|member| {
-            let is_up = member.status == NodeStatus::Up
-                && sandboxes.node.sandbox_of_node(&member.name).is_none();
-            is_up && (is_plain || follows(&member.name)) && has_labels(&member.name)
+            let is_up = member.status == NodeStatus::Up && member.name.sandbox_host().is_none();
+            is_up && check_release(sandboxes, &member.name).is_ok() && has_labels(&member.name)
         });
         up.map(|member| member.name.clone()).collect()
     };
@@ -353,63 +275,14 @@ fn choose_nodes(
     Ok(nodes.into_iter().map(|node| (node.clone(), load(&node))).collect())
 }
 
-/// True if nodes of earlier releases can run their shares, too.
-fn is_plain(definition: &SandboxDefinition) -> bool {
-    let is_plain = |child: &SandboxChild| child.children.is_empty() && child.nodes.is_none();
-    definition.isolation == Isolation::InNode
-        && definition.placement_strategy == PlacementStrategy::Spread
-        && definition.on_node_loss == NodeLoss::Hold
-        && definition.restart == RestartRules::default()
-        && definition.limits == SandboxLimits::default()
-        && definition.children.iter().all(is_plain)
-}
-
 fn new_id(sandboxes: &Sandboxes) -> Result<SandboxId, OperationError> {
     loop {
         let number = getrandom::u32()
             .map_err(|error| OperationError::internal().because(error.to_string()))?;
         let id = SandboxId::new(sandboxes.node.me().id.name.clone(), number);
-        if !sandboxes.records().contains(&id) && !sandboxes.is_agreed_sandbox(&id) {
+        if !sandboxes.is_agreed_sandbox(&id) {
             return Ok(id);
         }
     }
 }
 
-/// Starts the shares on all nodes at the same time. Until the last node has answered, every way out
-/// of this function ends the shares that were started, including being dropped at the deadline.
-async fn start(
-    context: &NodeContext,
-    sandbox: &Sandbox,
-    plan: &BTreeMap<NodeName, Vec<super::Assigned>>,
-) -> Result<Vec<Share>, OperationError> {
-    let sandboxes = Sandboxes::of(context)?;
-    let view = context.membership();
-    let mut leftovers = Leftovers::new(sandboxes.cleanups(), &sandbox.id);
-    let mut calls = FuturesUnordered::new();
-    let mut rules = rules(sandbox, 0);
-    rules.nodes = plan.keys().cloned().collect();
-    for (node, assigned) in plan {
-        let generation = view.member(node.as_str()).map_or(0, |member| member.generation);
-        leftovers.add(node.clone(), generation);
-        let request = ShareRequest {
-            name: Some(sandbox.name.clone()),
-            owner_generation: sandboxes.node.me().id.generation,
-            children: children_of(sandbox, assigned),
-            rules: rules.clone(),
-            ..ShareRequest::empty(node.clone(), sandbox.id.clone())
-        };
-        calls.push(async move { (node.clone(), request.start(context).await) });
-    }
-    let (mut shares, mut failures) = (Vec::new(), Vec::new());
-    while let Some((node, started)) = calls.next().await {
-        match started {
-            Ok(started) => shares.push(Share::of(started)),
-            Err(error) => failures.push(Failure::of_error(node, &error)),
-        }
-    }
-    if !failures.is_empty() {
-        return Err(OperationError::of_failures(shares.len(), failures));
-    }
-    leftovers.keep();
-    Ok(shares)
-}

@@ -1,14 +1,14 @@
 //! Deletes a sandbox: its record immediately, its processes on every node that answers, and those
-//! on other nodes as soon as they answer.
+//! on other nodes as soon as they learn of it from the voters.
 
 use std::{collections::BTreeMap, time::Duration};
 
-use arsenal_core::{context::NodeContext, error::OperationError, name::NodeName};
+use arsenal_core::{context::NodeContext, error::{Code, OperationError}, name::NodeName};
 use arsenal_directory::agreement::{Command, Expected, RecordKey, Revision};
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 
 use super::{
-    SANDBOX, SandboxDeleted, SandboxId, janitor::is_gone, leftovers::Leftovers, share::STOP_WITHIN,
+    SANDBOX, SandboxDeleted, SandboxId, share::STOP_WITHIN,
 };
 use crate::sandbox::{Sandboxes, operations::shares::call_stop_share};
 
@@ -35,7 +35,6 @@ pub async fn delete_orphaned(
     }
     let owner = view.member(id.owner().as_str());
     if let Some(owner) = owner.filter(|owner| owner.generation > 0) {
-        Sandboxes::of(context)?.cleanups().add(owner.name.clone(), owner.generation, id.clone());
         deleted.pending.push(owner.name.clone());
     }
     deleted.pending.sort();
@@ -126,28 +125,18 @@ async fn delete_if(
     let sandbox = sandbox.ok_or_else(|| OperationError::not_found(format!("no sandbox `{id}`")))?;
     let time = DECIDED_WITHIN.min(context.time_left() / 2);
     sandboxes.forget_sandbox(id, expected, time).await?;
-    sandboxes.records().delete(id);
-    let mut leftovers = Leftovers::new(sandboxes.cleanups(), id);
-    for share in &sandbox.shares {
-        leftovers.add(share.node.clone(), share.generation);
-    }
     sandboxes.record_deleted(&sandbox);
     let nodes = sandbox.shares.iter().map(|share| share.node.clone()).collect();
-    let Ended { deleted, answered } = end_shares(context, id, nodes, within).await;
-    let gone = sandbox.shares.iter().map(|share| &share.node);
-    for node in gone.filter(|node| !deleted.pending.contains(node)).chain(&answered) {
-        leftovers.ended(node);
-    }
-    Ok(deleted)
+    Ok(end_shares(context, id, nodes, within).await.deleted)
 }
 
-struct Ended {
+pub(super) struct Ended {
     deleted: SandboxDeleted,
     /// The nodes that have ended a share.
     answered: Vec<NodeName>,
 }
 
-async fn end_shares(
+pub(super) async fn end_shares(
     context: &NodeContext,
     id: &SandboxId,
     nodes: Vec<NodeName>,
@@ -170,7 +159,7 @@ async fn end_shares(
                 deleted.stopped += stopped.stopped;
                 answered.push(node);
             }
-            Err(error) if is_gone(&error) => {}
+            Err(error) if *error.code() == Code::Gone => {}
             Err(error) => {
                 deleted.reasons.insert(node.clone(), error.to_string());
                 deleted.pending.push(node);

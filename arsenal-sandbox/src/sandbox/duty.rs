@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use arsenal_core::name::NodeName;
 
 use super::{
-    Isolation, NodeLoss, Sandbox, SandboxState, Share, ShareState,
+    Isolation, NodeLoss, Sandbox, SandboxState, Share,
     placement::{FULL, Plan, Room, adjust},
 };
 
@@ -136,8 +136,7 @@ pub(super) fn shares_of(sandbox: &Sandbox, plan: Plan, nodes: &SeenNodes) -> Vec
             return Some(Share { processes, plan, ..share.clone() });
         }
         let generation = nodes.get(&node)?.generation;
-        let state = ShareState::Started;
-        let share = Share { node, generation, processes, state, failed: None, plan, report: None };
+        let share = Share { processes, plan, ..Share::empty(node, generation) };
         (processes > 0).then_some(share)
     });
     shares.collect()

@@ -37,9 +37,6 @@ const COMPARE_EVERY: Duration = Duration::from_secs(1);
 /// The time after which a node that is down counts as lost: it may be back in a moment.
 const LOST_AFTER: Duration = Duration::from_secs(1);
 
-/// The same for a node that has not told the voters of its sandbox.
-const CREATOR_LOST_AFTER: Duration = Duration::from_secs(2);
-
 /// The time for the deleting node to end the shares and to count their processes. After it, each node ends its own.
 const DELETED_FOR: Duration = Duration::from_secs(1);
 
@@ -138,9 +135,10 @@ impl Following {
         }
         self.compared.retain(|id, _| known.contains(id));
         self.due.retain(|id, _| known.contains(id));
-        let here = self.sandboxes.shares().agreed();
-        self.unwanted.retain(|id, _| here.contains(id));
-        for id in here.into_iter().filter(|id| !known.contains(id)) {
+        let mut here = self.sandboxes.shares().starts();
+        here.retain(|id, start| !start.is_some_and(|it| it.may_be_decided(&self.sandboxes, id)));
+        self.unwanted.retain(|id, _| here.contains_key(id));
+        for id in here.into_keys().filter(|id| !known.contains(id)) {
             let since = *self.unwanted.entry(id.clone()).or_insert_with(Instant::now);
             if since.elapsed() >= DELETED_FOR {
                 self.end(id);
@@ -176,7 +174,7 @@ impl Following {
                 match start_share(&context, request).await {
                     Ok(started) => {
                         let processes = started.processes;
-                        tracing::info!(sandbox = %id, processes, "started a share that the voters know");
+                        tracing::debug!(sandbox = %id, processes, "started a share");
                     }
                     Err(error) => tracing::warn!(sandbox = %id, %error, "a share does not start"),
                 }
@@ -378,20 +376,6 @@ pub(super) fn children_of(sandbox: &Sandbox, plan: &[Assigned]) -> Vec<ShareChil
 }
 
 impl Sandboxes {
-    /// True if the node that has begun to create a sandbox is gone, and the voters do not know the sandbox. If the node
-    /// comes back, it tells them, and all nodes start their shares again.
-    pub(super) fn is_creator_lost(&self, node: &NodeName) -> bool {
-        if partition::refusal(&self.node.view().quorum).is_some() {
-            return false;
-        }
-        let members = self.node.members();
-        members.others().get(node).is_some_and(|state| {
-            let facts = state.facts.as_ref();
-            let follows = facts.is_some_and(|(facts, _)| facts.node.follows_sandboxes);
-            let is_gone = matches!(state.status, NodeStatus::Down | NodeStatus::Left);
-            follows && is_gone && state.since.elapsed() >= CREATOR_LOST_AFTER
-        })
-    }
 
     /// Returns the members of the cluster as the placement of sandboxes needs them.
     pub(super) fn seen_nodes(&self) -> SeenNodes {

@@ -10,11 +10,11 @@ mod create;
 mod definition;
 mod delete;
 mod duty;
+mod earlier;
 mod following;
 mod inside;
 mod janitor;
 mod launch;
-mod leftovers;
 mod model;
 pub mod operations;
 mod part_of_node;
@@ -24,6 +24,7 @@ mod reload;
 mod runs;
 mod settling;
 mod share;
+mod starting;
 mod views;
 
 pub(crate) use agreed::SANDBOX;
@@ -41,7 +42,6 @@ pub use definition::{
 pub use delete::{delete, delete_orphaned, delete_unreadable, delete_within};
 pub use inside::InSandbox;
 use inside::starting_in;
-pub(crate) use janitor::Cleanups;
 pub use launch::{LaunchRequest, SandboxLauncher, SandboxProcess, SandboxUsage};
 pub use model::{
     Assigned, ChildRequest, Count, HandedOver, PlacementStrategy, Sandbox, SandboxDeleted,

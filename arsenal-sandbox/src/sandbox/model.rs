@@ -232,11 +232,10 @@ impl Share {
         self.report.as_ref().and_then(|report| report.runs_on.as_ref()).unwrap_or(&self.node)
     }
 
-    /// Returns a share that has just started.
-    pub(super) fn of(started: ShareStarted) -> Self {
-        let ShareStarted { node, generation, processes } = started;
+    /// Returns a share without processes.
+    pub(super) const fn empty(node: NodeName, generation: u64) -> Self {
         let state = ShareState::Started;
-        Self { node, generation, processes, state, failed: None, plan: Vec::new(), report: None }
+        Self { node, generation, processes: 0, state, failed: None, plan: Vec::new(), report: None }
     }
 }
 
@@ -277,6 +276,9 @@ pub struct ShareReport {
     /// The last error of a process.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_error: Option<String>,
+    /// The error of a process whose last start has failed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub start_error: Option<String>,
     /// The reason for which the node has ended all of them; absent if it has not.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub gave_up: Option<String>,
@@ -342,10 +344,10 @@ pub struct ShareRequest {
     pub node: NodeName,
     /// The sandbox.
     pub sandbox: SandboxId,
-    /// The name of the sandbox, for people; absent if the request is from an older node.
+    /// The name of the sandbox, for people.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The generation of the owner. If the owner has restarted since, the share is removed.
+    /// The generation of the owner, if the voters do not know the sandbox yet. The share ends with that generation.
     pub owner_generation: u64,
     /// The processes to start.
     pub children: Vec<ShareChild>,
@@ -372,7 +374,7 @@ impl ShareRequest {
     }
 }
 
-/// The rules for a share. Older nodes ignore them.
+/// The rules for a share.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Parameters)]
 pub struct ShareRules {
     /// The revision of the record that they come from; zero if the voters do not know it yet.

@@ -1,6 +1,6 @@
 //! The sandboxes as their node calls them.
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
 use arsenal_actors::instrument::ActorQuota;
 use arsenal_core::{
@@ -11,14 +11,10 @@ use arsenal_directory::Scope;
 use arsenal_membership::NodeFacts;
 use arsenal_runtime::node::{Drained, Tool};
 use async_trait::async_trait;
-use futures_util::{StreamExt as _, stream};
 use ractor::ActorCell;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, timeout};
 
-use super::{Sandboxes, delete};
-
-/// The maximum number of sandboxes that end at the same time when a node leaves.
-const ENDED_AT_ONCE: usize = 8;
+use super::Sandboxes;
 
 #[async_trait]
 impl Tool for Sandboxes {
@@ -34,22 +30,13 @@ impl Tool for Sandboxes {
         self.scope_of_running_code()
     }
 
-    /// Ends the sandboxes that the voters do not know. The others go on: this node gets its share back when it returns.
+    /// Leaves no sandbox behind whose creation has failed. The others go on: this node gets its share back when it returns.
     async fn leave(&self, parts: &Arc<NodeParts>, until: Instant, drained: &mut Drained) {
-        let left = || until.saturating_duration_since(Instant::now());
         drained.sandboxes = self.count_own_sandboxes();
-        let ending = stream::iter(self.records().ids()).for_each_concurrent(
-            ENDED_AT_ONCE,
-            |id| async move {
-                if let Err(error) = delete(&parts.own_context(left()), &id).await {
-                    tracing::warn!(sandbox = %id, %error, "could not end a sandbox of this node");
-                }
-            },
-        );
-        // The rest of the time is for processes that do not belong to a sandbox.
-        if timeout_at(until - left() / 3, ending).await.is_err() {
-            tracing::warn!("sandboxes of this node did not end in time");
-        }
+        let Ok(sandboxes) = Self::of(&parts.own_context(Duration::ZERO)).cloned() else { return };
+        // The rest of the time is for the processes of the node.
+        let time = until.saturating_duration_since(Instant::now()) / 3;
+        let _in_time = timeout(time, sandboxes.forget_withdrawn()).await;
     }
 
     fn close(&self) {

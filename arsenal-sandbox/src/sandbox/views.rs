@@ -20,25 +20,18 @@ use crate::sandbox::Sandboxes;
 impl Sandboxes {
     /// Returns the number of processes that should run on this node and do not, by sandbox.
     pub(crate) fn failed_in_sandboxes(&self) -> BTreeMap<SandboxId, u32> {
-        let view = self.node.view();
-        let given_up = self.shares().given_up(|id, generation| {
-            let owner = view.member(id.owner().as_str());
-            owner.is_some_and(|owner| owner.generation == generation && owner.status.is_callable())
-        });
         let members = self.node.members();
         let isolated = self.shares().hosts().into_iter().filter_map(|(id, node)| {
             let (facts, _) = members.others().get(&node)?.facts.as_ref()?;
             let failed = *facts.failed_in.get(&id)?;
             Some((id, failed))
         });
-        self.shares().missing().into_iter().chain(given_up).chain(isolated).collect()
+        self.shares().missing().into_iter().chain(isolated).collect()
     }
 
     /// Returns a sandbox that this node knows, with the known state of its shares.
     pub fn sandbox(&self, id: &SandboxId) -> Option<Sandbox> {
-        let agreed = self.agreed_sandbox(id).map(|it| Sandbox::clone(&it.sandbox));
-        let sandbox = agreed.or_else(|| self.records().get(id))?;
-        Some(self.seen(sandbox))
+        Some(self.seen(Sandbox::clone(&self.agreed_sandbox(id)?.sandbox)))
     }
 
     /// Returns at most `limit` sandboxes that this node answers for, after an id, sorted by id: its own, and those of
@@ -68,11 +61,7 @@ impl Sandboxes {
             later.filter(|sandbox| is_ours(sandbox)).map(Arc::clone).collect()
         });
         let agreed = agreed.into_iter().map(|sandbox| Sandbox::clone(&sandbox));
-        let unknown = self.records().all().into_iter().filter(|sandbox| is_later(&sandbox.id));
-        // What the voters know is newer.
-        let all: BTreeMap<SandboxId, Sandbox> =
-            unknown.chain(agreed).map(|sandbox| (sandbox.id.clone(), sandbox)).collect();
-        let mut rows = self.all_seen(all.into_values().collect::<Vec<_>>());
+        let mut rows = self.all_seen(agreed.collect::<Vec<_>>());
         rows.retain(holds);
         rows.truncate(limit);
         rows
@@ -89,9 +78,7 @@ impl Sandboxes {
     /// Returns the number of sandboxes that this node has created and that exist.
     pub(crate) fn count_own_sandboxes(&self) -> usize {
         let me = &self.node.me().id.name;
-        let agreed = self
-            .look_at_agreed(|agreed| agreed.values().filter(|it| it.sandbox.owner == *me).count());
-        agreed + self.records().ids().len()
+        self.look_at_agreed(|agreed| agreed.values().filter(|it| it.sandbox.owner == *me).count())
     }
 
     /// Checks that this node may create another sandbox.

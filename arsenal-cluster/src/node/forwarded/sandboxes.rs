@@ -15,7 +15,7 @@ impl NodeRuntime {
         fn sandboxes_named(name: &str) -> Vec<SandboxId>;
     }
 
-    /// Returns the sandboxes of this node that the voters do not know yet.
+    /// Returns the sandboxes whose creation on this node has failed.
     pub fn sandboxes(&self) -> &Records {
         self.sandboxes.records()
     }

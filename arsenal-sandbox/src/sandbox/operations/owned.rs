@@ -46,7 +46,7 @@ pub async fn delete_owned(
     node: NodeName,
     /// The sandbox.
     sandbox: SandboxId,
-    /// Time in ms for processes to stop. Older nodes do not send it.
+    /// Time in ms for processes to stop.
     #[param(default = 2_000)]
     stop_ms: u32,
 ) -> Result<SandboxDeleted, OperationError> {

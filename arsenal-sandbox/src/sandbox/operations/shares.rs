@@ -1,5 +1,5 @@
-//! `/api/v1/cluster/nodes/{node}/sandbox-shares…`: the requests that the owner of a sandbox sends
-//! to each node.
+//! `/api/v1/cluster/nodes/{node}/sandbox-shares…`: the requests to the share of a sandbox on
+//! one node.
 
 use std::time::Duration;
 
@@ -31,8 +31,7 @@ const RANGES_MAX: usize = 50_000;
     partition = voters,
     status = 201,
     timeout = "30s",
-    internal,
-    call
+    internal
 )]
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 pub async fn start_share(
@@ -46,7 +45,7 @@ pub async fn start_share(
     /// The processes to start.
     #[param(length(max = RANGES_MAX))]
     children: Vec<ShareChild>,
-    /// The name of the sandbox, as text for users. Older nodes do not send it.
+    /// The name of the sandbox, as text for users.
     name: Option<String>,
     /// Processes that other nodes are about to take from this one.
     #[param(default = Vec::new())]
@@ -194,7 +193,7 @@ pub async fn stop_share(
     node: NodeName,
     /// The sandbox that the share belongs to.
     sandbox: SandboxId,
-    /// Time in ms for its processes to stop before they are killed. Older nodes do not send it.
+    /// Time in ms for its processes to stop before they are killed.
     #[param(default = 2_000)]
     stop_ms: u32,
 ) -> Result<ShareStopped, OperationError> {
@@ -330,15 +329,6 @@ pub async fn stop_load_share(
 }
 
 impl ShareRequest {
-    /// Asks its node to start the share.
-    pub(in crate::sandbox) async fn start(
-        self,
-        context: &NodeContext,
-    ) -> Result<ShareStarted, OperationError> {
-        let Self { node, sandbox, name, owner_generation, children, leaving, rules } = self;
-        call_start_share(context, node, sandbox, owner_generation, children, name, leaving, rules)
-            .await
-    }
 
     /// Asks its node to let the share be like this.
     pub(in crate::sandbox) async fn keep(

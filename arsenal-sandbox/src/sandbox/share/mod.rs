@@ -9,10 +9,9 @@ mod start_marks;
 mod starting;
 mod table;
 
-use std::{collections::BTreeMap, sync::Arc, time::Duration};
+use std::{sync::Arc, time::Duration};
 
 use arsenal_actors::{
-    child_start::StartReason,
     process::{ProcessSandbox, Rest, WholeTree},
 };
 use arsenal_core::{
@@ -33,14 +32,12 @@ pub(super) use self::{
 };
 use self::{
     keeper::{End, Keeper, KeptShare, ShareStatus},
-    processes::ProcessKey,
-    starting::{STARTED_IN_A_ROW_MAX, Starter},
 };
 pub use self::{
     report::{hand_over, report_share, restart_share},
     table::Shares,
 };
-use super::{Isolation, SandboxId, ShareRequest, ShareStarted, ShareStopped};
+use super::{Isolation, SandboxId, ShareRequest, ShareStarted, ShareStopped, earlier::{Undecided, start_undecided}};
 use crate::sandbox::Sandboxes;
 
 /// Time for the processes of a share to stop before they are killed, unless the request says otherwise.
@@ -53,23 +50,35 @@ const ORDERS_MAX: usize = 64;
 /// Maximum number of processes that do not end and are named in an error.
 const NAMED_MAX: usize = 10;
 
-/// Starts all processes of a share under one supervisor. If one of them fails to start, or the caller's deadline
-/// passes, those that were started are ended.
+/// Starts a share. If the voters know its sandbox, the processes start in the background. Otherwise all of them start
+/// before it returns, or none, and the share ends by itself unless the voters learn of it soon.
 ///
 /// # Errors
 ///
-/// `conflict` if the share runs already, was ended recently, or a process fails to start.
+/// `conflict` if the share runs already, or a process that is waited for fails to start.
 pub async fn start_share(
     context: &NodeContext,
     request: ShareRequest,
 ) -> Result<ShareStarted, OperationError> {
+    if request.rules.revision == 0 {
+        return start_undecided(context, request).await;
+    }
+    begin_share(context, request, None).await
+}
+
+/// Starts the supervisor of a share, and the task that keeps its processes.
+pub(super) async fn begin_share(
+    context: &NodeContext,
+    request: ShareRequest,
+    undecided: Option<Undecided>,
+) -> Result<ShareStarted, OperationError> {
     let (sandboxes, sandbox) = (Sandboxes::of(context)?, &request.sandbox);
     // Reserved before the first `await`, so that a request to end the share in the meantime finds
     // it.
-    sandboxes.shares().reserve(&request, Instant::now())?;
+    sandboxes.shares().reserve(&request, undecided, Instant::now())?;
     let mut unfinished = Unfinished { sandboxes, sandbox, supervisor: None, is_done: false };
     if request.rules.isolation == Isolation::Process {
-        let started = HostedShare::start(context, request.clone()).await?;
+        let started = HostedShare::start(context, request.clone())?;
         unfinished.is_done = true;
         return Ok(started);
     }
@@ -88,13 +97,6 @@ pub async fn start_share(
         Arc::new(request.rules.limits.quota().within(Arc::clone(sandboxes.node.actor_quota())));
     sandboxes.shares().fill(sandbox, supervisor.clone(), Arc::clone(&quota))?;
     let wanted = Arc::new(Wanted::new(request.clone()));
-    // The voters want it, whether all processes start or not: the keeper starts them.
-    let is_agreed = wanted.revision() > 0;
-    let running = if is_agreed {
-        BTreeMap::new()
-    } else {
-        start_all(context, sandbox, &supervisor, &wanted).await?
-    };
     let (told, wanted) = watch::channel(wanted);
     let (status, statuses) = watch::channel(ShareStatus::default());
     let (orders, ordered) = mpsc::channel(ORDERS_MAX);
@@ -108,7 +110,6 @@ pub async fn start_share(
         orders: ordered,
         wanted,
         status,
-        running,
     };
     let processes = share.wanted.borrow().count();
     let keeper = KeeperHandle::start(Keeper::new(share).run(), told, orders, statuses);
@@ -139,28 +140,8 @@ fn ends() -> (mpsc::UnboundedSender<End>, mpsc::UnboundedReceiver<End>) {
     mpsc::unbounded_channel()
 }
 
-/// Starts all processes of a new share, or returns the first error.
-async fn start_all(
-    context: &NodeContext,
-    sandbox: &SandboxId,
-    supervisor: &ActorCell,
-    wanted: &Wanted,
-) -> Result<BTreeMap<ProcessKey, u64>, OperationError> {
-    let (sandboxes, parts) = (Sandboxes::of(context)?, context.parts());
-    let starter = Starter { sandboxes, parts, sandbox, wanted };
-    let mut running = BTreeMap::new();
-    for (count, key) in wanted.keys().enumerate() {
-        let local = starter.start(supervisor, &key, &StartReason::Fresh).await?;
-        running.insert(key, local);
-        if count % STARTED_IN_A_ROW_MAX == 0 {
-            tokio::task::yield_now().await;
-        }
-    }
-    Ok(running)
-}
-
 /// Ends all processes of a share. If the share is still being started, its start ends it and
-/// returns an error. If the share was never on this node, it cannot be started here for a while.
+/// returns an error.
 ///
 /// # Errors
 ///
@@ -172,9 +153,6 @@ pub async fn stop_share(
     within: Duration,
 ) -> Result<ShareStopped, OperationError> {
     let sandboxes = Sandboxes::of(context)?;
-    sandboxes.shares().forget(sandbox);
-    // It was deleted before the voters knew it.
-    sandboxes.records().delete(sandbox);
     let taken = sandboxes.shares().end(sandbox, Instant::now());
     if matches!(taken, Taken::Nothing) {
         let detail = format!("this node runs no share of `{sandbox}`");

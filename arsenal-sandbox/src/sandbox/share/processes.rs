@@ -40,7 +40,7 @@ impl Wanted {
         Self { leaving: request.leaving.iter().flat_map(keys_of).collect(), request }
     }
 
-    /// Returns the revision of the record; zero if the voters do not know it yet.
+    /// Returns the revision of the record.
     pub(in crate::sandbox) const fn revision(&self) -> u64 {
         self.request.rules.revision
     }
@@ -60,7 +60,12 @@ impl Wanted {
 
     /// Returns the child that a process belongs to.
     pub(super) fn child(&self, key: &ProcessKey) -> Option<&ShareChild> {
-        self.request.children.iter().find(|child| {
+        self.request.children.get(self.place(key)?)
+    }
+
+    /// Returns the position of that child.
+    pub(super) fn place(&self, key: &ProcessKey) -> Option<usize> {
+        self.request.children.iter().position(|child| {
             child.blueprint == *key.blueprint
                 && key
                     .number

@@ -16,7 +16,7 @@ use tokio::{
     time::timeout,
 };
 
-use super::{KeeperHandle, keeper::Order};
+use super::keeper::Order;
 use crate::sandbox::{HandedOver, Sandboxes, ShareReport};
 
 /// The part of the caller's time that is reserved for sending the response.
@@ -35,10 +35,15 @@ pub async fn report_share(
 ) -> Result<ShareReport, OperationError> {
     let sandboxes = Sandboxes::of(context)?;
     let patience = context.time_left().saturating_sub(ON_ITS_WAY);
-    if let Some(host) = sandboxes.shares().hosted(sandbox) {
+    let shares = sandboxes.shares();
+    let is_there = || shares.hosted(sandbox).map(drop).or_else(|| shares.keeper(sandbox, |_| ()));
+    until_found(context, sandbox, patience, is_there).await?;
+    let patience = context.time_left().saturating_sub(ON_ITS_WAY);
+    if let Some(host) = shares.hosted(sandbox) {
         return host.report(context, revision, patience).await;
     }
-    let mut status = until_kept(context, sandbox, patience, |keeper| keeper.status.clone()).await?;
+    let status = shares.keeper(sandbox, |keeper| keeper.status.clone());
+    let mut status = status.ok_or_else(|| gone(sandbox))?;
     // Late or not, the last report is the answer.
     drop(timeout(patience, status.wait_for(|status| status.revision >= revision)).await);
     let mut report = status.borrow().report.clone();
@@ -96,7 +101,8 @@ async fn orders(
     context: &NodeContext,
     sandbox: &SandboxId,
 ) -> Result<mpsc::Sender<Order>, OperationError> {
-    until_kept(context, sandbox, STARTED_WITHIN, |keeper| keeper.orders.clone()).await
+    let shares = Sandboxes::of(context)?.shares();
+    until_found(context, sandbox, STARTED_WITHIN, || shares.keeper(sandbox, |keeper| keeper.orders.clone())).await
 }
 
 /// Maximum time to wait for a share that is about to start.
@@ -106,24 +112,28 @@ const STARTED_WITHIN: Duration = Duration::from_secs(1);
 const LOOK_EVERY: Duration = Duration::from_millis(10);
 
 /// Waits until a share runs, because the decision of the voters may still be on its way to this node.
-async fn until_kept<T>(
+async fn until_found<T>(
     context: &NodeContext,
     sandbox: &SandboxId,
     time: Duration,
-    look: impl Fn(&KeeperHandle) -> T,
+    look: impl Fn() -> Option<T>,
 ) -> Result<T, OperationError> {
     let sandboxes = Sandboxes::of(context)?;
     let found = async {
         loop {
-            if let Some(found) = sandboxes.shares().keeper(sandbox, &look) {
+            if let Some(found) = look() {
                 return found;
             }
             tokio::time::sleep(LOOK_EVERY).await;
         }
     };
-    timeout(time.min(STARTED_WITHIN), found).await.map_err(|_elapsed| {
-        OperationError::new(Code::Gone, format!("this node runs no share of `{sandbox}`"))
-    })
+    // A node that leaves starts no share.
+    let missing = |_elapsed| sandboxes.node.refusal_of_leaving().unwrap_or_else(|| gone(sandbox));
+    timeout(time.min(STARTED_WITHIN), found).await.map_err(missing)
+}
+
+fn gone(sandbox: &SandboxId) -> OperationError {
+    OperationError::new(Code::Gone, format!("this node runs no share of `{sandbox}`"))
 }
 
 fn ending(sandbox: &SandboxId) -> OperationError {

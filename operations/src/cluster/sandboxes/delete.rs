@@ -43,7 +43,7 @@ pub async fn delete_sandbox(
     if context.runtime()?.sandbox(&sandbox).is_some() {
         return delete_within(&context, &sandbox, within).await;
     }
-    // The voters may not know it yet.
+    // This node may not have the decision yet.
     let deleted =
         call_delete_owned(&context, sandbox.owner().clone(), sandbox.clone(), stop_ms).await;
     match deleted {

@@ -21,7 +21,7 @@ use arsenal_core::{
 };
 use arsenal_supervisor::Budget;
 use tokio::{
-    sync::{Notify, oneshot, watch},
+    sync::{Notify, watch},
     task::JoinSet,
     time::{Instant, sleep, timeout},
 };
@@ -88,17 +88,12 @@ struct Living {
 
 impl HostedShare {
     /// Starts an operating system process for a share, and the share in it.
-    pub(super) async fn start(
+    pub(super) fn start(
         context: &NodeContext,
         request: ShareRequest,
     ) -> Result<ShareStarted, OperationError> {
         let sandboxes = Sandboxes::of(context)?;
         let sandbox = request.sandbox.clone();
-        // The voters want it, whether it starts at once or not.
-        let is_agreed = request.rules.revision > 0;
-        if !is_agreed {
-            sandboxes.sandbox_launcher()?;
-        }
         let wanted = Arc::new(Wanted::new(request));
         let processes = wanted.count();
         let host = Arc::new(Self {
@@ -112,39 +107,19 @@ impl HostedShare {
             earlier_runs: Mutex::default(),
         });
         sandboxes.shares().host(&sandbox, Arc::clone(&host))?;
-        let (told, first) = oneshot::channel();
-        let told = (!is_agreed).then_some(told);
-        let work = Arc::clone(&host).run(Arc::clone(sandboxes), told);
-        host.task.lock().ignore_poison().spawn(work);
-        if !is_agreed {
-            let ended = || format!("the share of `{sandbox}` was ended while it started");
-            first.await.map_err(|_ended| OperationError::conflict(ended()))??;
-        }
+        host.task.lock().ignore_poison().spawn(Arc::clone(&host).run(Arc::clone(sandboxes)));
         let (node, generation) =
             (sandboxes.node.me().id.name.clone(), sandboxes.node.me().id.generation);
         Ok(ShareStarted { node, generation, processes })
     }
 
-    /// Keeps the process running until the share ends. `first` is told the result of the first start, which is then the
-    /// only one if it fails.
-    async fn run(
-        self: Arc<Self>,
-        sandboxes: Arc<Sandboxes>,
-        first: Option<oneshot::Sender<Result<(), OperationError>>>,
-    ) {
+    /// Keeps the process running until the share ends.
+    async fn run(self: Arc<Self>, sandboxes: Arc<Sandboxes>) {
         let rules = self.wanted.borrow().rules().restart.clone();
         let period = Duration::from_secs(rules.max_seconds.into());
         let mut budget = Budget::new(rules.max_restarts, period);
         let mut wanted = Arc::clone(&self.wanted.borrow());
         let mut living = self.live(&wanted, &sandboxes, false).await;
-        if let Some(first) = first {
-            let told =
-                living.as_ref().map(drop).map_err(|why| OperationError::conflict(why.clone()));
-            let _gone = first.send(told);
-            if living.is_err() {
-                return;
-            }
-        }
         loop {
             self.life.send_modify(|life| life.start_error = living.as_ref().err().cloned());
             let why = match living {
@@ -232,7 +207,7 @@ impl HostedShare {
                     "its process did not join the cluster within {seconds} s; is the machine busy?"
                 )
             })?;
-            self.start_at(wanted, &node, is_whole || wanted.revision() == 0).await
+            self.start_at(wanted, &node, is_whole).await
         };
         let started = tokio::select! {
             biased;
@@ -309,7 +284,7 @@ impl HostedShare {
         is_whole: bool,
     ) -> Result<(), String> {
         let until = Instant::now() + FOLLOWED_WITHIN;
-        let (sandbox, revision) = (&self.sandbox, revision_of(wanted));
+        let (sandbox, revision) = (&self.sandbox, wanted.revision());
         loop {
             let context = self.parts.own_context(until.saturating_duration_since(Instant::now()));
             let kept = request(wanted, node).keep(&context).await;
@@ -412,13 +387,7 @@ fn request(wanted: &Wanted, node: &NodeName) -> ShareRequest {
     request.node = node.clone();
     request.rules.isolation = Isolation::InNode;
     request.rules.program = None;
-    request.rules.revision = revision_of(wanted);
     request
-}
-
-/// Returns the revision for that node. It is never zero, so that the request can be repeated.
-fn revision_of(wanted: &Wanted) -> u64 {
-    wanted.revision().max(1)
 }
 
 fn is_of_connection(error: &OperationError) -> bool {

@@ -33,6 +33,7 @@ impl HostedShare {
         Ok(ShareReport {
             restarts: report.restarts + life.restarts,
             last_error: report.last_error.or(life.last_error),
+            start_error: report.start_error.or(life.start_error),
             gave_up: report.gave_up.or(life.gave_up),
             program_error: life.program_error,
             runs_on: life.node,

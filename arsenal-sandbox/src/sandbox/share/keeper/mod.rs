@@ -20,7 +20,7 @@ use arsenal_core::{
 };
 use arsenal_supervisor::Budget;
 use futures_util::{
-    StreamExt as _, future,
+    StreamExt as _,
     stream::{self, FuturesUnordered},
 };
 use ractor::ActorCell;
@@ -64,8 +64,6 @@ pub(super) struct ShareStatus {
     /// The revision of the record that the report is about.
     pub(super) revision: u64,
     pub(super) report: ShareReport,
-    /// The error of a wanted process whose last start has failed.
-    pub(super) start_error: Option<String>,
 }
 
 /// The processes of a share while it runs.
@@ -73,6 +71,8 @@ pub(super) struct Keeper {
     share: KeptShare,
     /// The request that it has followed last.
     wanted: Arc<Wanted>,
+    /// The local numbers of the processes that run.
+    running: BTreeMap<ProcessKey, u64>,
     by_local: BTreeMap<u64, ProcessKey>,
     /// The processes that have ended, and are not to be started again. True for those that have failed.
     over: BTreeMap<ProcessKey, bool>,
@@ -106,18 +106,16 @@ pub(super) struct KeptShare {
     pub(super) orders: mpsc::Receiver<Order>,
     pub(super) wanted: watch::Receiver<Arc<Wanted>>,
     pub(super) status: watch::Sender<ShareStatus>,
-    /// The local numbers of the processes that run.
-    pub(super) running: BTreeMap<ProcessKey, u64>,
 }
 
 impl Keeper {
     pub(super) fn new(share: KeptShare) -> Self {
-        let by_local = share.running.iter().map(|(key, local)| (*local, key.clone())).collect();
         let wanted = Arc::clone(&share.wanted.borrow());
         let rules = wanted.rules().restart.clone();
         Self {
             wanted,
-            by_local,
+            running: BTreeMap::new(),
+            by_local: BTreeMap::new(),
             over: BTreeMap::new(),
             unstarted: BTreeMap::new(),
             failures: 0,
@@ -197,7 +195,7 @@ impl Keeper {
         self.unstarted.retain(|key, _| keys.contains(key));
         self.held.retain(|key, _| !keys.contains(key));
         let surplus: Vec<ProcessKey> =
-            self.share.running.keys().filter(|key| !keys.contains(*key)).cloned().collect();
+            self.running.keys().filter(|key| !keys.contains(*key)).cloned().collect();
         let (leaving, surplus): (Vec<_>, Vec<_>) =
             surplus.into_iter().partition(|key| wanted.moves_away(key));
         for key in leaving {
@@ -209,7 +207,7 @@ impl Keeper {
             let waiting: BTreeSet<&ProcessKey> = due.chain(self.over.keys()).chain(self.departures.keys()).collect();
             let missing = keys
                 .iter()
-                .filter(|key| !self.share.running.contains_key(*key) && !waiting.contains(key))
+                .filter(|key| !self.running.contains_key(*key) && !waiting.contains(key))
                 .cloned()
                 .collect();
             self.start(missing, &StartReason::Fresh).await;
@@ -223,42 +221,49 @@ impl Keeper {
         let wanted = Arc::clone(&self.wanted);
         let KeptShare { sandboxes, parts, sandbox, supervisor, quota, .. } = &self.share;
         let starter = Starter { sandboxes, parts, sandbox, wanted: &wanted };
-        let (mut started, mut failed) = (Vec::new(), Vec::new());
-        // Several at a time, so that one that hangs does not hold up the others.
         let is_marked = !keys.is_empty() && *reason == StartReason::Fresh;
-        let keys = stream::iter(keys).take_while(|_| future::ready(quota.refusal().is_none()));
-        let starting = keys.map(async |key| {
-            let result = starter.start(supervisor, &key, reason).await;
-            (key, result)
-        });
-        let results = starting.buffered(STARTED_IN_A_ROW_MAX).collect::<Vec<_>>();
-        let results =
-            if is_marked { sandboxes.marked(sandbox, results).await } else { results.await };
+        let mut keys = Vec::from_iter(keys);
+        keys.sort_by_cached_key(|key| wanted.place(key));
+        // One blueprint after the other, as a process may need those before it. Of each, several at a time.
+        let results = async {
+            let mut results = Vec::new();
+            for alike in keys.chunk_by(|one, next| one.blueprint == next.blueprint) {
+                let starts = stream::iter(alike.to_vec()).map(async |key| {
+                    let result = match quota.refusal() {
+                        Some(why) => Err(why),
+                        None => starter.start(supervisor, &key, reason).await.map_err(|it| it.to_string()),
+                    };
+                    (key, result)
+                });
+                results.extend(starts.buffered(STARTED_IN_A_ROW_MAX).collect::<Vec<_>>().await);
+            }
+            results
+        };
+        let results = if is_marked { sandboxes.marked(sandbox, results).await } else { results.await };
+        let (mut failed, mut first_error) = (BTreeSet::new(), None);
         for (key, result) in results {
             match result {
-                Ok(local) => started.push((key, local)),
-                Err(error) => failed.push((key, error.to_string())),
+                Ok(local) => self.adopt(key, local),
+                Err(error) => {
+                    first_error.get_or_insert_with(|| error.clone());
+                    self.unstarted.insert(key.clone(), error);
+                    failed.insert(key);
+                }
             }
-        }
-        for (key, local) in started {
-            self.adopt(key, local);
         }
         if let Some(why) = self.share.quota.refusal() {
             return self.give_up(why).await;
         }
-        let Some((_, error)) = failed.first() else { return };
-        let error = error.clone();
+        let Some(error) = first_error else { return };
         tracing::warn!(sandbox = %self.share.sandbox, count = failed.len(), error, "processes did not start");
-        let keys = failed.iter().map(|(key, _)| key.clone()).collect();
-        self.unstarted.extend(failed);
-        self.failed(keys, None, error).await;
+        self.failed(failed, None, error).await;
     }
 
     /// Records that a process has ended. `error` is set if it failed.
     async fn ended(&mut self, local: u64, error: Option<String>) {
         let condemned = self.condemned.remove(&local);
         let Some(key) = self.by_local.remove(&local) else { return };
-        self.share.running.remove(&key);
+        self.running.remove(&key);
         self.held.remove(&key);
         // An operator may have replaced it.
         let name = key.name(&self.share.sandbox);
@@ -283,7 +288,7 @@ impl Keeper {
     fn adopt(&mut self, key: ProcessKey, local: u64) {
         self.unstarted.remove(&key);
         self.by_local.insert(local, key.clone());
-        self.share.running.insert(key, local);
+        self.running.insert(key, local);
     }
 
     /// Lets an operator replace a process before it counts as missing.
@@ -306,7 +311,7 @@ impl Keeper {
         }
         // Numbers grow with each start.
         let failed = local.unwrap_or(u64::MAX);
-        let running = self.share.running.iter();
+        let running = self.running.iter();
         let others = running.filter(|(_, other)| rules.strategy.includes(&failed, other));
         let others: Vec<ProcessKey> = others.map(|(key, _)| key.clone()).collect();
         let now = Instant::now();
@@ -331,14 +336,14 @@ impl Keeper {
         self.share.sandboxes.record_happened(&self.share.sandbox, "gave_up", &why);
         self.gave_up = Some(why);
         self.due = None;
-        self.end(self.share.running.keys().cloned().collect()).await;
+        self.end(self.running.keys().cloned().collect()).await;
     }
 
     /// Ends processes in order, and waits for their ends.
     async fn end(&mut self, keys: Vec<ProcessKey>) {
         let processes = self.share.sandboxes.node.processes();
         let cells = keys.iter().filter_map(|key| {
-            let local = self.share.running.remove(key)?;
+            let local = self.running.remove(key)?;
             self.by_local.remove(&local);
             processes.find(&ProcessAddress::Id(processes.id(local))).ok()
         });
@@ -398,13 +403,14 @@ impl Keeper {
         let length = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         let report = ShareReport {
             wanted: wanted.count(),
-            running: length(self.share.running.len()),
+            running: length(self.running.len()),
             actors: 0,
             done: length(self.over.values().filter(|has_failed| !**has_failed).count()),
             failures: self.failures,
             restarts: self.budget.total(),
             not_paused: self.not_paused,
             last_error: self.last_error.clone(),
+            start_error: self.unstarted.values().next().cloned(),
             gave_up: self.gave_up.clone(),
             ..ShareReport::default()
         };
@@ -412,8 +418,7 @@ impl Keeper {
             // Until then, processes still move to other nodes.
             let is_moving = !self.held.is_empty() || self.departures.keys().next().is_some();
             let revision = if is_moving { told.revision } else { wanted.revision() };
-            let start_error = self.unstarted.values().next().cloned();
-            let new = ShareStatus { revision, report, start_error };
+            let new = ShareStatus { revision, report };
             let is_changed = *told != new;
             *told = new;
             is_changed

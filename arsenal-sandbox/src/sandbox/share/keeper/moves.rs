@@ -73,7 +73,7 @@ impl Keeper {
     }
 
     fn begin_departure(&mut self, key: &ProcessKey, name: &ProcessName) {
-        let Some(local) = self.share.running.remove(key) else { return };
+        let Some(local) = self.running.remove(key) else { return };
         self.by_local.remove(&local);
         self.held.remove(key);
         // The other node takes them one after the other.

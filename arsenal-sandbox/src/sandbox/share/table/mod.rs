@@ -3,7 +3,7 @@
 mod experiments;
 
 use std::{
-    collections::{BTreeMap, VecDeque},
+    collections::BTreeMap,
     sync::{Arc, Mutex, MutexGuard},
     time::Duration,
 };
@@ -26,62 +26,40 @@ use super::{
 };
 use crate::sandbox::{
     ShareRequest,
+    earlier::Undecided,
     runs::{AppliedFault, Run},
 };
 
-/// The time for which a share that was ended here cannot be started, because the requests to start
-/// and to end it may overtake each other. Longer than the longest wait of a request.
-const ENDED_FOR: Duration = Duration::from_mins(1);
+/// The longest time for which a share that ends keeps the next one of its sandbox from starting.
+const STOPPING_FOR: Duration = Duration::from_mins(1);
 
-/// The time for which a given-up share is remembered, so that its owner can come back and learn of
-/// the loss.
-const GIVEN_UP_FOR: Duration = Duration::from_hours(24);
-
-/// Maximum number of ended shares that are remembered; the oldest is forgotten first.
-const ENDED_MAX: usize = 10_000;
-
-/// The shares by sandbox, and the recently ended ones.
+/// The shares by sandbox, and those that still end.
 #[derive(Debug, Default)]
 pub struct Shares(Mutex<Table>);
 
 #[derive(Debug, Default)]
 struct Table {
     shares: BTreeMap<SandboxId, Share>,
-    /// Ended shares, in the order of their end.
-    ended: VecDeque<(SandboxId, Instant)>,
     /// The supervisors of ended shares, until their processes have given up their names.
-    stopping: BTreeMap<SandboxId, ActorCell>,
+    stopping: BTreeMap<SandboxId, (ActorCell, Instant)>,
     /// Processes of ended shares that did not end with them.
     lingering: BTreeMap<SandboxId, Vec<ActorCell>>,
-    /// Shares that were ended here while their owner could not be reached. The owner may still be
-    /// running and must learn of their end.
-    given_up: BTreeMap<SandboxId, GivenUp>,
-}
-
-#[derive(Clone, Copy, Debug)]
-struct GivenUp {
-    owner_generation: u64,
-    processes: u32,
-    at: Instant,
 }
 
 #[derive(Debug)]
 struct Share {
-    /// The generation of the owner that requested the share.
-    owner_generation: u64,
     /// The supervisor of all its processes; `None` until it has started, and if they run in a process of their own.
     supervisor: Option<ActorCell>,
     /// The limit on its actors; set with the supervisor.
     quota: Option<Arc<ActorQuota>>,
     /// The name of the sandbox, for people.
     name: Option<String>,
-    reserved_at: Instant,
     /// `None` until the share runs.
     keeper: Option<KeeperHandle>,
     /// `None` unless its processes run in an operating system process of their own.
     host: Option<Arc<HostedShare>>,
-    /// True once the voters know the sandbox.
-    is_agreed: bool,
+    /// Set until the voters know the sandbox.
+    undecided: Option<Undecided>,
     /// The experiments, the latest last.
     runs: Vec<Run>,
     /// The faults that go on, each with its end.
@@ -133,41 +111,32 @@ impl Shares {
     ///
     /// # Errors
     ///
-    /// `conflict` if this node has a share of the sandbox, or had one that was ended recently.
+    /// `conflict` if this node has a share of the sandbox, or one that still ends.
     pub(super) fn reserve(
         &self,
         request: &ShareRequest,
+        undecided: Option<Undecided>,
         now: Instant,
     ) -> Result<(), OperationError> {
-        let ShareRequest { sandbox: id, owner_generation, .. } = request;
-        // A decision of the voters is newer than any end.
-        let is_agreed = request.rules.revision > 0;
-        let mut table = self.table();
+        let (id, mut table) = (&request.sandbox, self.table());
         if table.shares.contains_key(id) {
             let detail = format!("this node already runs a share of `{id}`");
             return Err(OperationError::conflict(detail));
         }
         table.forget(now);
-        if !is_agreed && table.ended.iter().any(|(ended, _)| ended == id) {
-            return Err(was_ended(id));
-        }
         if table.stopping.contains_key(id) {
             return Err(OperationError::conflict(format!(
                 "an earlier share of `{id}` is still ending"
             )));
         }
-        table.given_up.remove(id);
-        let owner_generation = *owner_generation;
         let (supervisor, keeper, host, tasks) = (None, None, None, TasksNoted::default());
         let share = Share {
-            owner_generation,
             supervisor,
             quota: None,
             name: request.name.clone(),
-            reserved_at: now,
             keeper,
             host,
-            is_agreed,
+            undecided,
             runs: Vec::new(),
             faults: Vec::new(),
             _tasks: tasks,
@@ -181,7 +150,7 @@ impl Shares {
     pub(in crate::sandbox) fn follow(&self, id: &SandboxId, wanted: Arc<Wanted>) -> bool {
         let mut table = self.table();
         let Some(share) = table.shares.get_mut(id) else { return false };
-        share.is_agreed = true;
+        share.undecided = None;
         if let Some(host) = &share.host {
             host.follow(Arc::clone(&wanted));
         }
@@ -202,11 +171,6 @@ impl Shares {
         self.table().shares.contains_key(id)
     }
 
-    /// Returns the time since the start of a share.
-    pub(in crate::sandbox) fn age(&self, id: &SandboxId) -> Option<Duration> {
-        Some(self.table().shares.get(id)?.reserved_at.elapsed())
-    }
-
     /// Returns the limit on the actors of a share.
     pub(crate) fn quota(&self, id: &SandboxId) -> Option<Arc<ActorQuota>> {
         self.table().shares.get(id)?.quota.clone()
@@ -219,8 +183,8 @@ impl Shares {
         let stopped = table.shares.iter().filter_map(|(id, share)| {
             let why = match &share.keeper {
                 Some(keeper) => {
-                    let ShareStatus { report, start_error, .. } = &*keeper.status.borrow();
-                    let why = report.gave_up.as_ref().or(start_error.as_ref());
+                    let ShareStatus { report, .. } = &*keeper.status.borrow();
+                    let why = report.gave_up.as_ref().or(report.start_error.as_ref());
                     why.filter(|_| report.missing() > 0).cloned()
                 }
                 None => share.host.as_ref()?.stopped(),
@@ -230,11 +194,9 @@ impl Shares {
         stopped.collect()
     }
 
-    /// Returns the shares of sandboxes that the voters knew at some time.
-    pub(in crate::sandbox) fn agreed(&self) -> Vec<SandboxId> {
-        let table = self.table();
-        let agreed = table.shares.iter().filter(|(_, share)| share.is_agreed);
-        agreed.map(|(id, _)| id.clone()).collect()
+    /// Returns the shares, each with its start if the voters have never known its sandbox.
+    pub(in crate::sandbox) fn starts(&self) -> BTreeMap<SandboxId, Option<Undecided>> {
+        self.table().shares.iter().map(|(id, share)| (id.clone(), share.undecided)).collect()
     }
 
     /// Sets the keeper of a share that has started.
@@ -292,7 +254,7 @@ impl Shares {
     /// True if the share of a sandbox follows its record of this revision.
     pub(in crate::sandbox) fn has_followed(&self, id: &SandboxId, revision: u64) -> bool {
         let table = self.table();
-        let share = table.shares.get(id).filter(|share| share.is_agreed);
+        let share = table.shares.get(id).filter(|share| share.undecided.is_none());
         share.is_some_and(|share| match (&share.keeper, &share.host) {
             (Some(keeper), _) => keeper.wanted.borrow().revision() >= revision,
             (None, Some(host)) => host.has_followed(revision),
@@ -339,22 +301,17 @@ impl Shares {
         Ok(())
     }
 
-    /// Removes a share. For a while, no share of this sandbox can be started here.
+    /// Removes a share.
     pub(in crate::sandbox) fn end(&self, id: &SandboxId, now: Instant) -> Taken {
         let mut table = self.table();
         table.forget(now);
-        table.ended.retain(|(ended, _)| ended != id);
-        while table.ended.len() >= ENDED_MAX {
-            table.ended.pop_front();
-        }
-        table.ended.push_back((id.clone(), now));
         match table.shares.remove(id) {
             None => table.lingering.remove(id).map_or(Taken::Nothing, Taken::Lingering),
             Some(Share { host: Some(host), .. }) => Taken::Hosted(host),
             Some(Share { supervisor: None, .. }) => Taken::Reserved,
             // Its keeper ends here, so that it starts nothing meanwhile.
             Some(Share { supervisor: Some(supervisor), .. }) => {
-                table.stopping.insert(id.clone(), supervisor.clone());
+                table.stopping.insert(id.clone(), (supervisor.clone(), now));
                 Taken::Running(supervisor)
             }
         }
@@ -377,56 +334,6 @@ impl Shares {
         std::mem::take(&mut self.table().lingering)
     }
 
-    /// Records that a share was ended whose owner cannot be reached, with the number of its
-    /// processes.
-    pub(in crate::sandbox) fn give_up(
-        &self,
-        id: &SandboxId,
-        owner_generation: u64,
-        processes: usize,
-    ) {
-        let at = Instant::now();
-        let processes = u32::try_from(processes).unwrap_or(u32::MAX);
-        let given_up = &mut self.table().given_up;
-        if given_up.len() < ENDED_MAX {
-            given_up.insert(id.clone(), GivenUp { owner_generation, processes, at });
-        }
-    }
-
-    /// Returns the number of processes in given-up shares, by sandbox, for the owners that can be
-    /// reached.
-    pub(in crate::sandbox) fn given_up(
-        &self,
-        is_there: impl Fn(&SandboxId, u64) -> bool,
-    ) -> BTreeMap<SandboxId, u32> {
-        let table = self.table();
-        let heard =
-            table.given_up.iter().filter(|(id, share)| is_there(id, share.owner_generation));
-        heard.map(|(id, share)| (id.clone(), share.processes)).collect()
-    }
-
-    /// Forgets a given-up share that its owner no longer needs to learn of.
-    pub(in crate::sandbox) fn forget(&self, id: &SandboxId) {
-        self.table().given_up.remove(id);
-    }
-
-    /// Forgets given-up shares that are too old, or whose owner has restarted.
-    pub(in crate::sandbox) fn forget_given_up(
-        &self,
-        has_restarted: impl Fn(&SandboxId, u64) -> bool,
-    ) {
-        self.table().given_up.retain(|id, share| {
-            share.at.elapsed() < GIVEN_UP_FOR && !has_restarted(id, share.owner_generation)
-        });
-    }
-
-    /// Returns the shares that only their owner knows so far, each with the generation of its owner.
-    pub(crate) fn owners(&self) -> Vec<(SandboxId, u64)> {
-        let table = self.table();
-        let owned = table.shares.iter().filter(|(_, share)| !share.is_agreed);
-        owned.map(|(id, share)| (id.clone(), share.owner_generation)).collect()
-    }
-
     /// Returns the nodes that run the shares of this node in operating system processes of their own.
     pub(in crate::sandbox) fn hosts(&self) -> Vec<(SandboxId, NodeName)> {
         let table = self.table();
@@ -443,14 +350,11 @@ impl Shares {
 }
 
 impl Table {
-    /// Forgets shares that were ended long ago.
+    /// Forgets the supervisors that have ended, or hang.
     fn forget(&mut self, now: Instant) {
-        let is_old = |at: Instant| now.saturating_duration_since(at) >= ENDED_FOR;
-        while self.ended.front().is_some_and(|(_, at)| is_old(*at)) {
-            self.ended.pop_front();
-        }
-        let is_recent = |id: &SandboxId| self.ended.iter().rev().any(|(ended, _)| ended == id);
-        self.stopping.retain(|id, cell| cell.get_status() < ActorStatus::Stopped && is_recent(id));
+        self.stopping.retain(|_, (cell, since)| {
+            cell.get_status() < ActorStatus::Stopped && now < *since + STOPPING_FOR
+        });
     }
 }
 
@@ -474,33 +378,10 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_share_that_is_ended_while_it_is_started_finds_its_place_gone() {
         let (shares, now) = (Shares::default(), Instant::now());
-        shares.reserve(&request(1), now).unwrap();
-        assert!(shares.reserve(&request(1), now).is_err(), "one share of a sandbox");
+        shares.reserve(&request(1), None, now).unwrap();
+        assert!(shares.reserve(&request(1), None, now).is_err(), "one share of a sandbox");
         assert!(matches!(shares.end(&id(1), now), Taken::Reserved));
         assert!(!shares.follow(&id(1), Arc::new(Wanted::new(request(1)))));
     }
 
-    #[tokio::test(start_paused = true)]
-    async fn a_start_that_arrives_after_its_end_is_refused_for_a_while() {
-        let (shares, now) = (Shares::default(), Instant::now());
-        assert!(matches!(shares.end(&id(1), now), Taken::Nothing));
-        assert!(shares.reserve(&request(1), now + ENDED_FOR / 2).is_err());
-        let mut agreed = request(1);
-        agreed.rules.revision = 7;
-        assert!(shares.reserve(&agreed, now + ENDED_FOR / 2).is_ok(), "the voters want it now");
-        shares.end(&id(1), now);
-        assert!(shares.reserve(&request(2), now).is_ok(), "another one is not concerned");
-        assert!(shares.reserve(&request(1), now + ENDED_FOR).is_ok());
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn what_is_remembered_of_ended_shares_is_bounded() {
-        let (shares, now) = (Shares::default(), Instant::now());
-        for number in 0..=u32::try_from(ENDED_MAX).unwrap() {
-            shares.end(&id(number), now);
-        }
-        assert_eq!(shares.table().ended.len(), ENDED_MAX);
-        assert!(shares.reserve(&request(0), now).is_ok(), "the oldest is forgotten");
-        assert!(shares.reserve(&request(1), now).is_err());
-    }
 }
