@@ -64,6 +64,15 @@ stage_licences() {
     fi
 }
 
+stage_packages() {
+    cargo package "${locked[@]}" --workspace --no-verify --allow-dirty --quiet
+}
+
+stage_install() {
+    stage_packages
+    tests/install "$target/package" "$target/install"
+}
+
 stage_lint() {
     in_workspace clippy --all-targets "${denied[@]}"
     # `--all-targets` leaves out the heavy tests.
@@ -88,8 +97,7 @@ stage_heavy() {
     by_apt nginx:nginx-light promtool:prometheus prometheus-alertmanager:prometheus-alertmanager \
         systemd-analyze:systemd tmux:tmux ip:iproute2
     build_programs
-    # `real_processes_show_the_same` includes that test.
-    heavy_tests 'not (package(arsenal-compiler-tests) or test(=the_simulated_world_shows_every_scenario))'
+    heavy_tests 'not package(arsenal-compiler-tests)'
 }
 
 stage_faults() {

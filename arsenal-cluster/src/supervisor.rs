@@ -26,8 +26,8 @@ pub use arsenal_runtime::voters::{Backup, BackupRecord, RESTORED_RECORD_BYTES_MA
 #[doc(inline)]
 pub use arsenal_supervisor::{
     Candidate, Candidates, ChildClass, ChildGroup, ChildReport, ChildRow, ChildState, ChildTrouble,
-    DesiredChild, GROUP_CHILDREN_MAX, GROUPS_MAX, GroupRow, MAX_RESTARTS_DEFAULT, MAX_SECONDS_DEFAULT, MOVES_MAX, MOVES_OF_LEAVING_MAX,
-    NewChild, Place, Placement, PlannedMove, Redistribution, RestartPolicy, RestartStrategy, SHUTDOWN_MS_DEFAULT,
-    Strategy, SupervisorState, TroubledChild, UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX,
-    check_child_size, new_child_name,
+    DesiredChild, GROUP_CHILDREN_MAX, GROUPS_MAX, GroupRow, MAX_RESTARTS_DEFAULT,
+    MAX_SECONDS_DEFAULT, MOVES_MAX, MOVES_OF_LEAVING_MAX, NewChild, Place, Placement, PlannedMove,
+    Redistribution, RestartPolicy, RestartStrategy, SHUTDOWN_MS_DEFAULT, Strategy, SupervisorState,
+    TroubledChild, UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX, check_child_size, new_child_name,
 };

@@ -58,7 +58,8 @@ mod tests {
     fn a_node_that_goes_hands_on_only_its_own_subjects() {
         let mut handed_on = 0;
         for subject in (0..300).map(|number| format!("child-{number}")) {
-            let [before, after] = ["a b c", "c a"].map(|able| first(Precedence::Spread(&subject), able));
+            let [before, after] =
+                ["a b c", "c a"].map(|able| first(Precedence::Spread(&subject), able));
             assert!(before == after || before == "b", "{subject}");
             handed_on += u32::from(before != after);
         }

@@ -10,7 +10,8 @@ use arsenal_runtime::voters::{Mistakes, RecordKind, SETTING, fields, reads};
 use serde_json::{Map, Value};
 
 use crate::supervisor::{
-    CHILD, ChildGroup, DesiredChild, GROUP, NewChild, Placement, REDISTRIBUTION, Redistribution, Supervisor,
+    CHILD, ChildGroup, DesiredChild, GROUP, NewChild, Placement, REDISTRIBUTION, Redistribution,
+    Supervisor,
 };
 
 static CHILD_FIELDS: LazyLock<BTreeSet<String>> = LazyLock::new(fields::<DesiredChild>);

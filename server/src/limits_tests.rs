@@ -14,8 +14,8 @@ use arsenal_cluster::{
     },
     simulation::live::NODES_MAX,
     supervisor::{
-        MOVES_MAX, MOVES_OF_LEAVING_MAX, RESTORED_RECORD_BYTES_MAX, UNCONFIRMED_BYTES_MAX,
-        UNCONFIRMED_MAX,
+        GROUP_CHILDREN_MAX, GROUPS_MAX, MOVES_MAX, MOVES_OF_LEAVING_MAX, RESTORED_RECORD_BYTES_MAX,
+        UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX,
     },
     trace::{DURATION_MS_MAX, EVENTS_MAX},
 };
@@ -115,6 +115,11 @@ fn rows() -> Vec<[String; 3]> {
             "children that a node keeps without the voters",
             &number(UNCONFIRMED_MAX),
             &format!("{} together", bytes(UNCONFIRMED_BYTES_MAX)),
+        ),
+        row(
+            "groups of children",
+            &number(GROUPS_MAX),
+            &format!("{} children in each", number(GROUP_CHILDREN_MAX)),
         ),
         row(
             "duration of a trace",

@@ -17,6 +17,7 @@ TARGET = ROOT / os.environ.get("CARGO_TARGET_DIR", "target")
 UNITS = Job("checker", [sys.executable, "-m", "unittest", "discover", "-s", HERE], False)
 # Built as in CI: an optimised node halves the time.
 SIMULATOR = "cargo test --workspace --profile heavy --no-fail-fast --test seeds --test splits"
+SCENARIOS = "cargo test --workspace --profile heavy --test scenarios real_processes_show_the_same"
 DISK_FAULTS = "disk-syncs disk-full disk-once disk-kill old-copy"
 
 
@@ -49,6 +50,8 @@ def long(options: Namespace) -> bool:
     if not options.no_simulator:
         command = ["env", "-C", str(ROOT), "ARSENAL_SEEDS=all", *SIMULATOR.split()]
         suite.run([Job("simulator, all seeds", command, False)], 1)
+        command = ["env", "-C", str(ROOT), "ARSENAL_SCENARIO=all", *SCENARIOS.split()]
+        suite.run([Job("all scenarios, simulated and real", command, False)], 1)
 
     shapes = {
         "random faults, 3 nodes": "random",

@@ -81,8 +81,9 @@ mod tests {
         let (_, page) = file("").unwrap();
         let page = String::from_utf8(page.to_vec()).unwrap();
         let references = page.split("src=\"").skip(1).chain(page.split("href=\"").skip(1));
-        let names: Vec<&str> =
-            references.map(|rest| rest.split('"').next().unwrap().trim_start_matches("./")).collect();
+        let names: Vec<&str> = references
+            .map(|rest| rest.split('"').next().unwrap().trim_start_matches("./"))
+            .collect();
         assert_eq!(names.len(), 7, "{names:?}");
         for name in names {
             assert!(file(name).is_some_and(|(_, content)| !content.is_empty()), "{name}");

@@ -265,7 +265,8 @@ impl Components {
     pub fn running<C: Any + Send + Sync>(&self) -> Result<ComponentRef<C>, OperationError> {
         let entries: Vec<Arc<Supervised>> = self.entries().clone();
         for entry in entries.into_iter().rev() {
-            let any = entry.component.wrapped().unwrap_or_else(|| Arc::clone(&entry.component) as _);
+            let any =
+                entry.component.wrapped().unwrap_or_else(|| Arc::clone(&entry.component) as _);
             if let Ok(component) = any.downcast() {
                 return ComponentRef::new(component, &entry, &self.node);
             }

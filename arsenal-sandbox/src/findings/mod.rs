@@ -129,4 +129,3 @@ fn stopped(sandboxes: &Sandboxes, listed: &[Sandbox]) -> Vec<StoppedShare> {
     });
     given_up.chain(unplaced).take(LOST_MAX).collect()
 }
-

@@ -7,10 +7,7 @@
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use arsenal_core::{
-    context::NodeContext,
-    decode::read_answer,
-    error::OperationError,
-    locks::IgnorePoison as _,
+    context::NodeContext, decode::read_answer, error::OperationError, locks::IgnorePoison as _,
     membership::Ran,
 };
 use arsenal_directory::agreement::{
@@ -243,7 +240,6 @@ impl Sandboxes {
             }
         }
     }
-
 }
 
 /// Maximum time for this node to learn what the voters have decided.

@@ -1,9 +1,7 @@
 //! Changes of a sandbox that users ask for. Any node can make them: the record changes as one step, and the nodes
 //! follow it.
 
-use std::{
-    time::{Duration, UNIX_EPOCH},
-};
+use std::time::{Duration, UNIX_EPOCH};
 
 use arsenal_core::{
     context::NodeContext,
@@ -318,7 +316,6 @@ pub(super) async fn change(
 }
 
 impl Sandboxes {
-
     /// Returns the time in so many seconds (RFC 3339). If the clocks were read lately, and that of this node is wrong, it
     /// is the time of the cluster.
     pub(super) fn in_seconds(&self, seconds: u32) -> String {

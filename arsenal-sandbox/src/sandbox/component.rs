@@ -19,8 +19,8 @@ use async_trait::async_trait;
 use futures_util::future::join;
 
 use super::{
-    Records, SandboxLauncher, Shares, agreed::AgreedSandboxes, following::follow,
-    janitor::janitor, share::StartMarks,
+    Records, SandboxLauncher, Shares, agreed::AgreedSandboxes, following::follow, janitor::janitor,
+    share::StartMarks,
 };
 
 /// The sandboxes as this node knows them, and the shares that it runs.
@@ -57,7 +57,6 @@ impl Sandboxes {
     pub fn shares(&self) -> &Shares {
         &self.shares
     }
-
 }
 
 #[async_trait]

@@ -285,4 +285,3 @@ fn new_id(sandboxes: &Sandboxes) -> Result<SandboxId, OperationError> {
         }
     }
 }
-

@@ -3,13 +3,15 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use arsenal_core::{context::NodeContext, error::{Code, OperationError}, name::NodeName};
+use arsenal_core::{
+    context::NodeContext,
+    error::{Code, OperationError},
+    name::NodeName,
+};
 use arsenal_directory::agreement::{Command, Expected, RecordKey, Revision};
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 
-use super::{
-    SANDBOX, SandboxDeleted, SandboxId, share::STOP_WITHIN,
-};
+use super::{SANDBOX, SandboxDeleted, SandboxId, share::STOP_WITHIN};
 use crate::sandbox::{Sandboxes, operations::shares::call_stop_share};
 
 /// Maximum time for the voters to forget a sandbox. If they do not, it goes on.

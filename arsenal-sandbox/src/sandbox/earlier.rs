@@ -53,7 +53,8 @@ pub(super) async fn start_undecided(
     let id = request.sandbox.clone();
     check_release(Sandboxes::of(context)?, id.owner())?;
     request.rules.revision = UNDECIDED;
-    let undecided = Undecided { creator_generation: request.owner_generation, since: Instant::now() };
+    let undecided =
+        Undecided { creator_generation: request.owner_generation, since: Instant::now() };
     let share = begin_share(context, request, Some(undecided)).await?;
     if let Err(error) = started(context, &share.node, &id, share.processes, UNDECIDED).await {
         drop(stop_share(context, &id, STOP_WITHIN).await);
@@ -63,7 +64,11 @@ pub(super) async fn start_undecided(
 }
 
 /// Returns the error of a process of a new share that has not started.
-pub(super) fn start_error(sandboxes: &Sandboxes, node: &NodeName, report: &ShareReport) -> Option<String> {
+pub(super) fn start_error(
+    sandboxes: &Sandboxes,
+    node: &NodeName,
+    report: &ShareReport,
+) -> Option<String> {
     let is_earlier = |node| has_card(sandboxes, node, |card| card.version.starts_with("0.1."));
     if report.missing() > 0 && [node].into_iter().chain(&report.runs_on).any(is_earlier) {
         return report.last_error.clone().or_else(|| report.gave_up.clone());
@@ -80,7 +85,8 @@ pub(super) fn check_release(sandboxes: &Sandboxes, node: &NodeName) -> Result<()
     if !has_card(sandboxes, node, |card| !card.follows_sandboxes && card.sandbox.is_none()) {
         return Ok(());
     }
-    let detail = format!("node `{node}` runs a release that is too old for the sandboxes of this one");
+    let detail =
+        format!("node `{node}` runs a release that is too old for the sandboxes of this one");
     Err(OperationError::conflict(detail)
         .suggest("upgrade it: stop it, and start this release on its data directory"))
 }

@@ -376,7 +376,6 @@ pub(super) fn children_of(sandbox: &Sandbox, plan: &[Assigned]) -> Vec<ShareChil
 }
 
 impl Sandboxes {
-
     /// Returns the members of the cluster as the placement of sandboxes needs them.
     pub(super) fn seen_nodes(&self) -> SeenNodes {
         let count = |total: usize| u32::try_from(total).unwrap_or(u32::MAX);

@@ -36,8 +36,8 @@ pub use checks::check_definition;
 pub use component::Sandboxes;
 pub use create::{create, create_best_effort, nodes_for_sandbox};
 pub use definition::{
-    ChildRequest as SandboxChild, Isolation, NodeLoss, RestartRules,
-    SandboxDefinition, SandboxLimits, SandboxProgram, TIME_TO_LIVE_MAX,
+    ChildRequest as SandboxChild, Isolation, NodeLoss, RestartRules, SandboxDefinition,
+    SandboxLimits, SandboxProgram, TIME_TO_LIVE_MAX,
 };
 pub use delete::{delete, delete_orphaned, delete_unreadable, delete_within};
 pub use inside::InSandbox;

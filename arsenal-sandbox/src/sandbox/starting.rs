@@ -14,8 +14,8 @@ use futures_util::future::join_all;
 use tokio::time::sleep;
 
 use super::{
-    Sandbox, SandboxId, SandboxState, Sandboxes, delete::end_shares, earlier, operations::shares::call_report_share,
-    share::STOP_WITHIN,
+    Sandbox, SandboxId, SandboxState, Sandboxes, delete::end_shares, earlier,
+    operations::shares::call_report_share, share::STOP_WITHIN,
 };
 
 /// The pause before a node that has not started its share is asked again.
@@ -26,7 +26,10 @@ const ASK_EVERY: Duration = Duration::from_millis(20);
 /// # Errors
 ///
 /// The worst error of the nodes, or that of the voters. The sandbox is then deleted as soon as they decide.
-pub(super) async fn start_whole(context: &NodeContext, sandbox: &Sandbox) -> Result<(), OperationError> {
+pub(super) async fn start_whole(
+    context: &NodeContext,
+    sandbox: &Sandbox,
+) -> Result<(), OperationError> {
     let (sandboxes, id) = (Sandboxes::of(context)?, &sandbox.id);
     let attempt = sandboxes.records().attempt(id);
     let revision = sandboxes.agree_on_sandbox(sandbox, context.time_left()).await?;
@@ -71,14 +74,16 @@ pub(super) async fn started(
     revision: Revision,
 ) -> Result<(), OperationError> {
     let sandboxes = Sandboxes::of(context)?;
-    let is_wanted = || sandboxes.agreed_sandbox(id).is_some_and(|it| it.sandbox.state != SandboxState::Failed);
+    let is_wanted =
+        || sandboxes.agreed_sandbox(id).is_some_and(|it| it.sandbox.state != SandboxState::Failed);
     loop {
         match call_report_share(context, node.clone(), id.clone(), revision).await {
             Ok(report) => {
                 if let Some(why) = earlier::start_error(sandboxes, node, &report) {
                     return Err(OperationError::conflict(why));
                 }
-                let has_run = report.missing() == 0 || report.failures > 0 || report.gave_up.is_some();
+                let has_run =
+                    report.missing() == 0 || report.failures > 0 || report.gave_up.is_some();
                 if has_run && (report.wanted > 0 || processes == 0) {
                     return Ok(());
                 }

@@ -59,7 +59,9 @@ pub(super) fn duty(
     let best = || strategies.choose(name, child, nodes);
     match holder {
         Holder::Elsewhere => Duty::Nothing,
-        Holder::Nobody if Precedence::Spread(name.as_str()).first(alive) != Some(me) => Duty::Nothing,
+        Holder::Nobody if Precedence::Spread(name.as_str()).first(alive) != Some(me) => {
+            Duty::Nothing
+        }
         Holder::Nobody => match best() {
             Some(node) if node == *me => Duty::Run,
             Some(node) => Duty::Pass(node),

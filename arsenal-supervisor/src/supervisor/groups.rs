@@ -28,9 +28,10 @@ pub const GROUP_CHILDREN_MAX: usize = 100;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Parameters)]
 pub struct ChildGroup {
     /// The children that restart after one has failed: `one_for_all` or `rest_for_one`.
+    #[param(example = "one_for_all")]
     pub strategy: RestartStrategy,
     /// The names of the children. With `rest_for_one`, each depends on those before it.
-    #[param(length(min = 2, max = GROUP_CHILDREN_MAX))]
+    #[param(length(min = 1, max = GROUP_CHILDREN_MAX))]
     pub children: Vec<ProcessName>,
 }
 
@@ -50,7 +51,8 @@ impl ChildGroup {
     pub(crate) fn violations(&self) -> Vec<Violation> {
         let mut violations = Vec::new();
         if matches!(self.strategy, RestartStrategy::Never | RestartStrategy::OneForOne) {
-            let message = "must be `one_for_all` or `rest_for_one`: a child alone has its own `restart`";
+            let message =
+                "must be `one_for_all` or `rest_for_one`: a child alone has its own `restart`";
             violations.push(Violation::of_body("strategy", message));
         }
         let mut seen = BTreeSet::new();

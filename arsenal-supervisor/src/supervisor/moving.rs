@@ -102,7 +102,8 @@ pub(super) struct Leaving {
 impl Leaving {
     /// Moves the child. To be completed, whatever happens to whoever asked for it.
     pub(super) async fn go(self) -> Moved {
-        let departure = Departure::begin(&self.supervisor.node, self.name.clone(), self.cell.clone());
+        let departure =
+            Departure::begin(&self.supervisor.node, self.name.clone(), self.cell.clone());
         let moved = match departure.state().await {
             Ok(state) => self.give(state.map(|state| state.get().to_owned())).await,
             Err(why) => Moved::stayed(why),
@@ -202,5 +203,4 @@ impl Leaving {
                 || matches!(state.status, NodeStatus::Down | NodeStatus::Left)
         })
     }
-
 }

@@ -112,6 +112,7 @@ impl OwnChild {
             last_error: self.last_error.clone(),
             since,
         };
-        serde_json::to_string(&Claimed { report, is_planned: self.is_planned }).expect("it has only text keys")
+        serde_json::to_string(&Claimed { report, is_planned: self.is_planned })
+            .expect("it has only text keys")
     }
 }

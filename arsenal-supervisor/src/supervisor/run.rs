@@ -254,7 +254,9 @@ impl Run {
                     wanted.claim = Claim::Held;
                 }
                 let needing = self.siblings.needing(&entry.name).into_iter();
-                for name in needing.filter(|it| self.own.contains_key(*it)).cloned().collect::<Vec<_>>() {
+                for name in
+                    needing.filter(|it| self.own.contains_key(*it)).cloned().collect::<Vec<_>>()
+                {
                     self.follow_siblings(&name);
                 }
             }

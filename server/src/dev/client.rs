@@ -31,7 +31,11 @@ impl NodeClient {
         self.send(Request::get(path)).await
     }
 
-    pub(super) async fn post<T: DeserializeOwned>(&self, path: &str, body: Value) -> anyhow::Result<T> {
+    pub(super) async fn post<T: DeserializeOwned>(
+        &self,
+        path: &str,
+        body: Value,
+    ) -> anyhow::Result<T> {
         self.send(Request::new(Method::POST, path).json(body)).await
     }
 

@@ -71,4 +71,3 @@ fn missing(quorum: &Quorum) -> String {
     let names: Vec<_> = quorum.missing.iter().map(NodeName::as_str).collect();
     if let [name] = names.as_slice() { format!("{name} is") } else { names.join(", ") + " are" }
 }
-

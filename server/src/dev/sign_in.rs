@@ -16,7 +16,8 @@ struct Made {
 /// Returns the address of the dashboard. If the node does not issue a code, the address has no
 /// sign-in.
 pub(super) async fn address(node: &NodePlan, token: &Path) -> String {
-    let made = async { NodeClient::with_token(node, token)?.post("/-/session/codes", json!({})).await };
+    let made =
+        async { NodeClient::with_token(node, token)?.post("/-/session/codes", json!({})).await };
     let Made { path } = made.await.unwrap_or_else(|error| {
         tracing::warn!("cannot get a sign-in code from node {}: {error:#}", node.name);
         Made { path: String::from("/") }

@@ -123,8 +123,7 @@ impl Notifier {
                     post = due(runtime.deadline_base_ms(&node.context(LOOK_EVERY * 2)).await);
                 }
                 if let Some((body, next)) = post {
-                    if self.send(*index, target, Post::plain(target, body)).await.is_err()
-                    {
+                    if self.send(*index, target, Post::plain(target, body)).await.is_err() {
                         continue;
                     }
                     *ledger = next;

@@ -86,7 +86,9 @@ impl Launcher {
     async fn start(&self, request: LaunchRequest) -> Result<Box<dyn SandboxProcess>, String> {
         let SandboxLimits { memory_mib, cpu_percent, .. } = request.limits;
         if cfg!(not(target_os = "linux")) && memory_mib.or(cpu_percent).is_some() {
-            return Err(String::from("`memory_mib` and `cpu_percent` can only be applied on Linux"));
+            return Err(String::from(
+                "`memory_mib` and `cpu_percent` can only be applied on Linux",
+            ));
         }
         let room = Arc::clone(&self.room).try_acquire_owned().map_err(|_none| {
             format!("this node runs {PROCESSES_MAX} processes for sandboxes, which is the maximum")

@@ -9,7 +9,7 @@ mod naming;
 #[cfg(test)]
 mod workspace;
 
-use std::fs;
+use std::{collections::BTreeSet, fs};
 
 use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
@@ -91,7 +91,14 @@ const OURS: [(&str, &[&str]); 27] = [
     ("arsenal-mcp", &["arsenal-client", "arsenal-core"]),
     (
         "arsenal-operations",
-        &["arsenal-cluster", "arsenal-core", "arsenal-node", "arsenal-runtime", "arsenal-sandbox", "arsenal-supervisor"],
+        &[
+            "arsenal-cluster",
+            "arsenal-core",
+            "arsenal-node",
+            "arsenal-runtime",
+            "arsenal-sandbox",
+            "arsenal-supervisor",
+        ],
     ),
     (
         "arsenal-server",
@@ -185,6 +192,21 @@ fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal-operations", &of_members);
     let tools = ["arsenal-supervisor", "arsenal-sandbox", "arsenal-simulation"];
     assert_needs_none("arsenal-server", &tools);
+}
+
+/// The crates that each size compiles on Linux, ours included. A commit that needs more says why.
+const CRATES_MAX: [(&str, usize); 2] = [("", 999), ("cluster", 999)];
+
+#[test]
+fn no_size_compiles_more_crates_than_its_budget() {
+    for (features, most) in CRATES_MAX {
+        let arguments = "tree --package arsenal --edges normal,build --prefix none --target x86_64-unknown-linux-gnu";
+        let arguments: Vec<&str> = arguments.split(' ').chain(["--features", features]).collect();
+        let tree = cargo(&arguments);
+        let crates: BTreeSet<Vec<&str>> =
+            tree.lines().map(|line| line.split(' ').take(2).collect()).collect();
+        assert!(crates.len() <= most, "the size `{features}` compiles {} crates", crates.len());
+    }
 }
 
 /// Asserts that a package without features depends on no package with these beginnings of names, not even indirectly.

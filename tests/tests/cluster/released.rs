@@ -13,7 +13,8 @@ use arsenal_test_support::skip;
 use serde_json::json;
 
 use crate::harness::{
-    Client, Cluster, PROGRAM, Process, SANDBOXES, create_counters, until, until_counters,
+    Client, Cluster, PROGRAM, Process, SANDBOXES, create_counters, post_counters, until,
+    until_counters,
 };
 
 /// Returns the directories of the released states.
@@ -50,16 +51,11 @@ fn nodes_of_two_releases_form_one_cluster() {
             cluster.start_node(node);
         }
         cluster.until_whole();
-        for node in ["a", "c"] {
-            let sandbox = create_counters(cluster.node(node), 6, &["a", "b", "c"]);
-            for other in ["a", "c"] {
-                until_counters(cluster.node(other), &[("a", 2), ("b", 2), ("c", 2)]);
-            }
-            let deleted = cluster
-                .node(if node == "a" { "c" } else { "a" })
-                .delete(&format!("{SANDBOXES}/{sandbox}"));
-            assert_eq!(deleted.ok(200)["stopped"], 6);
-            until_counters(cluster.node("a"), &[]);
+        if state.ends_with("816309b") {
+            assert_sandboxes_are_refused(&cluster);
+        } else {
+            assert_sandboxes_work(&cluster, "a", "c");
+            assert_sandboxes_work(&cluster, "c", "a");
         }
 
         // A node leaves while the released one runs. Then the released node is replaced by a
@@ -73,6 +69,46 @@ fn nodes_of_two_releases_form_one_cluster() {
         cluster.start_node("c");
         cluster.until_whole();
     }
+}
+
+/// Checks that a sandbox that one node creates starts whole or not at all, and that the other node can change it.
+fn assert_sandboxes_work(cluster: &Cluster, creator: &str, other: &str) {
+    let (on_creator, on_other) = (cluster.node(creator), cluster.node(other));
+    let children = json!([{ "blueprint": "counter", "count": 6 }, { "blueprint": "panicking", "nodes": [other] }]);
+    on_creator
+        .post(SANDBOXES, &json!({ "name": "x", "children": children }))
+        .problem(409, "conflict");
+    until_counters(on_creator, &[]);
+
+    let id = create_counters(on_creator, 6, &["a", "b", "c"]);
+    for node in [on_creator, on_other] {
+        until_counters(node, &[("a", 2), ("b", 2), ("c", 2)]);
+    }
+    let (path, first) = (format!("{SANDBOXES}/{id}"), format!("/api/v1/processes/{id}.counter.0"));
+    on_other.post(&format!("{first}/message"), &json!({ "message": { "add": 5 } })).ok(200);
+    for (from, to) in [("a", "c"), ("c", "a")] {
+        on_other.post(&format!("{path}/migrate"), &json!({ "from": from, "to": to })).ok(200);
+        until("it has moved with its state", || {
+            let state = on_other.get(&format!("{first}/state")).json();
+            let has_moved = state["pid"].as_str().is_some_and(|pid| pid.starts_with(to));
+            if has_moved && state["state"]["count"] == 5 { Ok(()) } else { Err(state.to_string()) }
+        });
+    }
+    assert_eq!(on_other.delete(&path).ok(200)["stopped"], 6);
+    until_counters(on_creator, &[]);
+}
+
+/// Checks that a node two releases back takes part in no sandbox, and is told what to do.
+fn assert_sandboxes_are_refused(cluster: &Cluster) {
+    for node in ["a", "c"] {
+        until("the release of `c` is known", || {
+            let seen = cluster.seen("a", "c");
+            if seen["version"].is_string() { Ok(()) } else { Err(seen.to_string()) }
+        });
+        let refused = post_counters(cluster.node(node), 6, &["a", "c"]).problem(409, "conflict");
+        assert!(refused["detail"].as_str().unwrap().contains("too old"), "{refused}");
+    }
+    until_counters(cluster.node("a"), &[]);
 }
 
 #[test]

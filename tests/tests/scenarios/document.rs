@@ -12,7 +12,8 @@ simulated world, where time is virtual and every time limit is exact, and on rea
 signals. The checks are the same, and the observations of both must match.
 
 ```sh
-cargo test -p arsenal-tests --test scenarios                             # all, in both ways
+cargo test -p arsenal-tests --test scenarios                             # all simulated, and nine on real processes
+ARSENAL_SCENARIO=all cargo test -p arsenal-tests --test scenarios        # all in both ways, as in the long run
 ARSENAL_SCENARIO=flapping cargo test -p arsenal-tests --test scenarios   # those with this in their names
 ```
 

@@ -2,7 +2,7 @@
 //! on real processes, with the same checks of states, answers and error codes. The observations of
 //! both are compared.
 //!
-//! `ARSENAL_SCENARIO=part_of_a_name` selects scenarios.
+//! Real processes play a sample, unless `ARSENAL_SCENARIO` is `all` or a part of names.
 
 #[cfg(test)]
 mod detection;
@@ -47,22 +47,22 @@ use arsenal_test_support::skip;
 #[cfg(test)]
 use crate::{
     detection::{Figure, late, table},
-    list::all,
+    list::{Scenario, all, chosen},
     play::{Outcome, real, simulated},
     report::Report,
 };
 
 arsenal_core::operations!(arsenal_server);
 
-// `.ci/run` leaves this one out, because the next test includes it.
 #[test]
 fn the_simulated_world_shows_every_scenario() {
-    assert_simulated();
+    assert_simulated(&chosen(false));
 }
 
 #[test]
 fn real_processes_show_the_same() {
-    let report = Report { simulated: assert_simulated(), real: real(&all()) };
+    let scenarios = chosen(true);
+    let report = Report { simulated: assert_simulated(&scenarios), real: real(&scenarios) };
     tell(&report.to_string());
     let figures: Vec<_> = report.real.iter().flat_map(Outcome::figures).copied().collect();
     tell(&table("real processes", &figures));
@@ -82,8 +82,8 @@ fn the_document_lists_the_scenarios() {
 }
 
 #[cfg(test)]
-fn assert_simulated() -> Vec<Outcome> {
-    let outcomes = simulated(&all());
+fn assert_simulated(scenarios: &[Scenario]) -> Vec<Outcome> {
+    let outcomes = simulated(scenarios);
     let figures: Vec<_> = outcomes.iter().flat_map(Outcome::figures).copied().collect();
     tell(&table("simulated, virtual time", &figures));
     let failed: Vec<String> = outcomes.iter().filter_map(Outcome::failure).collect();

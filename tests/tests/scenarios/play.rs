@@ -54,12 +54,11 @@ impl Outcome {
 /// Plays scenarios in the simulated world, one after the other: a world has one thread.
 pub(crate) fn simulated(scenarios: &[Scenario]) -> Vec<Outcome> {
     let stage = |plans: &[Plan]| Simulated::new(plans);
-    chosen(scenarios).iter().map(|scenario| play(scenario, stage)).collect()
+    scenarios.iter().map(|scenario| play(scenario, stage)).collect()
 }
 
 /// Plays scenarios on real processes, two clusters at a time.
 pub(crate) fn real(scenarios: &[Scenario]) -> Vec<Outcome> {
-    let scenarios = chosen(scenarios);
     let no_cuts = why_there_are_none().map(|why| format!("network namespaces ({})", why.trim()));
     let no_delays = no_cuts.clone().or_else(|| (!has_delays()).then(|| String::from("netem")));
     let next = AtomicUsize::new(0);
@@ -110,10 +109,4 @@ fn play<S: Stage>(scenario: &Scenario, stage: impl FnOnce(&[Plan]) -> S) -> Outc
 fn message(panic: &(dyn Any + Send)) -> String {
     let text = panic.downcast_ref::<String>().map(String::as_str);
     text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("a panic").to_owned()
-}
-
-/// Returns the scenarios that `ARSENAL_SCENARIO` selects; by default, all.
-fn chosen(scenarios: &[Scenario]) -> Vec<Scenario> {
-    let part = std::env::var("ARSENAL_SCENARIO").unwrap_or_default();
-    scenarios.iter().filter(|scenario| scenario.name.contains(&part)).copied().collect()
 }

@@ -329,7 +329,6 @@ pub async fn stop_load_share(
 }
 
 impl ShareRequest {
-
     /// Asks its node to let the share be like this.
     pub(in crate::sandbox) async fn keep(
         self,

@@ -11,9 +11,7 @@ mod table;
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_actors::{
-    process::{ProcessSandbox, Rest, WholeTree},
-};
+use arsenal_actors::process::{ProcessSandbox, Rest, WholeTree};
 use arsenal_core::{
     context::NodeContext,
     error::{Code, OperationError},
@@ -24,20 +22,21 @@ use tokio::{
     time::Instant,
 };
 
+use self::keeper::{End, Keeper, KeptShare, ShareStatus};
 pub(super) use self::{
     hosted::HostedShare,
     processes::Wanted,
     start_marks::StartMarks,
     table::{KeeperHandle, Taken},
 };
-use self::{
-    keeper::{End, Keeper, KeptShare, ShareStatus},
-};
 pub use self::{
     report::{hand_over, report_share, restart_share},
     table::Shares,
 };
-use super::{Isolation, SandboxId, ShareRequest, ShareStarted, ShareStopped, earlier::{Undecided, start_undecided}};
+use super::{
+    Isolation, SandboxId, ShareRequest, ShareStarted, ShareStopped,
+    earlier::{Undecided, start_undecided},
+};
 use crate::sandbox::Sandboxes;
 
 /// Time for the processes of a share to stop before they are killed, unless the request says otherwise.

@@ -102,7 +102,10 @@ async fn orders(
     sandbox: &SandboxId,
 ) -> Result<mpsc::Sender<Order>, OperationError> {
     let shares = Sandboxes::of(context)?.shares();
-    until_found(context, sandbox, STARTED_WITHIN, || shares.keeper(sandbox, |keeper| keeper.orders.clone())).await
+    until_found(context, sandbox, STARTED_WITHIN, || {
+        shares.keeper(sandbox, |keeper| keeper.orders.clone())
+    })
+    .await
 }
 
 /// Maximum time to wait for a share that is about to start.

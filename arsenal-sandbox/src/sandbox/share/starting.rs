@@ -152,7 +152,9 @@ impl Starter<'_> {
     async fn taken_over(&self, from: &NodeName, process: &ProcessName) -> ChildStart {
         let context = self.parts.own_context(HANDED_OVER_WITHIN);
         let error = loop {
-            match call_hand_over(&context, from.clone(), self.sandbox.clone(), process.clone()).await {
+            match call_hand_over(&context, from.clone(), self.sandbox.clone(), process.clone())
+                .await
+            {
                 Ok(HandedOver { state }) => {
                     let moved_state = state.map(|AnyJson(state)| state);
                     let reason = StartReason::Moved { from: from.clone() };

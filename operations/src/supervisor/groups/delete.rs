@@ -4,7 +4,13 @@ use arsenal_core::{prelude::*, process::ProcessName};
 use arsenal_supervisor::{GroupRow, Supervisor};
 
 /// Deletes a group. Its children go on, and restart alone.
-#[operation(delete, "/api/v1/supervisor/groups/{name}", tag = "supervisor", timeout = "10s", idempotent)]
+#[operation(
+    delete,
+    "/api/v1/supervisor/groups/{name}",
+    tag = "supervisor",
+    timeout = "10s",
+    idempotent
+)]
 pub async fn delete_group(
     context: NodeContext,
     /// The name of the group.

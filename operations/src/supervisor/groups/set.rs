@@ -7,7 +7,13 @@ use arsenal_supervisor::{ChildGroup, GroupRow, Supervisor};
 ///
 /// Once a child that has failed or was lost with its node runs again, the strategy says which others restart. A move or a
 /// requested restart of a child restarts no other.
-#[operation(put, "/api/v1/supervisor/groups/{name}", tag = "supervisor", timeout = "10s", idempotent)]
+#[operation(
+    put,
+    "/api/v1/supervisor/groups/{name}",
+    tag = "supervisor",
+    timeout = "10s",
+    idempotent
+)]
 pub async fn set_group(
     context: NodeContext,
     /// The name of the group. A group with this name is replaced.

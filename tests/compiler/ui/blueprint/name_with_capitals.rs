@@ -1,4 +1,4 @@
-use arsenal_cluster::prelude::*;
+use arsenal_actors::prelude::*;
 
 /// A child.
 #[blueprint(name = "Counter")]

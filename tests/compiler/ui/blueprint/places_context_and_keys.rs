@@ -1,4 +1,4 @@
-use arsenal_cluster::prelude::*;
+use arsenal_actors::prelude::*;
 
 #[blueprint(nam = "worker")]
 fn worker(_node: NodeContext, #[param(query)] queue: String) {

@@ -1,4 +1,4 @@
-use arsenal_cluster::prelude::*;
+use arsenal_actors::prelude::*;
 use ractor::RpcReplyPort;
 
 #[derive(ArsenalMessage)]

@@ -1,8 +1,11 @@
-//! Sandboxes in a simulated cluster: their bounds, wrong clocks, restored records, and lost answers.
+//! Sandboxes in a simulated cluster: their bounds, moves, wrong clocks, restored records, and lost answers. And groups
+//! of children, which restart as sandboxes do.
 
 mod answers;
 mod bounds;
 mod clocks;
+mod groups;
+mod moves;
 mod restored;
 mod returns;
 mod starts;

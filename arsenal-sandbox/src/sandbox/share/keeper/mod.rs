@@ -204,7 +204,8 @@ impl Keeper {
         self.end(surplus).await;
         if self.gave_up.is_none() {
             let due = self.due.iter().flat_map(|(_, keys)| keys);
-            let waiting: BTreeSet<&ProcessKey> = due.chain(self.over.keys()).chain(self.departures.keys()).collect();
+            let waiting: BTreeSet<&ProcessKey> =
+                due.chain(self.over.keys()).chain(self.departures.keys()).collect();
             let missing = keys
                 .iter()
                 .filter(|key| !self.running.contains_key(*key) && !waiting.contains(key))
@@ -231,7 +232,10 @@ impl Keeper {
                 let starts = stream::iter(alike.to_vec()).map(async |key| {
                     let result = match quota.refusal() {
                         Some(why) => Err(why),
-                        None => starter.start(supervisor, &key, reason).await.map_err(|it| it.to_string()),
+                        None => starter
+                            .start(supervisor, &key, reason)
+                            .await
+                            .map_err(|it| it.to_string()),
                     };
                     (key, result)
                 });
@@ -239,7 +243,8 @@ impl Keeper {
             }
             results
         };
-        let results = if is_marked { sandboxes.marked(sandbox, results).await } else { results.await };
+        let results =
+            if is_marked { sandboxes.marked(sandbox, results).await } else { results.await };
         let (mut failed, mut first_error) = (BTreeSet::new(), None);
         for (key, result) in results {
             match result {

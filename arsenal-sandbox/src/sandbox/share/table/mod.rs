@@ -383,5 +383,4 @@ mod tests {
         assert!(matches!(shares.end(&id(1), now), Taken::Reserved));
         assert!(!shares.follow(&id(1), Arc::new(Wanted::new(request(1)))));
     }
-
 }

@@ -1,0 +1,57 @@
+//! New sandboxes that do not start, and processes that move.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use super::{Lab, SANDBOXES, definition};
+use crate::stage::Request;
+
+fn add(lab: &mut Lab, slot: usize, process: &str, number: u32) {
+    let path = format!("/api/v1/processes/{process}/message");
+    lab.ok(slot, &Request::post(path, json!({ "message": { "add": number } })));
+}
+
+fn count(lab: &mut Lab, process: &str) -> Value {
+    lab.ok(0, &Request::get(format!("/api/v1/processes/{process}/state")))["state"]["count"].clone()
+}
+
+#[test]
+fn a_process_moves_with_its_state_and_its_waiting_messages() {
+    let mut lab = Lab::start();
+    let children = json!([{ "blueprint": "counter", "count": 100, "nodes": ["b"] }]);
+    let id = lab.create(0, definition(1, &json!({ "children": children })));
+    let change = |lab: &mut Lab, verb: &str, body: Value| {
+        lab.ok(0, &Request::post(format!("{SANDBOXES}/{id}/{verb}"), body))
+    };
+    lab.pass(Duration::from_secs(1));
+    let names = [0, 99].map(|number| format!("{id}.counter.{number}"));
+    for name in &names {
+        add(&mut lab, 0, name, 100);
+    }
+    change(&mut lab, "pause", json!({}));
+    for number in 1..=5 {
+        for name in &names {
+            add(&mut lab, 0, name, number);
+        }
+    }
+    change(&mut lab, "migrate", json!({ "from": "b", "to": "c" }));
+    assert_eq!(lab.processes(), [0, 0, 100], "the answer waits for the move");
+    change(&mut lab, "resume", json!({}));
+    lab.until("all messages were handled, each once", |lab| {
+        names.iter().all(|name| count(lab, name) == 115)
+    });
+}
+
+#[test]
+fn a_sandbox_whose_request_ends_before_its_start_is_withdrawn() {
+    let mut lab = Lab::start();
+    let slow = json!({ "blueprint": "brood", "arguments": { "start_ms": 5_000 }, "nodes": ["c"] });
+    let children = json!([{ "blueprint": "counter", "count": 6 }, slow]);
+    let request = Request::post(SANDBOXES, definition(1, &json!({ "children": children })));
+    let answer = lab.ask(0, &request.within(Duration::from_secs(1)));
+    assert_eq!(answer.code(), "distributed_timeout", "{}", answer.body);
+    lab.pass(Duration::from_secs(10));
+    assert_eq!(lab.processes(), [0; 3]);
+    assert_eq!(lab.ok(1, &Request::get(SANDBOXES))["data"]["items"], json!([]));
+}
