@@ -2,11 +2,23 @@
 
 use proc_macro2::{Ident, Span};
 use syn::{
-    Attribute, Expr, LitStr, Meta, parenthesized, parse::ParseStream, parse::Parser as _,
+    Attribute, Expr, LitStr, Meta, parenthesized,
+    parse::{ParseStream, Parser as _},
     spanned::Spanned,
 };
 
-use crate::{errors::Errors, expected, keys, parameter::Place};
+use crate::{errors::Errors, expected, keys};
+
+/// The part of a request that contains a parameter. The names are those of `Location` in core.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Place {
+    Path,
+    Query,
+    Header,
+    Body,
+    WholeBody,
+    RawBody,
+}
 
 /// The content of `#[param(…)]`.
 #[derive(Default)]

@@ -6,18 +6,8 @@ use syn::{
     spanned::Spanned as _,
 };
 
+pub(crate) use crate::param::Place;
 use crate::{errors::Errors, param::Param};
-
-/// The part of a request that contains a parameter. The names are those of `Location` in core.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Place {
-    Path,
-    Query,
-    Header,
-    Body,
-    WholeBody,
-    RawBody,
-}
 
 /// One argument that is a parameter.
 pub(crate) struct Parameter {

@@ -5,7 +5,6 @@
 
 mod catalogue;
 mod commands;
-mod completion;
 mod error;
 mod harmless;
 mod help;

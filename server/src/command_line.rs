@@ -8,9 +8,9 @@ use crate::{
     certs::{self, CertsCommand},
     config::{ConfigError, ServeConfig, ServeFlags},
     dev::{self, DevFlags},
+    equipment::{Equipment, Title},
     logs::Log,
     mcp::{self, McpFlags},
-    program::{Equipment, Title},
     run::{self, StartError},
 };
 

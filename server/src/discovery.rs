@@ -10,9 +10,8 @@ use arsenal_cluster::{
 };
 
 use crate::{
-    config::{ConfigError, Discover, ServeConfig},
+    config::{ConfigError, Discover, ServeConfig, folders},
     credentials::{Credentials, Secret},
-    data_dir,
 };
 
 /// The file with the namespace of a pod.
@@ -62,7 +61,7 @@ pub(crate) fn equip(
 /// Returns the discovery folder of the cluster. Each cluster has its own folder, so that nodes of
 /// different clusters do not connect to each other.
 fn local_folder(given: Option<PathBuf>, secret: &Secret) -> Result<PathBuf, ConfigError> {
-    let above = given.map_or_else(data_dir::shared_by_nodes, Ok)?;
+    let above = given.map_or_else(folders::shared_by_nodes, Ok)?;
     let mut cluster = String::from("cluster-");
     for byte in secret.key("local-discovery-v1").iter().take(CLUSTER_ID_BYTES) {
         write!(cluster, "{byte:02x}").expect("a string takes all that is written");

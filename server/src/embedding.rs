@@ -10,7 +10,7 @@ use ractor_cluster::NodeServerMessage;
 use crate::{
     config::{ServeConfig, ServeFlags},
     data_dir::DataDir,
-    program::Equipment,
+    equipment::Equipment,
     routes::surfaces,
     run::{self, StartError, Started, Surroundings},
 };

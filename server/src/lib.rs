@@ -1,6 +1,7 @@
 //! The `arsenal` program as a library. A program with additional operations needs only three lines.
 
 mod certs;
+mod clock;
 mod command_line;
 mod config;
 mod connections;
@@ -11,6 +12,7 @@ mod discovery;
 #[cfg(test)]
 mod docs_tables;
 mod embedding;
+mod equipment;
 mod files_open;
 mod known_peers;
 mod lifeline;

@@ -3,18 +3,12 @@
 
 use std::{env, fmt, process::ExitCode, sync::Arc};
 
-use crate::command_line::CommandLine;
 use arsenal_cluster::node::NodeBuilder;
 
-/// Additional configuration of each node, including simulated ones.
-pub(crate) type Equipment = Arc<dyn Fn(NodeBuilder) -> NodeBuilder + Send + Sync>;
-
-/// The name and version of the program on its command line.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Title {
-    pub(crate) name: &'static str,
-    pub(crate) version: &'static str,
-}
+use crate::{
+    command_line::CommandLine,
+    equipment::{Equipment, Title},
+};
 
 /// The `arsenal` program with every operation that is linked into the calling program.
 ///

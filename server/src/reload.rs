@@ -10,11 +10,11 @@ use tokio::{
 };
 
 use crate::{
+    clock::now,
     config::{ConfigError, ServeConfig},
     connections::Encryption,
     credentials::{Expiries, read_cluster_tls, read_tokens_again},
     logs::Log,
-    run::now,
     service_manager,
     sessions::Sessions,
     shutdown::Reload,

@@ -1,12 +1,6 @@
 //! The composition root, which creates and connects the concrete parts of a node.
 
-use std::{
-    io,
-    net::SocketAddr,
-    pin::pin,
-    sync::Arc,
-    time::{Duration, SystemTime},
-};
+use std::{io, net::SocketAddr, pin::pin, sync::Arc, time::Duration};
 
 use anyhow::Context as _;
 use arsenal_cluster::{
@@ -40,11 +34,13 @@ use tower::{Layer as _, util::Either};
 use tower_http::cors::Cors;
 
 use crate::{
+    clock::now,
     config::{AlertConfig, ConfigError, HttpConfig, ServeConfig},
     connections::{self, Encryption, Terms},
     credentials::{Credentials, Expiries},
     data_dir::DataDir,
-    dev, discovery,
+    discovery,
+    equipment::{Equipment, TROUBLESOME},
     files_open::connections_max,
     known_peers::KnownPeers,
     logs::Log,
@@ -56,7 +52,6 @@ use crate::{
     },
     notify::{Notifier, SigningKey, Targets},
     pages,
-    program::Equipment,
     reload::{Files, Reloading, Reread},
     routes::{readiness, readiness_of, routes},
     service_manager,
@@ -285,7 +280,7 @@ pub(crate) async fn start(
         .voter_store(data_dir.voter_store(chosen))
         .data_folder(data_dir.path())
         .storage(Storage::Folder(data_dir.path().join(DIRECTORY)))
-        .without_blueprints(if config.allows_faults { &[] } else { &dev::TROUBLESOME });
+        .without_blueprints(if config.allows_faults { &[] } else { &TROUBLESOME });
     let mut builder = discovery::equip(config.equip(builder), config, &credentials)?;
     if is_program {
         builder = with_launcher(builder, config, &data_dir)?;
@@ -434,9 +429,4 @@ fn bind(address: SocketAddr, flag: &str) -> anyhow::Result<TcpListener> {
         socket.listen(WAITING_CONNECTIONS)
     };
     listen().with_context(|| format!("cannot serve HTTP on {address} ({flag})"))
-}
-
-#[expect(clippy::disallowed_methods, reason = "the clock enters the program here")]
-pub(crate) fn now() -> SystemTime {
-    SystemTime::now()
 }

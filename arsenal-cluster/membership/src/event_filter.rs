@@ -6,8 +6,6 @@ use arsenal_core::name::NodeName;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::events::ClusterEvent;
-
 /// The kind of an event.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
@@ -62,21 +60,10 @@ pub struct EventFilter {
     pub node: Option<NodeName>,
 }
 
-impl EventFilter {
-    /// Returns true if the event passes. A report of missed events always passes.
-    pub fn matches(&self, event: &ClusterEvent) -> bool {
-        let kind = event.change.kind();
-        let about = event.change.node().unwrap_or(&event.seen_by);
-        kind == EventKind::EventsMissed
-            || ((self.kinds.is_empty() || self.kinds.contains(&kind))
-                && self.node.as_ref().is_none_or(|node| node == about))
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Change, Missed, samples::name};
+    use crate::{Change, Missed, events::ClusterEvent, samples::name};
 
     #[test]
     fn a_filter_lets_through_what_it_names_and_that_events_were_missed() {

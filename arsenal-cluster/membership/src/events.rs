@@ -11,7 +11,11 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
-use super::{change::Change, event_filter::EventFilter, event_id::EventId};
+use super::{
+    change::Change,
+    event_filter::{EventFilter, EventKind},
+    event_id::EventId,
+};
 
 /// The maximum number of events in the log.
 pub const EVENTS_MAX: usize = 1_000;
@@ -123,6 +127,17 @@ impl EventLog {
 impl fmt::Debug for EventLog {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.debug_struct("EventLog").field("node", &self.node).finish_non_exhaustive()
+    }
+}
+
+impl EventFilter {
+    /// Returns true if the event passes. A report of missed events always passes.
+    pub fn matches(&self, event: &ClusterEvent) -> bool {
+        let kind = event.change.kind();
+        let about = event.change.node().unwrap_or(&event.seen_by);
+        kind == EventKind::EventsMissed
+            || ((self.kinds.is_empty() || self.kinds.contains(&kind))
+                && self.node.as_ref().is_none_or(|node| node == about))
     }
 }
 

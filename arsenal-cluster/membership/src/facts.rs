@@ -13,10 +13,7 @@ use arsenal_core::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{
-    lineage::ListId,
-    zone::{Zone, lenient},
-};
+use super::zone::{Zone, lenient};
 
 /// The facts that a node publishes about itself.
 #[derive(Clone, Debug, PartialEq)]
@@ -171,3 +168,9 @@ pub enum Role {
     /// The node follows the decisions of the voters.
     Observer,
 }
+
+/// The identity of a voter list: a digest of its version and its voters. Two lists that replaced
+/// the same one either have different voters, or count as the same list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct ListId(pub(super) u64);

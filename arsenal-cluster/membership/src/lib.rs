@@ -38,9 +38,10 @@ pub use event_watch::{NeverTold, watch_events};
 pub use events::{ClusterEvent, EVENTS_MAX, EventLog};
 #[expect(deprecated, reason = "programs still name it")]
 pub use facts::Judgement;
-pub use facts::{Electorate, NodeCard, NodeFacts, QuorumReport, Resources, Role, VOTERS_MAX};
+pub use facts::{
+    Electorate, ListId, NodeCard, NodeFacts, QuorumReport, Resources, Role, VOTERS_MAX,
+};
 pub use gossip::{Chitchat, Gossip, Heard};
-pub use lineage::ListId;
 pub use member::{MemberState, PathState, REASON_CLOSED, Sighting};
 /// The former name of [`PeerRejected`].
 pub use members::PeerRejected as NotTakenIn;

@@ -10,20 +10,13 @@
 use std::collections::BTreeSet;
 
 use arsenal_core::{fnv::Fnv, name::NodeName};
-use serde::{Deserialize, Serialize};
 
-use super::facts::Electorate;
+use super::facts::{Electorate, ListId};
 
 /// The maximum number of earlier lists that a voter list names. They and the maximum number of
 /// voters must fit into one gossip value. A node that still uses a list older than these disputes
 /// the new one.
 const ANCESTORS_MAX: usize = 24;
-
-/// The identity of a voter list: a digest of its version and its voters. Two lists that replaced
-/// the same one either have different voters, or count as the same list.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(transparent)]
-pub struct ListId(u64);
 
 impl Electorate {
     /// Creates a list that does not replace another one.

@@ -9,10 +9,15 @@ use arsenal_network::{
 };
 use tokio::time::Instant;
 
-use super::{
-    facts::NodeFacts,
-    members::{FORGET_AFTER, FORGET_SANDBOX_AFTER},
-};
+use super::facts::NodeFacts;
+
+/// The time after which a member that is gone is forgotten, together with its gossip state: each
+/// costs a place in every digest. A voter stays, and may then come back with any generation: its
+/// clock may be slower now, or its disk lost.
+pub(super) const FORGET_AFTER: Duration = Duration::from_mins(15);
+
+/// The same for a node that was started for a sandbox: none with its name comes again.
+const FORGET_SANDBOX_AFTER: Duration = Duration::from_secs(10);
 
 /// The reason for which a node is down whose process has probably ended.
 pub const REASON_CLOSED: &str = "its connection was closed";

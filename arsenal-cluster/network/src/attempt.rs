@@ -123,3 +123,16 @@ impl DialError {
         }
     }
 }
+
+/// Refuses a peer of another cluster. This check comes before all others: two clusters often have
+/// the same node names, and a node that learns that its name is held stops deciding.
+pub(super) fn admit(
+    peer: &PeerId,
+    ours: Option<&ClusterName>,
+    theirs: Option<&ClusterName>,
+) -> Result<(), DialError> {
+    ClusterName::conflict(ours, theirs).map_or(Ok(()), |(ours, theirs)| {
+        let (peer, ours, theirs) = (peer.clone(), ours.clone(), theirs.clone());
+        Err(DialError::OtherCluster { peer, theirs, ours })
+    })
+}

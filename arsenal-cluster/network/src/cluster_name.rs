@@ -5,8 +5,6 @@
 
 use std::{fmt, str::FromStr, sync::Arc};
 
-use super::{DialError, PeerId};
-
 /// The maximum length of a name: that of a Kubernetes label.
 const NAME_BYTES_MAX: usize = 63;
 
@@ -30,19 +28,6 @@ impl ClusterName {
     ) -> Option<(&'a Self, &'a Self)> {
         ours.zip(theirs).filter(|(ours, theirs)| ours != theirs)
     }
-}
-
-/// Refuses a peer of another cluster. This check comes before all others: two clusters often have
-/// the same node names, and a node that learns that its name is held stops deciding.
-pub(super) fn admit(
-    peer: &PeerId,
-    ours: Option<&ClusterName>,
-    theirs: Option<&ClusterName>,
-) -> Result<(), DialError> {
-    ClusterName::conflict(ours, theirs).map_or(Ok(()), |(ours, theirs)| {
-        let (peer, ours, theirs) = (peer.clone(), ours.clone(), theirs.clone());
-        Err(DialError::OtherCluster { peer, theirs, ours })
-    })
 }
 
 impl FromStr for ClusterName {

@@ -4,6 +4,7 @@ mod api;
 mod arguments;
 mod batches;
 mod blame;
+mod completion;
 mod confirm;
 mod contexts;
 mod flags;
@@ -14,10 +15,9 @@ mod tree;
 mod values;
 mod whole;
 
-use clap::Subcommand;
-
 pub(crate) use api::{ApiFlags, run as run_api};
 pub(crate) use blame::message;
+use clap::Subcommand;
 pub(crate) use contexts::{ContextCommand, run as run_context};
 pub(crate) use run::run as run_operation;
 pub(crate) use tree::{flag, groups, kebab};

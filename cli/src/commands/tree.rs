@@ -8,11 +8,8 @@ use clap::{
     error::ErrorKind,
 };
 
-use super::flags::CommonFlags;
-use crate::{
-    catalogue::{Catalogue, Details, Kind, Operation, Parameter, Place},
-    completion,
-};
+use super::{completion, flags::CommonFlags};
+use crate::catalogue::{Catalogue, Details, Kind, Operation, Parameter, Place};
 
 /// Short names of usual verbs, for groups that do not use them otherwise.
 const SHORT: [(&str, &str); 3] = [("list", "ls"), ("inspect", "get"), ("delete", "rm")];

@@ -14,7 +14,7 @@ use serde::de::DeserializeOwned;
 use crate::{
     About, Answer, Error, Events, Problem, Request,
     request::{Body, UNSENDABLE},
-    transport::{self, reason},
+    transport::{self, is_loopback, reason},
 };
 
 /// The longest time limit of an operation is a minute. The answer may take a little longer.
@@ -269,14 +269,6 @@ pub fn address(server: &str) -> Result<String, Error> {
         )));
     }
     Ok(url.as_str().trim_end_matches('/').to_owned())
-}
-
-/// Returns true if the address names this machine.
-pub fn is_loopback(server: &str) -> bool {
-    let Ok(url) = reqwest::Url::parse(server) else { return false };
-    let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
-    host == "localhost"
-        || host.parse::<std::net::IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 
 #[cfg(test)]

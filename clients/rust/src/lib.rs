@@ -68,8 +68,9 @@ pub mod types {
 pub use answer::{About, Answer};
 #[cfg(feature = "operations")]
 pub use call::Call;
-pub use client::{Client, address, is_loopback};
+pub use client::{Client, address};
 pub use error::{Error, NodeFailure, Problem, Violation};
 pub use events::{Event, Events};
 pub use gathered::{FromNode, Gathered, NodeCount, Page};
 pub use request::{Method, Request};
+pub use transport::is_loopback;

@@ -4,7 +4,7 @@ use std::{error::Error as _, time::Duration};
 
 use reqwest::{Certificate, Client, redirect::Policy};
 
-use crate::{Error, is_loopback};
+use crate::Error;
 
 /// The time after which an address that does not answer is given up.
 const CONNECT_MAX: Duration = Duration::from_secs(5);
@@ -40,4 +40,12 @@ pub fn reason(error: &reqwest::Error) -> String {
     }
     let causes = std::iter::successors(error.source(), |&cause| cause.source());
     causes.last().map_or_else(|| String::from("the request failed"), ToString::to_string)
+}
+
+/// Returns true if the address names this machine.
+pub fn is_loopback(server: &str) -> bool {
+    let Ok(url) = reqwest::Url::parse(server) else { return false };
+    let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
+    host == "localhost"
+        || host.parse::<std::net::IpAddr>().is_ok_and(|address| address.is_loopback())
 }

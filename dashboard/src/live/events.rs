@@ -1,20 +1,13 @@
 //! Reads server-sent events, which streaming operations return.
 
-use std::pin::Pin;
+use std::fmt;
 
-use axum::body::{Body, BodyDataStream};
-use bytes::BytesMut;
+use axum::body::Body;
 use futures_util::StreamExt as _;
+use sse_stream::{Sse, SseStream};
 
-use super::limits::EVENT_BYTES_MAX;
-
-/// The events of one response.
-#[derive(Debug)]
-pub(super) struct Events {
-    body: Pin<Box<BodyDataStream>>,
-    /// Received data that has not been read yet.
-    waiting: BytesMut,
-}
+/// The events of one response. The operation that sends them bounds their size.
+pub(super) struct Events(SseStream<Body>);
 
 /// An event whose data is JSON.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,40 +20,23 @@ pub(super) struct Event {
 
 impl Events {
     pub(super) fn new(body: Body) -> Self {
-        Self { body: Box::pin(body.into_data_stream()), waiting: BytesMut::new() }
+        Self(SseStream::new(body))
     }
 
     /// Returns the next event, or `None` if the response was interrupted.
     pub(super) async fn next(&mut self) -> Option<Event> {
         loop {
-            while let Some(end) = self.waiting.windows(2).position(|pair| pair == b"\n\n") {
-                let block = self.waiting.split_to(end + 2);
-                if let Some(event) = Event::read(&String::from_utf8_lossy(&block)) {
-                    return Some(event);
-                }
+            // One without data only keeps the connection alive.
+            if let Sse { event, id, data: Some(data), .. } = self.0.next().await?.ok()? {
+                return Some(Event { kind: event.unwrap_or_default(), id, data });
             }
-            if self.waiting.len() > EVENT_BYTES_MAX {
-                return None;
-            }
-            let piece = self.body.next().await?.ok()?;
-            self.waiting.extend_from_slice(&piece);
         }
     }
 }
 
-impl Event {
-    /// Parses an event. Returns `None` for a comment, which only keeps the connection alive.
-    fn read(block: &str) -> Option<Self> {
-        let mut event = Self::default();
-        for line in block.lines() {
-            match line.split_once(": ") {
-                Some(("event", kind)) => kind.clone_into(&mut event.kind),
-                Some(("id", id)) => event.id = Some(id.to_owned()),
-                Some(("data", data)) => event.data += data,
-                _ => {}
-            }
-        }
-        (!event.data.is_empty()).then_some(event)
+impl fmt::Debug for Events {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("Events")
     }
 }
 

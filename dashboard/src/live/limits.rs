@@ -30,9 +30,6 @@ pub(super) const READ_AT_ONCE_MAX: usize = 64 << 10;
 /// that slow tabs still read.
 pub(super) const ANSWERS_KIB_MAX: usize = 256 << 10;
 
-/// Maximum size of an incomplete event in a stream.
-pub(super) const EVENT_BYTES_MAX: usize = 2 * arsenal_core::limits::EVENT_BYTES_MAX;
-
 /// Maximum number of events that a shared stream keeps for tabs that join later.
 pub(super) const SHARED_EVENTS_MAX: usize = 1_000;
 

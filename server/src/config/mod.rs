@@ -10,6 +10,7 @@ mod discover;
 mod error;
 mod file;
 mod flags;
+pub(crate) mod folders;
 mod http;
 mod layer;
 #[cfg(test)]

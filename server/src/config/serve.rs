@@ -16,15 +16,13 @@ use http::Uri;
 use super::{
     AlertConfig, ConfigError, CredentialFiles, Discover, HttpConfig, ServeFlags,
     discover::{Join, multicast_interface, name_server},
+    folders,
     layer::{Layer, variable},
     settings::Settings,
     values::{LABEL, NODE_NAME, PATH, ZONE, address, cluster_name, label, path, switch},
     voters::voters,
 };
-use crate::{
-    data_dir,
-    logs::{LogFilter, LogFormat, LogSettings},
-};
+use crate::logs::{LogFilter, LogFormat, LogSettings};
 
 const NAME_DEFAULT: &str = "a";
 const LISTEN_DEFAULT: SocketAddr = loopback(7000);
@@ -142,7 +140,7 @@ impl ServeConfig {
             files: CredentialFiles::of(settings),
             data_dir: match data_dir {
                 Some(folder) => folder,
-                None => data_dir::default_for(name.as_str())?,
+                None => folders::default_for(name.as_str())?,
             },
             name,
         };

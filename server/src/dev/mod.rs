@@ -18,4 +18,3 @@ pub(crate) mod workload;
 
 pub(crate) use flags::DevFlags;
 pub(crate) use session::run;
-pub(crate) use workload::TROUBLESOME;

@@ -17,7 +17,7 @@ use super::{
     ports, ready, sign_in, summary,
 };
 use crate::{
-    config::ConfigError,
+    config::{ConfigError, folders},
     credentials::{Secret, Token},
     data_dir,
     logs::{Log, LogSettings},
@@ -101,7 +101,7 @@ impl Home {
         }
         let folder = match &flags.data_dir {
             Some(folder) => folder.clone(),
-            None => data_dir::default_for("dev")?,
+            None => folders::default_for("dev")?,
         };
         let folder = std::path::absolute(&folder)
             .with_context(|| format!("cannot use {}", folder.display()))?;

@@ -12,17 +12,8 @@ use crate::workspace::{manifests, root, sources};
 type Imports = BTreeMap<String, BTreeSet<String>>;
 
 /// The folders of the crates whose top modules still form a circle. No crate may join them.
-const CIRCULAR: [&str; 9] = [
-    "arsenal-cluster/actors",
-    "arsenal-cluster/directory",
-    "arsenal-cluster/membership",
-    "arsenal-cluster/network",
-    "arsenal-core",
-    "arsenal-macros",
-    "cli",
-    "clients/rust",
-    "server",
-];
+const CIRCULAR: [&str; 4] =
+    ["arsenal-cluster/actors", "arsenal-cluster/directory", "arsenal-core", "clients/rust"];
 
 #[test]
 fn top_modules_import_each_other_in_one_direction() {

@@ -39,7 +39,7 @@ use super::{
     naming::{ADOPTED, CONFIGURED, Claim, Naming},
     socket::{Inbox, OnNetwork},
 };
-use crate::{facts::NodeFacts, members::FORGET_AFTER};
+use crate::{facts::NodeFacts, member::FORGET_AFTER};
 
 /// The interval between gossip rounds, each with three other nodes.
 const GOSSIP_EVERY: Duration = Duration::from_millis(250);

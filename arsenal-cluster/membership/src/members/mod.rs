@@ -34,14 +34,6 @@ pub const MEMBERS_MAX: usize = 1_000;
 /// verdict means that the node was paused.
 pub const LEASE: Duration = Duration::from_secs(1);
 
-/// The time after which a member that is gone is forgotten, together with its gossip state: each
-/// costs a place in every digest. A voter stays, and may then come back with any generation: its
-/// clock may be slower now, or its disk lost.
-pub(super) const FORGET_AFTER: Duration = Duration::from_mins(15);
-
-/// The same for a node that was started for a sandbox: none with its name comes again.
-pub(super) const FORGET_SANDBOX_AFTER: Duration = Duration::from_secs(10);
-
 /// The reason why a peer with a path was not accepted as a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PeerRejected {

@@ -19,8 +19,8 @@ use super::{
     sessions::Pending,
 };
 use crate::{
-    DialError, PeerId, cluster_name::admit, control_message::ControlMessage,
-    dialling::HANDSHAKE_MAX, hello::Hello, name_claims::Drawn, steps::carry_out,
+    DialError, PeerId, attempt::admit, control_message::ControlMessage, dialling::HANDSHAKE_MAX,
+    hello::Hello, name_claims::Drawn, steps::carry_out,
 };
 
 pub(super) fn handle(core: &Core, message: AgentMessage) {

@@ -22,7 +22,7 @@ use super::{
 };
 use crate::{
     Attempt, ClusterName, DialError, Down, Peer, PeerId, Sink, WantedPeer,
-    cluster_name::admit,
+    attempt::admit,
     dial_targets::DialTargets,
     dialling::HANDSHAKE_MAX,
     name_claims::Drawn,

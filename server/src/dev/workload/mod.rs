@@ -14,10 +14,6 @@ pub use stuck::StuckMessage;
 pub use ticker::TickerMessage;
 pub use tree::TreeMessage;
 
-/// Blueprints that misbehave. They are available on nodes that allow faults (`--allow-faults`,
-/// which `arsenal dev` sets), and in simulated clusters.
-pub(crate) const TROUBLESOME: [&str; 4] = ["crashing", "fragile", "leaky", "stuck"];
-
 #[cfg(test)]
 mod tests {
     use arsenal_cluster::blueprint_catalogue::BlueprintCatalogue;

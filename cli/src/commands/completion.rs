@@ -6,9 +6,9 @@ use arsenal_client::{Client, Request};
 use clap::Arg;
 use clap_complete::{ArgValueCompleter, CompletionCandidate};
 
+use super::server_flags;
 use crate::{
     catalogue::{Cache, Catalogue, Parameter},
-    commands::server_flags,
     output::{Tree, listed},
     shell::typed_words,
 };
