@@ -14,7 +14,7 @@ use futures_util::future::join_all;
 use tokio::time::sleep;
 
 use super::{
-    Sandbox, SandboxId, SandboxState, Sandboxes, delete::end_shares, earlier,
+    Sandbox, SandboxId, SandboxState, Sandboxes, Share, delete::end_shares, earlier,
     operations::shares::call_report_share, share::STOP_WITHIN,
 };
 
@@ -76,6 +76,11 @@ pub(super) async fn started(
     let sandboxes = Sandboxes::of(context)?;
     let is_wanted =
         || sandboxes.agreed_sandbox(id).is_some_and(|it| it.sandbox.state != SandboxState::Failed);
+    // A change may overtake the start.
+    let is_emptied = || {
+        let is_empty = |share: &Share| share.node == *node && share.processes == 0;
+        sandboxes.agreed_sandbox(id).is_some_and(|it| it.sandbox.shares.iter().any(is_empty))
+    };
     loop {
         match call_report_share(context, node.clone(), id.clone(), revision).await {
             Ok(report) => {
@@ -84,7 +89,7 @@ pub(super) async fn started(
                 }
                 let has_run =
                     report.missing() == 0 || report.failures > 0 || report.gave_up.is_some();
-                if has_run && (report.wanted > 0 || processes == 0) {
+                if has_run && (report.wanted > 0 || processes == 0 || is_emptied()) {
                     return Ok(());
                 }
             }

@@ -122,7 +122,7 @@ impl Run {
                 tracing::info!(%name, %why, "a child was not moved");
                 self.stayed(&name, &why, epoch);
             }
-            Outcome::Asked => {}
+            Outcome::Asked | Outcome::Restarting => {}
         }
     }
 
@@ -254,13 +254,25 @@ impl Run {
                 return self.forget(name);
             }
         };
+        self.stop_process(name, cell, reason.to_owned(), Outcome::Stopped);
+    }
+
+    /// Stops a process from the leaves up, and kills what has not stopped in the time of its child.
+    pub(super) fn stop_process(
+        &mut self,
+        name: &ProcessName,
+        cell: ActorCell,
+        reason: String,
+        outcome: Outcome,
+    ) {
+        let Some(own) = self.own.get(name) else { return };
         let (supervisor, name, number) = (Arc::clone(&self.supervisor), name.clone(), own.number);
         let patience = Duration::from_millis(own.child.shutdown_ms.into());
-        let reason = Some(reason.to_owned());
         self.tasks.spawn(async move {
-            let tree = WholeTree::new(supervisor.node.processes(), reason, patience, Rest::Killed);
+            let tree =
+                WholeTree::new(supervisor.node.processes(), Some(reason), patience, Rest::Killed);
             tree.stop(&cell).await;
-            TaskEnd { name, number, outcome: Outcome::Stopped }
+            TaskEnd { name, number, outcome }
         });
     }
 

@@ -34,8 +34,8 @@ pub(super) struct OwnChild {
     pub(super) is_to_restart: bool,
     /// True if its process replaces one that has moved or was restarted on purpose, not one that has failed.
     pub(super) is_planned: bool,
-    /// The last known processes of the children that it depends on.
-    pub(super) beside: BTreeMap<ProcessName, ProcessId>,
+    /// The last known processes of the children that it depends on; `None` for one that is down after a failure.
+    pub(super) beside: BTreeMap<ProcessName, Option<ProcessId>>,
     /// The end of its process, if that was reported during a move.
     pub(super) end_in_move: Option<End>,
     /// Told once the process runs.

@@ -47,6 +47,8 @@ pub(super) enum Outcome {
     Due,
     /// The process has ended, because it was to.
     Stopped,
+    /// The same for a restart, which the report of its end begins.
+    Restarting,
     /// A move has ended.
     Left(Moved),
     /// A request to the voters or to another node has ended.

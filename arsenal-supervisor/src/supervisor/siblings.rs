@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::process::{ProcessId, ProcessName};
+use arsenal_core::process::ProcessName;
 
 use super::{
     ChildState, GroupRow,
     own::{Claimed, Phase},
-    run::Run,
+    run::{Outcome, Run},
 };
 
 /// The groups, by child.
@@ -61,29 +61,31 @@ impl Run {
     /// Restarts a child of this node if a process that it depends on has failed and runs again.
     pub(super) fn follow_siblings(&mut self, name: &ProcessName) {
         let needed = self.siblings.needed_by(name);
-        let running = |sibling: &ProcessName| -> Option<(ProcessId, bool)> {
-            let claims = self.supervisor.node.directory().names().find(&self.scope, sibling);
-            let Claimed { report, is_planned } =
-                serde_json::from_str(claims.first()?.value.as_deref()?).ok()?;
-            Some((report.pid.filter(|_| report.state == ChildState::Running)?, is_planned))
+        let names = self.supervisor.node.directory().names();
+        let claimed = |sibling: &ProcessName| -> Option<Claimed> {
+            serde_json::from_str(names.find(&self.scope, sibling).first()?.value.as_deref()?).ok()
         };
-        let now: Vec<_> = needed.iter().filter_map(|it| Some((*it, running(it)?))).collect();
         let Some(own) = self.own.get_mut(name) else { return };
-        // What has happened during a move or a start counts afterwards.
         let Phase::Running(cell) = &own.phase else { return };
         own.beside.retain(|sibling, _| needed.contains(sibling));
         let mut failed = None;
-        for (sibling, (pid, is_planned)) in now {
+        for sibling in needed {
+            let Some(Claimed { report, is_planned }) = claimed(sibling) else { continue };
+            let pid = match report.state {
+                ChildState::Running => report.pid,
+                ChildState::Waiting | ChildState::GaveUp => None,
+                ChildState::Starting | ChildState::Moving | ChildState::Done => continue,
+            };
             let before = own.beside.insert(sibling.clone(), pid.clone());
-            if !is_planned && before.is_some_and(|before| before != pid) {
+            if pid.is_some() && !is_planned && before.is_some_and(|before| before != pid) {
                 failed = Some(sibling);
             }
         }
-        if let Some(failed) = failed {
-            tracing::info!(%name, %failed, "a child restarts with its group");
-            // Unlike a request, this leaves its budget as it is, so that children which fail in turn are given up.
-            own.is_to_restart = true;
-            cell.stop(Some(format!("`{failed}` of its group has failed")));
-        }
+        let Some(failed) = failed.filter(|_| !own.is_to_restart) else { return };
+        tracing::info!(%name, %failed, "a child restarts with its group");
+        // Unlike a request, this leaves its budget as it is, so that children which fail in turn are given up.
+        own.is_to_restart = true;
+        let (cell, reason) = (cell.clone(), format!("`{failed}` of its group has failed"));
+        self.stop_process(name, cell, reason, Outcome::Restarting);
     }
 }

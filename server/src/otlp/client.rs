@@ -7,6 +7,9 @@ use tokio::runtime::Builder;
 
 use crate::outgoing::SENT_WITHIN;
 
+/// The size after which the rest of an answer is left unread.
+const ANSWER_BYTES_MAX: usize = 1 << 20;
+
 /// Sends requests like those of notifications: through the same proxies, with the same certificates.
 #[derive(Debug)]
 pub(super) struct Client(reqwest::Client);
@@ -21,9 +24,15 @@ impl Client {
         // A connection cannot outlive its runtime.
         head.headers.insert(CONNECTION, HeaderValue::from_static("close"));
         let request = self.0.request(head.method, head.uri.to_string()).headers(head.headers);
-        let answer = request.body(body).timeout(SENT_WITHIN).send().await?;
+        let mut answer = request.body(body).timeout(SENT_WITHIN).send().await?;
         let (status, headers) = (answer.status(), answer.headers().clone());
-        let mut response = Response::new(answer.bytes().await?);
+        let mut body = Vec::new();
+        while body.len() < ANSWER_BYTES_MAX
+            && let Some(chunk) = answer.chunk().await?
+        {
+            body.extend(chunk);
+        }
+        let mut response = Response::new(body.into());
         (*response.status_mut(), *response.headers_mut()) = (status, headers);
         Ok(response)
     }
@@ -34,6 +43,9 @@ impl HttpClient for Client {
     async fn send_bytes(&self, request: Request<Bytes>) -> Result<Response<Bytes>, HttpError> {
         // The threads of the SDK have no runtime, and send their last batch after that of the node has ended.
         let runtime = Builder::new_current_thread().enable_all().build()?;
-        Ok(runtime.block_on(self.exchange(request)).map_err(|error| reason(&error))?)
+        let answer = runtime.block_on(self.exchange(request));
+        // A look-up of the name may still hang.
+        runtime.shutdown_background();
+        Ok(answer.map_err(|error| reason(&error))?)
     }
 }

@@ -16,7 +16,7 @@ use tokio::{
     time::timeout,
 };
 
-use super::keeper::Order;
+use super::keeper::{Order, ShareStatus};
 use crate::sandbox::{HandedOver, Sandboxes, ShareReport};
 
 /// The part of the caller's time that is reserved for sending the response.
@@ -45,7 +45,10 @@ pub async fn report_share(
     let status = shares.keeper(sandbox, |keeper| keeper.status.clone());
     let mut status = status.ok_or_else(|| gone(sandbox))?;
     // Late or not, the last report is the answer.
-    drop(timeout(patience, status.wait_for(|status| status.revision >= revision)).await);
+    let is_done = |status: &ShareStatus| {
+        status.revision >= revision || (status.revision == 0 && status.report.start_error.is_some())
+    };
+    drop(timeout(patience, status.wait_for(is_done)).await);
     let mut report = status.borrow().report.clone();
     report.faults = sandboxes.shares().faults(sandbox);
     let Some(supervisor) = sandboxes.shares().supervisor(sandbox) else { return Ok(report) };

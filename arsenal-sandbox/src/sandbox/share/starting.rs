@@ -1,6 +1,7 @@
 //! Starts one process of a share, with all that belongs below it.
 
 use std::{
+    collections::BTreeSet,
     panic::{AssertUnwindSafe, catch_unwind},
     sync::Arc,
     time::Duration,
@@ -8,6 +9,7 @@ use std::{
 
 use arsenal_actors::{
     child_start::{ChildStart, StartReason},
+    instrument::{ActorQuota, records},
     process::{AnyJson, ChildSpec},
 };
 use arsenal_core::{
@@ -17,19 +19,22 @@ use arsenal_core::{
     name::NodeName,
     process::{ProcessAddress, ProcessName, SandboxId},
 };
-use futures_util::future::BoxFuture;
+use futures_util::{StreamExt as _, future::BoxFuture, stream};
 use ractor::ActorCell;
 use serde_json::{Map, Value};
 use tokio::time::{Instant, sleep, timeout_at};
 
-use super::processes::{ProcessKey, Wanted};
+use super::{
+    keeper::PAUSED_FOR,
+    processes::{ProcessKey, Wanted},
+};
 use crate::sandbox::{
     HandedOver, InSandbox, SandboxChild, Sandboxes, operations::shares::call_hand_over, starting_in,
 };
 
 /// Maximum number of processes that are started before other tasks run, so that pings are answered
 /// in the meantime.
-pub(super) const STARTED_IN_A_ROW_MAX: usize = 64;
+const STARTED_IN_A_ROW_MAX: usize = 64;
 
 /// Maximum time for a process to start, with all below it. Shorter than that of a request, so that its user learns why.
 const STARTED_WITHIN: Duration = Duration::from_secs(20);
@@ -49,8 +54,40 @@ pub(super) struct Starter<'a> {
 }
 
 impl Starter<'_> {
+    /// Starts processes, one blueprint after the other, as a process may need those before it. Of each blueprint, several
+    /// start at a time. Returns the local number or the error of each, and calls `hung` at once for one that takes too long.
+    pub(super) async fn start_all(
+        &self,
+        supervisor: &ActorCell,
+        keys: BTreeSet<ProcessKey>,
+        reason: &StartReason,
+        quota: &ActorQuota,
+        hung: impl Fn(&str) + Sync,
+    ) -> Vec<(ProcessKey, Result<u64, String>)> {
+        let (mut keys, mut results) = (Vec::from_iter(keys), Vec::new());
+        keys.sort_by_cached_key(|key| self.wanted.place(key));
+        for alike in keys.chunk_by(|one, next| one.blueprint == next.blueprint) {
+            let starts = stream::iter(alike.to_vec()).map(async |key| {
+                if let Some(why) = quota.refusal() {
+                    return (key, Err(why));
+                }
+                let began = Instant::now();
+                let started =
+                    self.start(supervisor, &key, reason).await.map_err(|it| it.to_string());
+                if let Err(error) = &started
+                    && began.elapsed() >= STARTED_WITHIN
+                {
+                    hung(error);
+                }
+                (key, started)
+            });
+            results.extend(starts.buffered(STARTED_IN_A_ROW_MAX).collect::<Vec<_>>().await);
+        }
+        results
+    }
+
     /// Starts a process and all below it. Returns its local number.
-    pub(super) async fn start(
+    async fn start(
         &self,
         supervisor: &ActorCell,
         key: &ProcessKey,
@@ -142,6 +179,10 @@ impl Starter<'_> {
         })?;
         let spawned = self.sandboxes.node.spawn_under(supervisor, name, child);
         let pid = starting_in(self.sandbox, spawned).await?;
+        // Messages for a process that has moved here are on their way already.
+        if let Some(record) = records::get(pid.local).filter(|_| self.wanted.rules().is_paused) {
+            record.pause(PAUSED_FOR);
+        }
         self.sandboxes.node.processes().set_recipe(pid.local, recipe);
         self.sandboxes.node.processes().find(&ProcessAddress::Id(pid)).map_err(|_ended| {
             OperationError::conflict("the process ended as soon as it had started")

@@ -690,26 +690,6 @@ pub struct RestartRulesInput {
     pub strategy: Option<RestartStrategy>,
 }
 
-/// The processes that start again if one of them fails.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum RestartStrategy {
-    /// None.
-    Never,
-    /// The failed one.
-    OneForOne,
-    /// All of the sandbox on its node.
-    OneForAll,
-    /// The failed one, and those on its node that were started after it.
-    RestForOne,
-    /// A value that this version of the client does not know.
-    Other(String),
-}
-
-texts! {
-    RestartStrategy { Never = "never", OneForOne = "one_for_one", OneForAll =
-    "one_for_all", RestForOne = "rest_for_one", }
-}
-
 /// A run over all nodes of a sandbox.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RunReport {
@@ -1066,6 +1046,9 @@ pub struct ShareReport {
     /// The node that runs the processes, with `isolation` = `process`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub runs_on: Option<String>,
+    /// The error of a process whose last start has failed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub start_error: Option<String>,
     /// Number of waiting messages.
     #[serde(default)]
     pub waiting_messages: u64,

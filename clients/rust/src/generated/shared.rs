@@ -963,6 +963,27 @@ pub struct Resources {
     pub memory_bytes: Option<u64>,
 }
 
+/// The processes that start again if one of them fails.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RestartStrategy {
+    /// None.
+    Never,
+    /// The failed one.
+    OneForOne,
+    /// All of them. In a sandbox, all on the same node.
+    OneForAll,
+    /// The failed one, and those after it. In a sandbox, those that were started later on the same
+    /// node.
+    RestForOne,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    RestartStrategy { Never = "never", OneForOne = "one_for_one", OneForAll =
+    "one_for_all", RestForOne = "rest_for_one", }
+}
+
 /// The role of a node in quorum decisions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Role {

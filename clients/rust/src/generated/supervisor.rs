@@ -15,6 +15,18 @@ impl Client {
         Call::json(self, Request::get("/api/v1/supervisor/backup"))
     }
 
+    /// Deletes a group. Its children go on, and restart alone.
+    ///
+    /// `DELETE /api/v1/supervisor/groups/{name}`
+    #[inline]
+    pub fn supervisor_delete_group(&self, name: impl Display) -> Call<GroupRow> {
+        Call::json(
+            self,
+            Request::new(Method::DELETE, "/api/v1/supervisor/groups/{name}")
+                .path("name", name),
+        )
+    }
+
     /// Removes an invalid record of the voters, which the operation for its kind may be unable to
     /// name or to read.
     ///
@@ -86,6 +98,14 @@ impl Client {
         query: &SupervisorListChildrenQuery,
     ) -> Call<Page<ChildRow>> {
         Call::json(self, Request::get("/api/v1/supervisor/children").query_of(query))
+    }
+
+    /// Lists the groups of children that restart together.
+    ///
+    /// `GET /api/v1/supervisor/groups`
+    #[inline]
+    pub fn supervisor_list_groups(&self) -> Call<Vec<GroupRow>> {
+        Call::json(self, Request::get("/api/v1/supervisor/groups"))
     }
 
     /// Moves a child to another node, with its state.
@@ -179,6 +199,26 @@ impl Client {
     #[inline]
     pub fn supervisor_salvage(&self) -> Call<Backup> {
         Call::json(self, Request::get("/api/v1/supervisor/salvage"))
+    }
+
+    /// Lets children restart together, on whichever nodes they run.
+    ///
+    /// Once a child that has failed or was lost with its node runs again, the strategy says which
+    /// others restart. A move or a requested restart of a child restarts no other.
+    ///
+    /// `PUT /api/v1/supervisor/groups/{name}`
+    #[inline]
+    pub fn supervisor_set_group(
+        &self,
+        name: impl Display,
+        body: &SupervisorSetGroupBody,
+    ) -> Call<GroupRow> {
+        Call::json(
+            self,
+            Request::new(Method::PUT, "/api/v1/supervisor/groups/{name}")
+                .path("name", name)
+                .json_of(body),
+        )
     }
 
     /// Shows the supervisor of the cluster: how many children should run, how many do, and how they
@@ -367,6 +407,15 @@ pub struct SupervisorResumeBody {
     /// absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_join: Option<bool>,
+}
+
+/// The body of [`Client::supervisor_set_group`].
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct SupervisorSetGroupBody {
+    /// The names of the children. With `rest_for_one`, each depends on those before it.
+    pub children: Vec<String>,
+    /// The children that restart after one has failed: `one_for_all` or `rest_for_one`.
+    pub strategy: RestartStrategy,
 }
 
 /// The body of [`Client::supervisor_start_child`].
@@ -577,6 +626,17 @@ pub struct DesiredChild {
     pub restart_requests: u32,
     /// Time in ms for the process to stop before it is killed.
     pub shutdown_ms: u32,
+}
+
+/// A group with its name.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct GroupRow {
+    /// The names of the children, in their order.
+    pub children: Vec<String>,
+    /// The name of the group.
+    pub name: String,
+    /// The children that restart after one has failed.
+    pub strategy: RestartStrategy,
 }
 
 /// Processes that are not shown.

@@ -72,7 +72,7 @@ fn a_lost_node_is_a_failure_but_a_move_or_a_request_is_none() {
     {
         let request = Request::post(format!("{CHILDREN}/second/{verb}"), body);
         assert_eq!(
-            replaced(&mut lab, |lab| _ = lab.ok(0, &request)),
+            replaced(&mut lab, |lab| drop(lab.ok(0, &request))),
             [false, true, false],
             "{verb}"
         );

@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use arsenal_cluster::node::Node;
 use serde_json::{Value, json};
 
-use super::{Lab, SANDBOXES, definition};
+use super::{Lab, PATIENCE, SANDBOXES, definition};
 use crate::stage::Request;
 
 fn add(lab: &mut Lab, slot: usize, process: &str, number: u32) {
@@ -41,6 +42,30 @@ fn a_process_moves_with_its_state_and_its_waiting_messages() {
     lab.until("all messages were handled, each once", |lab| {
         names.iter().all(|name| count(lab, name) == 115)
     });
+}
+
+#[test]
+fn a_process_that_moves_makes_way_for_its_successor() {
+    let mut lab = Lab::start();
+    let children = json!([{ "blueprint": "brood", "arguments": { "size": 2, "start_ms": 500 }, "nodes": ["b"] }]);
+    let id = lab.create(0, definition(1, &json!({ "children": children })));
+    let name = json!({ "pid": format!("{id}.brood.0"), "name": "only", "class": "strict" });
+    lab.pass(Duration::from_secs(1));
+    let register = move |node: &Node| {
+        let context = node.parts().own_context(PATIENCE);
+        async move { context.invoke::<Value>("registry.register", &name).await }
+    };
+    lab.0.ask(1, PATIENCE, register).unwrap().unwrap();
+    let migrate =
+        Request::post(format!("{SANDBOXES}/{id}/migrate"), json!({ "from": "b", "to": "c" }));
+    lab.ask(0, &migrate.within(Duration::from_millis(400)));
+    // The successor is in its `pre_start`, where it would register the name.
+    assert_eq!(lab.processes(), [0, 1, 0]);
+    let holders = lab.ok(2, &Request::get("/api/v1/registry?name=only"));
+    assert_eq!(holders["data"]["items"], json!([]));
+    let left = lab.ok(0, &Request::get("/api/v1/cluster/processes?type=Brood&node=b"));
+    assert_eq!(left["data"]["items"].as_array().map(Vec::len), Some(1), "{left}");
+    lab.until("it has moved", |lab| lab.processes() == [0, 0, 1]);
 }
 
 #[test]

@@ -21,7 +21,10 @@ impl HostedShare {
         time: Duration,
     ) -> Result<ShareReport, OperationError> {
         let mut life = self.life.subscribe();
-        let is_done = |life: &Life| life.revision >= revision || life.gave_up.is_some();
+        let has_never_run = |life: &Life| life.revision == 0 && life.start_error.is_some();
+        let is_done = |life: &Life| {
+            life.revision >= revision || life.gave_up.is_some() || has_never_run(life)
+        };
         drop(timeout(time, life.wait_for(is_done)).await);
         let life = life.borrow().clone();
         let report = match &life.node {

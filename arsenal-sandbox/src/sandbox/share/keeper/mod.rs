@@ -19,10 +19,7 @@ use arsenal_core::{
     process::{ProcessAddress, ProcessName, SandboxId},
 };
 use arsenal_supervisor::Budget;
-use futures_util::{
-    StreamExt as _,
-    stream::{self, FuturesUnordered},
-};
+use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use ractor::ActorCell;
 use tokio::{
     sync::{mpsc, oneshot, watch},
@@ -33,7 +30,7 @@ use self::moves::{Departures, HELD_FOR, Shown};
 use super::{
     limits::Gauge,
     processes::{ProcessKey, Wanted},
-    starting::{STARTED_IN_A_ROW_MAX, Starter},
+    starting::Starter,
 };
 use crate::sandbox::{RestartRules, RestartStrategy, Sandboxes, ShareReport};
 
@@ -44,7 +41,7 @@ const STOP_WITHIN: Duration = Duration::from_secs(2);
 pub(super) const LOOK_EVERY: Duration = Duration::from_millis(250);
 
 /// Duration of a pause that is not renewed, because the node or this task has failed.
-const PAUSED_FOR: Duration = Duration::from_secs(30);
+pub(super) const PAUSED_FOR: Duration = Duration::from_secs(30);
 
 /// The end of a process: its local number, and the error if it failed.
 pub(super) type End = (u64, Option<String>);
@@ -220,29 +217,13 @@ impl Keeper {
     /// Starts processes. Those that fail to start count as failed.
     async fn start(&mut self, keys: BTreeSet<ProcessKey>, reason: &StartReason) {
         let wanted = Arc::clone(&self.wanted);
-        let KeptShare { sandboxes, parts, sandbox, supervisor, quota, .. } = &self.share;
+        let KeptShare { sandboxes, parts, sandbox, supervisor, quota, status, .. } = &self.share;
         let starter = Starter { sandboxes, parts, sandbox, wanted: &wanted };
         let is_marked = !keys.is_empty() && *reason == StartReason::Fresh;
-        let mut keys = Vec::from_iter(keys);
-        keys.sort_by_cached_key(|key| wanted.place(key));
-        // One blueprint after the other, as a process may need those before it. Of each, several at a time.
-        let results = async {
-            let mut results = Vec::new();
-            for alike in keys.chunk_by(|one, next| one.blueprint == next.blueprint) {
-                let starts = stream::iter(alike.to_vec()).map(async |key| {
-                    let result = match quota.refusal() {
-                        Some(why) => Err(why),
-                        None => starter
-                            .start(supervisor, &key, reason)
-                            .await
-                            .map_err(|it| it.to_string()),
-                    };
-                    (key, result)
-                });
-                results.extend(starts.buffered(STARTED_IN_A_ROW_MAX).collect::<Vec<_>>().await);
-            }
-            results
-        };
+        let results = starter.start_all(supervisor, keys, reason, quota, |error| {
+            // Further processes may hang just as long, and nobody would wait for that.
+            status.send_modify(|told| told.report.start_error = Some(error.to_owned()));
+        });
         let results =
             if is_marked { sandboxes.marked(sandbox, results).await } else { results.await };
         let (mut failed, mut first_error) = (BTreeSet::new(), None);

@@ -5,10 +5,13 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
+use arsenal_actors::process::{Rest, WholeTree};
 use arsenal_core::process::{ProcessAddress, ProcessName};
-use arsenal_directory::Scope;
+use arsenal_directory::{Scope, names::NameClass};
 use arsenal_runtime::node::ClusterNode;
 use arsenal_supervisor::Departure;
+use futures_util::future::join_all;
+use ractor::ActorCell;
 use serde_json::value::RawValue;
 use tokio::{
     sync::oneshot,
@@ -16,7 +19,7 @@ use tokio::{
     time::{Instant, sleep, timeout},
 };
 
-use super::{Keeper, STOP_WITHIN};
+use super::{Keeper, KeptShare, STOP_WITHIN};
 use crate::sandbox::share::processes::ProcessKey;
 
 /// The time for which a process waits for the request of its new node, and then for its successor there.
@@ -57,8 +60,10 @@ impl Keeper {
     /// Answers the request of another node for a process.
     pub(super) fn hand_over(&mut self, name: &ProcessName, answer: oneshot::Sender<Shown>) {
         let key = ProcessKey::of(&self.share.sandbox, name);
-        if let Some(key) = &key {
-            self.begin_departure(key, name);
+        if let Some(key) = &key
+            && let Some(cell) = self.release(key)
+        {
+            return self.begin_departure(key.clone(), name.clone(), cell, answer);
         }
         let departure = key.and_then(|key| Some(self.departures.paused.get(&key)?.0.clone()));
         self.departures.tasks.spawn(async move {
@@ -72,22 +77,39 @@ impl Keeper {
         });
     }
 
-    fn begin_departure(&mut self, key: &ProcessKey, name: &ProcessName) {
-        let Some(local) = self.running.remove(key) else { return };
+    /// Stops keeping a process, and returns it if it runs.
+    fn release(&mut self, key: &ProcessKey) -> Option<ActorCell> {
+        let local = self.running.remove(key)?;
         self.by_local.remove(&local);
         self.held.remove(key);
         // The other node takes them one after the other.
         let until = Instant::now() + HELD_FOR;
         self.held.values_mut().for_each(|held| *held = until);
-        let node = Arc::clone(&self.share.sandboxes.node);
-        let address = ProcessAddress::Id(node.processes().id(local));
-        let Ok(cell) = node.processes().find(&address) else { return };
-        let departure = Departure::begin(&node, name.clone(), cell);
+        let processes = self.share.sandboxes.node.processes();
+        processes.find(&ProcessAddress::Id(processes.id(local))).ok()
+    }
+
+    fn begin_departure(
+        &mut self,
+        key: ProcessKey,
+        name: ProcessName,
+        cell: ActorCell,
+        answer: oneshot::Sender<Shown>,
+    ) {
+        let KeptShare { sandboxes, sandbox, supervisor, .. } = &self.share;
+        let (sandboxes, sandbox, supervisor) =
+            (Arc::clone(sandboxes), sandbox.clone(), supervisor.clone());
+        let departure = Departure::begin(&sandboxes.node, name.clone(), cell.clone());
         self.departures.paused.insert(key.clone(), (departure.clone(), self.wanted.revision()));
-        let (key, name) = (key.clone(), name.clone());
         self.departures.tasks.spawn(async move {
-            if timeout(HELD_FOR, until_arrived(&node, &name)).await.is_err() {
-                tracing::warn!(%name, "a process has not started on its new node: its state and its messages are lost");
+            let state = departure.state().await;
+            let left = make_way(&sandboxes.node, &cell, &supervisor).await;
+            if !left.is_empty() {
+                sandboxes.shares().linger(&sandbox, left);
+            }
+            let _gone = answer.send(state);
+            if timeout(HELD_FOR, until_arrived(&sandboxes.node, &name)).await.is_err() {
+                tracing::warn!(%name, "a process has not started on its new node: its state and its messages may be lost");
             }
             departure.finish(STOP_WITHIN).await;
             Some(key)
@@ -101,4 +123,28 @@ async fn until_arrived(node: &ClusterNode, name: &ProcessName) {
     while holders().iter().all(|holder| holder.process.node == node.me().id.name) {
         sleep(LOOK_EVERY).await;
     }
+}
+
+/// Ends the processes below a paused one, and frees the names that it has registered: its successor starts and registers
+/// them again. Returns the processes that do not end.
+async fn make_way(
+    node: &Arc<ClusterNode>,
+    cell: &ActorCell,
+    supervisor: &ActorCell,
+) -> Vec<ActorCell> {
+    let below = cell.get_children();
+    for child in &below {
+        // Told of their ends, the process might stop before it has passed on its messages.
+        child.unlink(cell.clone());
+        child.link(supervisor.clone());
+    }
+    let reason = Some(String::from("its supervisor moves to another node"));
+    let tree = WholeTree::new(node.processes(), reason, STOP_WITHIN, Rest::Killed);
+    let left = join_all(below.iter().map(|child| tree.stop(child))).await.concat();
+    for entry in node.directory().names().of_process(cell.get_id().pid()) {
+        if entry.class != NameClass::Local {
+            node.unregister_name(&entry.scope, &entry.name).await;
+        }
+    }
+    left
 }
