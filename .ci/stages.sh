@@ -79,7 +79,7 @@ stage_lint() {
     in_workspace clippy --test '*' "${denied[@]}"
     # Without the features that other crates of the workspace turn on.
     cargo check "${locked[@]}" --profile heavy -p arsenal-actors -p arsenal-network -p arsenal-membership \
-        -p arsenal-directory -p arsenal-health
+        -p arsenal-directory -p arsenal-health -p arsenal-http
     # Without the tools, and without OpenTelemetry.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features "${denied[@]}"
 }

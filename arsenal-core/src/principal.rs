@@ -5,6 +5,7 @@ use std::{
     time::{Duration, SystemTime},
 };
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::context::wall_clock;
@@ -89,5 +90,49 @@ impl Principal {
     /// Returns true if the caller sent valid credentials.
     pub fn is_authenticated(&self) -> bool {
         self.is_authenticated
+    }
+}
+
+/// The caller, as the node identifies it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Caller {
+    /// The name that logs use for the caller.
+    pub name: String,
+    /// The caller's role. Each role includes the ones before it.
+    pub role: CallerRole,
+    /// True if the caller presented credentials. Local callers may read without credentials.
+    pub is_authenticated: bool,
+    /// End of the sign-in (RFC 3339), if the caller signed in with a browser.
+    pub signed_in_until: Option<String>,
+}
+
+/// The permissions of a caller.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum CallerRole {
+    /// No permissions.
+    Nobody,
+    /// Read access.
+    Read,
+    /// Read access and changes to the user's program.
+    Operate,
+    /// All permissions.
+    Admin,
+}
+
+impl From<&Principal> for Caller {
+    fn from(principal: &Principal) -> Self {
+        let until = principal.until().map(humantime::format_rfc3339_seconds);
+        Self {
+            name: principal.name().to_owned(),
+            role: match principal.role() {
+                Role::Nobody => CallerRole::Nobody,
+                Role::Read => CallerRole::Read,
+                Role::Operate => CallerRole::Operate,
+                Role::Admin => CallerRole::Admin,
+            },
+            is_authenticated: principal.is_authenticated(),
+            signed_in_until: until.map(|until| until.to_string()),
+        }
     }
 }

@@ -10,8 +10,8 @@ use std::sync::Arc;
 use arsenal_core::context::NodeParts;
 use axum::Router;
 
+pub use arsenal_core::http::OwnPage;
 pub use files::AddedPage;
-pub use live::OwnPage;
 
 /// Returns the routes of the dashboard: the page at `/`, and its live data. The page gets its data
 /// from `operations`, behind the access rules that the program has added.

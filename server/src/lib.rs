@@ -4,7 +4,6 @@ mod certs;
 mod clock;
 mod command_line;
 mod config;
-mod connections;
 mod credentials;
 mod data_dir;
 mod dev;
@@ -21,7 +20,6 @@ mod limits_tests;
 mod logs;
 mod mcp;
 mod metrics;
-mod middleware;
 #[cfg(feature = "simulation")]
 mod mode;
 #[cfg(not(feature = "simulation"))]
@@ -37,7 +35,6 @@ mod otlp;
 #[path = "otlp_absent.rs"]
 mod otlp;
 mod outgoing;
-mod pages;
 mod program;
 mod reload;
 mod routes;
@@ -45,9 +42,7 @@ mod run;
 #[cfg(feature = "sandboxes")]
 mod sandboxes;
 mod service_manager;
-mod sessions;
 mod shutdown;
-mod thread_apart;
 
 /// The messages of the demo workload, for operations that use its actors.
 pub mod demo {

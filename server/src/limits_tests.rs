@@ -23,12 +23,14 @@ use arsenal_core::limits::{
     BODY_BYTES_MAX, BODY_READ_MAX, EVENT_BYTES_MAX, IDEMPOTENCY_KEPT, IDEMPOTENCY_KEYS_MAX,
     STREAMS_MAX, TIMEOUT_DEFAULT,
 };
+use arsenal_http::{
+    connections::{HEAD_BYTES_MAX, HEAD_MAX},
+    sessions::SESSION_LASTS,
+};
 
 use crate::{
     config::{CONNECTIONS_DEFAULT, IDLE_DEFAULT},
-    connections::{HEAD_BYTES_MAX, HEAD_MAX},
     docs_tables,
-    sessions::SESSION_LASTS,
 };
 
 fn bytes(count: impl TryInto<u64>) -> String {

@@ -4,6 +4,7 @@
 use std::{sync::Arc, time::Duration};
 
 use arsenal_cluster::network::ractor::ClusterTls;
+use arsenal_http::{connections::Encryption, sessions::Sessions};
 use tokio::{
     task::spawn_blocking,
     time::{MissedTickBehavior, interval},
@@ -12,11 +13,9 @@ use tokio::{
 use crate::{
     clock::now,
     config::{ConfigError, ServeConfig},
-    connections::Encryption,
     credentials::{Expiries, read_cluster_tls, read_tokens_again},
     logs::Log,
     service_manager,
-    sessions::Sessions,
     shutdown::Reload,
 };
 

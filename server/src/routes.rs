@@ -9,16 +9,14 @@ use arsenal_core::{
     membership::Cluster as _,
     partition,
 };
+use arsenal_http::{probes, probes::Readiness};
 use axum::Router;
 
-use crate::{
-    mode::ModeSwitch,
-    pages::{self, Readiness},
-};
+use crate::mode::ModeSwitch;
 
 /// Returns all HTTP routes. An unknown path is answered with a problem that suggests similar paths.
 pub(crate) fn routes(node: &Arc<Node>) -> Router {
-    pages::routes(readiness_of(node)).merge(surfaces(node))
+    probes::routes(readiness_of(node)).merge(surfaces(node))
 }
 
 pub(crate) fn readiness_of(node: &Arc<Node>) -> Readiness {

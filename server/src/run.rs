@@ -17,6 +17,14 @@ use arsenal_core::{
     registry::Registry,
     telemetry::MetricsSource,
 };
+use arsenal_http::{
+    connections,
+    connections::{Encryption, Terms},
+    middleware::{AnsweredBy, Gate, GateRules, for_pages_of},
+    probes, sessions,
+    sessions::Sessions,
+    thread_apart::ThreadApart,
+};
 use axum::{Extension, Router};
 use futures_util::{
     FutureExt as _,
@@ -36,7 +44,6 @@ use tower_http::cors::Cors;
 use crate::{
     clock::now,
     config::{AlertConfig, ConfigError, HttpConfig, ServeConfig},
-    connections::{self, Encryption, Terms},
     credentials::{Credentials, Expiries},
     data_dir::DataDir,
     discovery,
@@ -45,19 +52,15 @@ use crate::{
     known_peers::KnownPeers,
     logs::Log,
     metrics::ServerMetrics,
-    middleware::{AnsweredBy, Gate, GateRules, for_pages_of},
     mode::ModeSwitch,
     notices::{
         tell_addresses, tell_chosen_voters, tell_packages, warn_of_exposure, warn_of_second_secret,
     },
     notify::{Notifier, SigningKey, Targets},
-    pages,
     reload::{Files, Reloading, Reread},
     routes::{readiness, readiness_of, routes},
     service_manager,
-    sessions::{self, Sessions},
     shutdown::{Reload, Shutdown},
-    thread_apart::ThreadApart,
 };
 
 /// Maximum time to wait for the cluster to form before the first request is answered. Proxies send
@@ -84,7 +87,7 @@ pub(crate) async fn serve(
     let certificate = config.http_rules.certificate.as_ref();
     let encryption = certificate.map(Encryption::read).transpose().map_err(ConfigError::new)?;
     let listener = bind(config.http, "--http")?;
-    let probes = config.http_rules.probes.map(|address| bind(address, "--probes")).transpose()?;
+    let probed = config.http_rules.probes.map(|address| bind(address, "--probes")).transpose()?;
     let http = listener.local_addr().map_err(anyhow::Error::new)?;
     let terms = Terms {
         connections_max: connections_max(&config.http_rules),
@@ -117,7 +120,7 @@ pub(crate) async fn serve(
         tracing::warn!("this node refuses mutating requests for now: {error}");
     }
     let door = ThreadApart::start("http").map_err(anyhow::Error::new)?;
-    if let Some(listener) = probes {
+    if let Some(listener) = probed {
         serve_probes(&door, listener, &terms, started.probes())?;
     }
     let listener = polled_by(door.handle(), listener).map_err(anyhow::Error::new)?;
@@ -216,7 +219,7 @@ impl Started {
     fn probes(&self) -> Router {
         let metrics = http::metrics_router(Arc::clone(self.node.parts()));
         let everybody = Extension(Principal::new("probe", Role::Read));
-        pages::routes(readiness_of(&self.node)).merge(metrics).layer(everybody)
+        probes::routes(readiness_of(&self.node)).merge(metrics).layer(everybody)
     }
 
     /// Stops the node and its network.

@@ -17,6 +17,4 @@ mod tab;
 mod upgrade;
 mod watch;
 
-pub use upgrade::OwnPage;
-
 pub(crate) use routes::routes;

@@ -1,6 +1,9 @@
 //! Upgrades a request to a WebSocket (RFC 6455), if the request is valid and allowed.
 
-use arsenal_core::error::{Code, OperationError};
+use arsenal_core::{
+    error::{Code, OperationError},
+    http::OwnPage,
+};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use http::{
     HeaderMap, HeaderName, HeaderValue, Request, Uri,
@@ -11,11 +14,6 @@ use sha1_smol::Sha1;
 
 /// The fixed GUID of RFC 6455, by which the server confirms that it supports `WebSockets`.
 const MARK: &[u8] = b"258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
-
-/// Request extension: the program has checked that no page of another origin sent this request.
-/// Without it, the origin is compared with the host of the request, which a proxy may have changed.
-#[derive(Clone, Copy, Debug)]
-pub struct OwnPage;
 
 /// Returns true if a request asks for a WebSocket.
 pub(super) fn is_wanted(headers: &HeaderMap) -> bool {

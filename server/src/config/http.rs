@@ -2,10 +2,10 @@
 
 use std::{
     net::{IpAddr, SocketAddr},
-    path::PathBuf,
     time::Duration,
 };
 
+use arsenal_http::{connections::HttpCertificate, middleware::HostName};
 use http::{HeaderValue, Uri};
 use ipnet::IpNet;
 
@@ -46,13 +46,6 @@ pub(crate) struct HttpConfig {
     pub(crate) probes: Option<SocketAddr>,
 }
 
-/// The certificate files for HTTPS.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct HttpCertificate {
-    pub(crate) certificate: PathBuf,
-    pub(crate) key: PathBuf,
-}
-
 impl HttpConfig {
     pub(super) fn of(settings: &mut Settings) -> Self {
         let names = settings.list_explained("http-name", HostName::parse);
@@ -75,53 +68,9 @@ impl HttpConfig {
             asks_always,
             connections_max: connections_max.unwrap_or(CONNECTIONS_DEFAULT),
             idle_max: idle_max.unwrap_or(IDLE_DEFAULT),
-            certificate: HttpCertificate::of(settings),
+            certificate: certificate(settings),
             probes: settings.one_explained("probes", address),
         }
-    }
-}
-
-impl HttpCertificate {
-    /// Reads both settings, or none.
-    fn of(settings: &mut Settings) -> Option<Self> {
-        let certificate = settings.one("http-cert", PATH, path);
-        let key = settings.one("http-key", PATH, path);
-        let missing = match (certificate, key) {
-            (Some(certificate), Some(key)) => return Some(Self { certificate, key }),
-            (None, None) => return None,
-            (Some(_), None) => "--http-key",
-            (None, Some(_)) => "--http-cert",
-        };
-        settings.refuse(format!(
-            "{missing} is missing: to serve HTTPS, set both --http-cert and --http-key"
-        ));
-        None
-    }
-}
-
-/// A host name in `Host` or `Origin`, without a port: `ops.example.org`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct HostName(String);
-
-impl HostName {
-    /// # Errors
-    /// Returns a description of the mistake that begins with the text.
-    pub(crate) fn parse(text: &str) -> Result<Self, String> {
-        let name = text.strip_suffix('.').unwrap_or(text).to_ascii_lowercase();
-        let is_name = !name.is_empty()
-            && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_[]:".contains(&byte));
-        if text.contains("://")
-            || !is_name
-            || name.rsplit_once(':').is_some_and(|(host, _)| !host.contains(':'))
-        {
-            return Err(format!("`{text}` is not a plain host name, such as ops.example.org"));
-        }
-        Ok(Self(name))
-    }
-
-    /// Returns true if `host` is this host name.
-    pub(crate) fn is(&self, host: &str) -> bool {
-        host.strip_suffix('.').unwrap_or(host).eq_ignore_ascii_case(&self.0)
     }
 }
 
@@ -146,6 +95,22 @@ fn origin(text: &str) -> Result<HeaderValue, String> {
     });
     let value = parts.and_then(|_| HeaderValue::try_from(written).ok());
     value.ok_or_else(|| format!("`{text}` is not a web origin, such as https://app.example.org"))
+}
+
+/// Reads both settings, or none.
+fn certificate(settings: &mut Settings) -> Option<HttpCertificate> {
+    let certificate = settings.one("http-cert", PATH, path);
+    let key = settings.one("http-key", PATH, path);
+    let missing = match (certificate, key) {
+        (Some(certificate), Some(key)) => return Some(HttpCertificate { certificate, key }),
+        (None, None) => return None,
+        (Some(_), None) => "--http-key",
+        (None, Some(_)) => "--http-cert",
+    };
+    settings.refuse(format!(
+        "{missing} is missing: to serve HTTPS, set both --http-cert and --http-key"
+    ));
+    None
 }
 
 #[cfg(test)]

@@ -25,7 +25,7 @@ pub(crate) use credential_files::{CertificateFiles, CredentialFiles};
 pub(crate) use discover::Discover;
 pub(crate) use error::ConfigError;
 pub(crate) use flags::ServeFlags;
+pub(crate) use http::HttpConfig;
 #[cfg(test)]
 pub(crate) use http::{CONNECTIONS_DEFAULT, IDLE_DEFAULT};
-pub(crate) use http::{HostName, HttpCertificate, HttpConfig};
 pub(crate) use serve::ServeConfig;

@@ -4,12 +4,9 @@ use std::{path::Path, time::SystemTime};
 
 use arsenal_cluster::network::ractor::{ClusterTls, TlsError};
 use arsenal_core::name::NodeName;
+use arsenal_http::files::{read_private, read_public};
 
-use super::read_public;
-use crate::{
-    config::{CertificateFiles, ConfigError},
-    data_dir::read_private,
-};
+use crate::config::{CertificateFiles, ConfigError};
 
 /// Reads the node's own certificate and the authority for the certificates of other nodes.
 pub(crate) fn read(

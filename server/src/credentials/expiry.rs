@@ -11,6 +11,7 @@ use arsenal_core::{
     locks::IgnorePoison as _,
     telemetry::{Exposition, Kind},
 };
+use arsenal_http::files::read_public;
 use tokio_rustls::rustls::{
     CertificateError, Error, RootCertStore,
     client::verify_server_cert_signed_by_trust_anchor,
@@ -19,7 +20,6 @@ use tokio_rustls::rustls::{
     server::ParsedCertificate,
 };
 
-use super::read_public;
 use crate::config::ServeConfig;
 
 /// In this number of days before its expiry, a certificate is logged daily.

@@ -3,11 +3,15 @@
 use std::{path::PathBuf, time::SystemTime};
 
 use arsenal_cluster::network::{DatagramKey, DatagramKeys, ractor::ClusterTls};
+use arsenal_http::{
+    files::PrivateFileError,
+    secrets::{Token, Tokens},
+};
 
-use super::{Secret, Token, Tokens, certificates};
+use super::{Secret, certificates};
 use crate::{
     config::{ConfigError, ServeConfig},
-    data_dir::{DataDir, PrivateFileError},
+    data_dir::DataDir,
 };
 
 /// The credentials of a node.

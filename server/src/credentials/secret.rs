@@ -2,8 +2,10 @@
 
 use std::{fmt, path::Path};
 
-use super::{derived, random};
-use crate::data_dir::{PrivateFileError, read_or_create_private, read_private};
+use arsenal_http::{
+    files::{PrivateFileError, read_or_create_private, read_private},
+    secrets::{derived, random},
+};
 
 /// Minimum length of a secret. Shorter secrets can be guessed.
 const SECRET_BYTES_MIN: usize = 32;

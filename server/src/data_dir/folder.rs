@@ -6,7 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::whole_file::UNFINISHED;
+use arsenal_http::files::UNFINISHED;
 
 /// The data folder of a node. It stays locked until this value is dropped or the process ends for
 /// any reason.

@@ -3,8 +3,9 @@
 use std::{path::Path, time::SystemTime};
 
 use arsenal_core::duration;
+use arsenal_http::files::replace;
 
-use super::{DataDir, DataDirError, whole_file::replace};
+use super::{DataDir, DataDirError};
 
 /// The maximum generation. Gossip transmits it in 48 bits, which are enough until the year 10,889.
 const GENERATION_MAX: u64 = (1 << 48) - 1;

@@ -8,8 +8,9 @@ use std::{
 };
 
 use arsenal_core::name::NodeName;
+use arsenal_http::files::replace;
 
-use super::{DataDir, whole_file::replace};
+use super::DataDir;
 
 /// The addresses at which other nodes were reached, by name.
 pub(crate) type Peers = BTreeMap<NodeName, SocketAddr>;

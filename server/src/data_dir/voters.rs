@@ -3,8 +3,9 @@
 use std::{io, path::PathBuf};
 
 use arsenal_cluster::membership::{Electorate, VOTERS_MAX, VoterStore};
+use arsenal_http::files::replace;
 
-use super::{DataDir, DataDirError, whole_file::replace};
+use super::{DataDir, DataDirError};
 
 impl DataDir {
     /// Returns the path of the file with the chosen voters.

@@ -4,11 +4,11 @@ use std::{path::Path, time::Duration};
 
 use anyhow::anyhow;
 use arsenal_client::{Client, Method, Request};
+use arsenal_http::secrets::Token;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::plan::NodePlan;
-use crate::credentials::Token;
 
 /// Maximum duration of a request with its response.
 const EXCHANGE_MAX: Duration = Duration::from_secs(10);

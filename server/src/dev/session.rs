@@ -6,6 +6,7 @@ use std::{
 };
 
 use anyhow::{Context as _, anyhow};
+use arsenal_http::secrets::Token;
 use tempfile::TempDir;
 
 use super::{
@@ -18,7 +19,7 @@ use super::{
 };
 use crate::{
     config::{ConfigError, folders},
-    credentials::{Secret, Token},
+    credentials::Secret,
     data_dir,
     logs::{Log, LogSettings},
     run::StartError,

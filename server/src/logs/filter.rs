@@ -11,20 +11,23 @@ use tracing_subscriber::EnvFilter;
 /// rmcp logs each request twice.
 const ALWAYS: &str = "ractor=off,ractor_cluster=error,openraft=off,rmcp=warn";
 
-/// The modules of `arsenal_cluster` that log, and the crates and modules that contain their code.
-const CLUSTER_MODULES: [(&str, &str); 12] = [
-    ("::alerts", "arsenal_node::alerts"),
-    ("::component", "arsenal_node::component"),
-    ("::findings", "arsenal_node::findings"),
-    ("::health", "arsenal_node::health"),
-    ("::handle", "arsenal_runtime::node::handle"),
-    ("::node", "arsenal_runtime::node"),
-    ("::node", "arsenal_runtime::start"),
-    ("::process", "arsenal_runtime::process"),
-    ("::sandbox", "arsenal_sandbox::sandbox"),
-    ("::simulation", "arsenal_simulation"),
-    ("::supervisor::backup", "arsenal_runtime::voters::backup"),
-    ("::supervisor", "arsenal_supervisor::supervisor"),
+/// The released modules that log, and the crates and modules that contain their code.
+const MOVED_MODULES: [(&str, &str); 15] = [
+    ("arsenal_cluster::alerts", "arsenal_node::alerts"),
+    ("arsenal_cluster::component", "arsenal_node::component"),
+    ("arsenal_cluster::findings", "arsenal_node::findings"),
+    ("arsenal_cluster::health", "arsenal_node::health"),
+    ("arsenal_cluster::handle", "arsenal_runtime::node::handle"),
+    ("arsenal_cluster::node", "arsenal_runtime::node"),
+    ("arsenal_cluster::node", "arsenal_runtime::start"),
+    ("arsenal_cluster::process", "arsenal_runtime::process"),
+    ("arsenal_cluster::sandbox", "arsenal_sandbox::sandbox"),
+    ("arsenal_cluster::simulation", "arsenal_simulation"),
+    ("arsenal_cluster::supervisor::backup", "arsenal_runtime::voters::backup"),
+    ("arsenal_cluster::supervisor", "arsenal_supervisor::supervisor"),
+    ("arsenal_server::connections", "arsenal_http::connections"),
+    ("arsenal_server::middleware", "arsenal_http::middleware"),
+    ("arsenal_server::sessions", "arsenal_http::sessions"),
 ];
 
 const LEVELS: [&str; 6] = ["off", "error", "warn", "info", "debug", "trace"];
@@ -45,11 +48,11 @@ impl LogFilter {
     }
 }
 
-/// Returns what a directive for `arsenal_cluster`, or for one of its modules, means for the crates behind that facade.
+/// Returns what a directive for a released crate, or for one of its modules, means for the crates behind it.
 fn implied(directive: &str) -> impl Iterator<Item = String> {
-    CLUSTER_MODULES.iter().filter_map(move |(module, target)| {
-        let rest = directive.strip_prefix("arsenal_cluster")?;
-        let rest = if rest.starts_with("::") { rest.strip_prefix(module)? } else { rest };
+    MOVED_MODULES.iter().filter_map(move |(module, target)| {
+        let rest = directive.strip_prefix(module.split("::").next()?)?;
+        let rest = if rest.starts_with("::") { directive.strip_prefix(module)? } else { rest };
         Some(format!("{target}{rest}"))
     })
 }

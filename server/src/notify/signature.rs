@@ -3,11 +3,10 @@
 
 use std::{fmt, path::Path};
 
+use arsenal_http::files::{PrivateFileError, read_private};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use hmac::{Hmac, KeyInit as _, Mac as _};
 use sha2::Sha256;
-
-use crate::data_dir::{PrivateFileError, read_private};
 
 /// The beginning of a secret that is written in base64.
 const PREFIX: &str = "whsec_";

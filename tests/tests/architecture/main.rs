@@ -15,7 +15,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 27] = [
+const OURS: [(&str, &[&str]); 28] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros"]),
@@ -23,6 +23,7 @@ const OURS: [(&str, &[&str]); 27] = [
     ("arsenal-membership", &["arsenal-core", "arsenal-network"]),
     ("arsenal-directory", &["arsenal-core", "arsenal-network"]),
     ("arsenal-health", &[]),
+    ("arsenal-http", &["arsenal-core"]),
     ("arsenal-node", &["arsenal-core", "arsenal-health", "arsenal-macros"]),
     (
         "arsenal-runtime",
@@ -108,6 +109,7 @@ const OURS: [(&str, &[&str]); 27] = [
             "arsenal-core",
             "arsenal-cluster",
             "arsenal-dashboard",
+            "arsenal-http",
             "arsenal-mcp",
             "arsenal-node",
             "arsenal-operations",
@@ -190,12 +192,13 @@ fn nobody_pays_for_what_they_do_not_use() {
     let of_members = ["ractor", "openraft", "chitchat", "axum", "rustls"];
     assert_needs_none("arsenal-node", &of_members);
     assert_needs_none("arsenal-operations", &of_members);
+    assert_needs_none("arsenal-http", &["ractor", "openraft", "chitchat", "rustls"]);
     let tools = ["arsenal-supervisor", "arsenal-sandbox", "arsenal-simulation"];
     assert_needs_none("arsenal-server", &tools);
 }
 
 /// The crates that each size compiles on Linux, ours included. A commit that needs more says why.
-const CRATES_MAX: [(&str, usize); 2] = [("", 73), ("cluster", 371)];
+const CRATES_MAX: [(&str, usize); 2] = [("", 73), ("cluster", 372)];
 
 #[test]
 fn no_size_compiles_more_crates_than_its_budget() {

@@ -167,12 +167,7 @@ async fn run_load(client: &Client, sandbox: &Sandbox) {
 fn every_answer_has_its_type() {
     with_client(async |client| {
         let sandbox = create_counters(&client, 3).await;
-        let child = SupervisorStartChildBody {
-            blueprint: String::from("counter"),
-            name: Some(String::from("kept")),
-            ..SupervisorStartChildBody::default()
-        };
-        client.supervisor_start_child(&child).await.unwrap();
+        start_kept(&client).await;
         let traced =
             TraceCreateBody { type_: String::from("Counter"), ..TraceCreateBody::default() };
         let trace = client.trace_create(&traced).await.unwrap().value.session.id;
@@ -222,6 +217,7 @@ fn every_answer_has_its_type() {
             supervisor_inspect_child("kept"),
             supervisor_list(&Default::default()),
             supervisor_list_children(&Default::default()),
+            supervisor_list_groups(),
             supervisor_salvage(),
             supervisor_show(),
             supervisor_trees(&Default::default()),
@@ -236,4 +232,14 @@ fn every_answer_has_its_type() {
         };
         assert_eq!(called, documented_reads());
     });
+}
+
+/// Starts the child `kept`.
+async fn start_kept(client: &Client) {
+    let child = SupervisorStartChildBody {
+        blueprint: String::from("counter"),
+        name: Some(String::from("kept")),
+        ..SupervisorStartChildBody::default()
+    };
+    client.supervisor_start_child(&child).await.unwrap();
 }

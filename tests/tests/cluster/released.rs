@@ -39,7 +39,8 @@ pub(crate) fn start_released(cluster: &Cluster, name: &str, state: &Path) -> Pro
     let (packed, unpacked) = (state.join("arsenal.xz"), program.display());
     run(&format!("xz -dkc {} > {unpacked} && chmod +x {unpacked}", packed.display()));
     let line = cluster.command_line(name).replace(PROGRAM, &unpacked.to_string());
-    Process::start_line(&format!("exec {line}"), cluster.folder(), "released")
+    let flags = if state.ends_with("816309b") { "" } else { "--allow-faults" };
+    Process::start_line(&format!("exec {line} {flags}"), cluster.folder(), "released")
 }
 
 #[test]
@@ -74,7 +75,10 @@ fn nodes_of_two_releases_form_one_cluster() {
 /// Checks that a sandbox that one node creates starts whole or not at all, and that the other node can change it.
 fn assert_sandboxes_work(cluster: &Cluster, creator: &str, other: &str) {
     let (on_creator, on_other) = (cluster.node(creator), cluster.node(other));
-    let children = json!([{ "blueprint": "counter", "count": 6 }, { "blueprint": "panicking", "nodes": [other] }]);
+    // Only the creator has this blueprint.
+    let unknown = if creator == "a" { "panicking" } else { "fragile" };
+    let children =
+        json!([{ "blueprint": "counter", "count": 6 }, { "blueprint": unknown, "nodes": [other] }]);
     on_creator
         .post(SANDBOXES, &json!({ "name": "x", "children": children }))
         .problem(409, "conflict");

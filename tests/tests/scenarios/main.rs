@@ -54,9 +54,15 @@ use crate::{
 
 arsenal_core::operations!(arsenal_server);
 
+// Two tests, because a world has one thread.
 #[test]
-fn the_simulated_world_shows_every_scenario() {
-    assert_simulated(&chosen(false));
+fn the_simulated_world_shows_every_even_scenario() {
+    assert_simulated(&chosen(false).into_iter().step_by(2).collect::<Vec<_>>());
+}
+
+#[test]
+fn the_simulated_world_shows_every_odd_scenario() {
+    assert_simulated(&chosen(false).into_iter().skip(1).step_by(2).collect::<Vec<_>>());
 }
 
 #[test]

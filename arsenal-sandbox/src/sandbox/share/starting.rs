@@ -51,6 +51,7 @@ pub(super) struct Starter<'a> {
     pub(super) parts: &'a Arc<NodeParts>,
     pub(super) sandbox: &'a SandboxId,
     pub(super) wanted: &'a Wanted,
+    pub(super) quota: &'a ActorQuota,
 }
 
 impl Starter<'_> {
@@ -61,14 +62,13 @@ impl Starter<'_> {
         supervisor: &ActorCell,
         keys: BTreeSet<ProcessKey>,
         reason: &StartReason,
-        quota: &ActorQuota,
         hung: impl Fn(&str) + Sync,
     ) -> Vec<(ProcessKey, Result<u64, String>)> {
         let (mut keys, mut results) = (Vec::from_iter(keys), Vec::new());
         keys.sort_by_cached_key(|key| self.wanted.place(key));
         for alike in keys.chunk_by(|one, next| one.blueprint == next.blueprint) {
             let starts = stream::iter(alike.to_vec()).map(async |key| {
-                if let Some(why) = quota.refusal() {
+                if let Some(why) = self.quota.refusal() {
                     return (key, Err(why));
                 }
                 let began = Instant::now();

@@ -15,7 +15,9 @@ impl Client {
         Call::json(self, Request::get("/api/v1/supervisor/backup"))
     }
 
-    /// Deletes a group. Its children go on, and restart alone.
+    /// Deletes a group of children.
+    ///
+    /// They go on, and restart alone.
     ///
     /// `DELETE /api/v1/supervisor/groups/{name}`
     #[inline]

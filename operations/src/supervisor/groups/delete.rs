@@ -3,7 +3,9 @@
 use arsenal_core::{prelude::*, process::ProcessName};
 use arsenal_supervisor::{GroupRow, Supervisor};
 
-/// Deletes a group. Its children go on, and restart alone.
+/// Deletes a group of children.
+///
+/// They go on, and restart alone.
 #[operation(
     delete,
     "/api/v1/supervisor/groups/{name}",

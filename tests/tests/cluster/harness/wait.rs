@@ -3,7 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "no runtime and no simulation: real processes")]
 
 use std::{
-    env,
+    env, fs,
     thread::sleep,
     time::{Duration, Instant},
 };
@@ -15,15 +15,38 @@ const PAUSE: Duration = Duration::from_millis(50);
 
 /// Calls a function until it returns `Ok`. `Err` describes what is still missing.
 pub(crate) fn until<T>(what: &str, mut ask: impl FnMut() -> Result<T, String>) -> T {
-    let start = Instant::now();
+    let mut start = (Instant::now(), Ticks::now());
     loop {
         match ask() {
             Ok(found) => return found,
-            Err(missing) if start.elapsed() >= PATIENCE => {
-                panic!("timed out waiting until {what}: {missing}")
+            Err(_) if start.0.elapsed() < PATIENCE => sleep(PAUSE),
+            // Nodes that get no processor for seconds rightly distrust their paths, and prove nothing.
+            Err(_) if Ticks::now().is_starved_since(start.1) => {
+                start = (Instant::now(), Ticks::now());
             }
-            Err(_) => sleep(PAUSE),
+            Err(missing) => panic!("timed out waiting until {what}: {missing}"),
         }
+    }
+}
+
+/// The time of all processors so far, and the part that the host of a virtual machine gave to others. Zero if unknown.
+#[derive(Clone, Copy)]
+struct Ticks {
+    all: u64,
+    stolen: u64,
+}
+
+impl Ticks {
+    fn now() -> Self {
+        let stat = fs::read_to_string("/proc/stat").unwrap_or_default();
+        let columns: Vec<u64> =
+            stat.split_whitespace().skip(1).take(8).flat_map(str::parse).collect();
+        Self { all: columns.iter().sum(), stolen: columns.get(7).copied().unwrap_or_default() }
+    }
+
+    /// True if more than a quarter of the time was stolen.
+    fn is_starved_since(self, earlier: Self) -> bool {
+        self.stolen.saturating_sub(earlier.stolen) * 4 > self.all.saturating_sub(earlier.all)
     }
 }
 

@@ -218,9 +218,9 @@ impl Keeper {
     async fn start(&mut self, keys: BTreeSet<ProcessKey>, reason: &StartReason) {
         let wanted = Arc::clone(&self.wanted);
         let KeptShare { sandboxes, parts, sandbox, supervisor, quota, status, .. } = &self.share;
-        let starter = Starter { sandboxes, parts, sandbox, wanted: &wanted };
+        let starter = Starter { sandboxes, parts, sandbox, wanted: &wanted, quota };
         let is_marked = !keys.is_empty() && *reason == StartReason::Fresh;
-        let results = starter.start_all(supervisor, keys, reason, quota, |error| {
+        let results = starter.start_all(supervisor, keys, reason, |error| {
             // Further processes may hang just as long, and nobody would wait for that.
             status.send_modify(|told| told.report.start_error = Some(error.to_owned()));
         });

@@ -19,20 +19,23 @@ use tokio_rustls::{
     server::TlsStream,
 };
 
-use crate::{config::HttpCertificate, credentials::read_public, data_dir::read_private};
+use super::HttpCertificate;
+use crate::files::{read_private, read_public};
 
 /// Maximum duration of a TLS handshake.
 const HANDSHAKE_MAX: Duration = Duration::from_secs(10);
 
 /// The current HTTPS certificate. Clones share it.
 #[derive(Clone)]
-pub(crate) struct Encryption(Arc<RwLock<TlsAcceptor>>);
+pub struct Encryption(Arc<RwLock<TlsAcceptor>>);
 
 impl Encryption {
+    /// Reads the files.
+    ///
     /// # Errors
     ///
     /// Returns the reason if a file cannot be used.
-    pub(crate) fn read(files: &HttpCertificate) -> Result<Self, String> {
+    pub fn read(files: &HttpCertificate) -> Result<Self, String> {
         Ok(Self(Arc::new(RwLock::new(acceptor(files)?))))
     }
 
@@ -41,7 +44,7 @@ impl Encryption {
     /// # Errors
     ///
     /// Returns the reason if a file cannot be used. The previous certificate stays in use.
-    pub(crate) fn reload(&self, files: &HttpCertificate) -> Result<(), String> {
+    pub fn reload(&self, files: &HttpCertificate) -> Result<(), String> {
         *self.0.write().ignore_poison() = acceptor(files)?;
         Ok(())
     }

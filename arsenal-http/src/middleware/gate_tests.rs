@@ -10,7 +10,7 @@ use serde_json::Value;
 use tower::ServiceExt as _;
 
 use super::*;
-use crate::credentials::{Token, Tokens};
+use crate::secrets::{Token, Tokens};
 
 const TOKEN: &str = "ars_0123456789012345678901234567890123456789";
 const READING: &str = "ars_reading_5678901234567890123456789012345678";

@@ -15,26 +15,27 @@ const PRIVATE_BYTES_MAX: u64 = 4096;
 /// The reason why a credential file cannot be used. Never contains the content of the file.
 #[derive(Debug, thiserror::Error)]
 #[error("{path}: {reason}")]
-pub(crate) struct PrivateFileError {
+pub struct PrivateFileError {
     path: PathBuf,
     reason: String,
 }
 
 impl PrivateFileError {
-    pub(crate) fn new(path: &Path, reason: impl Into<String>) -> Self {
+    /// Creates the error for a file.
+    pub fn new(path: &Path, reason: impl Into<String>) -> Self {
         Self { path: path.to_owned(), reason: reason.into() }
     }
 }
 
 /// Returns the text of a file without surrounding white space. The file must exist.
-pub(crate) fn read(path: &Path) -> Result<String, PrivateFileError> {
+pub fn read(path: &Path) -> Result<String, PrivateFileError> {
     read_if_there(path)?.ok_or_else(|| PrivateFileError::new(path, "there is no such file"))
 }
 
 /// Returns the text of a file. If the file does not exist, it is created with the text from
 /// `create`, readable by its owner only. If two processes create the file at the same time, both
 /// get the same text.
-pub(crate) fn read_or_create(
+pub fn read_or_create(
     path: &Path,
     create: impl FnOnce() -> Result<String, PrivateFileError>,
 ) -> Result<String, PrivateFileError> {

@@ -7,9 +7,8 @@ use arsenal_core::{
     error::{Code, OperationError},
     http::{Refusal, problem},
     limits::BODY_READ_MAX,
-    principal::{Principal, Role},
+    principal::{Caller, Principal, Role},
 };
-use arsenal_operations::caller::Caller;
 use axum::{
     Router,
     body::{Body, to_bytes},
@@ -26,16 +25,16 @@ use serde_json::json;
 use tokio::time::timeout;
 
 use super::{Key, SESSION_LASTS, Sessions, now, person};
-use crate::credentials::random_text;
+use crate::secrets::random::random_text;
 
 /// The path to sign in and out.
-pub(crate) const ADDRESS: &str = "/-/session";
+pub const ADDRESS: &str = "/-/session";
 
 /// Maximum size of a sign-in request.
 const BODY_BYTES_MAX: usize = 4 << 10;
 
 /// Returns the routes of [`ADDRESS`].
-pub(crate) fn routes(sessions: Sessions) -> Router {
+pub fn routes(sessions: Sessions) -> Router {
     Router::new()
         .route(ADDRESS, post(sign_in).delete(sign_out))
         .route("/-/session/codes", post(make_code))

@@ -11,7 +11,7 @@ const ASKED_EVERY: Duration = Duration::from_hours(2);
 /// Answers preflight requests for pages of these origins, and lets them read every response.
 ///
 /// Cookies are not allowed: a user who is signed in on this node is not signed in on those pages.
-pub(crate) fn for_pages_of(origins: Vec<HeaderValue>) -> CorsLayer {
+pub fn for_pages_of(origins: Vec<HeaderValue>) -> CorsLayer {
     CorsLayer::new()
         .allow_origin(origins)
         .allow_methods(AllowMethods::mirror_request())

@@ -11,15 +11,17 @@ use tokio::runtime::{Builder, Handle, Runtime};
 /// A runtime with its own thread. Dropping it stops the thread without waiting for it, because it
 /// is dropped on another runtime.
 #[derive(Debug)]
-pub(crate) struct ThreadApart(Option<Runtime>);
+pub struct ThreadApart(Option<Runtime>);
 
 impl ThreadApart {
-    pub(crate) fn start(name: &str) -> io::Result<Self> {
+    /// Starts a thread with this name.
+    pub fn start(name: &str) -> io::Result<Self> {
         let mut builder = Builder::new_multi_thread();
         Ok(Self(Some(builder.worker_threads(1).thread_name(name).enable_all().build()?)))
     }
 
-    pub(crate) fn handle(&self) -> &Handle {
+    /// Returns its runtime.
+    pub fn handle(&self) -> &Handle {
         self.0.as_ref().expect("it is taken when it is dropped").handle()
     }
 }

@@ -3,7 +3,7 @@
 use arsenal_core::{error::OperationError, headers::CSRF};
 use http::{HeaderMap, Method, header, request::Parts, uri::Authority};
 
-use crate::config::HostName;
+use super::HostName;
 
 /// Refuses requests from web pages of other origins if they could do harm: changes, and connections
 /// over which the page could read. Plain reads are harmless: without CORS headers, the browser does

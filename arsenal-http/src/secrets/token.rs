@@ -5,7 +5,7 @@ use std::{fmt, path::Path};
 use subtle::ConstantTimeEq as _;
 
 use super::{derived, random};
-use crate::data_dir::{PrivateFileError, read_or_create_private, read_private};
+use crate::files::{PrivateFileError, read_or_create_private, read_private};
 
 /// A fixed prefix, by which secret scanners recognise tokens.
 const TOKEN_PREFIX: &str = "ars_";
@@ -15,42 +15,43 @@ const TOKEN_BYTES_MIN: usize = 32;
 
 /// A token of HTTP clients. It is never logged.
 #[derive(Clone)]
-pub(crate) struct Token(String);
+pub struct Token(String);
 
 /// All tokens that the node accepts.
 #[derive(Clone, Debug)]
-pub(crate) struct Tokens {
-    pub(crate) current: Token,
+pub struct Tokens {
+    /// The token that may do everything.
+    pub current: Token,
     /// A second token that is accepted while the token is being changed.
-    pub(crate) accepted: Option<Token>,
+    pub accepted: Option<Token>,
     /// A read-only token.
-    pub(crate) reading: Option<Token>,
+    pub reading: Option<Token>,
 }
 
 impl Token {
     /// Reads the token from an existing file.
-    pub(crate) fn read(path: &Path) -> Result<Self, PrivateFileError> {
+    pub fn read(path: &Path) -> Result<Self, PrivateFileError> {
         Self::checked(read_private(path)?, path)
     }
 
     /// Reads the token from a file, which is created if it does not exist.
-    pub(crate) fn read_or_create(path: &Path) -> Result<Self, PrivateFileError> {
+    pub fn read_or_create(path: &Path) -> Result<Self, PrivateFileError> {
         let create = || random::hex(path).map(|random| format!("{TOKEN_PREFIX}{random}"));
         Self::checked(read_or_create_private(path, create)?, path)
     }
 
     /// Returns true if the client presented this token. The comparison takes constant time.
-    pub(crate) fn matches(&self, shown: &[u8]) -> bool {
+    pub fn matches(&self, shown: &[u8]) -> bool {
         self.0.as_bytes().ct_eq(shown).into()
     }
 
     /// Derives a key for one purpose. Everyone with the token can derive it.
-    pub(crate) fn key(&self, purpose: &str) -> [u8; 32] {
+    pub fn key(&self, purpose: &str) -> [u8; 32] {
         derived::key(&self.0, purpose)
     }
 
     /// Returns the token itself, for Arsenal's own requests.
-    pub(crate) fn expose(&self) -> &str {
+    pub fn expose(&self) -> &str {
         &self.0
     }
 

@@ -83,7 +83,7 @@ impl Slots {
 
     /// Returns true if another connection may be accepted. Connections that were asked to close do
     /// so within seconds, and the limit of open files allows for twice the number of connections
-    /// (see [`connections_max`](crate::files_open::connections_max)).
+    /// (the server leaves room for them).
     pub(super) fn has_room(&self) -> bool {
         self.leaving < self.bound
     }

@@ -35,22 +35,22 @@ const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 
 /// The limits and settings for the connections of a listener.
 #[derive(Clone, Debug)]
-pub(crate) struct Terms {
+pub struct Terms {
     /// Maximum number of open connections. Beyond it, idle connections are closed; if there are
     /// none, only probes are answered.
-    pub(crate) connections_max: usize,
+    pub connections_max: usize,
     /// Idle timeout of a connection. Load balancers reuse their connections for up to a minute.
-    pub(crate) idle_max: Duration,
+    pub idle_max: Duration,
     /// The certificate; `None` without encryption.
-    pub(crate) encryption: Option<Encryption>,
+    pub encryption: Option<Encryption>,
     /// The runtime for requests that may take long.
-    pub(crate) work: Handle,
+    pub work: Handle,
     /// Number of open connections.
-    pub(crate) open: Arc<AtomicUsize>,
+    pub open: Arc<AtomicUsize>,
 }
 
 /// Serves until `shutdown` resolves, then waits for running requests, for a limited time.
-pub(crate) async fn serve<S>(
+pub async fn serve<S>(
     listener: TcpListener,
     terms: Terms,
     service: S,
@@ -142,9 +142,7 @@ mod tests {
         time::Instant,
     };
 
-    use super::super::stream::HEAD_MAX;
-
-    use super::*;
+    use super::{super::stream::HEAD_MAX, *};
 
     /// Starts a server on a free port. It runs until the sender is used or dropped.
     async fn start(routes: Router) -> (SocketAddr, oneshot::Sender<()>, JoinSet<()>) {

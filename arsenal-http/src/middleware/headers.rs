@@ -20,13 +20,14 @@ const HEADERS: [(HeaderName, HeaderValue); 2] = [
 
 /// The headers that identify the node and the cluster.
 #[derive(Clone, Debug)]
-pub(crate) struct AnsweredBy {
+pub struct AnsweredBy {
     node: HeaderValue,
     mode: HeaderValue,
 }
 
 impl AnsweredBy {
-    pub(crate) fn new(node: &NodeName, mode: Mode) -> Self {
+    /// Creates the headers of a node.
+    pub fn new(node: &NodeName, mode: Mode) -> Self {
         let node = HeaderValue::from_str(node.as_str()).expect("a node name is visible ASCII");
         Self { node, mode: HeaderValue::from_static(mode.as_str()) }
     }

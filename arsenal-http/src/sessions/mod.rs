@@ -20,18 +20,17 @@ use arsenal_core::{
     principal::{Principal, Role},
 };
 use http::{HeaderMap, Method, request::Parts};
+pub use routes::{ADDRESS as SESSION, routes};
 
 use self::{codes::Codes, cookie::Seal};
-use crate::credentials::{Token, Tokens};
-
-pub(crate) use routes::{ADDRESS as SESSION, routes};
+use crate::secrets::{Token, Tokens};
 
 /// Duration of a session.
-pub(crate) const SESSION_LASTS: Duration = Duration::from_hours(12);
+pub const SESSION_LASTS: Duration = Duration::from_hours(12);
 
 /// The keys and codes for signing in.
 #[derive(Clone, Debug)]
-pub(crate) struct Sessions {
+pub struct Sessions {
     keys: Arc<RwLock<Keys>>,
     codes: Arc<Codes>,
 }
@@ -80,12 +79,13 @@ impl Keys {
 }
 
 impl Sessions {
-    pub(crate) fn new(tokens: &Tokens) -> Self {
+    /// Creates the sessions for these tokens.
+    pub fn new(tokens: &Tokens) -> Self {
         Self { keys: Arc::new(RwLock::new(Keys::new(tokens))), codes: Arc::default() }
     }
 
     /// Replaces the tokens. If the main token changes, unused codes become invalid.
-    pub(crate) fn change(&self, tokens: &Tokens) {
+    pub fn change(&self, tokens: &Tokens) {
         let keys = Keys::new(tokens);
         let mut held = self.keys.write().ignore_poison();
         if !keys.current.token.matches(held.current.token.expose().as_bytes()) {
@@ -100,7 +100,7 @@ impl Sessions {
     }
 
     /// Returns the role of a token, or `None` if it does not belong to the cluster.
-    pub(crate) fn role_of(&self, shown: &[u8]) -> Option<Role> {
+    pub fn role_of(&self, shown: &[u8]) -> Option<Role> {
         self.keys(|keys| keys.with_token(shown).map(|key| key.role))
     }
 
@@ -109,7 +109,7 @@ impl Sessions {
     /// # Errors
     ///
     /// Returns an error for a mutating request without the header [`CSRF`].
-    pub(crate) fn caller(&self, request: &Parts) -> Result<Option<Principal>, OperationError> {
+    pub fn caller(&self, request: &Parts) -> Result<Option<Principal>, OperationError> {
         let Some(person) = self.person(&request.headers) else { return Ok(None) };
         let is_read = matches!(request.method, Method::GET | Method::HEAD | Method::OPTIONS);
         if !is_read && !request.headers.contains_key(CSRF) {

@@ -25,7 +25,7 @@ use tokio::{
 const STALL_MAX: Duration = Duration::from_secs(30);
 
 /// Maximum time to receive a request head, from its first byte or from the start of the connection.
-pub(crate) const HEAD_MAX: Duration = Duration::from_secs(10);
+pub const HEAD_MAX: Duration = Duration::from_secs(10);
 
 /// The state of a connection. The number is even between requests and odd during a request; each
 /// change increments it.

@@ -2,27 +2,27 @@
 
 use std::{fmt::Write as _, path::Path};
 
-use crate::data_dir::PrivateFileError;
+use crate::files::PrivateFileError;
 
 /// 256 bits, which cannot be guessed.
 const RANDOM_BYTES: usize = 32;
 
 /// Returns 64 random hexadecimal digits for the file at `path`.
-pub(super) fn hex(path: &Path) -> Result<String, PrivateFileError> {
+pub fn hex(path: &Path) -> Result<String, PrivateFileError> {
     random_text().map_err(|error| {
         PrivateFileError::new(path, format!("cannot get random data from the system: {error}"))
     })
 }
 
 /// Returns 64 random hexadecimal digits.
-pub(crate) fn random_text() -> Result<String, getrandom::Error> {
+pub fn random_text() -> Result<String, getrandom::Error> {
     let mut bytes = [0_u8; RANDOM_BYTES];
     getrandom::fill(&mut bytes)?;
     Ok(hexadecimal(&bytes))
 }
 
 /// Encodes each byte as two hexadecimal digits.
-pub(crate) fn hexadecimal(bytes: &[u8]) -> String {
+pub fn hexadecimal(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(2 * bytes.len());
     for byte in bytes {
         write!(text, "{byte:02x}").expect("a string takes everything");

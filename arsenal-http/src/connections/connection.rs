@@ -21,7 +21,7 @@ use tower_service::Service;
 use super::{slots::Slot, stream::Stream};
 
 /// Maximum size of a request head.
-pub(crate) const HEAD_BYTES_MAX: usize = 16 * 1024;
+pub const HEAD_BYTES_MAX: usize = 16 * 1024;
 
 /// Maximum size of the buffer of one connection.
 const BUFFER_BYTES_MAX: usize = 64 * 1024;

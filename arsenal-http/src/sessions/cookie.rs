@@ -6,7 +6,7 @@ use hmac::{Hmac, KeyInit as _, Mac as _};
 use http::{HeaderMap, header::COOKIE};
 use sha2::Sha256;
 
-use crate::credentials::{Token, hexadecimal};
+use crate::secrets::{Token, random::hexadecimal};
 
 /// Number of key bytes in the name of the cookie.
 const NAME_BYTES: usize = 4;

@@ -8,7 +8,7 @@ use std::{
 use tempfile::NamedTempFile;
 
 /// The prefix for the names of unfinished files.
-pub(super) const UNFINISHED: &str = ".unfinished-";
+pub const UNFINISHED: &str = ".unfinished-";
 
 /// Creates a temporary file, which gets its final name once it is complete.
 pub(super) fn unfinished_in(folder: &Path) -> io::Result<NamedTempFile> {
@@ -17,7 +17,7 @@ pub(super) fn unfinished_in(folder: &Path) -> io::Result<NamedTempFile> {
 
 /// Replaces a file atomically. After a crash, the file has either the old or the new text. Once
 /// this function has returned, the new text is on disk.
-pub(super) fn replace(path: &Path, text: &str) -> io::Result<()> {
+pub fn replace(path: &Path, text: &str) -> io::Result<()> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
     let folder = folder.unwrap_or_else(|| Path::new("."));
     let mut file = unfinished_in(folder)?;

@@ -6,10 +6,12 @@ mod browser;
 mod gate;
 mod headers;
 mod host;
+mod host_name;
 mod identity;
 mod other_pages;
 mod proxies;
 
-pub(crate) use gate::{Gate, GateRules};
-pub(crate) use headers::AnsweredBy;
-pub(crate) use other_pages::for_pages_of;
+pub use gate::{Gate, GateRules};
+pub use headers::AnsweredBy;
+pub use host_name::HostName;
+pub use other_pages::for_pages_of;

@@ -8,7 +8,7 @@ use arsenal_core::plain_text::plain_text;
 const CERTIFICATES_BYTES_MAX: u64 = 256 << 10;
 
 /// Returns the text of a file in any common encoding. The error begins with the path.
-pub(crate) fn read_public(path: &Path) -> Result<String, String> {
+pub fn read_public(path: &Path) -> Result<String, String> {
     let failed = |reason: &dyn std::fmt::Display| format!("{}: {reason}", path.display());
     let metadata = std::fs::metadata(path).map_err(|error| failed(&error))?;
     if metadata.len() > CERTIFICATES_BYTES_MAX {

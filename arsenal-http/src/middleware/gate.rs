@@ -8,10 +8,9 @@ use std::{
 
 use arsenal_core::{
     error::{Code, OperationError},
-    http::{METRICS_PATH, Refusal, problem},
+    http::{METRICS_PATH, OwnPage, Refusal, problem},
     principal::Principal,
 };
-use arsenal_dashboard::OwnPage;
 use axum::{extract::Request, response::Response};
 use futures_util::{
     FutureExt as _,
@@ -21,11 +20,10 @@ use http::{Uri, header, request::Parts, uri::PathAndQuery};
 use ipnet::IpNet;
 use tower_service::Service;
 
-use super::{browser, headers::AnsweredBy, host, identity, proxies::Told};
+use super::{HostName, browser, headers::AnsweredBy, host, identity, proxies::Told};
 use crate::{
-    config::HostName,
     connections::OnlyProbes,
-    pages::{HEALTH, READINESS},
+    probes::{HEALTH, READINESS},
     sessions::Sessions,
 };
 
@@ -35,17 +33,17 @@ const PROBES: [&str; 3] = [HEALTH, READINESS, METRICS_PATH];
 
 /// The rules of the gate.
 #[derive(Debug)]
-pub(crate) struct GateRules {
+pub struct GateRules {
     /// The public host names of the node.
-    pub(crate) names: Vec<HostName>,
+    pub names: Vec<HostName>,
     /// The networks of trusted proxies, whose forwarding headers are used.
-    pub(crate) trusted: Vec<IpNet>,
+    pub trusted: Vec<IpNet>,
     /// True if reads from this machine require the token, too.
-    pub(crate) asks_always: bool,
+    pub asks_always: bool,
     /// The tokens that clients may present, and the session cookies that are derived from them.
-    pub(crate) sessions: Sessions,
+    pub sessions: Sessions,
     /// The headers that identify the node in its responses.
-    pub(crate) answered_by: AnsweredBy,
+    pub answered_by: AnsweredBy,
 }
 
 impl GateRules {
@@ -70,13 +68,14 @@ impl GateRules {
 /// A service that applies the access rules to all routes. It stores the principal in the request's
 /// extensions, and reads the address of the client from there (`ConnectInfo<SocketAddr>`).
 #[derive(Clone, Debug)]
-pub(crate) struct Gate<S> {
+pub struct Gate<S> {
     rules: Arc<GateRules>,
     routes: S,
 }
 
 impl<S> Gate<S> {
-    pub(crate) fn new(rules: GateRules, routes: S) -> Self {
+    /// Puts routes behind the rules.
+    pub fn new(rules: GateRules, routes: S) -> Self {
         Self { rules: Arc::new(rules), routes }
     }
 }

@@ -16,16 +16,16 @@ use http::{HeaderMap, HeaderValue, header};
 
 /// The readiness check, which runs for each request. `Err` has the reason why the node is not
 /// ready.
-pub(crate) type Readiness = Arc<dyn Fn() -> Result<(), OperationError> + Send + Sync>;
+pub type Readiness = Arc<dyn Fn() -> Result<(), OperationError> + Send + Sync>;
 
 /// The liveness endpoint.
-pub(crate) const HEALTH: &str = "/healthz";
+pub const HEALTH: &str = "/healthz";
 
 /// The readiness endpoint.
-pub(crate) const READINESS: &str = "/readyz";
+pub const READINESS: &str = "/readyz";
 
 /// Returns the routes of the health endpoints.
-pub(crate) fn routes(readiness: Readiness) -> Router {
+pub fn routes(readiness: Readiness) -> Router {
     Router::new()
         .route(HEALTH, page(get(async || status("ok"))))
         .route(READINESS, page(get(async move |headers: HeaderMap| ready(&readiness, &headers))))

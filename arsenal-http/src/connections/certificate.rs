@@ -1,0 +1,12 @@
+//! The files for HTTPS.
+
+use std::path::PathBuf;
+
+/// The certificate files for HTTPS.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HttpCertificate {
+    /// The chain of certificates (PEM).
+    pub certificate: PathBuf,
+    /// The private key (PEM).
+    pub key: PathBuf,
+}

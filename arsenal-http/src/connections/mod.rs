@@ -1,0 +1,20 @@
+//! The HTTP connections of a node, with limits on their number, size and duration.
+
+mod certificate;
+mod connection;
+#[cfg(feature = "tls")]
+mod encryption;
+#[cfg(not(feature = "tls"))]
+#[path = "no_encryption.rs"]
+mod encryption;
+mod reception;
+mod server;
+mod slots;
+mod stream;
+
+pub use certificate::HttpCertificate;
+pub use connection::HEAD_BYTES_MAX;
+pub(crate) use connection::OnlyProbes;
+pub use encryption::Encryption;
+pub use server::{Terms, serve};
+pub use stream::HEAD_MAX;

@@ -1,0 +1,7 @@
+//! The tokens of clients, and what all secrets are made of.
+
+pub mod derived;
+pub mod random;
+mod token;
+
+pub use token::{Token, Tokens};
