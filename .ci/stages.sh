@@ -150,7 +150,7 @@ stage_budget() {
     by_apt valgrind:valgrind
     has valgrind && has python3 || { skip "the budget" "valgrind and python3"; return; }
     finish build_budget
-    benches/budget/budget.py
+    benches/budget/budget.py --quick
 }
 
 # Not part of every run: it fetches a database from GitHub, and its result changes without a commit.

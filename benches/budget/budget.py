@@ -7,6 +7,7 @@ of LLVM IR that operations compile to. None of them depends on the other load of
     ./budget.py            fails if a number has grown by more than 2 %, or if there is one more allocation
     ./budget.py --write    writes the table: say in the commit why a number has grown
     ./budget.py call       only the work with these names
+    ./budget.py --quick    all but `call`, whose build takes the longest
 
 If the table was written with another compiler or C library, instructions and lines may differ by 10 %.
 
@@ -50,15 +51,17 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("only", nargs="*", help=f"{', '.join(WORK)}, {LINES}")
     parser.add_argument("--write", action="store_true")
+    parser.add_argument("--quick", action="store_true")
     options = parser.parse_args()
     if unknown := set(options.only) - {*WORK, LINES}:
         parser.error(f"unknown work: {', '.join(sorted(unknown))}")
-    wanted = options.only or [*WORK, LINES]
+    wanted = options.only or [work for work in [*WORK, LINES] if not (options.quick and work == "call")]
     text = TABLE.read_text()
     known, known_tools = parse(text)
     found = {}
     if set(wanted) - {LINES}:
-        subprocess.run(["cargo", "build", "--release", "--locked"], cwd=HERE, check=True)
+        features = ["--features", "call"] if "call" in wanted else []
+        subprocess.run(["cargo", "build", "--release", "--locked", *features], cwd=HERE, check=True)
     for work in wanted:
         found[work] = lines_per_operation() if work == LINES else counted(work)
         print(row(work, found[work]), flush=True)
@@ -129,6 +132,8 @@ def lines_per_operation():
     import generate
     import run as compiling
     compiling.TARGET, compiling.ENVIRONMENT["CARGO_TARGET_DIR"] = TARGET, str(TARGET)
+    # As in Cargo.toml, so that dependencies are compiled once.
+    compiling.ENVIRONMENT.update(CARGO_PROFILE_RELEASE_LTO="off", CARGO_PROFILE_RELEASE_CODEGEN_UNITS="1")
     generate.generate(OPERATIONS, 1)
     return {"lines of LLVM IR": compiling.lines_by_function("operations").total() / OPERATIONS}
 

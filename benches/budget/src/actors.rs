@@ -2,12 +2,12 @@
 
 use std::{error::Error, sync::Arc, time::UNIX_EPOCH};
 
-use arsenal_cluster::{
-    WallClock,
+use arsenal_actors::{
     instrument::SpawnInstrumented as _,
     message::ArsenalMessage,
     process::{ProcessQuery, ProcessTable, SortKey},
 };
+use arsenal_core::clock::WallClock;
 use ractor::{Actor, ActorProcessingErr, ActorRef};
 use tokio::{sync::Notify, task::yield_now};
 

@@ -4,7 +4,9 @@
 
 mod actors;
 mod allocations;
+#[cfg(feature = "call")]
 mod calls;
+#[cfg(feature = "call")]
 mod pair;
 
 use std::{env, error::Error};
@@ -25,6 +27,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             "GET" | "POST" => requests(arsenal_http_bench::app()?, work, count).await?,
             "GET by hand" => requests(axum_http_bench::app(), "GET", count).await?,
             "POST by hand" => requests(axum_http_bench::app(), "POST", count).await?,
+            #[cfg(feature = "call")]
             "call" => return calls::make(count).await,
             "message" => actors::messages(count).await,
             "actor" => actors::lives(count).await,
@@ -32,7 +35,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             "anatomy" | "anatomy of ractor" => actors::anatomy(count, work == "anatomy").await,
             other => return Err(format!("unknown work `{other}`").into()),
         }
-        Ok(0)
+        Ok::<_, Box<dyn Error>>(0)
     })?;
     println!("{} {sent}", allocations::count());
     Ok(())
