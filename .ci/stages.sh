@@ -65,7 +65,9 @@ stage_licences() {
 }
 
 stage_packages() {
-    cargo package "${locked[@]}" --workspace --no-verify --allow-dirty --quiet
+    # Online, cargo would ask the registry again for each crate.
+    cargo fetch "${locked[@]}" --quiet
+    cargo package "${locked[@]}" --offline --workspace --no-verify --allow-dirty --quiet
 }
 
 stage_install() {
