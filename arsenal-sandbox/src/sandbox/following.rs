@@ -40,6 +40,9 @@ const LOST_AFTER: Duration = Duration::from_secs(1);
 /// The time for the deleting node to end the shares and to count their processes. After it, each node ends its own.
 const DELETED_FOR: Duration = Duration::from_secs(1);
 
+/// Maximum time for the voters to confirm that the copy of this node is current.
+const CONFIRMED_WITHIN: Duration = Duration::from_secs(5);
+
 /// Maximum time to start a share, or to change a record.
 const DONE_WITHIN: Duration = Duration::from_secs(30);
 
@@ -168,9 +171,14 @@ impl Following {
         }
         let request = request(sandbox, own, agreed.revision);
         if !self.sandboxes.shares().follow(&sandbox.id, Arc::new(Wanted::new(request.clone()))) {
-            let context = self.parts.own_context(DONE_WITHIN);
+            let (sandboxes, context) =
+                (Arc::clone(&self.sandboxes), self.parts.own_context(DONE_WITHIN));
             self.tasks.spawn(async move {
                 let id = request.sandbox.clone();
+                // A node that has restarted has caught up already.
+                if !is_lost && !sandboxes.is_still_to_start(&id).await {
+                    return None;
+                }
                 match start_share(&context, request).await {
                     Ok(started) => {
                         let processes = started.processes;
@@ -376,6 +384,13 @@ pub(super) fn children_of(sandbox: &Sandbox, plan: &[Assigned]) -> Vec<ShareChil
 }
 
 impl Sandboxes {
+    /// True if a share is still wanted, and has not started meanwhile. A node that was cut off or frozen gets the record of
+    /// a withdrawn sandbox before its removal, so it asks the voters. If they do not answer, it goes by what it knows.
+    async fn is_still_to_start(&self, id: &SandboxId) -> bool {
+        let _unconfirmed = self.node.catch_up_with_voters(CONFIRMED_WITHIN).await;
+        self.is_agreed_sandbox(id) && !self.shares().contains(id)
+    }
+
     /// Returns the members of the cluster as the placement of sandboxes needs them.
     pub(super) fn seen_nodes(&self) -> SeenNodes {
         let count = |total: usize| u32::try_from(total).unwrap_or(u32::MAX);
