@@ -38,6 +38,7 @@ impl ProcessTable {
     /// Records that a supervisor was notified of an end, with the error if the process failed.
     #[doc(hidden)]
     pub fn heard_of_end(&self, local: u64, failure: Option<&str>) {
+        let ending = self.ending();
         let (ended, found_before) = {
             let mut started = self.table();
             match started.end(local) {
@@ -49,26 +50,25 @@ impl ProcessTable {
             // Started by the program. It may have a name in the cluster nevertheless.
             self.names().forget(local);
         }
-        if let Some(failure) = failure
-            && (found_before.is_some() || !ended.is_empty())
-        {
-            let name = found_before.unwrap_or_else(|| self.called(local));
+        let name = found_before.or_else(|| (!ended.is_empty()).then(|| self.called(local)));
+        self.forget_names(ended, ending);
+        if let Some((failure, name)) = failure.zip(name) {
             self.log_failure(local, &name, failure);
         }
-        self.forget_names(ended);
     }
 
     /// Records that a process was found ended. A task that waits for the end of the process may see
-    /// the end before any supervisor is notified.
+    /// the end before any supervisor is notified. On return, its name is free.
     #[doc(hidden)]
     pub fn found_ended(&self, local: u64) {
+        let ending = self.ending();
         let name = self.called(local);
         let (ended, failure) = {
             let mut started = self.table();
             let Some(ended) = started.end(local) else { return };
             (ended, started.half_told.found(local, name.clone()))
         };
-        self.forget_names(ended);
+        self.forget_names(ended, ending);
         if let Some(failure) = failure {
             self.log_failure(local, &name, &failure);
         } else if let Some((error, _)) = self.failed(local).and_then(|failed| failed.cause)

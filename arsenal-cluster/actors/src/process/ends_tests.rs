@@ -1,6 +1,6 @@
 //! Failures are logged once, in whatever order their two parts are reported.
 
-use std::time::UNIX_EPOCH;
+use std::{sync::Barrier, thread, time::UNIX_EPOCH};
 
 use arsenal_core::clock::WallClock;
 
@@ -64,6 +64,36 @@ fn an_end_that_is_no_failure_is_not_told_and_nothing_is_kept_of_it() {
         table.heard_of_end(LOCAL, None);
     });
     assert_eq!(none, 0);
+}
+
+#[test]
+fn a_name_is_free_once_the_end_is_found_while_a_supervisor_hears_of_it() {
+    const ROUNDS: u64 = 20;
+    let table = ProcessTable::new("a".parse().unwrap(), 1, false, WallClock::set(UNIX_EPOCH));
+    let (together, mut taken) = (Barrier::new(2), 0);
+    thread::scope(|threads| {
+        threads.spawn(|| {
+            for _ in 0..ROUNDS {
+                together.wait();
+                table.heard_of_end(LOCAL, None);
+                together.wait();
+            }
+        });
+        for _ in 0..ROUNDS {
+            table.started(LOCAL, None);
+            // The last of many names is freed long after the end was recorded.
+            (1..=5_000).for_each(|child| table.started(LOCAL + child, Some(LOCAL)));
+            table.name("shop".parse().unwrap(), LOCAL + 5_000).unwrap();
+            together.wait();
+            while table.table().has(LOCAL) {
+                thread::yield_now();
+            }
+            table.found_ended(LOCAL);
+            taken += table.names().len();
+            together.wait();
+        }
+    });
+    assert_eq!(taken, 0);
 }
 
 #[test]

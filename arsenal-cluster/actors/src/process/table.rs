@@ -55,6 +55,9 @@ pub struct ProcessTable {
     pub(super) further_names: FurtherNames,
     pub(super) let_go: Unlinked,
     started: Mutex<Started>,
+    /// Held from when an end is recorded until the names are free. Otherwise a second task that
+    /// finds the end recorded would start a successor while the name is still taken.
+    ending: Mutex<()>,
     pub(super) busy: Mutex<Busy>,
     pub(super) backlogs: Mutex<Backlogs>,
     /// Number of processes that are neither instrumented nor internal, at the last count.
@@ -138,6 +141,7 @@ impl ProcessTable {
             further_names: FurtherNames::default(),
             let_go: Unlinked::default(),
             started: Mutex::default(),
+            ending: Mutex::default(),
             busy: Mutex::default(),
             backlogs: Mutex::default(),
             uninstrumented: AtomicUsize::new(NOT_COUNTED),
@@ -364,15 +368,20 @@ impl ProcessTable {
 
     /// Forgets an ended process and all that it supervised. The end is not logged.
     pub fn ended(&self, local: u64) {
+        let ending = self.ending();
         let forgotten = {
             let mut started = self.table();
             started.half_told.forget(local);
             started.forget(local)
         };
-        self.forget_names(forgotten);
+        self.forget_names(forgotten, ending);
     }
 
-    pub(super) fn forget_names(&self, locals: Vec<u64>) {
+    pub(super) fn ending(&self) -> MutexGuard<'_, ()> {
+        self.ending.lock().ignore_poison()
+    }
+
+    pub(super) fn forget_names(&self, locals: Vec<u64>, _ending: MutexGuard<'_, ()>) {
         for local in locals {
             self.names.forget(local);
         }
