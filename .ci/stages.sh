@@ -82,6 +82,9 @@ stage_lint() {
     # Without the features that other crates of the workspace turn on.
     cargo check "${locked[@]}" --profile heavy -p arsenal-actors -p arsenal-network -p arsenal-membership \
         -p arsenal-directory -p arsenal-health -p arsenal-http
+    # Without ractor.
+    cargo clippy "${locked[@]}" --profile heavy -p arsenal-operations --no-default-features --features processes \
+        "${denied[@]}"
     # Without the tools, and without OpenTelemetry.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features "${denied[@]}"
 }

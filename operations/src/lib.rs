@@ -4,13 +4,13 @@
 pub mod blueprints;
 pub mod caller;
 pub mod cluster;
-#[cfg(feature = "cluster")]
+#[cfg(feature = "processes")]
 pub mod groups;
 pub mod health;
 #[cfg(feature = "cluster")]
 pub mod horde;
 pub mod operations;
-#[cfg(feature = "cluster")]
+#[cfg(feature = "processes")]
 pub mod processes;
 #[cfg(feature = "cluster")]
 pub mod registry;
@@ -18,7 +18,7 @@ pub mod registry;
 pub mod simulation;
 #[cfg(feature = "cluster")]
 pub mod supervisor;
-#[cfg(feature = "cluster")]
+#[cfg(feature = "processes")]
 pub mod supervisors;
 pub mod tools;
 #[cfg(feature = "cluster")]

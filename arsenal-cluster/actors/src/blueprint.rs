@@ -10,7 +10,7 @@ use arsenal_core::{
 use futures_util::future::BoxFuture;
 use ractor::{Actor, ActorCell, SpawnErr};
 
-use crate::instrument::{SpawnInstrumented as _, short_type};
+use crate::{instrument::SpawnInstrumented as _, recording::short_type};
 
 /// An actor that is described, but not started.
 pub struct Child {

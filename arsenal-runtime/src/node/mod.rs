@@ -33,7 +33,7 @@ mod views;
 pub(crate) use self::background::BACKGROUND_MAX;
 pub(crate) use self::{
     agent::Agent, cluster::Leased, draining::Departure, measurements::Measurements,
-    owner::nobody_named, refresh::Refresh, tool::Tools,
+    refresh::Refresh, tool::Tools,
 };
 pub use self::{
     catch_up::CatchUp,

@@ -8,7 +8,10 @@ mod tests;
 
 use std::{collections::BTreeSet, time::Duration};
 
-use arsenal_actors::process::{NamedProcess, ProcessFailure};
+use arsenal_actors::{
+    operations::{call_find_processes, nobody_named},
+    process::NamedProcess,
+};
 use arsenal_core::{
     answer::FanOut,
     context::NodeContext,
@@ -19,11 +22,7 @@ use arsenal_core::{
 };
 use arsenal_directory::{Scope, names::NameClass};
 
-use super::operations::{failures::call_process_failures, find::call_find_processes};
 use crate::node::{ClusterNode, children_scope};
-
-/// The number of failures to read: the search also finds longer names that contain the wanted one.
-const FAILURES_READ: u32 = 20;
 
 /// Maximum time to wait for a child that is on its way to another node, or whose node was lost.
 const TAKEN_OVER_WITHIN: Duration = Duration::from_secs(4);
@@ -96,23 +95,6 @@ fn known_node(context: &NodeContext, name: &ProcessName, is_for_change: bool) ->
     let is_certain = first.class != NameClass::Local || !is_for_change;
     let is_alone = others.iter().all(|other| other.process.node == first.process.node);
     (is_certain && is_alone).then(|| first.process.node.clone())
-}
-
-/// Returns the error for a name that no node has a process for. If the last process with this name
-/// failed, the message includes the failure.
-pub(crate) async fn nobody_named(context: &NodeContext, name: &ProcessName) -> OperationError {
-    let nobody = format!("no process is called `{name}`");
-    let failures =
-        call_process_failures(context, None, Some(name.to_string()), None, FAILURES_READ, None)
-            .await;
-    let rows = failures.map(|found| found.data.items).unwrap_or_default();
-    let last = rows.into_iter().find(|row| row.name.as_deref() == Some(name.as_str()));
-    OperationError::not_found(match last {
-        Some(ProcessFailure { pid, at, error, .. }) => {
-            format!("{nobody}; the last one, `{pid}`, failed at {at}: {error}")
-        }
-        None => nobody,
-    })
 }
 
 /// Returns the only node that has a process with this name.

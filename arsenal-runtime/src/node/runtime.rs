@@ -11,8 +11,8 @@ use std::{
 use arsenal_actors::{
     blueprint_catalogue::BlueprintCatalogue,
     instrument::ActorQuota,
-    process::ProcessTable,
-    trace::{SessionShare, Sessions, TracePlan, Traced, check_subject},
+    process::{ProcessTable, check_subject},
+    trace::{SessionShare, Sessions, TracePlan, Traced},
 };
 use arsenal_core::{
     clock::WallClock,

@@ -2,9 +2,7 @@
 
 mod detail;
 mod ending;
-mod existence;
 mod messaging;
-mod pausing;
 mod restarting;
 mod starting;
 mod state;
@@ -15,16 +13,12 @@ use arsenal_actors::process::{ProcessTable, below, ended, instrumented};
 use arsenal_core::{context::NodeContext, error::OperationError};
 use ractor::ActorCell;
 
-#[expect(deprecated, reason = "programs still name it")]
-pub use self::existence::refuse_nobody;
 pub use self::{
     detail::{Ancestor, GroupName, MessageInfo, ProcessDetail, StartedFrom, detail},
     ending::{EndMode, EndRequest, ProcessEnd, end},
-    existence::ensure_process_exists,
     messaging::{
         MessageMode, MessageOutcome, MessageRequest, message, offered, usual_mode, wants_reply_of,
     },
-    pausing::{MeasureMode, ProcessMeasure, ProcessPause, measure, pause, resume},
     restarting::{ProcessRestart, restart},
     starting::{ProcessPlan, ProcessStart, StartRequest, check_arguments, plan_start, start},
     state::{ProcessState, state},

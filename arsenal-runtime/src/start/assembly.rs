@@ -70,6 +70,7 @@ impl Assembly {
         assembly.metrics.append(&mut config.metrics);
         assembly.provide(node);
         assembly.provide(&node.base);
+        assembly.provide(node.processes());
         assembly
     }
 

@@ -113,7 +113,7 @@ impl Engine {
     fn tell_roots(&self) {
         let world = self.cluster.world();
         let nodes = (0..world.len()).filter_map(|slot| world.node(slot));
-        self.roots.set(nodes.filter_map(|node| node.node().root().cloned()).collect());
+        self.roots.set(nodes.filter_map(|node| node.node().root().cloned()));
     }
 
     pub(super) fn state(&self, slot: usize) -> SimulatedState {

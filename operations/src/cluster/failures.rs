@@ -1,4 +1,4 @@
 //! `GET /api/v1/cluster/failures`
 
 #[doc(inline)]
-pub use arsenal_runtime::node::operations::failures::process_failures;
+pub use arsenal_actors::operations::process_failures;

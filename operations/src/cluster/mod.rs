@@ -8,7 +8,7 @@ pub mod connections;
 pub mod distribution;
 #[cfg(feature = "cluster")]
 pub mod events;
-#[cfg(feature = "cluster")]
+#[cfg(feature = "processes")]
 pub mod failures;
 #[cfg(feature = "cluster")]
 pub mod faults;
@@ -19,7 +19,7 @@ pub mod mode;
 pub mod nodes;
 #[cfg(feature = "cluster")]
 pub mod partitions;
-#[cfg(feature = "cluster")]
+#[cfg(feature = "processes")]
 pub mod processes;
 #[cfg(feature = "cluster")]
 pub mod round_trips;
@@ -27,7 +27,7 @@ pub mod round_trips;
 pub mod sandboxes;
 #[cfg(feature = "cluster")]
 pub mod status;
-#[cfg(feature = "cluster")]
+#[cfg(feature = "processes")]
 pub mod supervision_trees;
 #[cfg(feature = "cluster")]
 pub mod topology;

@@ -1,8 +1,8 @@
 //! `GET /api/v1/cluster/supervision-trees`
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
-    process::{Pattern, ProcessAddress, SupervisionTrees, TreesQuery, ensure_process_exists},
+use arsenal_actors::{
+    operations::ensure_process_exists,
+    process::{Pattern, ProcessAddress, ProcessTable, SupervisionTrees, TreesQuery},
 };
 use arsenal_core::prelude::*;
 
@@ -59,5 +59,5 @@ pub async fn supervisor_trees(
         failing,
         root,
     };
-    context.runtime()?.processes().trees(query).await
+    ProcessTable::of(&context)?.trees(query).await
 }

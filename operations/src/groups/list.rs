@@ -1,9 +1,6 @@
 //! `GET /api/v1/groups`
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
-    process::{GroupQuery, Pattern, ProcessGroup},
-};
+use arsenal_actors::process::{GroupQuery, Pattern, ProcessGroup, ProcessTable};
 use arsenal_core::prelude::*;
 
 /// Lists ractor's process groups, with their members on each node.
@@ -42,5 +39,5 @@ pub async fn list_groups(
     let name = name.as_deref().map(Pattern::new);
     let page = GroupQuery::page(limit, cursor.as_ref())?;
     let query = GroupQuery { name, scope, include_internal, ..page };
-    context.runtime()?.processes().groups(query).await
+    ProcessTable::of(&context)?.groups(query).await
 }

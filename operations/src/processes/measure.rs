@@ -1,6 +1,9 @@
 //! `POST /api/v1/processes/{pid}/measure`
 
-use arsenal_cluster::process::{MeasureMode, ProcessAddress, ProcessMeasure, measure};
+use arsenal_actors::{
+    operations::{MeasureMode, ProcessMeasure, measure},
+    process::ProcessAddress,
+};
 use arsenal_core::prelude::*;
 
 /// Measures all messages of a process, or only samples.

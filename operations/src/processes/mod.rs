@@ -1,12 +1,19 @@
 //! `/api/v1/processes/…`: one process, on any node.
 
+#[cfg(feature = "cluster")]
 pub mod inspect;
 pub mod measure;
+#[cfg(feature = "cluster")]
 pub mod message;
 pub mod pause;
+#[cfg(feature = "cluster")]
 pub mod restart;
 pub mod resume;
+#[cfg(feature = "cluster")]
 pub mod start;
+#[cfg(feature = "cluster")]
 pub mod state;
+#[cfg(feature = "cluster")]
 pub mod stop;
+#[cfg(feature = "cluster")]
 pub mod trace;

@@ -2,7 +2,10 @@
 
 use std::time::Duration;
 
-use arsenal_cluster::process::{ProcessAddress, ProcessPause, pause};
+use arsenal_actors::{
+    operations::{ProcessPause, pause},
+    process::ProcessAddress,
+};
 use arsenal_core::prelude::*;
 
 /// Pauses the message handling of a process for a limited time.

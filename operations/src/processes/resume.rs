@@ -1,6 +1,9 @@
 //! `POST /api/v1/processes/{pid}/resume`
 
-use arsenal_cluster::process::{ProcessAddress, ProcessPause, resume};
+use arsenal_actors::{
+    operations::{ProcessPause, resume},
+    process::ProcessAddress,
+};
 use arsenal_core::prelude::*;
 
 /// Resumes a paused process.

@@ -1,11 +1,8 @@
 //! `GET /api/v1/supervisors`
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
-    process::{
-        NodeRanking, Order, Pattern, ProcessKind, ProcessQuery, ProcessStatus, SortKey,
-        merge_rankings,
-    },
+use arsenal_actors::process::{
+    NodeRanking, Order, Pattern, ProcessKind, ProcessQuery, ProcessStatus, ProcessTable, SortKey,
+    merge_rankings,
 };
 use arsenal_core::prelude::*;
 
@@ -65,5 +62,5 @@ pub async fn list_supervisors(
         limit,
         ..ProcessQuery::default()
     };
-    context.runtime()?.processes().rank(query.page(cursor.as_ref())?).await
+    ProcessTable::of(&context)?.rank(query.page(cursor.as_ref())?).await
 }

@@ -93,6 +93,7 @@ const OURS: [(&str, &[&str]); 28] = [
     (
         "arsenal-operations",
         &[
+            "arsenal-actors",
             "arsenal-cluster",
             "arsenal-core",
             "arsenal-node",
@@ -188,10 +189,11 @@ fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal-core", &["ractor"]);
     assert_needs_none("arsenal", &["chitchat", "openraft", "ractor", "rustls"]);
     let of_clusters = ["axum", "chitchat", "hickory", "rustls", "tokio-rustls", "ractor_cluster "];
-    assert_needs_none("arsenal-actors", &of_clusters);
+    assert_needs_none("arsenal-actors --features ractor", &of_clusters);
     let of_members = ["ractor", "openraft", "chitchat", "axum", "rustls"];
     assert_needs_none("arsenal-node", &of_members);
-    assert_needs_none("arsenal-operations", &of_members);
+    assert_needs_none("arsenal-actors", &of_members);
+    assert_needs_none("arsenal-operations --features processes", &of_members);
     assert_needs_none("arsenal-http", &["ractor", "openraft", "chitchat", "rustls"]);
     let tools = ["arsenal-supervisor", "arsenal-sandbox", "arsenal-simulation"];
     assert_needs_none("arsenal-server", &tools);
@@ -212,18 +214,11 @@ fn no_size_compiles_more_crates_than_its_budget() {
     }
 }
 
-/// Asserts that a package without features depends on no package with these beginnings of names, not even indirectly.
+/// Asserts that a package without its default features depends on no package with these beginnings of names, not even
+/// indirectly. Arguments of cargo may follow the name of the package.
 fn assert_needs_none(package: &str, forbidden: &[&str]) {
-    let tree = cargo(&[
-        "tree",
-        "--package",
-        package,
-        "--edges",
-        "normal",
-        "--prefix",
-        "none",
-        "--no-default-features",
-    ]);
+    let arguments = format!("tree --edges normal --prefix none --no-default-features -p {package}");
+    let tree = cargo(&arguments.split(' ').collect::<Vec<_>>());
     assert!(tree.contains("serde_json v"), "{tree}");
     for line in tree.lines() {
         let is_forbidden = forbidden.iter().any(|name| line.starts_with(name));

@@ -12,8 +12,7 @@ use crate::workspace::{manifests, root, sources};
 type Imports = BTreeMap<String, BTreeSet<String>>;
 
 /// The folders of the crates whose top modules still form a circle. No crate may join them.
-const CIRCULAR: [&str; 4] =
-    ["arsenal-cluster/actors", "arsenal-cluster/directory", "arsenal-core", "clients/rust"];
+const CIRCULAR: [&str; 3] = ["arsenal-cluster/directory", "arsenal-core", "clients/rust"];
 
 #[test]
 fn top_modules_import_each_other_in_one_direction() {
@@ -51,7 +50,8 @@ fn a_circle_is_found_however_its_imports_are_written() {
 /// Reads the imports of files, whose paths begin below `src`. Tests do not count.
 fn imports(files: impl Iterator<Item = (PathBuf, String)>) -> Imports {
     let (mut imports, mut exported_from) = (Imports::new(), BTreeMap::new());
-    for (file, text) in files.filter(|(file, _)| !file.to_string_lossy().contains("tests")) {
+    let is_test = |file: &str| file.contains("tests") || file.contains("test_support");
+    for (file, text) in files.filter(|(file, _)| !is_test(&file.to_string_lossy())) {
         let module = file.with_extension("");
         let module: Vec<&str> =
             module.iter().filter_map(|name| name.to_str()).filter(|name| *name != "mod").collect();

@@ -8,7 +8,8 @@ use schemars::JsonSchema;
 use serde::{Serialize, Serializer, ser::Error as _};
 use tokio::time::{sleep, timeout};
 
-use super::{SpawnInstrumented as _, records, tests::until};
+use super::{SpawnInstrumented as _, tests::until};
+use crate::recording::records;
 
 /// Maximum time that a test waits for an expected event.
 const SOON: Duration = Duration::from_secs(10);

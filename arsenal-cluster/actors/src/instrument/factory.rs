@@ -19,7 +19,7 @@ use ractor::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::node_scope::NodeScope;
+use crate::recording::NodeScope;
 
 /// Maximum number of counted factories. Ended factories are forgotten only when this limit is
 /// reached. If it is still exceeded, further factories are not counted.

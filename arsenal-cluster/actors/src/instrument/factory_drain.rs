@@ -16,7 +16,8 @@ use ractor::{
     factory::{FactoryLifecycleHooks, FactoryMessage, JobKey},
 };
 
-use super::{CountedFactory, records};
+use super::CountedFactory;
+use crate::recording::records;
 
 /// The handle that asks a factory to end after its jobs.
 struct Drain {

@@ -11,10 +11,8 @@ use ractor::{
 };
 use tokio::time::{sleep, timeout};
 
-use super::{
-    CountedFactory, Instrumented, drain_factory, factory_counters, loses_jobs,
-    node_scope::NodeScope, records,
-};
+use super::{CountedFactory, Instrumented, drain_factory, factory_counters, loses_jobs};
+use crate::recording::{NodeScope, records};
 
 #[derive(Debug)]
 struct Work;

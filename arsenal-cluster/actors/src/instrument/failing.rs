@@ -4,10 +4,9 @@ use std::thread;
 
 use ractor::ActorProcessingErr;
 
-use super::{
-    history::End,
+use crate::recording::{
+    End, Record,
     panics::{self, Panicked, shortened},
-    record::Record,
 };
 
 /// Records why an actor fails outside its message handler: during its start, its end, or a

@@ -2,6 +2,7 @@
 //! killed.
 
 use std::{
+    fmt::Display,
     pin::Pin,
     task::{Context, Poll, ready},
     time::Duration,
@@ -11,13 +12,10 @@ use pin_project_lite::pin_project;
 use ractor::{ActorProcessingErr, ActorRef, Message};
 use tokio::time::Instant;
 
-use super::{
-    control::Held,
-    parcel::Arrival,
-    record::{Flag, Record},
-    waiting,
+use crate::{
+    recording::{Arrival, Flag, Held, Record, waiting},
+    trace::{Carried, Handling},
 };
-use crate::trace::{Carried, Handling};
 
 pin_project! {
     /// The future of a handler.
@@ -179,7 +177,7 @@ impl<P> Special<'_, P> {
     const NONE: Self = Self(None);
 
     #[inline]
-    pub(crate) fn ended(&mut self, error: Option<&ActorProcessingErr>) {
+    pub(crate) fn ended(&mut self, error: Option<&dyn Display>) {
         if let Some(traced) = self.0.as_mut().and_then(|steps| steps.traced.as_mut()) {
             traced.ended(error);
         }

@@ -7,18 +7,11 @@ use ractor::{
     Actor, ActorCell, ActorProcessingErr, ActorRef, SupervisionEvent, message::SerializedMessage,
 };
 
-use super::{
-    control::is_wake,
-    failing::watched,
-    handled::handled,
-    history::{End, History},
-    panics,
-    quota::ActorQuota,
-    record::{Flag, Record, Types},
-    records,
-    tasks::NotedTask,
+use super::{failing::watched, handled::handled, waking::is_wake};
+use crate::{
+    recording::{ActorQuota, End, Flag, History, NotedTask, Record, Types, panics, records},
+    trace,
 };
-use crate::trace;
 
 /// An actor wrapper that counts messages, handlers and failures, and that lets operations pause the
 /// actor and read its state.

@@ -5,10 +5,8 @@ use ractor::{
     thread_local::ThreadLocalActor,
 };
 
-use super::{
-    control::is_wake, failing::watched, handled::handled, history::End, instrumented::Counted,
-    record::Types,
-};
+use super::{failing::watched, handled::handled, instrumented::Counted, waking::is_wake};
+use crate::recording::{End, Types};
 
 /// A wrapper that instruments a thread-local actor. ractor creates it by its `Default`; see
 /// [`SpawnInstrumentedLocal`](super::SpawnInstrumentedLocal).

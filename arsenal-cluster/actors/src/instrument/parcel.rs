@@ -13,9 +13,9 @@ use ractor::{
     message::{BoxedDowncastErr, BoxedMessage, SerializedMessage},
 };
 
-use super::{record::Record, records, waiting};
 use crate::{
     message::ArsenalMessage,
+    recording::{Arrival, Record, records, waiting},
     trace::{self, Carried},
 };
 
@@ -36,19 +36,8 @@ struct Followed<M> {
     context: Box<Carried>,
 }
 
-/// Metadata of a message that is about to be handled.
-#[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
-pub struct Arrival {
-    /// Number of the message's variant; [`NO_VARIANT`] if the message type does not provide it.
-    pub(crate) variant: u16,
-    /// True if the message type is counted when it is sent, but this message was not.
-    pub(crate) is_uncounted: bool,
-    pub(crate) has_context: bool,
-}
-
 /// A number that no variant has.
-pub(crate) const NO_VARIANT: u16 = u16::MAX;
+const NO_VARIANT: u16 = u16::MAX;
 
 // Plain data, which costs next to nothing to store and to read. An actor that is not instrumented
 // leaves it there.
@@ -65,8 +54,8 @@ pub fn box_message<M: ArsenalMessage>(
     message: M,
     to: &ActorId,
 ) -> Result<BoxedMessage, BoxedDowncastErr> {
-    if M::HAS_CALLS && message.is_call() {
-        waiting::called(to);
+    if M::HAS_CALLS && message.is_call() && to.is_local() {
+        waiting::called(to.pid());
     }
     let is_counted = match to {
         ActorId::Local(local) => records::look(*local, Record::sent).is_some(),

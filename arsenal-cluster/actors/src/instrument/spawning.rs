@@ -8,7 +8,8 @@ use ractor::{
     thread_local::{ThreadLocalActor, ThreadLocalActorSpawner},
 };
 
-use super::{Instrumented, InstrumentedLocal, instrumented::Early, record::Types};
+use super::{Instrumented, InstrumentedLocal, instrumented::Early};
+use crate::recording::Types;
 
 /// The result of ractor's spawn functions for an actor that has started.
 pub type Spawned<M> = (ActorRef<M>, JoinHandle<()>);

@@ -9,14 +9,11 @@ use ractor::{
 };
 use tokio::time::{Instant, advance, sleep, timeout};
 
-use super::{
-    SpawnInstrumented as _, SpawnInstrumentedLocal as _, clock,
-    history::{End, History},
-    node_scope::NodeScope,
-    record::{Flag, Record},
-    records,
+use super::{SpawnInstrumented as _, SpawnInstrumentedLocal as _};
+use crate::{
+    message::ArsenalMessage,
+    recording::{End, Flag, History, NodeScope, Record, clock, records},
 };
-use crate::message::ArsenalMessage;
 
 /// Maximum time that a test waits for an expected event.
 const SOON: Duration = Duration::from_secs(10);

@@ -6,21 +6,12 @@
 //! looked up by their [`std::any::TypeId`], because ractor reports nothing else about an actor's
 //! messages.
 
-mod catalogue;
-mod encode;
-mod error;
 mod incoming;
 mod json;
 mod replies;
-mod schema;
-mod spec;
-mod state;
 mod wire;
 
 pub use arsenal_macros::{ActorsMessage as ArsenalMessage, ActorsState as ArsenalState};
-pub use catalogue::{message_spec, state_spec};
-pub use encode::{ENCODED_BYTES_MAX, EncodeError};
-pub use error::MessageError;
 #[doc(hidden)]
 pub use incoming::Payload;
 #[doc(hidden)]
@@ -28,15 +19,6 @@ pub use json::{JsonMessage, call, check, send};
 #[doc(hidden)]
 pub use replies::Replies;
 #[doc(hidden)]
-pub use schema::{schema_alone, schema_within};
-#[doc(hidden)]
-pub use spec::MessageRegistration;
-pub use spec::{
-    ArsenalMessage, CallFn, CheckFn, MessageJson, MessageSpec, Reply, SchemaOf, SendFn,
-    VariantJson, VariantSpec,
-};
-pub use state::{StateError, StateSpec};
-#[doc(hidden)]
-pub use state::{StateRegistration, encode_state};
-#[doc(hidden)]
 pub use wire::{WireReader, WireWriter, split};
+
+pub use crate::specs::*;

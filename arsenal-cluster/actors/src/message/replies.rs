@@ -6,7 +6,7 @@ use ractor::{
 };
 use serde::Serialize;
 
-use super::{MessageError, Reply, encode::encode};
+use super::{MessageError, Reply, encode};
 use crate::trace::ReplyWatch;
 
 /// The reply to a message that is being created.

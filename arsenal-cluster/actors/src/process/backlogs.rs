@@ -24,7 +24,7 @@ pub(super) struct Backlogs {
 /// Number of waiting messages by actor type.
 #[derive(Debug)]
 struct Backlog {
-    /// In nanoseconds, see [`clock::nanos`](crate::instrument::clock::nanos).
+    /// In nanoseconds, see [`clock::nanos`](crate::recording::clock::nanos).
     at: u64,
     by_type: BTreeMap<&'static str, u64>,
 }

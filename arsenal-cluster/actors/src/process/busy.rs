@@ -6,7 +6,7 @@ use std::{collections::BTreeMap, sync::MutexGuard, time::Duration};
 use arsenal_core::{locks::IgnorePoison as _, process::ProcessCounts};
 
 use super::{HealthTotals, ProcessTable};
-use crate::instrument::{Record, clock, records, short_type};
+use crate::recording::{Record, clock, records, short_type};
 
 /// The last measurement.
 #[derive(Debug, Default)]
@@ -37,7 +37,7 @@ impl ProcessTable {
         let (checkup, mut healths) = (self.checkup(), HealthTotals::default());
         // Read before the records, so that an actor that starts in between is not counted as one
         // without a record.
-        let locals: Vec<u64> = self.cells().iter().map(|cell| cell.get_id().pid()).collect();
+        let locals: Vec<u64> = self.cells().iter().map(|cell| cell.key().pid).collect();
         let total = locals.len();
         // With a million processes, each look at all records takes a good part of a second.
         records::each(|record| {
@@ -106,10 +106,10 @@ fn rounded(share: f64) -> f64 {
 mod tests {
     use std::time::UNIX_EPOCH;
 
-    use super::*;
     use arsenal_core::clock::WallClock;
 
-    use crate::instrument::NodeScope;
+    use super::*;
+    use crate::recording::NodeScope;
 
     #[test]
     fn shares_are_by_type_and_of_all() {

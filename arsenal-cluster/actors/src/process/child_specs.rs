@@ -4,18 +4,17 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use arsenal_core::error::OperationError;
-
 use bytes::Bytes;
 
 use super::ProcessTable;
-use crate::blueprint::BlueprintSpec;
 
 /// The blueprint and arguments that a process was started from.
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub struct ChildSpec {
     /// The blueprint.
-    pub blueprint: &'static BlueprintSpec,
+    #[cfg(feature = "ractor")]
+    pub blueprint: &'static crate::blueprint::BlueprintSpec,
     /// The arguments, as one JSON object.
     pub arguments: Bytes,
 }

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use super::ProcessTable;
-use crate::instrument::{End, records, short_type};
+use crate::recording::{End, records, short_type};
 
 /// Maximum number of incomplete reports kept of each kind. If there are more, that of the process
 /// that started first is dropped.

@@ -11,7 +11,7 @@ use super::{
     observing::millis,
     position::{After, SortedBy},
 };
-use crate::instrument::{End, Ended, clock, short_type};
+use crate::recording::{End, Ended, clock, short_type};
 
 /// A process that failed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

@@ -8,7 +8,6 @@ use arsenal_core::{
     name::NodeName,
     process::INTERNAL_GROUP_SCOPE,
 };
-use ractor::{ActorCell, pg};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -127,21 +126,16 @@ impl ProcessTable {
         query: GroupQuery,
     ) -> Result<Page<ProcessGroup>, OperationError> {
         self.run_blocking(move |table| {
-            let places = pg::which_scopes_and_groups().into_iter();
-            let place = |key: pg::ScopeGroupKey| GroupPlace {
-                scope: key.get_scope(),
-                name: key.get_group(),
-            };
-            query.answer(places.map(place).collect(), |place| table.group(place))
+            query.answer(table.source.groups(), |place| table.group(place))
         })
         .await
     }
 
     /// Returns a group; `None` if it has no member on this node.
     fn group(&self, place: GroupPlace) -> Option<ProcessGroup> {
-        let members = pg::get_scoped_local_members(&place.scope, &place.name);
-        let own = members.iter().filter(|cell| self.has(cell));
-        let mut locals: Vec<u64> = own.map(|cell: &ActorCell| cell.get_id().pid()).collect();
+        let members = self.source.members(&place);
+        let own = members.iter().filter(|cell| self.has(&***cell));
+        let mut locals: Vec<u64> = own.map(|cell| cell.key().pid).collect();
         locals.sort_unstable();
         let shown = locals.iter().take(MEMBERS_SHOWN_MAX);
         (!locals.is_empty()).then(|| ProcessGroup {

@@ -6,23 +6,19 @@ use arsenal_core::{
     error::{Code, OperationError},
     name::NodeName,
 };
-use ractor::{ActorCell, ActorId, ActorStatus, registry};
 
 use super::{
-    NamedProcess, ProcessAddress, ProcessId, ProcessName, ProcessTable, simulated_actors::above,
+    ActorHandle, ActorKey, AnyActor, NamedProcess, ProcessAddress, ProcessId, ProcessName,
+    ProcessStatus, ProcessTable, handle::ancestors,
 };
-use crate::instrument::{End, Ended, Record, clock, records};
+use crate::recording::{End, Ended, Record, clock, records};
 
 impl ProcessTable {
-    /// Returns the actor that an address refers to, if operations may change it.
-    ///
-    /// # Errors
-    ///
-    /// `not_found`, and `forbidden` if the process is protected.
-    pub fn find_free(&self, address: &ProcessAddress) -> Result<ActorCell, OperationError> {
-        let cell = self.find(address)?;
-        if self.is_protected(&cell) {
-            let id = self.id(cell.get_id().pid());
+    /// Returns the actor that an address refers to, unless it is protected.
+    pub(crate) fn locate_free(&self, address: &ProcessAddress) -> Result<AnyActor, OperationError> {
+        let cell = self.locate(address)?;
+        if self.is_protected(&*cell) {
+            let id = self.id(cell.key().pid);
             let detail = format!("process `{id}` is protected: the node or its program needs it");
             return Err(OperationError::forbidden(detail));
         }
@@ -30,14 +26,7 @@ impl ProcessTable {
     }
 
     /// Returns the actor of this node that an address refers to.
-    ///
-    /// A name given by Arsenal takes precedence over a name in ractor; both are valid on this node
-    /// only.
-    ///
-    /// # Errors
-    /// `gone` if the process ended and its end is remembered, with the reason; `not_found` if the
-    /// node has restarted since, no process has the name, or nothing is known about the id.
-    pub fn find(&self, address: &ProcessAddress) -> Result<ActorCell, OperationError> {
+    pub(crate) fn locate(&self, address: &ProcessAddress) -> Result<AnyActor, OperationError> {
         match address {
             ProcessAddress::Id(id) => self.by_id(id),
             ProcessAddress::NameOn(name, node) if *node != self.node => Err(elsewhere(name, node)),
@@ -51,28 +40,27 @@ impl ProcessTable {
     /// else about it.
     ///
     /// # Errors
-    /// As [`ProcessTable::find`].
+    /// `gone` if the process ended and its end is remembered; otherwise `not_found`.
     pub fn identify(&self, address: &ProcessAddress) -> Result<ProcessId, OperationError> {
-        Ok(self.id(self.find(address)?.get_id().pid()))
+        Ok(self.id(self.locate(address)?.key().pid))
     }
 
     /// Returns all processes of this node with this name: at most one that Arsenal named so,
     /// followed by at most one that is registered so in ractor.
     pub fn find_named(&self, name: &ProcessName) -> Vec<NamedProcess> {
-        self.named(name).iter().map(|cell| NamedProcess::of(self, cell)).collect()
+        self.named(name).iter().map(|cell| self.named_process(&**cell)).collect()
     }
 
-    fn named(&self, name: &ProcessName) -> Vec<ActorCell> {
+    fn named(&self, name: &ProcessName) -> Vec<AnyActor> {
         let own = self.names().find(name).or_else(|| self.further_names.local(name));
         let own = own.and_then(|local| self.actor(local));
-        let ractors = registry::where_is(name.as_str()).filter(|cell| self.has(cell));
-        let is_other =
-            |cell: &ActorCell| own.as_ref().map(ActorCell::get_id) != Some(cell.get_id());
+        let ractors = self.source.named(name.as_str()).filter(|cell| self.has(&**cell));
+        let is_other = |cell: &AnyActor| own.as_ref().map(|own| own.key()) != Some(cell.key());
         let ractors = ractors.filter(is_other);
         own.into_iter().chain(ractors).collect()
     }
 
-    fn by_id(&self, id: &ProcessId) -> Result<ActorCell, OperationError> {
+    fn by_id(&self, id: &ProcessId) -> Result<AnyActor, OperationError> {
         let not_found =
             |why: String| OperationError::not_found(format!("no process `{id}`: {why}"));
         if id.node != self.node {
@@ -91,18 +79,18 @@ impl ProcessTable {
     }
 
     /// Returns an actor of this node.
-    fn actor(&self, local: u64) -> Option<ActorCell> {
-        registry::where_is_pid(ActorId::Local(local)).filter(|cell| self.has(cell))
+    fn actor(&self, local: u64) -> Option<AnyActor> {
+        self.source.get(local).filter(|cell| self.has(&**cell))
     }
 
     /// True if an actor of this OS process belongs to this node.
-    pub(super) fn has(&self, cell: &ActorCell) -> bool {
+    pub(super) fn has(&self, cell: &dyn ActorHandle) -> bool {
         self.is_own(cell, |cell| {
-            let mut ids = vec![cell.get_id()];
-            ids.extend(above(cell).map(|above| above.get_id()));
-            let is_above = |id: ActorId| ids.contains(&id);
+            let mut ids = vec![cell.key()];
+            ids.extend(ancestors(cell).map(|above| above.key()));
+            let is_above = |id: ActorKey| ids.contains(&id);
             if self.is_shared {
-                self.root.get().is_some_and(|root| is_above(root.get_id()))
+                self.root.get().is_some_and(|root| is_above(root.key()))
             } else {
                 !self.elsewhere.any_root(is_above)
             }
@@ -113,18 +101,18 @@ impl ProcessTable {
     /// for other actors, `by_place` decides by their place in the supervision tree.
     pub(super) fn is_own(
         &self,
-        cell: &ActorCell,
-        by_place: impl FnOnce(&ActorCell) -> bool,
+        cell: &dyn ActorHandle,
+        by_place: impl FnOnce(&dyn ActorHandle) -> bool,
     ) -> bool {
-        let id = cell.get_id();
+        let id = cell.key();
         id.is_local()
-            && records::get(id.pid())
+            && records::get(id.pid)
                 .map_or_else(|| by_place(cell), |record| record.home == self.home)
     }
 
     /// True if an address refers to this actor of this node.
-    pub(super) fn is_at(&self, cell: &ActorCell, address: &ProcessAddress) -> bool {
-        self.find(address).is_ok_and(|found| found.get_id() == cell.get_id())
+    pub(super) fn is_at(&self, cell: &dyn ActorHandle, address: &ProcessAddress) -> bool {
+        self.locate(address).is_ok_and(|found| found.key() == cell.key())
     }
 
     fn nothing_named(&self, name: &ProcessName) -> OperationError {
@@ -150,9 +138,9 @@ impl ProcessTable {
 /// `conflict` if the actor is not instrumented; `gone` if it is ending, because its record may be
 /// gone already.
 #[doc(hidden)]
-pub fn instrumented(cell: &ActorCell, what: &str) -> Result<Arc<Record>, OperationError> {
-    records::get(cell.get_id().pid()).ok_or_else(|| {
-        if cell.get_status() >= ActorStatus::Stopping {
+pub fn instrumented(cell: &dyn ActorHandle, what: &str) -> Result<Arc<Record>, OperationError> {
+    records::get(cell.key().pid).ok_or_else(|| {
+        if matches!(cell.status(), ProcessStatus::Stopping | ProcessStatus::Stopped) {
             return ended();
         }
         OperationError::conflict(format!("it is not instrumented, so that it cannot {what}")).suggest(

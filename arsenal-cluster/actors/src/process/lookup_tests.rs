@@ -3,12 +3,13 @@
 use std::time::UNIX_EPOCH;
 
 use arsenal_core::clock::WallClock;
-use ractor::{Actor, ActorProcessingErr, ActorRef, Message};
+use ractor::{Actor, ActorCell, ActorProcessingErr, ActorRef, Message};
 
 use super::*;
 use crate::{
-    instrument::{History, NodeScope, SpawnInstrumented as _},
-    process::{TreesQuery, supervisor::Supervisor},
+    instrument::SpawnInstrumented as _,
+    process::{TreesQuery, above, supervisor::Supervisor},
+    recording::{History, NodeScope},
 };
 
 fn table(is_shared: bool) -> ProcessTable {
@@ -105,7 +106,7 @@ async fn actors_that_supervise_each_other_are_found_and_shown_once() {
     for is_shared in [false, true] {
         let table = Arc::new(table(is_shared));
         let roots = table.elsewhere().claim();
-        roots.set(vec![start(None, None).await]);
+        roots.set([start(None, None).await]);
         if is_shared {
             table.set_root(one.clone());
         }
@@ -132,7 +133,8 @@ async fn an_instrumented_actor_is_where_it_is_at_home_for_lists_and_lookups() {
     simulated.set_root(root.clone());
     // Without a supervisor, so that only its record shows which node it belongs to.
     let actor = Fragile::spawn_instrumented(None, Fragile, ()).await.unwrap().0.get_cell();
-    let is_listed = |table: &ProcessTable| table.cells().contains(&actor);
+    let is_listed =
+        |table: &ProcessTable| table.cells().iter().any(|cell| cell.key() == actor.key());
     assert!(is_listed(&simulated) && simulated.has(&actor));
     assert_eq!(found(&simulated, &simulated.id(local(&actor)).to_string()), Ok(local(&actor)));
     assert!(!is_listed(&real) && !real.has(&actor));

@@ -10,7 +10,10 @@ mod cluster_names;
 mod ends;
 mod failures;
 mod groups;
+mod handle;
 mod health;
+#[cfg(feature = "ractor")]
+mod linked;
 mod listing;
 mod lookup;
 mod named;
@@ -23,26 +26,32 @@ mod result_cache;
 mod sandbox;
 mod simulated_actors;
 mod snapshot;
+#[cfg(feature = "ractor")]
 mod supervisor;
 mod table;
 mod totals;
+mod traced;
 mod trees;
 mod troubles;
+#[cfg(feature = "ractor")]
 mod unlinked;
+#[cfg(feature = "ractor")]
 mod whole_tree;
 
+pub use any_json::AnyJson;
 pub use arsenal_core::process::{
     InvalidProcessAddress, InvalidProcessId, InvalidProcessName, Pattern, ProcessAddress,
     ProcessId, ProcessName,
 };
-
-pub use any_json::AnyJson;
 pub use child_specs::{ChildSpec, Claim};
 #[doc(hidden)]
 pub use cluster_names::ClusterNames;
 pub use failures::{FailureQuery, ProcessFailure};
 pub use groups::{GroupPlace, GroupQuery, ProcessGroup};
+pub use handle::{ActorHandle, ActorKey, ActorSource, AnyActor};
 pub use health::{Health, HealthStatus, ProcessThresholds, Threshold};
+#[cfg(feature = "ractor")]
+pub use linked::{above, below};
 pub use lookup::{ended, instrumented};
 pub use named::NamedProcess;
 pub use names::{NameListener, NameTaken, Names};
@@ -53,18 +62,19 @@ pub use ranking::{NodeRanking, Order, Rank, RankUnit, Ranked, SortKey, Standing,
 pub use sandbox::ProcessSandbox;
 #[expect(deprecated, reason = "programs still name it")]
 pub use simulated_actors::Elsewhere;
-pub use simulated_actors::SimulatedActors;
-pub use simulated_actors::{Roots, above, below};
+pub use simulated_actors::{Roots, SimulatedActors};
 pub use snapshot::{
     HandlerTimes, Handling, Process, ProcessCounters, ProcessKind, ProcessStatus, Rates,
 };
+#[cfg(feature = "ractor")]
 pub use supervisor::{ChildEnded, NoMessage, Supervisor};
 pub use table::ProcessTable;
 pub use totals::{HealthTotals, ProcessPage, merge_processes};
+pub use traced::check_subject;
 pub use trees::{Omission, OmittedBy, SupervisedProcess, SupervisionTrees, TreesQuery};
-pub use troubles::PROCESSES_NAMED_MAX;
 pub use troubles::{
-    FailedProcesses, ProcessTrouble, ProcessTroubles, UnhealthyProcess, UnhealthyProcesses,
-    WaitingProcess,
+    FailedProcesses, PROCESSES_NAMED_MAX, ProcessTrouble, ProcessTroubles, UnhealthyProcess,
+    UnhealthyProcesses, WaitingProcess,
 };
+#[cfg(feature = "ractor")]
 pub use whole_tree::{Rest, WholeTree};

@@ -1,12 +1,11 @@
 //! The identity of a process without its counters. Cheap: reads no counters and walks no tree.
 
 use arsenal_core::name::NodeName;
-use ractor::ActorCell;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{ProcessId, ProcessTable};
-use crate::instrument::{records, short_type};
+use super::{ActorHandle, ProcessId, ProcessTable};
+use crate::recording::{records, short_type};
 
 /// The id, names and type of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -26,17 +25,16 @@ pub struct NamedProcess {
     pub actor_type: Option<String>,
 }
 
-impl NamedProcess {
-    /// Describes an actor of this node.
-    pub fn of(table: &ProcessTable, cell: &ActorCell) -> Self {
-        let local = cell.get_id().pid();
-        let own = table.label(local).map(str::to_owned);
+impl ProcessTable {
+    pub(super) fn named_process(&self, cell: &dyn ActorHandle) -> NamedProcess {
+        let local = cell.key().pid;
+        let own = self.label(local).map(str::to_owned);
         let of_record = || Some(short_type(records::get(local)?.types.actor).into_owned());
-        Self {
-            pid: table.id(local),
-            node: table.node.clone(),
-            name: table.names().of(local).map(|name| name.to_string()),
-            ractor_name: cell.get_name(),
+        NamedProcess {
+            pid: self.id(local),
+            node: self.node.clone(),
+            name: self.names().of(local).map(|name| name.to_string()),
+            ractor_name: cell.name(),
             actor_type: own.or_else(of_record),
         }
     }

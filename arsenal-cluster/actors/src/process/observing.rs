@@ -2,19 +2,18 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    iter::successors,
     time::Duration,
 };
 
-use ractor::{ActorCell, ActorId};
 use tokio::time::Instant;
 
 use super::{
-    HandlerTimes, Handling, HealthStatus, Process, ProcessCounters, ProcessKind, ProcessTable,
-    Rates,
+    ActorHandle, ActorKey, HandlerTimes, Handling, HealthStatus, Process, ProcessCounters,
+    ProcessKind, ProcessTable, Rates,
+    handle::lineage,
     health::{ProcessThresholds, Vitals, health},
 };
-use crate::instrument::{Counts, History, Record, clock, records, short_type};
+use crate::recording::{Counts, History, Record, clock, records, short_type};
 
 /// Maximum number of supervisor levels between the root actors of the network and the actors that
 /// they start.
@@ -63,17 +62,17 @@ impl Checkup {
 impl ProcessTable {
     /// Returns the current data of a process, with rates over its whole life.
     #[doc(hidden)]
-    pub fn row(&self, cell: &ActorCell) -> Process {
+    pub fn row(&self, cell: &dyn ActorHandle) -> Process {
         self.row_since(cell, None)
     }
 
     /// Returns the current data of a process, with rates since an earlier moment.
-    pub(super) fn row_since(&self, cell: &ActorCell, earlier: Option<Earlier>) -> Process {
-        let local = cell.get_id().pid();
+    pub(super) fn row_since(&self, cell: &dyn ActorHandle, earlier: Option<Earlier>) -> Process {
+        let local = cell.key().pid;
         let name = self.names().of(local).map(|name| name.to_string());
         let record = records::get(local);
         let counts = record.as_ref().map(|record| self.counters(record, earlier));
-        let children = cell.get_children().len();
+        let children = cell.children().len();
         let label = self.label(local);
         let kind = self.kind_with(cell, children);
         let history = self.history();
@@ -83,14 +82,14 @@ impl ProcessTable {
             node: self.node.clone(),
             registered: name.is_some(),
             name,
-            ractor_name: cell.get_name(),
+            ractor_name: cell.name(),
             actor_type: label.map(str::to_owned).or(actor_type),
             kind,
-            supervisor: cell.try_get_supervisor().map(|above| self.id(above.get_id().pid())),
+            supervisor: cell.supervisor().map(|above| self.id(above.key().pid)),
             sandbox: self.sandbox(cell),
             children,
             children_failed: Some(history.failed_below(local)).filter(|failed| *failed > 0),
-            status: cell.get_status().into(),
+            status: cell.status(),
             instrumented: record.is_some(),
             protected: kind == ProcessKind::Internal
                 || record.as_ref().is_some_and(|record| record.is_protected()),
@@ -103,11 +102,11 @@ impl ProcessTable {
     }
 
     /// Returns the kind of a process.
-    pub(crate) fn kind(&self, cell: &ActorCell) -> ProcessKind {
-        self.kind_with(cell, cell.get_children().len())
+    pub(crate) fn kind(&self, cell: &dyn ActorHandle) -> ProcessKind {
+        self.kind_with(cell, cell.children().len())
     }
 
-    fn kind_with(&self, cell: &ActorCell, children: usize) -> ProcessKind {
+    fn kind_with(&self, cell: &dyn ActorHandle, children: usize) -> ProcessKind {
         if self.is_internal(cell) {
             return ProcessKind::Internal;
         }
@@ -116,13 +115,13 @@ impl ProcessTable {
 
     /// True if operations must not change a process.
     #[doc(hidden)]
-    pub fn is_protected(&self, cell: &ActorCell) -> bool {
+    pub fn is_protected(&self, cell: &dyn ActorHandle) -> bool {
         let is_marked = |local| records::get(local).is_some_and(|record| record.is_protected());
-        self.is_internal(cell) || is_marked(cell.get_id().pid())
+        self.is_internal(cell) || is_marked(cell.key().pid)
     }
 
-    fn is_internal(&self, cell: &ActorCell) -> bool {
-        self.label(cell.get_id().pid()).is_some() || self.is_of_network(cell)
+    fn is_internal(&self, cell: &dyn ActorHandle) -> bool {
+        self.label(cell.key().pid).is_some() || self.is_of_network(cell)
     }
 
     /// Returns the history of this node's instrumented processes.
@@ -132,12 +131,10 @@ impl ProcessTable {
     }
 
     /// True if an actor carries frames between nodes.
-    fn is_of_network(&self, cell: &ActorCell) -> bool {
+    fn is_of_network(&self, cell: &dyn ActorHandle) -> bool {
         let is_network =
-            |id: ActorId| self.network.get().into_iter().flatten().any(|one| one.get_id() == id);
-        successors(Some(cell.clone()), ActorCell::try_get_supervisor)
-            .take(INTERNAL_DEPTH_MAX)
-            .any(|above| is_network(above.get_id()))
+            |id: ActorKey| self.network.get().into_iter().flatten().any(|one| one.key() == id);
+        lineage(cell).take(INTERNAL_DEPTH_MAX).any(is_network)
     }
 
     /// Returns the data that the health of many processes is judged by.
@@ -165,9 +162,9 @@ impl ProcessTable {
         let mut level = self.network.get().cloned().unwrap_or_default();
         for _ in 0..INTERNAL_DEPTH_MAX {
             // Actors below a session may belong to another node.
-            level.retain(|cell| cell.get_id().is_local());
-            locals.extend(level.iter().map(|cell| cell.get_id().pid()));
-            level = level.iter().flat_map(ActorCell::get_children).collect();
+            level.retain(|cell| cell.key().is_local());
+            locals.extend(level.iter().map(|cell| cell.key().pid));
+            level = level.iter().flat_map(|cell| cell.children()).collect();
         }
         locals
     }

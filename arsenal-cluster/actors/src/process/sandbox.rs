@@ -1,13 +1,12 @@
 //! The sandbox that a process belongs to: that of the nearest share above it.
 
-use std::{collections::BTreeMap, iter::successors};
+use std::collections::BTreeMap;
 
 use arsenal_core::process::SandboxId;
-use ractor::ActorCell;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::ProcessTable;
+use super::{ActorHandle, ProcessTable, handle::lineage};
 
 /// Maximum number of supervisor levels that are searched for a share.
 const LEVELS_MAX: usize = 1000;
@@ -37,14 +36,14 @@ impl ProcessTable {
 
     /// Returns the sandbox that an actor of this node belongs to.
     #[doc(hidden)]
-    pub fn sandbox(&self, cell: &ActorCell) -> Option<ProcessSandbox> {
+    pub fn sandbox(&self, cell: &dyn ActorHandle) -> Option<ProcessSandbox> {
         if self.table().sandboxes.is_empty() {
             return None;
         }
         // Actors may supervise each other in a cycle; the limit ends the search.
-        successors(Some(cell.clone()), ActorCell::try_get_supervisor)
+        lineage(cell)
             .take(LEVELS_MAX)
-            .filter(|above| above.get_id().is_local())
-            .find_map(|above| self.table().sandboxes.get(&above.get_id().pid()).cloned())
+            .filter(|above| above.is_local())
+            .find_map(|above| self.table().sandboxes.get(&above.pid).cloned())
     }
 }

@@ -2,12 +2,12 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    iter::successors,
     sync::{Arc, Mutex, MutexGuard},
 };
 
 use arsenal_core::locks::IgnorePoison as _;
-use ractor::{ActorCell, ActorId};
+
+use super::{ActorKey, AnyActor, handle::descendants};
 
 /// The root actors of simulated nodes. Every actor below them belongs to those nodes. Actors that a
 /// simulated node starts without a supervisor cannot be distinguished from those of the real node.
@@ -23,7 +23,7 @@ pub type Elsewhere = SimulatedActors;
 #[derive(Debug, Default)]
 struct Claims {
     next: u64,
-    roots: BTreeMap<u64, Vec<ActorCell>>,
+    roots: BTreeMap<u64, Vec<AnyActor>>,
 }
 
 /// The roots of one simulation; removed on drop.
@@ -48,12 +48,12 @@ impl SimulatedActors {
     #[doc(hidden)]
     pub fn locals(&self) -> BTreeSet<u64> {
         let roots = self.claims().roots.values().flatten().cloned().collect();
-        below(roots).iter().map(|cell| cell.get_id().pid()).collect()
+        descendants(roots).iter().map(|cell| cell.key().pid).collect()
     }
 
     /// True if the predicate holds for the id of any root.
-    pub(super) fn any_root(&self, holds: impl Fn(ActorId) -> bool) -> bool {
-        self.claims().roots.values().flatten().any(|root| holds(root.get_id()))
+    pub(super) fn any_root(&self, holds: impl Fn(ActorKey) -> bool) -> bool {
+        self.claims().roots.values().flatten().any(|root| holds(root.key()))
     }
 
     fn claims(&self) -> MutexGuard<'_, Claims> {
@@ -63,7 +63,8 @@ impl SimulatedActors {
 
 impl Roots {
     /// Replaces the roots of the simulation.
-    pub fn set(&self, roots: Vec<ActorCell>) {
+    pub fn set(&self, roots: impl IntoIterator<Item: Into<AnyActor>>) {
+        let roots = roots.into_iter().map(Into::into).collect();
         self.elsewhere.claims().roots.insert(self.claim, roots);
     }
 }
@@ -72,26 +73,4 @@ impl Drop for Roots {
     fn drop(&mut self) {
         self.elsewhere.claims().roots.remove(&self.claim);
     }
-}
-
-/// Returns these actors and all below them, each once: actors may supervise each other in a cycle.
-#[doc(hidden)]
-pub fn below(roots: Vec<ActorCell>) -> Vec<ActorCell> {
-    let mut seen: BTreeSet<ActorId> = roots.iter().map(ActorCell::get_id).collect();
-    let mut cells = roots;
-    let mut next = 0;
-    while let Some(cell) = cells.get(next) {
-        let children = cell.get_children().into_iter();
-        cells.extend(children.filter(|child| seen.insert(child.get_id())));
-        next += 1;
-    }
-    cells
-}
-
-/// Returns the supervisor of an actor, the supervisor of that supervisor, and so on, each once.
-#[doc(hidden)]
-pub fn above(cell: &ActorCell) -> impl Iterator<Item = ActorCell> {
-    let mut seen = BTreeSet::from([cell.get_id()]);
-    successors(cell.try_get_supervisor(), ActorCell::try_get_supervisor)
-        .take_while(move |above| seen.insert(above.get_id()))
 }

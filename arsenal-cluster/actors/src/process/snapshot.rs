@@ -1,10 +1,8 @@
 //! A process as shown in lists.
 
-use ractor::ActorStatus;
+use arsenal_core::name::NodeName;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-
-use arsenal_core::name::NodeName;
 
 use super::{Health, ProcessId, ProcessSandbox, Rank};
 
@@ -167,20 +165,6 @@ pub enum ProcessStatus {
     Draining,
     Stopping,
     Stopped,
-}
-
-impl From<ActorStatus> for ProcessStatus {
-    fn from(status: ActorStatus) -> Self {
-        match status {
-            ActorStatus::Unstarted => Self::Unstarted,
-            ActorStatus::Starting => Self::Starting,
-            ActorStatus::Running => Self::Running,
-            ActorStatus::Upgrading => Self::Upgrading,
-            ActorStatus::Draining => Self::Draining,
-            ActorStatus::Stopping => Self::Stopping,
-            ActorStatus::Stopped => Self::Stopped,
-        }
-    }
 }
 
 #[cfg(test)]

@@ -10,26 +10,25 @@ use std::{
 };
 
 use arsenal_core::{
-    blocking::Blocking, clock::WallClock, locks::IgnorePoison as _, name::NodeName,
-    process::ProcessCounts,
+    blocking::Blocking, clock::WallClock, context::NodeContext, error::OperationError,
+    locks::IgnorePoison as _, name::NodeName, process::ProcessCounts,
 };
-use ractor::{ActorCell, ActorId, registry};
 
 use super::{
-    HealthTotals, NameTaken, Names, ProcessId, ProcessName, ProcessThresholds, SimulatedActors,
+    ActorSource, AnyActor, HealthTotals, NameTaken, Names, ProcessId, ProcessName,
+    ProcessThresholds, SimulatedActors,
     backlogs::Backlogs,
     busy::Busy,
     child_specs::{ChildSpec, ChildSpecs},
     cluster_names::{ClusterNames, FurtherNames},
     ends::PendingEnds,
+    handle::descendants,
     listing::{Kept, StartOrder},
     sandbox::SandboxShares,
-    simulated_actors::below,
     totals::NOT_COUNTED,
     trees::Forests,
-    unlinked::Unlinked,
 };
-use crate::instrument::{self, NodeScope, records, short_type};
+use crate::recording::{NodeScope, records, short_type};
 
 /// Maximum number of types that the counts of a node list, the most frequent ones. The other
 /// processes count in `total` only.
@@ -38,22 +37,24 @@ const TYPES_COUNTED_MAX: usize = 50;
 /// The data about the actors of a node that ractor does not have.
 #[derive(Debug)]
 pub struct ProcessTable {
-    pub(super) node: NodeName,
+    pub(super) source: Box<dyn ActorSource>,
+    pub(crate) node: NodeName,
     pub(super) generation: u64,
     /// True if this OS process contains other nodes, too.
     pub(super) is_shared: bool,
     /// The root actor; set once, right after its start.
-    pub(super) root: OnceLock<ActorCell>,
+    pub(super) root: OnceLock<AnyActor>,
     /// The actors of this OS process that belong to simulated nodes.
     pub(super) elsewhere: Arc<SimulatedActors>,
     /// The actors that carry frames between nodes; set once, when the node starts.
-    pub(super) network: OnceLock<Vec<ActorCell>>,
+    pub(super) network: OnceLock<Vec<AnyActor>>,
     /// The node that the records of its actors are marked with.
     pub home: NodeScope,
-    pub(super) clock: WallClock,
+    pub(crate) clock: WallClock,
     names: Names,
     pub(super) further_names: FurtherNames,
-    pub(super) let_go: Unlinked,
+    #[cfg(feature = "ractor")]
+    pub(super) let_go: super::unlinked::Unlinked,
     started: Mutex<Started>,
     /// Held from when an end is recorded until the names are free. Otherwise a second task that
     /// finds the end recorded would start a successor while the name is still taken.
@@ -123,12 +124,17 @@ impl Started {
 }
 
 impl ProcessTable {
-    /// Creates the table for one start of a node.
-    ///
-    /// If the OS process is shared with other nodes, the processes of the node are those below its
-    /// root. If not, they are all actors except those of simulated nodes.
-    pub fn new(node: NodeName, generation: u64, is_shared: bool, clock: WallClock) -> Self {
+    /// Creates the table for the actors of any library.
+    #[doc(hidden)]
+    pub fn with_source(
+        source: Box<dyn ActorSource>,
+        node: NodeName,
+        generation: u64,
+        is_shared: bool,
+        clock: WallClock,
+    ) -> Self {
         Self {
+            source,
             node,
             generation,
             is_shared,
@@ -139,7 +145,8 @@ impl ProcessTable {
             clock,
             names: Names::default(),
             further_names: FurtherNames::default(),
-            let_go: Unlinked::default(),
+            #[cfg(feature = "ractor")]
+            let_go: super::unlinked::Unlinked::default(),
             started: Mutex::default(),
             ending: Mutex::default(),
             busy: Mutex::default(),
@@ -154,10 +161,20 @@ impl ProcessTable {
         }
     }
 
+    /// Returns the table of the node that an operation runs on.
+    ///
+    /// # Errors
+    ///
+    /// `internal` if the node has none.
+    pub fn of(context: &NodeContext) -> Result<&Arc<Self>, OperationError> {
+        let missing = || OperationError::internal().because("the node has no table of processes");
+        context.service().ok_or_else(missing)
+    }
+
     /// Sets the actors that carry frames between nodes.
     #[doc(hidden)]
-    pub fn set_network(&self, actors: Vec<ActorCell>) {
-        self.network.get_or_init(|| actors);
+    pub fn set_network(&self, actors: Vec<impl Into<AnyActor>>) {
+        self.network.get_or_init(|| actors.into_iter().map(Into::into).collect());
     }
 
     /// Sets the names of the cluster.
@@ -174,41 +191,41 @@ impl ProcessTable {
 
     /// Sets the root process of the node, once.
     #[doc(hidden)]
-    pub fn set_root(&self, root: ActorCell) {
-        self.root.get_or_init(|| root);
+    pub fn set_root(&self, root: impl Into<AnyActor>) {
+        self.root.get_or_init(|| root.into());
     }
 
     /// Returns the actors of this node, in no particular order.
-    pub(super) fn cells(&self) -> Vec<ActorCell> {
+    pub(super) fn cells(&self) -> Vec<AnyActor> {
         if self.is_shared {
-            let mut cells = below(self.root.get().cloned().into_iter().collect());
+            let mut cells = descendants(self.root.get().cloned().into_iter().collect());
             self.add_unsupervised(&mut cells);
-            cells.retain(|cell| self.is_own(cell, |_below| true));
+            cells.retain(|cell| self.is_own(&**cell, |_below| true));
             return cells;
         }
         // Read before and after the registry, so that simulated actors that start or end in between
         // are excluded, too.
         let mut others = self.elsewhere.locals();
-        let mut cells = registry::get_all_pids();
+        let mut cells = self.source.all();
         others.append(&mut self.elsewhere.locals());
         let is_alone =
             others.is_empty() && !self.home.is_simulated() && records::of_simulated_nodes() == 0;
         if !is_alone {
-            cells.retain(|cell| self.is_own(cell, |cell| !others.contains(&cell.get_id().pid())));
+            cells.retain(|cell| self.is_own(&**cell, |cell| !others.contains(&cell.key().pid)));
         }
         cells
     }
 
     /// Adds the instrumented actors that this node started without a supervisor.
-    fn add_unsupervised(&self, cells: &mut Vec<ActorCell>) {
-        let known: BTreeSet<u64> = cells.iter().map(|cell| cell.get_id().pid()).collect();
+    fn add_unsupervised(&self, cells: &mut Vec<AnyActor>) {
+        let known: BTreeSet<u64> = cells.iter().map(|cell| cell.key().pid).collect();
         let mut locals = BTreeSet::new();
         records::each(|record| {
             if record.home == self.home && !known.contains(&record.local) {
                 locals.insert(record.local);
             }
         });
-        let found = locals.into_iter().map(ActorId::Local).filter_map(registry::where_is_pid);
+        let found = locals.into_iter().filter_map(|local| self.source.get(local));
         cells.extend(found);
     }
 
@@ -411,8 +428,9 @@ fn most_frequent(by_type: BTreeMap<String, usize>) -> BTreeMap<String, usize> {
 
 impl Drop for ProcessTable {
     fn drop(&mut self) {
+        #[cfg(feature = "ractor")]
         if self.home.is_simulated() {
-            instrument::forget(self.home);
+            crate::instrument::forget(self.home);
         }
     }
 }

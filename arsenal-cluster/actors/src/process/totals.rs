@@ -18,7 +18,7 @@ use super::{
     HealthStatus, NodeRanking, Process, ProcessQuery, ProcessTable, listing::FEW_MAX,
     merge_rankings, observing::Checkup,
 };
-use crate::instrument::records;
+use crate::recording::records;
 
 /// Placeholder for a number that has not been counted yet.
 pub(super) const NOT_COUNTED: usize = usize::MAX;
@@ -173,7 +173,7 @@ impl ProcessTable {
         }
         let internal = self.internal_locals();
         let cells = self.cells();
-        let others = cells.iter().filter(|cell| !internal.contains(&cell.get_id().pid())).count();
+        let others = cells.iter().filter(|cell| !internal.contains(&cell.key().pid)).count();
         others.saturating_sub(instrumented)
     }
 }

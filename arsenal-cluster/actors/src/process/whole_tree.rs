@@ -18,10 +18,7 @@ use tokio::{
     time::{Instant, timeout},
 };
 
-use crate::{
-    instrument::{drain_factory, records},
-    process::ProcessTable,
-};
+use crate::{instrument::drain_factory, process::ProcessTable, recording::records};
 
 /// Maximum number of processes that are ended at the same time, so that other tasks of the node run
 /// in between.

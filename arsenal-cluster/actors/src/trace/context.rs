@@ -3,10 +3,10 @@
 
 use std::{cell::RefCell, sync::Arc};
 
-use arsenal_core::telemetry::{self, SpanId};
+use arsenal_core::{telemetry, telemetry::SpanId};
 
 use super::{Session, event::Actor, followers::Followers, reply::ReplyWatch};
-use crate::instrument::NodeScope;
+use crate::recording::NodeScope;
 
 /// One step of a request: a message, as in W3C Trace Context.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

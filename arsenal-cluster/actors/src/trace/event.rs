@@ -4,12 +4,11 @@ use std::{sync::Arc, time::Duration};
 
 use arsenal_core::{
     name::NodeName,
+    process::ProcessId,
     telemetry::{SpanId, TraceId},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-
-use crate::process::ProcessId;
 
 /// One event of a session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -91,7 +90,7 @@ pub enum TraceKind {
 /// An event as it is stored. Its texts are written only when the event is read.
 #[derive(Clone, Debug)]
 pub(crate) struct Happened {
-    /// Time in nanoseconds, see [`clock::nanos`](crate::instrument::clock::nanos).
+    /// Time in nanoseconds, see [`clock::nanos`](crate::recording::clock::nanos).
     pub(super) at: u64,
     pub(super) kind: TraceKind,
     pub(super) process: Option<Actor>,

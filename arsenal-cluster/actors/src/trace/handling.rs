@@ -1,9 +1,8 @@
 //! Tracing of message handlers, if the message is traced or carries a context.
 
-use std::{sync::Arc, time::Duration};
+use std::{fmt::Display, sync::Arc, time::Duration};
 
 use arsenal_core::telemetry::SpanId;
-use ractor::ActorProcessingErr;
 
 use super::{
     Sessions, TraceKind,
@@ -12,7 +11,7 @@ use super::{
     life::error_of,
     reply::{ReplyWatch, Watched},
 };
-use crate::instrument::{Arrival, Flag, Record, clock, shortened};
+use crate::recording::{Arrival, Flag, Record, clock, shortened};
 
 /// A message whose handler is traced. If this is dropped early, the handler was killed or panicked.
 pub(crate) struct Handling<'a> {
@@ -75,7 +74,7 @@ impl<'a> Handling<'a> {
     }
 
     /// Records that the handler has ended.
-    pub(crate) fn ended(&mut self, error: Option<&ActorProcessingErr>) {
+    pub(crate) fn ended(&mut self, error: Option<&dyn Display>) {
         let error = error.map(|error| shortened(&error.to_string()));
         self.tell_end(error.as_deref());
     }

@@ -8,7 +8,7 @@ use super::{
     event::{Actor, Happened},
     is_active,
 };
-use crate::instrument::{End, Flag, Record, clock};
+use crate::recording::{End, Flag, Record, clock};
 
 /// Records that an actor begins to start.
 pub(crate) fn spawned(record: &Record) {
@@ -79,7 +79,7 @@ mod tests {
         },
         *,
     };
-    use crate::instrument::{records, tests::until};
+    use crate::{instrument::tests::until, recording::records};
 
     #[tokio::test(start_paused = true)]
     async fn a_session_on_one_process_ends_with_it_and_says_so() {

@@ -14,6 +14,7 @@ mod handling;
 mod id;
 mod life;
 mod log;
+#[cfg(feature = "ractor")]
 mod metadata;
 mod order;
 mod payload;
@@ -21,12 +22,12 @@ mod plan;
 mod reply;
 #[cfg(test)]
 mod samples;
+#[cfg(feature = "ractor")]
 mod sending;
 mod session;
 mod sessions;
 mod share;
 mod skew;
-mod subject;
 mod table;
 #[cfg(test)]
 mod test_support;
@@ -38,26 +39,29 @@ mod watch;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 pub use chrome::{ChromeEvent, ChromeMetadata, ChromeTrace, chrome};
-pub(crate) use context::Carried;
 pub use context::in_context;
 pub use event::{TraceEvent, TraceKind};
-pub(crate) use handling::Handling;
 pub use id::{InvalidSessionId, SessionId};
-pub(crate) use life::{spawned, stopped};
 pub use order::order;
 pub use plan::{
     DURATION_MS_DEFAULT, DURATION_MS_MAX, EVENTS_DEFAULT, EVENTS_MAX, MESSAGE_CHARS_MAX,
     MESSAGES_MAX, SAMPLING_MIN, TracePlan, Traced,
 };
-pub(crate) use reply::ReplyWatch;
-pub(crate) use sending::{arrived, context_of, sent, serialized};
 pub use session::{Session, SessionNode};
 pub use sessions::Sessions;
 pub use share::{
     NodeSession, SessionEnd, SessionShare, ShareEvents, TraceEvents, TraceSession, merge_sessions,
 };
-pub use subject::check_subject;
 pub use type_pattern::{InvalidTypePattern, TypePattern};
+
+#[cfg(feature = "ractor")]
+pub(crate) use self::{
+    context::Carried,
+    handling::Handling,
+    life::{spawned, stopped},
+    reply::ReplyWatch,
+    sending::{arrived, context_of, sent, serialized},
+};
 
 /// Number of sessions for which this operating system process inspects messages: running sessions,
 /// and full ones that still pass on the messages that they follow.

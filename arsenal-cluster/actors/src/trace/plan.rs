@@ -1,12 +1,11 @@
 //! The plan of a session: what it traces, and for how long.
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{name::NodeName, process::ProcessId};
 use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use super::{SessionId, TypePattern};
-use crate::process::ProcessId;
 
 /// Maximum duration of a session, in ms.
 pub const DURATION_MS_MAX: u32 = 10 * 60 * 1000;

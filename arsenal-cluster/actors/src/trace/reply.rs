@@ -12,7 +12,7 @@ use std::{
 };
 
 use super::{Session, event::Happened, is_active};
-use crate::instrument::clock;
+use crate::recording::clock;
 
 /// The link between a reply port and the trace. The handler of the message fills it in, and the
 /// bridge reports the reply to it.

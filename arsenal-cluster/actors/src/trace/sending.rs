@@ -10,8 +10,8 @@ use super::{
     reply::ReplyWatch,
 };
 use crate::{
-    instrument::{NodeScope, clock, records},
-    message::ArsenalMessage,
+    recording::{NodeScope, clock, records},
+    specs::ArsenalMessage,
 };
 
 /// Records that a message is about to be sent. Returns the context for the message; `None` if

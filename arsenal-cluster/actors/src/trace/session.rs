@@ -5,7 +5,11 @@ use std::sync::{
     atomic::{AtomicBool, Ordering},
 };
 
-use arsenal_core::{clock::WallClock, name::NodeName};
+use arsenal_core::{
+    clock::WallClock,
+    name::NodeName,
+    process::{Pattern, ProcessId},
+};
 use tokio::sync::Notify;
 
 use super::{
@@ -13,10 +17,7 @@ use super::{
     event::{Actor, Happened},
     log::Log,
 };
-use crate::{
-    instrument::{clock, short_type},
-    process::{Pattern, ProcessId},
-};
+use crate::recording::{clock, short_type};
 
 /// The node on which a session runs.
 #[derive(Debug)]

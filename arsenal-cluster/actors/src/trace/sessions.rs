@@ -20,7 +20,7 @@ use super::{
     session::{Session, SessionNode},
     table::Table,
 };
-use crate::instrument::{Flag, NodeScope, Record, clock, records};
+use crate::recording::{Flag, NodeScope, Record, clock, records};
 
 /// The sessions of all nodes of this process, by the node to which their actors belong.
 static HOMES: LazyLock<DashMap<NodeScope, Weak<Sessions>>> = LazyLock::new(DashMap::new);

@@ -9,7 +9,7 @@ use std::{
 use arsenal_core::{error::OperationError, name::NodeName};
 
 use super::{ACTIVE, RUNNING, SessionId, session::Session};
-use crate::instrument::clock;
+use crate::recording::clock;
 
 /// Maximum number of sessions that run on a node at the same time.
 pub(super) const LIVE_MAX: usize = 8;

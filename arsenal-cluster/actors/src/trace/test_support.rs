@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_core::clock::WallClock;
+use arsenal_core::{clock::WallClock, process::ProcessId};
 use ractor::{
     Actor, ActorId, ActorProcessingErr, ActorRef, Message,
     message::{BoxedDowncastErr, BoxedMessage},
@@ -14,9 +14,9 @@ use super::{
     *,
 };
 use crate::{
-    instrument::{NodeScope, SpawnInstrumented as _, tests::until},
+    instrument::{SpawnInstrumented as _, tests::until},
     message::ArsenalMessage,
-    process::ProcessId,
+    recording::NodeScope,
 };
 
 #[derive(Debug)]

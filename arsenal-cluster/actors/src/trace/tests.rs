@@ -10,7 +10,7 @@ use super::{
     test_support::{Ground, Parcel, porter},
     *,
 };
-use crate::instrument::{records, tests::until};
+use crate::{instrument::tests::until, recording::records};
 
 /// Maximum time that a test waits for an expected event.
 const SOON: Duration = Duration::from_secs(10);

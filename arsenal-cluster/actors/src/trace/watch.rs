@@ -7,7 +7,7 @@ use futures_util::{Stream, stream};
 use tokio::{sync::watch, time::timeout_at};
 
 use super::{SessionId, Sessions, TraceEvent, session::Session};
-use crate::instrument::clock;
+use crate::recording::clock;
 
 /// Maximum number of events that are converted to text at once.
 const BATCH_MAX: usize = 64;

@@ -1,4 +1,4 @@
 //! `GET /api/v1/cluster/processes/named/{name}`
 
 #[doc(inline)]
-pub use arsenal_runtime::node::operations::find::find_processes;
+pub use arsenal_actors::operations::find_processes;

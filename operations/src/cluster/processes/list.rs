@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
+use arsenal_actors::{
+    operations::ensure_process_exists,
     process::{
         HealthStatus, NodeRanking, Order, Pattern, ProcessAddress, ProcessKind, ProcessQuery,
-        ProcessStatus, SortKey, ensure_process_exists, merge_processes,
+        ProcessStatus, ProcessTable, SortKey, merge_processes,
     },
 };
 use arsenal_core::prelude::*;
@@ -101,5 +101,5 @@ pub async fn list_processes(
         counts_totals: true,
         ..ProcessQuery::default()
     };
-    context.runtime()?.processes().rank(query.page(cursor.as_ref())?).await
+    ProcessTable::of(&context)?.rank(query.page(cursor.as_ref())?).await
 }

@@ -2,11 +2,11 @@
 
 use std::{borrow::Cow, collections::BTreeMap, sync::Arc};
 
-use ractor::{ActorCell, ActorId, registry};
-
 use crate::{
-    instrument::{Record, records, short_type},
-    process::{ProcessQuery, ProcessTable, SortKey, observing::Checkup},
+    process::{
+        ActorKey, ActorSource, AnyActor, ProcessQuery, ProcessTable, SortKey, observing::Checkup,
+    },
+    recording::{Record, records, short_type},
 };
 
 /// A process that may be in the list.
@@ -14,13 +14,13 @@ pub(in crate::process) struct Candidate {
     pub(in crate::process) local: u64,
     pub(in crate::process) record: Option<Arc<Record>>,
     /// `None` until it is needed.
-    cell: Option<ActorCell>,
+    cell: Option<AnyActor>,
 }
 
 impl ProcessTable {
     pub(super) fn candidates(&self, query: &ProcessQuery) -> Vec<Candidate> {
         if let Some(mut cells) = self.named_or_below(query) {
-            cells.retain(|cell| self.has(cell));
+            cells.retain(|cell| self.has(&**cell));
             self.leave_out_internal(query, &mut cells);
             return cells.into_iter().map(Candidate::of).collect();
         }
@@ -41,7 +41,7 @@ impl ProcessTable {
         let mut cells = if query.sort == Some(SortKey::ChildrenFailed) && !counts_each {
             // Few supervisors have failed children.
             let supervisors = self.history().supervisors_of_failed().into_iter();
-            supervisors.map(ActorId::Local).filter_map(registry::where_is_pid).collect()
+            supervisors.filter_map(|local| self.source.get(local)).collect()
         } else {
             self.cells()
         };
@@ -58,28 +58,26 @@ impl ProcessTable {
 
     /// Returns the processes that the filters select by name or supervisor, found without looking
     /// at all others; `None` without such filters.
-    fn named_or_below(&self, query: &ProcessQuery) -> Option<Vec<ActorCell>> {
+    fn named_or_below(&self, query: &ProcessQuery) -> Option<Vec<AnyActor>> {
         if let Some(supervisor) = &query.supervisor {
             return Some(
-                self.find(supervisor).map_or_else(|_| Vec::new(), |above| above.get_children()),
+                self.locate(supervisor).map_or_else(|_| Vec::new(), |above| above.children()),
             );
         }
         let pattern = query.name.as_ref()?;
         let own = self.names().matching(|name| pattern.matches(name)).into_iter();
-        let mut found: BTreeMap<ActorId, ActorCell> = own
-            .filter_map(|local| registry::where_is_pid(ActorId::Local(local)))
-            .map(|cell| (cell.get_id(), cell))
-            .collect();
-        let ractors = registry::registered().into_iter().filter(|name| pattern.matches(name));
-        let ractors = ractors.filter_map(registry::where_is);
-        found.extend(ractors.map(|cell| (cell.get_id(), cell)));
+        let mut found: BTreeMap<ActorKey, AnyActor> =
+            own.filter_map(|local| self.source.get(local)).map(|cell| (cell.key(), cell)).collect();
+        let ractors = self.source.names().into_iter().filter(|name| pattern.matches(name));
+        let ractors = ractors.filter_map(|name| self.source.named(&name));
+        found.extend(ractors.map(|cell| (cell.key(), cell)));
         Some(found.into_values().collect())
     }
 
-    fn leave_out_internal(&self, query: &ProcessQuery, cells: &mut Vec<ActorCell>) {
+    fn leave_out_internal(&self, query: &ProcessQuery, cells: &mut Vec<AnyActor>) {
         if query.leaves_out_internal() {
             let internal = self.internal_locals();
-            cells.retain(|cell| !internal.contains(&cell.get_id().pid()));
+            cells.retain(|cell| !internal.contains(&cell.key().pid));
         }
     }
 
@@ -116,43 +114,43 @@ impl ProcessTable {
 
     /// True if the process matches the filters for name, status, kind and position in the tree.
     fn has_asked_place(&self, query: &ProcessQuery, candidate: &mut Candidate) -> bool {
-        let Some(cell) = candidate.cell() else { return false };
+        let Some(cell) = candidate.cell(&*self.source) else { return false };
         if let Some(pattern) = &query.name {
             let own = self.names().of(candidate.local);
-            let ractors = cell.get_name();
+            let ractors = cell.name();
             let is_called = own.is_some_and(|name| pattern.matches(name.as_str()))
                 || ractors.is_some_and(|name| pattern.matches(&name));
             if !is_called {
                 return false;
             }
         }
-        if query.status.is_some_and(|status| status != cell.get_status().into()) {
+        if query.status.is_some_and(|status| status != cell.status()) {
             return false;
         }
-        if query.kind.is_some_and(|kind| kind != self.kind(&cell)) {
+        if query.kind.is_some_and(|kind| kind != self.kind(&*cell)) {
             return false;
         }
-        if query.has_children && cell.get_children().is_empty() {
+        if query.has_children && cell.children().is_empty() {
             return false;
         }
         let Some(supervisor) = &query.supervisor else { return true };
-        let above = cell.try_get_supervisor();
-        above.is_some_and(|above| self.is_at(&above, supervisor))
+        let above = cell.supervisor();
+        above.is_some_and(|above| self.is_at(&*above, supervisor))
     }
 }
 
 impl Candidate {
-    pub(in crate::process) fn of(cell: ActorCell) -> Self {
-        let local = cell.get_id().pid();
+    pub(in crate::process) fn of(cell: AnyActor) -> Self {
+        let local = cell.key().pid;
         Self { local, record: records::get(local), cell: Some(cell) }
     }
 
-    fn unrecorded(cell: ActorCell) -> Self {
-        Self { local: cell.get_id().pid(), record: None, cell: Some(cell) }
+    fn unrecorded(cell: AnyActor) -> Self {
+        Self { local: cell.key().pid, record: None, cell: Some(cell) }
     }
 
-    pub(super) fn cell(&self) -> Option<ActorCell> {
-        self.cell.clone().or_else(|| registry::where_is_pid(ActorId::Local(self.local)))
+    pub(super) fn cell(&self, source: &dyn ActorSource) -> Option<AnyActor> {
+        self.cell.clone().or_else(|| source.get(self.local))
     }
 }
 

@@ -14,11 +14,9 @@ use std::{
 };
 
 use arsenal_core::locks::IgnorePoison as _;
-use ractor::{ActorId, registry};
 
 use super::{Listed, candidates::Candidate};
 use crate::{
-    instrument::records,
     process::{
         HealthTotals, ProcessQuery, ProcessTable,
         observing::Checkup,
@@ -26,6 +24,7 @@ use crate::{
         result_cache::ResultCache,
         totals::NOT_COUNTED,
     },
+    recording::records,
 };
 
 /// Maximum number of processes that are all looked at for each page; this takes less than a
@@ -41,7 +40,7 @@ pub(in crate::process) struct StartOrder {
     locals: Arc<[u64]>,
     /// No process up to this number is missing.
     complete_to: u64,
-    /// In nanoseconds, see [`clock::nanos`](crate::instrument::clock::nanos).
+    /// In nanoseconds, see [`clock::nanos`](crate::recording::clock::nanos).
     counted_at: u64,
 }
 
@@ -132,7 +131,7 @@ impl ProcessTable {
         let order = self.start_order().clone();
         let internal = query.leaves_out_internal().then(|| self.internal_locals());
         let is_shown = |local: &u64| {
-            let cell = registry::where_is_pid(ActorId::Local(*local));
+            let cell = self.source.get(*local);
             let is_internal = internal.as_ref().is_some_and(|internal| internal.contains(local));
             cell.is_some_and(|cell| {
                 !is_internal && self.is_asked_for(query, &mut Candidate::of(cell), checkup)
@@ -143,7 +142,7 @@ impl ProcessTable {
         let mut found: Vec<u64> = order.after(after).filter(is_shown).take(wanted).collect();
         if found.len() < wanted {
             let is_after = |local: &u64| after.is_none_or(|after| after.holds(0, *local));
-            let locals: Vec<u64> = self.cells().iter().map(|cell| cell.get_id().pid()).collect();
+            let locals: Vec<u64> = self.cells().iter().map(|cell| cell.key().pid).collect();
             let newer = locals.iter().copied();
             let newer = newer.filter(|local| *local > order.complete_to && is_after(local));
             let mut newer: Vec<u64> = newer.collect();

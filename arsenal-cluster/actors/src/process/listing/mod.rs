@@ -14,7 +14,8 @@ mod tests;
 use std::{collections::BTreeMap, sync::Arc};
 
 use arsenal_core::error::OperationError;
-use ractor::{ActorId, registry};
+pub(super) use candidates::Candidate;
+pub(super) use many::{FEW_MAX, Kept, StartOrder};
 use tokio::time::sleep;
 
 use super::{
@@ -23,10 +24,7 @@ use super::{
     observing::Earlier,
     position::{After, first},
 };
-use crate::instrument::{Record, clock, records};
-
-pub(super) use candidates::Candidate;
-pub(super) use many::{FEW_MAX, Kept, StartOrder};
+use crate::recording::{Record, clock, records};
 
 /// The selected rows of a page.
 pub(super) struct Listed {
@@ -83,9 +81,9 @@ impl ProcessTable {
             query.sort.map(|by| Rank { by, value, unit: by.unit() })
         };
         let show = |(value, local): (i64, u64)| {
-            let cell = registry::where_is_pid(ActorId::Local(local))?;
+            let cell = self.source.get(local)?;
             let earlier = before.and_then(|before| before.get(&local)?.1);
-            let row = Process { rank: rank(value), ..self.row_since(&cell, earlier) };
+            let row = Process { rank: rank(value), ..self.row_since(&*cell, earlier) };
             // A process that is just ending has lost the type for which it was selected.
             (query.actor_type.is_none() || row.actor_type.is_some())
                 .then_some(Standing { value, row })

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use super::candidates::Candidate;
 use crate::{
-    instrument::{Record, clock},
     process::{ProcessTable, SortKey, observing::millis},
+    recording::{Record, clock},
 };
 
 impl ProcessTable {
@@ -46,7 +46,7 @@ impl ProcessTable {
         let number = if key.is_of_record() {
             of_record(key, candidate.record.as_ref()?, now)
         } else if key == SortKey::Children {
-            candidate.cell()?.get_children().len().try_into().ok()
+            candidate.cell(&*self.source)?.children().len().try_into().ok()
         } else {
             Some(self.history().failed_below(candidate.local).into()).filter(|failed| *failed > 0)
         };

@@ -8,8 +8,9 @@ use tokio::time::advance;
 
 use super::*;
 use crate::{
-    instrument::{NodeScope, SpawnInstrumented as _},
+    instrument::SpawnInstrumented as _,
     process::{HealthStatus, Order, Pattern, merge_rankings},
+    recording::NodeScope,
 };
 
 /// An actor that does nothing.

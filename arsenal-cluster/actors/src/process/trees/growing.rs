@@ -3,17 +3,18 @@
 use std::sync::Arc;
 
 use arsenal_core::error::OperationError;
-use ractor::ActorCell;
 
 use super::{
     SupervisedProcess, SupervisionTrees, TreesQuery,
     forest::{Fact, Forest},
     picture::{Bounds, picture},
 };
-use crate::instrument::Record;
-use crate::process::{
-    HealthStatus, Process, ProcessAddress, ProcessQuery, ProcessTable, listing::Candidate,
-    observing::Checkup, simulated_actors::below,
+use crate::{
+    process::{
+        AnyActor, HealthStatus, Process, ProcessAddress, ProcessQuery, ProcessTable,
+        handle::descendants, listing::Candidate, observing::Checkup,
+    },
+    recording::Record,
 };
 
 impl ProcessTable {
@@ -38,15 +39,15 @@ impl ProcessTable {
 
     /// Returns the requested root if it is on this node. A name does not say which node it belongs
     /// to, so an unknown name is not an error.
-    fn root_of_tree(&self, address: &ProcessAddress) -> Result<Option<ActorCell>, OperationError> {
+    fn root_of_tree(&self, address: &ProcessAddress) -> Result<Option<AnyActor>, OperationError> {
         match address {
-            ProcessAddress::Id(id) if id.node == self.node => self.find(address).map(Some),
+            ProcessAddress::Id(id) if id.node == self.node => self.locate(address).map(Some),
             ProcessAddress::Id(_) => Ok(None),
-            ProcessAddress::Name(_) | ProcessAddress::NameOn(..) => Ok(self.find(address).ok()),
+            ProcessAddress::Name(_) | ProcessAddress::NameOn(..) => Ok(self.locate(address).ok()),
         }
     }
 
-    fn grow(&self, query: &TreesQuery, root: Option<&ActorCell>) -> SupervisionTrees {
+    fn grow(&self, query: &TreesQuery, root: Option<&AnyActor>) -> SupervisionTrees {
         let plant = || self.forest(query, root);
         // The tree below one process is built each time, because it may be small.
         let forest = if root.is_none() && self.has_many() {
@@ -57,19 +58,19 @@ impl ProcessTable {
         };
         let size = |number: u32| usize::try_from(number).unwrap_or(usize::MAX);
         let bounds = Bounds { depth: size(query.depth), limit: size(query.limit) };
-        picture(&forest, bounds, |cell| SupervisedProcess::of(self.row(cell)))
+        picture(&forest, bounds, |cell| SupervisedProcess::of(self.row(&**cell)))
     }
 
-    fn forest(&self, query: &TreesQuery, root: Option<&ActorCell>) -> Forest<ActorCell> {
+    fn forest(&self, query: &TreesQuery, root: Option<&AnyActor>) -> Forest<AnyActor> {
         let filter = ProcessQuery {
             name: query.name.clone(),
             actor_type: query.actor_type.clone(),
             ..ProcessQuery::default()
         };
-        let top = root.map(|root| root.get_id().pid());
-        let cells = root.map_or_else(|| self.cells(), |root| below(vec![root.clone()]));
+        let top = root.map(|root| root.key().pid);
+        let cells = root.map_or_else(|| self.cells(), |root| descendants(vec![root.clone()]));
         // Actors of other nodes are below the sessions that they are connected through.
-        let own = cells.into_iter().filter(|cell| cell.get_id().is_local());
+        let own = cells.into_iter().filter(|cell| cell.key().is_local());
         let checkup = self.checkup();
         let mut facts: Vec<_> = own.map(|cell| self.fact(cell, &filter, &checkup)).collect();
         // The requested root has no parent in the tree, even if its supervisor is also below it.
@@ -79,12 +80,12 @@ impl ProcessTable {
         Forest::new(facts, query.failing)
     }
 
-    fn fact(&self, cell: ActorCell, filter: &ProcessQuery, checkup: &Checkup) -> Fact<ActorCell> {
+    fn fact(&self, cell: AnyActor, filter: &ProcessQuery, checkup: &Checkup) -> Fact<AnyActor> {
         let mut candidate = Candidate::of(cell.clone());
         let is_ill = |record: &Arc<Record>| checkup.health_of(record) != HealthStatus::Ok;
         Fact {
             local: candidate.local,
-            above: cell.try_get_supervisor().map(|above| above.get_id().pid()),
+            above: cell.supervisor().map(|above| above.key().pid),
             // A failed process no longer exists, so its supervisor is marked in its place.
             ails: candidate.record.as_ref().is_some_and(is_ill)
                 || checkup.unreplaced.contains_key(&candidate.local),

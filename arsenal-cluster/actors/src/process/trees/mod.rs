@@ -6,7 +6,6 @@ mod picture;
 #[cfg(test)]
 mod tests;
 
-use ractor::ActorCell;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -14,9 +13,10 @@ use super::{
     Health, Pattern, ProcessAddress, ProcessId, ProcessKind, ProcessSandbox, ProcessStatus,
     result_cache::ResultCache,
 };
+use crate::process::AnyActor;
 
 /// Cached trees of many processes: once they are linked, showing a part of them is cheap.
-pub(super) type Forests = ResultCache<forest::Forest<ActorCell>>;
+pub(super) type Forests = ResultCache<forest::Forest<AnyActor>>;
 
 /// The filters and limits of the supervision trees.
 #[derive(Clone, Debug)]

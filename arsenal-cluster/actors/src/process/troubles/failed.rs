@@ -3,12 +3,10 @@
 
 use std::{cmp::Reverse, time::Duration};
 
-use ractor::{ActorId, registry};
-
 use super::{FailedProcesses, GROUPS_MAX, PROCESSES_NAMED_MAX};
 use crate::{
-    instrument::{End, FailedLately, clock, short_type},
     process::{HealthStatus, ProcessTable, Threshold, observing::millis},
+    recording::{End, FailedLately, clock, short_type},
 };
 
 /// The time for which a failure is reported.
@@ -27,7 +25,7 @@ impl ProcessTable {
         let mut failed = self.history().failed_since(now.saturating_sub(lately), now);
         // If the supervisor has ended, the failures below it are over, or its own failure is
         // reported.
-        let runs = |local| registry::where_is_pid(ActorId::Local(local)).is_some();
+        let runs = |local| self.source.get(local).is_some();
         failed.retain(|kind| kind.supervisor.is_none_or(runs) && is_worth_telling(kind, in_a_row));
         failed.sort_by_key(|kind| Reverse((kind.burst, kind.failures.len())));
         failed.truncate(GROUPS_MAX);
@@ -71,7 +69,7 @@ fn is_worth_telling(kind: &FailedLately, in_a_row: Threshold) -> bool {
 fn first_of_row(
     kind: &FailedLately,
     loop_status: Option<HealthStatus>,
-) -> Option<&crate::instrument::Ended> {
+) -> Option<&crate::recording::Ended> {
     let row = loop_status.map_or(kind.failures.len(), |_| usize::try_from(kind.burst).unwrap_or(1));
     kind.failures.iter().take(row).next_back().map(AsRef::as_ref)
 }
@@ -81,7 +79,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::instrument::Ended;
+    use crate::recording::Ended;
 
     const IN_A_ROW: Threshold = Threshold { warning: 3, critical: 10 };
 

@@ -2,7 +2,6 @@
 
 use std::{cmp::Reverse, collections::BTreeMap, time::Duration};
 
-use ractor::{ActorId, registry};
 use tokio::time::Instant;
 
 use super::{
@@ -10,12 +9,12 @@ use super::{
     UnhealthyProcesses, waiting::Waiting,
 };
 use crate::{
-    instrument::{Record, clock, records, short_type},
     process::{
         HealthStatus, ProcessTable,
         health::{Symptom, Vitals},
         observing::{Checkup, millis},
     },
+    recording::{Record, clock, records, short_type},
 };
 
 /// The problem that stands for all symptoms of a process.
@@ -173,8 +172,8 @@ impl ProcessTable {
     }
 
     fn unhealthy_process(&self, local: u64) -> UnhealthyProcess {
-        let cell = registry::where_is_pid(ActorId::Local(local));
-        let is_free = cell.is_some_and(|cell| !self.is_protected(&cell));
+        let cell = self.source.get(local);
+        let is_free = cell.is_some_and(|cell| !self.is_protected(&*cell));
         UnhealthyProcess {
             pid: self.id(local),
             can_restart: is_free && self.recipe(local).is_some(),

@@ -6,8 +6,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    instrument::{Record, WaitsFor, short_type},
     process::{ProcessId, ProcessTable, observing::millis},
+    recording::{Record, WaitsFor, short_type},
 };
 
 /// Maximum number of handlers that a node reports, those that wait for longest.

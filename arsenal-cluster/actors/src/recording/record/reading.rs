@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::Record;
-use crate::instrument::{WaitsFor, clock, waiting};
+use crate::recording::{WaitsFor, clock, waiting};
 
 /// The counters of a record at one moment.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -11,7 +11,6 @@ use std::{
 };
 
 use arsenal_core::locks::IgnorePoison as _;
-use ractor::{ActorCell, ActorStatus, SupervisionEvent, pg::GroupChangeMessage};
 use serde_json::value::RawValue;
 use tokio::{
     sync::{Notify, oneshot},
@@ -22,19 +21,13 @@ use super::{
     panics,
     record::{Flag, Record},
 };
-use crate::message::{EncodeError, StateError};
+use crate::specs::{EncodeError, StateError};
 
 /// Maximum number of pending state requests of one actor.
 const REQUESTS_MAX: usize = 64;
 
 /// Maximum number of disturbances of one actor at a time; the oldest ends first.
 const DISTURBANCES_MAX: usize = 8;
-
-/// The process group scope of the event that wakes an actor. No group of a program uses this name.
-const WAKING_SCOPE: &str = "__arsenal";
-
-/// Serialises wake-ups: each notification reaches all actors that monitor `via` at that moment.
-static WAKING: Mutex<()> = Mutex::new(());
 
 /// The state of an actor as JSON, or the reason why it cannot be encoded.
 pub(crate) type ShownState = Result<Box<RawValue>, StateError>;
@@ -187,14 +180,8 @@ impl Record {
         }
     }
 
-    /// Requests the state of the actor. `via` is any other running actor, see [`wake`]. Returns
-    /// `None` if too many requests are pending.
-    #[doc(hidden)]
-    pub fn ask_state(
-        &self,
-        actor: &ActorCell,
-        via: &ActorCell,
-    ) -> Option<oneshot::Receiver<ShownState>> {
+    /// Adds a request for the state. Returns `None` if too many are pending.
+    pub(crate) fn request_state(&self) -> Option<oneshot::Receiver<ShownState>> {
         let control = self.control();
         let (answer, answered) = oneshot::channel();
         {
@@ -205,12 +192,7 @@ impl Record {
             }
             asked.states.push_back(answer);
         }
-        if actor.get_status() >= ActorStatus::Stopping {
-            // The task may have checked for requests for the last time.
-            self.show_nothing();
-        }
         control.changed.notify_waiters();
-        wake(actor, via);
         Some(answered)
     }
 
@@ -288,33 +270,5 @@ impl Asked {
 impl Control {
     fn asked(&self) -> MutexGuard<'_, Asked> {
         self.asked.lock().ignore_poison()
-    }
-}
-
-/// Makes the task of an instrumented actor check for requests, without a message of the actor's
-/// type. The task receives an event as if it monitored `via`.
-///
-/// Must not be called for an actor that is not instrumented, which would receive an unexpected
-/// event.
-fn wake(actor: &ActorCell, via: &ActorCell) {
-    let event = GroupChangeMessage::Join(WAKING_SCOPE.to_owned(), String::new(), Vec::new());
-    let waking = WAKING.lock().ignore_poison();
-    actor.monitor(via.clone());
-    via.notify_supervisor(SupervisionEvent::ProcessGroupChanged(event));
-    actor.unmonitor(via.clone());
-    drop(waking);
-}
-
-/// True if the event was sent by [`wake`].
-pub(crate) fn is_wake(event: &SupervisionEvent) -> bool {
-    match event {
-        SupervisionEvent::ProcessGroupChanged(GroupChangeMessage::Join(scope, _, _)) => {
-            scope == WAKING_SCOPE
-        }
-        SupervisionEvent::ProcessGroupChanged(GroupChangeMessage::Leave(..))
-        | SupervisionEvent::ActorStarted(_)
-        | SupervisionEvent::ActorTerminated(..)
-        | SupervisionEvent::ActorFailed(..)
-        | SupervisionEvent::PidLifecycleEvent(_) => false,
     }
 }

@@ -2,10 +2,6 @@
 
 use std::time::Duration;
 
-use arsenal_actors::{
-    instrument::{Flag, Record, clock},
-    process::millis,
-};
 use arsenal_core::{
     context::NodeContext,
     error::OperationError,
@@ -15,8 +11,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
-use super::instrumented;
-use crate::node::ClusterNode;
+use crate::{
+    process::{ProcessTable, instrumented, millis},
+    recording::{Flag, Record, clock},
+};
 
 /// The pause of a process.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -68,12 +66,12 @@ pub fn pause(
     address: &ProcessAddress,
     time: Duration,
 ) -> Result<ProcessPause, OperationError> {
-    let runtime = ClusterNode::of(context)?;
-    let cell = runtime.processes().find_free(address)?;
-    let record = instrumented(&cell, "be paused")?;
+    let table = ProcessTable::of(context)?;
+    let cell = table.locate_free(address)?;
+    let record = instrumented(&*cell, "be paused")?;
     let was_paused = record.paused_until().is_some();
     let until = record.pause(time);
-    Ok(shown(runtime, &record, was_paused, Some(until)))
+    Ok(shown(table, &record, was_paused, Some(until)))
 }
 
 /// Resumes a paused process.
@@ -85,25 +83,25 @@ pub fn resume(
     context: &NodeContext,
     address: &ProcessAddress,
 ) -> Result<ProcessPause, OperationError> {
-    let runtime = ClusterNode::of(context)?;
-    let cell = runtime.processes().find_free(address)?;
-    let record = instrumented(&cell, "be paused")?;
+    let table = ProcessTable::of(context)?;
+    let cell = table.locate_free(address)?;
+    let record = instrumented(&*cell, "be paused")?;
     let was_paused = record.resume();
-    Ok(shown(runtime, &record, was_paused, None))
+    Ok(shown(table, &record, was_paused, None))
 }
 
 fn shown(
-    runtime: &ClusterNode,
+    table: &ProcessTable,
     record: &Record,
     was_paused: bool,
     until: Option<Instant>,
 ) -> ProcessPause {
     let handling = record.handling(clock::nanos());
     ProcessPause {
-        pid: runtime.processes().id(record.local),
+        pid: table.id(record.local),
         paused: until.is_some(),
         was_paused,
-        until: until.map(|until| runtime.clock().at(until)),
+        until: until.map(|until| table.clock.at(until)),
         handling_for_ms: handling.map(|handling| millis(handling.duration)),
         mailbox_depth: record.depth(),
     }
@@ -119,9 +117,9 @@ pub fn measure(
     address: &ProcessAddress,
     mode: MeasureMode,
 ) -> Result<ProcessMeasure, OperationError> {
-    let runtime = ClusterNode::of(context)?;
-    let cell = runtime.processes().find_free(address)?;
-    let record = instrumented(&cell, "be measured")?;
+    let table = ProcessTable::of(context)?;
+    let cell = table.locate_free(address)?;
+    let record = instrumented(&*cell, "be measured")?;
     record.set(Flag::Full, mode == MeasureMode::Full);
-    Ok(ProcessMeasure { pid: runtime.processes().id(record.local), mode })
+    Ok(ProcessMeasure { pid: table.id(record.local), mode })
 }

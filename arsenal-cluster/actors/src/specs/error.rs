@@ -40,7 +40,7 @@ fn invalid(misread: &Misread, formatter: &mut fmt::Formatter<'_>) -> fmt::Result
 
 impl MessageError {
     /// Returns the error for JSON that is invalid at a pointer.
-    pub(super) fn invalid(pointer: impl Into<String>, message: impl Into<String>) -> Self {
+    pub(crate) fn invalid(pointer: impl Into<String>, message: impl Into<String>) -> Self {
         Self::Invalid(Misread { pointer: pointer.into(), message: message.into() })
     }
 }

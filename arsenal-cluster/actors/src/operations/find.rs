@@ -1,9 +1,8 @@
 //! `GET /api/v1/cluster/processes/named/{name}`
 
-use arsenal_actors::process::NamedProcess;
 use arsenal_core::{prelude::*, process::ProcessName};
 
-use crate::node::ClusterNode;
+use crate::process::{NamedProcess, ProcessTable};
 
 /// Finds the processes with a given name on all nodes.
 ///
@@ -25,7 +24,7 @@ pub async fn find_processes(
     /// The whole name.
     name: ProcessName,
 ) -> Result<Vec<NamedProcess>, OperationError> {
-    Ok(ClusterNode::of(&context)?.processes().find_named(&name))
+    Ok(ProcessTable::of(&context)?.find_named(&name))
 }
 
 fn of_all(answers: Vec<NodeAnswer<Vec<NamedProcess>>>) -> Vec<NamedProcess> {

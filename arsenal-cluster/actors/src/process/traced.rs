@@ -6,10 +6,10 @@ use arsenal_core::{
     name::NodeName,
 };
 
-use super::Traced;
 use crate::{
-    message::MessageSpec,
     process::{ProcessAddress, ProcessKind, ProcessTable, instrumented},
+    specs::MessageSpec,
+    trace::Traced,
 };
 
 /// Checks the target process of a session. If the session follows messages from a process of
@@ -31,12 +31,12 @@ pub fn check_subject(
         Traced::Process { pid, follow } if pid.node == *here || !follow => pid,
         Traced::Process { .. } | Traced::Type(_) => return Ok(()),
     };
-    let process = processes.find(&ProcessAddress::Id(pid.clone()))?;
-    if processes.kind(&process) == ProcessKind::Internal {
+    let process = processes.locate(&ProcessAddress::Id(pid.clone()))?;
+    if processes.kind(&*process) == ProcessKind::Internal {
         let detail = format!("`{pid}` is an internal process of Arsenal, which is not traced");
         return Err(OperationError::forbidden(detail));
     }
-    let record = instrumented(&process, "be traced")?;
+    let record = instrumented(&*process, "be traced")?;
     // A generic type has no description: any name may be one of its messages.
     record.types.message_spec.map_or(Ok(()), |spec| check_messages(messages, spec))
 }

@@ -75,19 +75,19 @@ impl ActorQuota {
     }
 
     /// Returns the quota of an actor that the running code spawns.
-    pub(super) fn of_spawn(supervisor: Option<u64>) -> Option<Arc<Self>> {
+    pub(crate) fn of_spawn(supervisor: Option<u64>) -> Option<Arc<Self>> {
         let of = |local: u64| records::get(local)?.quota.get().cloned();
         let spawning = SPAWNING.try_with(Arc::clone).ok();
         spawning.or_else(|| of(supervisor?)).or_else(|| of(current_actor()?))
     }
 
     /// Counts an actor if there is room at once.
-    pub(super) fn try_admit(&self) -> bool {
+    pub(crate) fn try_admit(&self) -> bool {
         self.closed.borrow().is_none() && self.take().is_ok()
     }
 
     /// Counts an actor if there is room soon. The error says which limit was reached.
-    pub(super) async fn admit(&self) -> Result<(), String> {
+    pub(crate) async fn admit(&self) -> Result<(), String> {
         let mut looks = 0;
         loop {
             if let Some(why) = self.refusal() {
@@ -106,7 +106,7 @@ impl ActorQuota {
     }
 
     /// Stops counting an actor that has ended.
-    pub(super) fn release(&self) {
+    pub(crate) fn release(&self) {
         self.count.fetch_sub(1, Relaxed);
         if let Some(whole) = &self.whole {
             whole.release();

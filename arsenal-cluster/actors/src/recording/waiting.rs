@@ -16,7 +16,6 @@ use std::{
 
 use dashmap::DashMap;
 use pin_project_lite::pin_project;
-use ractor::ActorId;
 
 /// The receiver of a call, as a number: zero for none, an even number for an actor of this process, and an odd
 /// number for a place in [`ELSEWHERE`].
@@ -44,27 +43,25 @@ pub(crate) enum WaitsFor {
 
 /// Notes that a handler begins to run on this thread.
 #[inline]
-pub(super) fn begin() {
+pub(crate) fn begin() {
     // The thread may be ending.
     let _noted = CALLED.try_with(|called| called.set(NOBODY));
 }
 
-/// Notes that the running handler sends a call.
+/// Notes that the running handler sends a call to an actor of this process.
 #[inline]
-pub(super) fn called(to: &ActorId) {
-    if let ActorId::Local(local) = to {
-        let _noted = CALLED.try_with(|called| called.set((local + 1) << 1));
-    }
+pub(crate) fn called(local: u64) {
+    let _noted = CALLED.try_with(|called| called.set((local + 1) << 1));
 }
 
 /// Returns the receiver of the last call since the handler began to run.
 #[inline]
-pub(super) fn last() -> Callee {
+pub(crate) fn last() -> Callee {
     CALLED.try_with(Cell::get).unwrap_or(NOBODY)
 }
 
 /// Returns who a noted number stands for.
-pub(super) fn who(callee: Callee) -> Option<WaitsFor> {
+pub(crate) fn who(callee: Callee) -> Option<WaitsFor> {
     if callee == NOBODY {
         return None;
     }
@@ -131,9 +128,7 @@ mod tests {
     fn the_last_call_since_the_handler_began_is_known() {
         begin();
         assert_eq!(who(last()), None);
-        called(&ActorId::Local(0));
-        assert_eq!(who(last()), Some(WaitsFor::Actor(0)));
-        called(&ActorId::Remote { node_id: 1, pid: 7 });
+        called(0);
         assert_eq!(who(last()), Some(WaitsFor::Actor(0)));
         let mut call = Box::pin(Calling::new("bank@b", pending::<()>()));
         assert!((&mut call).now_or_never().is_none());

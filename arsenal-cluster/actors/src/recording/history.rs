@@ -300,7 +300,7 @@ impl History {
 
 impl History {
     /// Records that an actor has replaced one that had failed.
-    pub(super) fn restarted(&self, record: &Record) {
+    pub(crate) fn restarted(&self, record: &Record) {
         let (local, actor) = (record.local, record.types.actor);
         let (supervisor, restarts) = (record.supervisor(), record.restarts());
         self.told().add_news(News::Restarted { local, actor, supervisor, restarts });

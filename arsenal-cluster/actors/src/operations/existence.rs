@@ -1,7 +1,6 @@
 //! Checks that a process exists before a cluster-wide list is filtered by it: an empty list would
 //! not show that the process does not exist.
 
-use arsenal_actors::process::ProcessTable;
 use arsenal_core::{
     context::NodeContext,
     error::OperationError,
@@ -9,7 +8,11 @@ use arsenal_core::{
     process::{ProcessAddress, ProcessName},
 };
 
-use crate::node::{ClusterNode, nobody_named, operations::find::call_find_processes};
+use super::{failures::call_process_failures, find::call_find_processes};
+use crate::process::{ProcessFailure, ProcessTable};
+
+/// The number of failures to read: the search also finds longer names that contain the wanted one.
+const FAILURES_READ: u32 = 20;
 
 /// Returns an error if no process has this address. Each node of a fan-out checks this itself, so
 /// that all of them return the error. Nodes that may have the process but do not answer are
@@ -23,13 +26,12 @@ pub async fn ensure_process_exists(
     context: &NodeContext,
     address: &ProcessAddress,
 ) -> Result<(), OperationError> {
-    let runtime = ClusterNode::of(context)?;
-    let (table, here) = (runtime.processes(), &runtime.me().id.name);
+    let (table, here) = (ProcessTable::of(context)?, context.node());
     match address {
         ProcessAddress::Name(name) => named_anywhere(context, table, name).await,
         ProcessAddress::Id(id) if id.node != *here => known_node(context, &id.node),
         ProcessAddress::NameOn(_, node) if node != here => known_node(context, node),
-        ProcessAddress::Id(_) | ProcessAddress::NameOn(..) => table.find(address).map(drop),
+        ProcessAddress::Id(_) | ProcessAddress::NameOn(..) => table.locate(address).map(drop),
     }
 }
 
@@ -66,4 +68,21 @@ fn known_node(context: &NodeContext, node: &NodeName) -> Result<(), OperationErr
         return Ok(());
     }
     Err(OperationError::not_found(format!("no node `{node}` in this cluster")))
+}
+
+/// Returns the error for a name that no node has a process for. If the last process with this name
+/// failed, the message includes the failure.
+pub async fn nobody_named(context: &NodeContext, name: &ProcessName) -> OperationError {
+    let nobody = format!("no process is called `{name}`");
+    let failures =
+        call_process_failures(context, None, Some(name.to_string()), None, FAILURES_READ, None)
+            .await;
+    let rows = failures.map(|found| found.data.items).unwrap_or_default();
+    let last = rows.into_iter().find(|row| row.name.as_deref() == Some(name.as_str()));
+    OperationError::not_found(match last {
+        Some(ProcessFailure { pid, at, error, .. }) => {
+            format!("{nobody}; the last one, `{pid}`, failed at {at}: {error}")
+        }
+        None => nobody,
+    })
 }

@@ -22,7 +22,7 @@ pub enum EncodeError {
 }
 
 /// Encodes a value, and stops if the JSON becomes too long.
-pub(super) fn encode<T: Serialize + ?Sized>(value: &T) -> Result<Box<RawValue>, EncodeError> {
+pub(crate) fn encode<T: Serialize + ?Sized>(value: &T) -> Result<Box<RawValue>, EncodeError> {
     let mut bounded = Bounded { text: Vec::new(), is_full: false };
     match serde_json::to_writer(&mut bounded, value) {
         Ok(()) => raw(bounded.text),

@@ -23,10 +23,9 @@ use std::{
 pub use self::reading::{Counts, Handling};
 use super::{
     all_handlers, clock, control::Control, histogram::Histogram, history::End,
-    node_scope::NodeScope, parcel::Arrival, quota::ActorQuota, screen::Screen,
-    send_times::SendTimes,
+    node_scope::NodeScope, quota::ActorQuota, send_times::SendTimes,
 };
-use crate::message::{MessageSpec, StateSpec, message_spec, state_spec};
+use crate::specs::{MessageSpec, StateSpec, message_spec, state_spec};
 
 /// One of this many messages within a tick is measured.
 const MEASURED_ONE_IN: u64 = 64;
@@ -57,9 +56,10 @@ pub struct Record {
     name: OnceLock<Box<str>>,
     end: OnceLock<Box<End>>,
     control: OnceLock<Box<Control>>,
-    pub(super) screen: OnceLock<Box<dyn Screen>>,
+    #[cfg(feature = "ractor")]
+    pub(super) screen: OnceLock<Box<dyn super::Screen>>,
     /// The quota that the actor counts in.
-    pub(super) quota: OnceLock<Arc<ActorQuota>>,
+    pub(crate) quota: OnceLock<Arc<ActorQuota>>,
     own: Own,
     senders: Senders,
 }
@@ -80,6 +80,17 @@ pub struct Types {
     pub state_spec: Option<&'static StateSpec>,
 }
 
+/// Metadata of a message that is about to be handled.
+#[derive(Clone, Copy, Debug)]
+#[doc(hidden)]
+pub struct Arrival {
+    /// Number of the message's variant; `u16::MAX` if the message type does not provide it.
+    pub(crate) variant: u16,
+    /// True if the message type is counted when it is sent, but this message was not.
+    pub(crate) is_uncounted: bool,
+    pub(crate) has_context: bool,
+}
+
 /// Counters that only the actor writes, except for the flags. Fields that are written for each
 /// message come first and share a cache line.
 #[derive(Default)]
@@ -97,7 +108,7 @@ struct Own {
     /// Time at which the running handler first had to wait, in nanoseconds; zero if it has not
     /// waited.
     waits_since: AtomicU64,
-    /// The receiver of the call that the running handler waits for, see [`crate::instrument::waiting`].
+    /// The receiver of the call that the running handler waits for, see [`crate::recording::waiting`].
     waits_for: AtomicU64,
     /// Duration of the last measured handler, and the part of it that kept a thread busy.
     last_nanos: AtomicU64,
@@ -177,6 +188,7 @@ impl Record {
             name: OnceLock::new(),
             end: OnceLock::new(),
             control: OnceLock::new(),
+            #[cfg(feature = "ractor")]
             screen: OnceLock::new(),
             quota: OnceLock::new(),
             own,

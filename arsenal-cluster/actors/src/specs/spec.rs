@@ -1,15 +1,15 @@
 //! Descriptions of message types.
 
-use std::{any::TypeId, fmt};
+use std::any::TypeId;
 
 use futures_util::future::BoxFuture;
-use ractor::ActorCell;
 use schemars::{Schema, SchemaGenerator};
 use serde_json::value::RawValue;
 
 use super::MessageError;
 
 /// A message type whose variants Arsenal can distinguish. Derived, not written by hand.
+#[cfg(feature = "ractor")]
 pub trait ArsenalMessage: ractor::Message {
     /// The names of the variants, as in JSON. A struct is its own only variant.
     const VARIANTS: &'static [&'static str];
@@ -26,7 +26,7 @@ pub trait ArsenalMessage: ractor::Message {
     }
 
     /// Returns the message as traces may show it; `None` if the type does not allow that.
-    fn show(&self) -> Option<&dyn fmt::Debug> {
+    fn show(&self) -> Option<&dyn std::fmt::Debug> {
         None
     }
 }
@@ -77,9 +77,11 @@ pub struct MessageJson {
     /// as its content alone.
     pub is_tagged: bool,
     /// Sends a message. A reply, if any, is dropped.
+    #[cfg(feature = "ractor")]
     pub send: SendFn,
     /// Sends a message that has a reply, and returns that reply. If this function returns an error,
     /// nothing was sent.
+    #[cfg(feature = "ractor")]
     pub call: CallFn,
     /// Checks a message without sending it.
     pub check: CheckFn,
@@ -90,10 +92,12 @@ pub type SchemaOf = fn(&mut SchemaGenerator) -> Schema;
 
 /// Sends a message that is given as JSON. Must be called on the runtime that is to wait for
 /// replies.
-pub type SendFn = fn(&ActorCell, &[u8]) -> Result<(), MessageError>;
+#[cfg(feature = "ractor")]
+pub type SendFn = fn(&ractor::ActorCell, &[u8]) -> Result<(), MessageError>;
 
 /// Sends a message that has a reply, under the same condition as [`SendFn`].
-pub type CallFn = fn(&ActorCell, &[u8]) -> Result<Reply, MessageError>;
+#[cfg(feature = "ractor")]
+pub type CallFn = fn(&ractor::ActorCell, &[u8]) -> Result<Reply, MessageError>;
 
 /// Reads a message, and drops it.
 pub type CheckFn = fn(&[u8]) -> Result<(), MessageError>;

@@ -36,10 +36,10 @@ impl Drop for TasksNoted {
 
 /// Notes the task of an actor that has just started. Forgotten on drop.
 #[derive(Debug)]
-pub(super) struct NotedTask(Id);
+pub(crate) struct NotedTask(Id);
 
 impl NotedTask {
-    pub(super) fn of(local: u64) -> Option<Self> {
+    pub(crate) fn of(local: u64) -> Option<Self> {
         if NOTING.load(Ordering::Relaxed) == 0 {
             return None;
         }

@@ -3,7 +3,7 @@
 use std::sync::atomic::Ordering::Relaxed;
 
 use super::{NOBODY, Record};
-use crate::instrument::{
+use crate::recording::{
     control::Control,
     history::{End, History},
 };

@@ -53,7 +53,7 @@ impl Record {
     }
 
     /// Returns the message if the actor may handle it. Otherwise redirects it.
-    pub(super) fn screened<M: Message>(&self, message: M) -> Option<M> {
+    pub(crate) fn screened<M: Message>(&self, message: M) -> Option<M> {
         let Some(screen) = self.screen.get().filter(|screen| !screen.may_handle()) else {
             return Some(message);
         };

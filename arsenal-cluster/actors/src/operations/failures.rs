@@ -1,9 +1,10 @@
 //! `GET /api/v1/cluster/failures`
 
-use arsenal_actors::process::{FailureQuery, NodeRanking, Pattern, ProcessFailure, merge_rankings};
 use arsenal_core::prelude::*;
 
-use crate::node::ClusterNode;
+use crate::process::{
+    FailureQuery, NodeRanking, Pattern, ProcessFailure, ProcessTable, merge_rankings,
+};
 
 /// Lists recent process failures on all nodes, newest first.
 ///
@@ -44,5 +45,5 @@ pub async fn process_failures(
         limit,
         ..FailureQuery::default()
     };
-    ClusterNode::of(&context)?.processes().failures(query.page(cursor.as_ref())?).await
+    ProcessTable::of(&context)?.failures(query.page(cursor.as_ref())?).await
 }

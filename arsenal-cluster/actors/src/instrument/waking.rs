@@ -1,0 +1,62 @@
+//! Makes the task of an idle actor look at the requests in its record.
+
+use std::sync::Mutex;
+
+use arsenal_core::locks::IgnorePoison as _;
+use ractor::{ActorCell, ActorStatus, SupervisionEvent, pg::GroupChangeMessage};
+use tokio::sync::oneshot;
+
+use crate::recording::{Record, ShownState};
+
+/// The process group scope of the event that wakes an actor. No group of a program uses this name.
+const WAKING_SCOPE: &str = "__arsenal";
+
+/// Serialises wake-ups: each notification reaches all actors that monitor `via` at that moment.
+static WAKING: Mutex<()> = Mutex::new(());
+
+impl Record {
+    /// Requests the state of the actor. `via` is any other running actor. Returns `None` if too
+    /// many requests are pending.
+    #[doc(hidden)]
+    pub fn ask_state(
+        &self,
+        actor: &ActorCell,
+        via: &ActorCell,
+    ) -> Option<oneshot::Receiver<ShownState>> {
+        let answered = self.request_state()?;
+        if actor.get_status() >= ActorStatus::Stopping {
+            // The task may have checked for requests for the last time.
+            self.show_nothing();
+        }
+        wake(actor, via);
+        Some(answered)
+    }
+}
+
+/// Makes the task of an instrumented actor check for requests, without a message of the actor's
+/// type. The task receives an event as if it monitored `via`.
+///
+/// Must not be called for an actor that is not instrumented, which would receive an unexpected
+/// event.
+fn wake(actor: &ActorCell, via: &ActorCell) {
+    let event = GroupChangeMessage::Join(WAKING_SCOPE.to_owned(), String::new(), Vec::new());
+    let waking = WAKING.lock().ignore_poison();
+    actor.monitor(via.clone());
+    via.notify_supervisor(SupervisionEvent::ProcessGroupChanged(event));
+    actor.unmonitor(via.clone());
+    drop(waking);
+}
+
+/// True if the event was sent by [`wake`].
+pub(super) fn is_wake(event: &SupervisionEvent) -> bool {
+    match event {
+        SupervisionEvent::ProcessGroupChanged(GroupChangeMessage::Join(scope, _, _)) => {
+            scope == WAKING_SCOPE
+        }
+        SupervisionEvent::ProcessGroupChanged(GroupChangeMessage::Leave(..))
+        | SupervisionEvent::ActorStarted(_)
+        | SupervisionEvent::ActorTerminated(..)
+        | SupervisionEvent::ActorFailed(..)
+        | SupervisionEvent::PidLifecycleEvent(_) => false,
+    }
+}

@@ -1,0 +1,22 @@
+//! The descriptions of message and state types that the derives generate. [`crate::message`] exports them.
+
+mod catalogue;
+mod encode;
+mod error;
+mod schema;
+mod spec;
+mod state;
+
+pub use catalogue::{message_spec, state_spec};
+#[cfg(feature = "ractor")]
+pub(crate) use encode::encode;
+pub use encode::{ENCODED_BYTES_MAX, EncodeError};
+pub use error::MessageError;
+pub use schema::{schema_alone, schema_within};
+#[cfg(feature = "ractor")]
+pub use spec::{ArsenalMessage, CallFn, SendFn};
+pub use spec::{
+    CheckFn, MessageJson, MessageRegistration, MessageSpec, Reply, SchemaOf, VariantJson,
+    VariantSpec,
+};
+pub use state::{StateError, StateRegistration, StateSpec, encode_state};
