@@ -124,6 +124,14 @@ impl WallClock {
     }
 }
 
+#[expect(
+    clippy::disallowed_methods,
+    reason = "for times of the machine itself, which has no other clock"
+)]
+pub(crate) fn wall_clock() -> SystemTime {
+    SystemTime::now()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

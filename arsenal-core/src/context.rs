@@ -11,6 +11,7 @@ use std::{
 use tokio::time::Instant;
 
 use crate::{
+    clock::wall_clock,
     duration::milliseconds,
     error::OperationError,
     execution::{Memory, OperationStates, StreamPermits},
@@ -291,14 +292,6 @@ impl fmt::Debug for NodeParts {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.debug_struct("NodeParts").field("name", &self.name).finish_non_exhaustive()
     }
-}
-
-#[expect(
-    clippy::disallowed_methods,
-    reason = "for times of the machine itself, which has no other clock"
-)]
-pub(crate) fn wall_clock() -> SystemTime {
-    SystemTime::now()
 }
 
 /// Values by type, at most one of each type.

@@ -28,6 +28,7 @@ pub mod effect;
 pub mod envelope;
 pub mod error;
 pub mod execution;
+mod extensions;
 mod fan_out;
 #[doc(hidden)]
 pub mod fnv;

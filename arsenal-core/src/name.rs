@@ -5,7 +5,7 @@ use std::{borrow::Cow, fmt, str::FromStr, sync::Arc};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize};
 
-use crate::openapi::{CHECKS_ITSELF, VALUES};
+use crate::extensions::{CHECKS_ITSELF, VALUES};
 
 /// The name of a node: `[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?`.
 ///

@@ -8,7 +8,7 @@ use std::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::context::wall_clock;
+use crate::clock::wall_clock;
 
 /// A caller whose credentials were checked where the request entered. Sent along with the
 /// invocation.

@@ -6,7 +6,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::{
-    openapi::CHECKS_ITSELF,
+    extensions::CHECKS_ITSELF,
     spec::{Version, Versions},
 };
 

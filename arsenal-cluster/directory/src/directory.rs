@@ -16,9 +16,10 @@ use tokio::task::{AbortHandle, JoinSet};
 
 use crate::{
     Host,
-    agreement::{Agreement, Storage, VoterCard},
-    names::{Digest, Names, share_with},
-    wire::{self, Reply, Request},
+    agreement::{Agreement, Reply, Request, Storage, VoterCard},
+    names::{Digest, Names},
+    sharing::share_with,
+    wire,
 };
 
 /// The facts about the directory of a node, which it tells all others through gossip.

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use tokio::sync::watch;
 
-use crate::{agreement::VoterCard, names::LostName};
+use crate::{card::VoterCard, names::LostName};
 
 /// The node of a directory.
 pub trait Host: Send + Sync + 'static {

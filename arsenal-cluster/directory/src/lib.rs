@@ -8,10 +8,12 @@
 //! The directory knows neither actors nor gossip: its node is a [`Host`].
 
 pub mod agreement;
+mod card;
 mod directory;
 mod host;
 pub mod names;
 mod scope;
+mod sharing;
 pub mod wire;
 
 pub use directory::{Directory, Told};

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use crate::{
     Host,
-    agreement::{Copied, Followed, LeaderAnswer, Repaired, Revision, ToLeader},
+    card::Revision,
     names::{NamesReply, NamesUpdate},
 };
 
@@ -23,9 +23,9 @@ pub const TAG: u8 = 0xD1;
 /// The room for a message before it has to grow.
 const USUAL_BYTES: usize = 256;
 
-/// A request to the directory of another node.
+/// A request to the directory of another node. The agreement defines what its leader is asked.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Request {
+pub(crate) enum Request<ToLeader> {
     /// Names of the sender.
     Names(NamesUpdate),
     /// A message of another voter to one store of the node, in format 1.
@@ -61,9 +61,9 @@ pub(crate) enum Request {
     },
 }
 
-/// The answer to a request.
+/// The answer to a request. The agreement defines its own answers.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Reply {
+pub(crate) enum Reply<LeaderAnswer, Followed, Copied, Repaired> {
     /// To `Names`.
     Names(NamesReply),
     /// To `Voter`.
@@ -88,12 +88,12 @@ pub(crate) enum AskError {
 }
 
 /// Sends a request to a peer, and waits for its answer.
-pub(crate) async fn ask(
+pub(crate) async fn ask<Q: Serialize, A: DeserializeOwned>(
     host: &dyn Host,
     to: &PeerId,
-    request: &Request,
+    request: &Request<Q>,
     timeout: Duration,
-) -> Result<Reply, AskError> {
+) -> Result<A, AskError> {
     let answer = host.call(to, encode(request), timeout).await.map_err(AskError::Call)?;
     decode(&answer).ok_or(AskError::NoDirectory)
 }

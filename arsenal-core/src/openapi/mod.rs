@@ -26,11 +26,11 @@ mod type_paths;
 #[cfg(test)]
 mod tests;
 
-pub use document::{document, document_3_0};
-pub use standalone::{input_schema, output_schema, parameters_schema, read_schema, written_schema};
-
 pub(crate) use body::object;
+pub use document::{document, document_3_0};
 #[cfg(feature = "http")]
 pub(crate) use examples::{Live, fill, sources};
-pub use schemas::{CHECKS_ITSELF, VALUES};
 pub(crate) use schemas::{Contract, IS_ENFORCED, Schemas};
+pub use standalone::{input_schema, output_schema, parameters_schema, read_schema, written_schema};
+
+pub use crate::extensions::{CHECKS_ITSELF, VALUES};

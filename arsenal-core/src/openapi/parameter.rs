@@ -3,7 +3,10 @@
 use schemars::{Schema, SchemaGenerator};
 use serde_json::{Map, Value, json};
 
-use super::schemas::{Schemas, VALUES, has_rules, keywords};
+use super::{
+    VALUES,
+    schemas::{Schemas, has_rules, keywords},
+};
 use crate::spec::{Location, Number, Parameter, Rule};
 
 /// Returns the parameter object of a value in path, query or header.

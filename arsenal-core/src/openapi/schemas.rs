@@ -6,6 +6,7 @@ use schemars::{Schema, SchemaGenerator, generate::SchemaSettings, transform::Rec
 use serde_json::{Map, Value};
 
 use super::{plain, type_paths};
+use crate::extensions::CHECKS_ITSELF;
 
 /// The side of a type that a schema describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,22 +32,10 @@ const WITHOUT_RULES: &str = "without-rules";
 /// types are enforced.
 pub(crate) const IS_ENFORCED: &str = "x-is-enforced";
 
-/// Marks the schema of a type that enforces its schema by itself while it is decoded. A struct that
-/// only serde decodes may have such a type as a field. No document contains the mark.
-///
-/// A type of your own has the mark in its schema. For a type of another crate, put it at the field:
-/// `#[schemars(extend("x-checks-itself" = true))]`.
-pub const CHECKS_ITSELF: &str = "x-checks-itself";
-
 /// True if schemas contain the rules of parameters.
 pub(super) fn has_rules(generator: &SchemaGenerator) -> bool {
     generator.settings().meta_schema.as_deref() != Some(WITHOUT_RULES)
 }
-
-/// Names the GET operation that lists the values of a text, for forms that offer them.
-///
-/// A type has this extension in its schema; an argument sets it with `#[param(values = "…")]`.
-pub const VALUES: &str = "x-arsenal-values";
 
 /// Definitions under the names that schemars chose.
 pub(super) struct Definitions {

@@ -2,14 +2,14 @@
 
 use std::{borrow::Cow, fmt, str::FromStr};
 
-use crate::{
-    name::NodeName,
-    openapi::{CHECKS_ITSELF, VALUES},
-};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
 
 use super::{InvalidProcessName, ProcessId, ProcessName};
+use crate::{
+    extensions::{CHECKS_ITSELF, VALUES},
+    name::NodeName,
+};
 
 /// The address of one process of the cluster: `a.1763939212345.42`, `counter`, or `counter@a` if
 /// several nodes have a process of that name.

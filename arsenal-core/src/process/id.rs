@@ -2,9 +2,10 @@
 
 use std::{borrow::Cow, fmt, str::FromStr};
 
-use crate::{name::NodeName, openapi::CHECKS_ITSELF};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
+
+use crate::{extensions::CHECKS_ITSELF, name::NodeName};
 
 /// The id of a process, `<node>.<generation>.<local>`, which is never reused.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

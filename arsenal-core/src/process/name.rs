@@ -7,11 +7,11 @@ use std::{
     sync::Arc,
 };
 
-use crate::openapi::CHECKS_ITSELF;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, de::Error as _};
 
 use super::ProcessId;
+use crate::extensions::CHECKS_ITSELF;
 
 /// The longest name, in bytes of UTF-8.
 const PROCESS_NAME_BYTES_MAX: usize = 256;

@@ -2,12 +2,13 @@
 
 use std::{borrow::Cow, fmt, str::FromStr};
 
-use crate::{
-    name::NodeName,
-    openapi::{CHECKS_ITSELF, VALUES},
-};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
+
+use crate::{
+    extensions::{CHECKS_ITSELF, VALUES},
+    name::NodeName,
+};
 
 /// The id of a sandbox, `<owner>-<8 hex digits>`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

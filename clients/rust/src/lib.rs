@@ -51,6 +51,7 @@ mod gathered;
     clippy::use_self,
     reason = "names and descriptions are those of the document"
 )]
+#[cfg_attr(not(test), expect(clippy::wildcard_imports, reason = "any type may name any other"))]
 #[rustfmt::skip] // The generator has its own layout.
 mod generated;
 #[cfg(feature = "operations")]

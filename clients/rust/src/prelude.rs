@@ -5,7 +5,7 @@ pub(crate) use std::{collections::BTreeMap, fmt::Display};
 pub(crate) use serde::{Deserialize, Serialize};
 pub(crate) use serde_json::Value;
 
-pub(crate) use crate::{Call, Client, Events, Gathered, Method, Page, Request, generated::*};
+pub(crate) use crate::{Call, Client, Events, Gathered, Method, Page, Request};
 
 /// Reads and writes a text with a few known values. This compiles faster than serde's derive macros.
 macro_rules! texts {
@@ -61,6 +61,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::generated::*;
 
     #[test]
     fn answers_of_newer_servers_can_be_read() {

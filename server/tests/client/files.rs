@@ -55,7 +55,7 @@ pub(crate) fn files(document: &Document) -> BTreeMap<String, String> {
         );
         files.insert(
             format!("{tag}.rs"),
-            laid_out(&about, &quote!(use crate::prelude::*; #functions #(#types)*)),
+            laid_out(&about, &quote!(use super::*; #functions #(#types)*)),
         );
     }
     files
@@ -66,7 +66,7 @@ fn index(tags: &[&str]) -> String {
     let names: Vec<_> = tags.iter().map(|tag| format_ident!("{tag}")).collect();
     let about = "The built-in operations and their types. `server/tests/client` writes these files from \
                  the\n//! OpenAPI document.";
-    laid_out(about, &quote!(#(mod #names;)* #(pub use #names::*;)*))
+    laid_out(about, &quote!(#(mod #names;)* use crate::prelude::*; #(pub use #names::*;)*))
 }
 
 /// Returns code as text, with an empty line between items of different kinds.

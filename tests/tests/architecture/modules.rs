@@ -11,8 +11,10 @@ use crate::workspace::{manifests, root, sources};
 /// Each top module, with those that it imports.
 type Imports = BTreeMap<String, BTreeSet<String>>;
 
-/// The folders of the crates whose top modules still form a circle. No crate may join them.
-const CIRCULAR: [&str; 3] = ["arsenal-cluster/directory", "arsenal-core", "clients/rust"];
+/// The one circle, in `arsenal-core`. It follows from released types: an `OperationSpec` has a function that takes
+/// a `NodeContext`, and that holds the `Registry` of all specs and the state of their runs. No module may join it.
+const AROUND_THE_CONTEXT: &str = "answer arguments context envelope error execution fan_out gather hooks membership \
+    openapi registry spec streams target telemetry versions";
 
 #[test]
 fn top_modules_import_each_other_in_one_direction() {
@@ -25,8 +27,9 @@ fn top_modules_import_each_other_in_one_direction() {
             file.strip_prefix(&source).ok().map(|inside| (inside.to_owned(), text()))
         });
         let circle = in_circles(imports(files));
-        let is_known = CIRCULAR.iter().any(|known| folder == Path::new(known));
-        assert_eq!(!circle.is_empty(), is_known, "circle in {}: {circle:?}", folder.display());
+        let known = if folder == Path::new("arsenal-core") { AROUND_THE_CONTEXT } else { "" };
+        let is_known = circle.keys().eq(known.split_whitespace());
+        assert!(is_known, "circle in {}: {circle:?}", folder.display());
     }
 }
 

@@ -8,11 +8,7 @@ use arsenal_network::FRAME_BYTES_MAX;
 use serde::{Deserialize, Serialize};
 
 use crate::Scope;
-
-/// The position of a decision: the era in the upper 16 bits, the index in the log below. It grows with
-/// each decision. Outside systems can use the revision of a claim, its *epoch*, to refuse a former
-/// owner.
-pub type Revision = u64;
+pub use crate::card::Revision;
 
 /// The longest command: a frame, less the message around it. Operations allow much less for new records.
 pub const COMMAND_BYTES_MAX: usize = FRAME_BYTES_MAX - (4 << 10);

@@ -20,7 +20,9 @@ use super::{
 };
 use crate::{
     Host,
-    wire::{self, Reply, Request, as_bytes},
+    agreement::{Reply, Request},
+    wire,
+    wire::as_bytes,
 };
 
 /// The longest time after which a voter answers, even if there is nothing new.

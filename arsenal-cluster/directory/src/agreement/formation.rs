@@ -8,41 +8,15 @@ use std::{
 };
 
 use arsenal_core::name::NodeName;
-use serde::{Deserialize, Serialize};
 
 use super::{
     VoterId,
-    command::{Revision, era_of, revision},
+    command::{era_of, revision},
 };
+pub use crate::card::VoterCard;
 
 /// The time without a leader after which its group is given up.
 pub(super) const LOST_AFTER: Duration = Duration::from_secs(5);
-
-/// The facts about the store of a node, which it tells all others.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct VoterCard {
-    /// The era of the store.
-    pub era: u16,
-    /// The number of the store.
-    pub store: u64,
-    /// True if the store has never been used.
-    pub is_blank: bool,
-    /// The store that began the log; absent until the log tells.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub begun_by: Option<u64>,
-    /// The last decision that the node knows.
-    #[serde(default)]
-    pub revision: Revision,
-    /// The term and the index of the last entry in the store.
-    #[serde(default)]
-    pub last_entry: (u64, u64),
-    /// True if the voter hears a leader. The leader itself says so only while a majority answers it.
-    #[serde(default)]
-    pub is_led: bool,
-    /// The store of that leader; absent from older nodes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub led_by: Option<u64>,
-}
 
 /// The facts from which a voter concludes its next step.
 #[derive(Clone, Debug)]

@@ -23,7 +23,8 @@ use super::{
 };
 use crate::{
     Host,
-    wire::{self, Reply, Request},
+    agreement::{Reply, Request},
+    wire,
 };
 
 /// The interval at which voters look for their next step, if nothing changes.

@@ -77,8 +77,11 @@ pub(crate) use self::{
 };
 use crate::{
     Host, Scope,
-    wire::{self, AskError, Reply, Request},
+    wire::{self, AskError},
 };
+
+pub(crate) type Request = wire::Request<ToLeader>;
+pub(crate) type Reply = wire::Reply<LeaderAnswer, Followed, Copied, Repaired>;
 
 /// The interval at which a leader looks for silent sessions.
 const LOOK_EVERY: Duration = Duration::from_millis(100);

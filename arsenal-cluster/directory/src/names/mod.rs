@@ -31,7 +31,7 @@ use arsenal_core::{
 use arsenal_network::PeerId;
 use tokio::sync::{broadcast, watch};
 
-pub(crate) use self::sending::share_with;
+pub(crate) use self::sending::Progress;
 pub use self::{
     changes::Change,
     event::NameEvent,

@@ -1,22 +1,10 @@
-//! Sends the names of this node to another one, and keeps it up to date.
-
-use std::{sync::Arc, time::Duration};
+//! Decides which names of this node another one is sent next.
 
 use arsenal_core::{defect::Defect, process::ProcessName};
-use arsenal_network::PeerId;
-use tokio::time::{sleep, timeout};
+use tokio::sync::watch;
 
 use super::{Digest, Names, NamesReply, NamesUpdate, changes::bytes_of, row::Row};
-use crate::{Host, Scope, wire};
-
-/// Maximum time for a message to be answered.
-const ANSWERED_WITHIN: Duration = Duration::from_secs(2);
-
-/// The interval at which a peer confirms that it has everything, if nothing changes.
-const CONFIRMED_EVERY: Duration = Duration::from_secs(5);
-
-/// The delay after an error.
-const RETRY_AFTER: Duration = Duration::from_millis(100);
+use crate::Scope;
 
 /// Maximum number of names in one part of all names, and their approximate size.
 const PART_MAX: usize = 4_096;
@@ -24,7 +12,7 @@ const PART_BYTES_MAX: usize = 512 << 10;
 
 /// The part of this node's names that another node has.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Progress {
+pub(crate) enum Progress {
     /// Not known yet.
     Unknown,
     /// All changes up to this sequence.
@@ -38,39 +26,15 @@ pub(super) enum Progress {
     },
 }
 
-/// Keeps a peer up to date for as long as it answers. Ends if it runs a release that knows no names.
-pub(crate) async fn share_with(names: Arc<Names>, host: Arc<dyn Host>, peer: PeerId) {
-    let mut changed = names.changed.subscribe();
-    let mut progress = Progress::Unknown;
-    loop {
-        changed.borrow_and_update();
-        let Some((update, then)) = names.next_for(&progress) else {
-            match timeout(CONFIRMED_EVERY, changed.changed()).await {
-                Ok(Ok(())) => {}
-                Ok(Err(_ended)) => return,
-                // The peer may have hidden the names of this node meanwhile, or lack some.
-                Err(_elapsed) => progress = Progress::Unknown,
-            }
-            continue;
-        };
-        let request = wire::Request::Names(update);
-        match wire::ask(&*host, &peer, &request, ANSWERED_WITHIN).await {
-            Ok(wire::Reply::Names(reply)) => {
-                progress = names.progress_of(reply, then);
-            }
-            Ok(_) | Err(wire::AskError::NoDirectory) => return,
-            Err(wire::AskError::Call(_)) => {
-                progress = Progress::Unknown;
-                sleep(RETRY_AFTER).await;
-            }
-        }
-    }
-}
-
 impl Names {
+    /// Returns a receiver that learns of each change of the own names.
+    pub(crate) fn changes(&self) -> watch::Receiver<()> {
+        self.changed.subscribe()
+    }
+
     /// Returns the next message for a peer, and the progress once it has arrived; `None` if the peer
     /// has everything.
-    pub(super) fn next_for(&self, progress: &Progress) -> Option<(NamesUpdate, Progress)> {
+    pub(crate) fn next_for(&self, progress: &Progress) -> Option<(NamesUpdate, Progress)> {
         let table = self.read();
         let newest = table.own_digest().sequence;
         match progress {
@@ -94,7 +58,7 @@ impl Names {
     }
 
     /// Returns the progress of a peer after its answer.
-    pub(super) fn progress_of(&self, reply: NamesReply, then: Progress) -> Progress {
+    pub(crate) fn progress_of(&self, reply: NamesReply, then: Progress) -> Progress {
         let own = self.digest();
         match (reply, then) {
             (None, then @ Progress::Partial { .. }) => then,

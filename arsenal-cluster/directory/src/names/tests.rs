@@ -2,7 +2,7 @@
 
 use rand::{RngExt as _, SeedableRng as _, rngs::SmallRng};
 
-use super::{sending::Progress, *};
+use super::*;
 
 /// The names of a few nodes, and what each has of the others.
 struct Nodes {

@@ -1,6 +1,6 @@
 //! The operations `alert.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Tells others that somebody takes care of an alert.

@@ -1,6 +1,6 @@
 //! The operations `blueprint.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Shows a blueprint with the schema of its arguments.

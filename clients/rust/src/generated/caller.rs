@@ -1,6 +1,6 @@
 //! The operations `caller.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Shows the caller's identity and permissions.

@@ -1,6 +1,6 @@
 //! The operations `cluster.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Streams the activity of users, tools and processes on all nodes.

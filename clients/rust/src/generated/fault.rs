@@ -1,6 +1,6 @@
 //! The operations `fault.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Cuts the link between two nodes for a limited time, to test the cluster.

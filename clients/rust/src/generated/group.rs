@@ -1,6 +1,6 @@
 //! The operations `group.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Lists ractor's process groups, with their members on each node.

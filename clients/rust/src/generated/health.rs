@@ -1,6 +1,6 @@
 //! The operations `health.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Shows how measurements have changed, on one node or on all.

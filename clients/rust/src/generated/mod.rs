@@ -23,6 +23,8 @@ mod trace;
 mod trouble;
 mod voter;
 
+use crate::prelude::*;
+
 pub use alert::*;
 pub use blueprint::*;
 pub use caller::*;

@@ -1,6 +1,6 @@
 //! The operations `node.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Takes a node out of the cluster gracefully, as SIGTERM does.

@@ -1,6 +1,6 @@
 //! The operations `operation.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Shows an operation with the schemas of its parameters and its response.

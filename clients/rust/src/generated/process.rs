@@ -1,6 +1,6 @@
 //! The operations `process.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Lists recent process failures on all nodes, newest first.

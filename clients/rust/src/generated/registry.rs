@@ -1,6 +1,6 @@
 //! The operations `registry.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Lists the registered names of processes on all nodes.

@@ -1,6 +1,6 @@
 //! The operations `sandbox.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Creates another sandbox with the definition of an existing one.

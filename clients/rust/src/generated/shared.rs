@@ -1,6 +1,6 @@
 //! The types of several groups of operations.
 
-use crate::prelude::*;
+use super::*;
 
 /// A change that a node has seen.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -1,6 +1,6 @@
 //! The operations `silence.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Silences alerts for a while, for example during a planned restart.

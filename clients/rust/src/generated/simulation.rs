@@ -1,6 +1,6 @@
 //! The operations `simulation.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Creates a simulated cluster beside the real one.

@@ -1,6 +1,6 @@
 //! The operations `supervisor.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Returns everything that the voters keep for the cluster: children, sandboxes and settings.

@@ -1,6 +1,6 @@
 //! The operations `threshold.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Lists the values from which on something is a problem.

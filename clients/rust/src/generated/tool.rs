@@ -1,6 +1,6 @@
 //! The operations `tool.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Lists the components of every node, with their state and health.

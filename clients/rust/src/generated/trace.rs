@@ -1,6 +1,6 @@
 //! The operations `trace.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Traces the messages of all actors of a type, on all nodes.

@@ -1,6 +1,6 @@
 //! The operations `trouble.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Starts processes with problems, for trying out the dashboard.

@@ -1,6 +1,6 @@
 //! The operations `voter.*` and their types.
 
-use crate::prelude::*;
+use super::*;
 
 impl Client {
     /// Forgets records that a repair has held back, for good.

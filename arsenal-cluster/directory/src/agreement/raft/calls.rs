@@ -27,7 +27,9 @@ use super::{
 };
 use crate::{
     Host,
-    wire::{self, AskError, Reply, Request},
+    agreement::{Reply, Request},
+    wire,
+    wire::AskError,
 };
 
 /// The bytes of entries, or of a copy of the state, in one message: half of a frame. A longer entry travels alone.

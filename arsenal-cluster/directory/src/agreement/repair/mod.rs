@@ -34,7 +34,9 @@ use super::{
 };
 use crate::{
     Host,
-    wire::{self, AskError, Reply, Request},
+    agreement::{Reply, Request},
+    wire,
+    wire::AskError,
 };
 
 /// Number of commands of a repair that are decided at the same time.
