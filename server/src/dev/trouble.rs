@@ -3,14 +3,20 @@
 use std::time::Duration;
 
 use arsenal_cluster::{
-    faults::Faults,
+    faults::FaultKind,
     node::RuntimeExt as _,
     sandbox::{Sandbox, SandboxId},
 };
 use arsenal_core::{membership::NodeStatus, prelude::*};
+use arsenal_operations::cluster::{
+    faults::{create::call_create_fault, delete::call_delete_faults, list::call_list_faults},
+    sandboxes::{
+        create::call_create_sandbox, delete::call_delete_sandbox, list::call_list_sandboxes,
+    },
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::json;
 
 /// The name of the sandbox with the problems.
 const NAME: &str = "trouble";
@@ -20,6 +26,9 @@ const BLUEPRINTS: [&str; 3] = ["leaky", "stuck", "crashing"];
 
 /// Duration of the cut, unless it is ended before.
 const CUT_MS: u32 = 600_000;
+
+/// The time that the processes get to stop.
+const STOP_MS: u32 = 2_000;
 
 /// Maximum time between the creation of the sandbox and the cut.
 const MADE_WITHIN: Duration = Duration::from_secs(40);
@@ -64,8 +73,9 @@ pub(super) async fn create_trouble(context: NodeContext) -> Result<Trouble, Oper
         { "blueprint": stuck, "arguments": { "hang_ms": 3_600_000 } },
         { "blueprint": crashing },
     ]);
-    let request = json!({ "name": NAME, "children": children });
-    let Sandbox { id, .. } = context.invoke("sandbox.create", &request).await?;
+    let definition = serde_json::from_value(json!({ "name": NAME, "children": children }));
+    let definition = definition.map_err(|error| OperationError::internal().because(error))?;
+    let Sandbox { id, .. } = call_create_sandbox(&context, definition, false).await?;
     let (cut_between, not_cut) = match cut(&context).await {
         Ok(nodes) => (Some(nodes), None),
         Err(reason) => (None, Some(reason)),
@@ -82,7 +92,7 @@ pub(super) async fn delete_trouble(context: NodeContext) -> Result<EndedTrouble,
         if let Err(error) = mend(&context, &created_at).await {
             tracing::debug!(%error, "cannot restore the cut link");
         }
-        context.invoke::<Value>("sandbox.delete", &json!({ "id": id })).await?;
+        call_delete_sandbox(&context, id.to_string(), STOP_MS).await?;
         ended.push(id);
     }
     Ok(EndedTrouble { sandboxes: ended })
@@ -91,12 +101,11 @@ pub(super) async fn delete_trouble(context: NodeContext) -> Result<EndedTrouble,
 /// Ends the cut that was made together with a sandbox, and no other.
 async fn mend(context: &NodeContext, created_at: &str) -> Result<(), OperationError> {
     let time = |text: &str| humantime::parse_rfc3339(text).ok();
-    let listed: FanOut<Faults> = context.invoke("fault.list", &json!({})).await?;
-    for fault in listed.data.faults {
+    for fault in call_list_faults(context).await?.data.faults {
         let begun = time(&fault.begins_at).zip(time(created_at));
         let after = begun.and_then(|(begun, created)| begun.duration_since(created).ok());
         if after.is_some_and(|after| after < MADE_WITHIN) {
-            context.invoke::<Value>("fault.delete", &json!({ "between": fault.between })).await?;
+            call_delete_faults(context, Some(fault.between)).await?;
         }
     }
     Ok(())
@@ -104,11 +113,7 @@ async fn mend(context: &NodeContext, created_at: &str) -> Result<(), OperationEr
 
 /// Returns the sandboxes that earlier requests created.
 async fn sandboxes(context: &NodeContext) -> Result<Vec<Sandbox>, OperationError> {
-    #[derive(Deserialize)]
-    struct Items {
-        items: Vec<Sandbox>,
-    }
-    let listed: FanOut<Items> = context.invoke("sandbox.list", &json!({ "limit": 1_000 })).await?;
+    let listed = call_list_sandboxes(context, Some(NAME.into()), None, None, 1_000, None).await?;
     let ours = listed.data.items.into_iter().filter(|sandbox| {
         let blueprints = sandbox.children.iter().map(|child| child.blueprint.as_str());
         sandbox.name == NAME && blueprints.eq(BLUEPRINTS)
@@ -124,8 +129,8 @@ async fn cut(context: &NodeContext) -> Result<(NodeName, NodeName), String> {
     let [_, .., left, right] = names.as_slice() else {
         return Err(String::from("at least three nodes must be up"));
     };
-    let request = json!({ "kind": "cut", "between": [left, right], "duration_ms": CUT_MS });
-    let answer = context.invoke::<Value>("fault.create", &request).await;
+    let between = vec![(*left).clone(), (*right).clone()];
+    let answer = call_create_fault(context, FaultKind::Cut, between, CUT_MS).await;
     answer.map_err(|error| error.detail().to_owned())?;
     Ok(((*left).clone(), (*right).clone()))
 }

@@ -18,7 +18,8 @@ use arsenal_core::{error::Violation, prelude::*};
     access = admin,
     partition = any,
     status = 201,
-    rehearse = rehearse_fault
+    rehearse = rehearse_fault,
+    call
 )]
 pub async fn create_fault(
     context: NodeContext,

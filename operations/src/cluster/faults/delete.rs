@@ -7,7 +7,14 @@ use arsenal_core::prelude::*;
 ///
 /// If this node cannot reach a node behind a cut, another node that can reach it forwards the
 /// request. If there is none, the links of that node stay cut until their time is over.
-#[operation(delete, "/api/v1/cluster/faults", tag = "fault", partition = any, timeout = "15s")]
+#[operation(
+    delete,
+    "/api/v1/cluster/faults",
+    tag = "fault",
+    partition = any,
+    timeout = "15s",
+    call
+)]
 pub async fn delete_faults(
     context: NodeContext,
     /// Only the cut between these two nodes.

@@ -18,7 +18,8 @@ use arsenal_core::prelude::*;
     status = 201,
     timeout = "30s",
     rehearse = rehearse_create,
-    idempotent
+    idempotent,
+    call
 )]
 pub async fn create_sandbox(
     context: NodeContext,

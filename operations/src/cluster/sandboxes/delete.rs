@@ -24,7 +24,8 @@ use super::parse_id;
     "/api/v1/cluster/sandboxes/{id}",
     tag = "sandbox",
     partition = voters,
-    timeout = "30s"
+    timeout = "30s",
+    call
 )]
 pub async fn delete_sandbox(
     context: NodeContext,

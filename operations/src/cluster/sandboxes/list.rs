@@ -7,7 +7,7 @@ use arsenal_cluster::{
 use arsenal_core::prelude::*;
 
 /// Lists the sandboxes of the cluster.
-#[operation(get, "/api/v1/cluster/sandboxes", tag = "sandbox", target = all_nodes)]
+#[operation(get, "/api/v1/cluster/sandboxes", tag = "sandbox", target = all_nodes, call)]
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 pub async fn list_sandboxes(
     context: NodeContext,
