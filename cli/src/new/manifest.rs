@@ -1,6 +1,7 @@
 //! Adds missing dependencies to a Cargo.toml, and leaves the rest of its text alone.
 
 use toml::{Table, Value};
+use toml_edit::DocumentMut;
 
 use super::module::line_ending;
 
@@ -125,52 +126,24 @@ fn missing_features(
 }
 
 /// Adds a line to a table. If its keys are sorted, they stay so. Returns `None` if the manifest has
-/// the table in a form that this function does not know.
+/// the table in another form than under a heading.
 pub(super) fn add(manifest: &str, table: &str, line: &str) -> Option<String> {
-    let ending = line_ending(manifest);
-    let mut lines: Vec<&str> = manifest.lines().collect();
-    let heading = format!("[{table}]");
-    let is_heading =
-        |line: &&str| line.split('#').next().is_some_and(|line| line.trim() == heading);
-    let Some(start) = lines.iter().position(is_heading) else {
-        while lines.last().is_some_and(|last| last.trim().is_empty()) {
-            lines.pop();
-        }
-        lines.extend(["", &heading, line]);
-        return checked(&lines, ending);
-    };
-    let start = start + 1;
-    let is_end = |line: &&str| line.starts_with('[');
-    let length = lines.iter().skip(start).take_while(|line| !is_end(line)).count();
-    let body = lines.get(start..start + length)?;
-    let keys: Vec<(usize, &str)> = body
-        .iter()
-        .enumerate()
-        .filter_map(|(index, line)| key(line).map(|key| (index, key)))
-        .collect();
-    let after = keys.iter().find(|(_, other)| Some(*other) > key(line));
-    let at = match after.filter(|_| keys.is_sorted_by_key(|(_, key)| *key)) {
-        // Comments above a key belong to it.
-        Some((index, _)) => {
-            let above = body.iter().take(*index).rev();
-            index - above.take_while(|line| line.starts_with('#')).count()
-        }
-        None => body.iter().rposition(|line| !line.trim().is_empty()).map_or(0, |last| last + 1),
-    };
-    lines.insert(start + at, line);
-    checked(&lines, ending)
-}
-
-/// Returns the key that a line sets. Lines inside of a longer value are indented, or brackets.
-fn key(line: &str) -> Option<&str> {
-    let end =
-        line.find(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter))?;
-    line.get(..end).filter(|key| !key.is_empty())
-}
-
-fn checked(lines: &[&str], ending: &str) -> Option<String> {
-    let text = lines.join(ending) + ending;
-    text.parse::<Table>().is_ok().then_some(text)
+    let mut document: DocumentMut = manifest.parse().ok()?;
+    let mut added: DocumentMut = line.parse().ok()?;
+    let name = added.iter().next()?.0.to_owned();
+    let table = document.entry(table).or_insert_with(toml_edit::table).as_table_mut()?;
+    // Entries with a heading of their own, such as `[dependencies.serde]`, stay where they are.
+    let keys = table.get_values().into_iter().filter_map(|(path, _)| path.first().copied());
+    let keys: Vec<String> = keys.map(|key| key.get().to_owned()).collect();
+    let is_sorted = keys.is_sorted();
+    let later = keys.iter().filter(|key| **key > name && is_sorted);
+    let later: Vec<_> = later.filter_map(|key| table.remove_entry(key)).collect();
+    for (key, item) in added.remove_entry(&name).into_iter().chain(later) {
+        table.insert_formatted(&key, item);
+    }
+    // toml_edit keeps neither the line endings nor a byte order mark.
+    let text = document.to_string().replace("\r\n", "\n").replace('\n', line_ending(manifest));
+    Some(if manifest.starts_with('\u{feff}') { format!("\u{feff}{text}") } else { text })
 }
 
 #[cfg(test)]

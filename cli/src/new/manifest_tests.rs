@@ -16,6 +16,11 @@ fn a_line_is_added_in_order_and_the_rest_stays() {
             "[dependencies]\ntokio = \"1\"\nanyhow = \"1\"\n",
             "[dependencies]\ntokio = \"1\"\nanyhow = \"1\"\nserde = \"1\"\n",
         ),
+        (
+            "[dependencies]\nz.workspace = true\n\n[dependencies.b]\npath = \"b\"\n",
+            "[dependencies]\nserde = \"1\"\nz.workspace = true\n\n[dependencies.b]\npath = \"b\"\n",
+        ),
+        ("\u{feff}[dependencies]\n", "\u{feff}[dependencies]\nserde = \"1\"\n"),
         ("[dependencies]\r\nb = \"1\"\r\n", "[dependencies]\r\nb = \"1\"\r\nserde = \"1\"\r\n"),
         (
             "[dependencies]\na = { version = \"1\", features = [\n    \"z\",\n] }\n",

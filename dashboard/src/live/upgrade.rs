@@ -1,4 +1,7 @@
 //! Upgrades a request to a WebSocket (RFC 6455), if the request is valid and allowed.
+//!
+//! tokio-websockets takes over afterwards. Its own handshake needs the raw connection, and that of axum a second
+//! library for the same frames.
 
 use arsenal_core::{
     error::{Code, OperationError},
