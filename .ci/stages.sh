@@ -75,6 +75,15 @@ stage_install() {
     tests/install "$target/package" "$target/install"
 }
 
+stage_tools() {
+    local kept
+    # Without simulation; without sandboxes; without those and the supervisor, on which they stand.
+    for kept in sandboxes supervisor,arsenal-server/simulation simulation; do
+        cargo test "${locked[@]}" -p arsenal-cluster -p arsenal-operations -p arsenal-server --tests --no-fail-fast \
+            --no-default-features --features "arsenal-server/$kept"
+    done
+}
+
 stage_lint() {
     in_workspace clippy --all-targets "${denied[@]}"
     # `--all-targets` leaves out the heavy tests.

@@ -5,6 +5,7 @@ Clones the repository, runs the first command of the README with an empty target
 cache, and waits until the dashboard answers. Prints the minutes, and the crates that took longest.
 
     benches/compile/first-page.py            # cargo run
+    benches/compile/first-page.py --test     # then cargo test --workspace, too
     benches/compile/first-page.py --install  # cargo install instead, until the program is there
 
 Run it on an otherwise idle machine.
@@ -51,6 +52,7 @@ def slowest(clone: pathlib.Path) -> list[tuple[str, float]]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--install", action="store_true", help="measure `cargo install --path server`")
+    parser.add_argument("--test", action="store_true", help="also measure `cargo test --workspace`")
     arguments = parser.parse_args()
     if is_served():
         raise SystemExit(f"something answers at {PAGE} already")
@@ -87,6 +89,10 @@ def main() -> None:
                 program.wait(timeout=60)
         for name, seconds in slowest(clone):
             print(f"{seconds:6.1f} s  {name}")
+        if arguments.test:
+            begun = time.monotonic()
+            subprocess.run(["cargo", "test", "--workspace"], cwd=clone, env=environment, check=True)
+            print(f"tests passed after {(time.monotonic() - begun) / 60:.1f} min more")
 
 
 if __name__ == "__main__":

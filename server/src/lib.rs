@@ -15,7 +15,7 @@ mod equipment;
 mod files_open;
 mod known_peers;
 mod lifeline;
-#[cfg(test)]
+#[cfg(all(test, feature = "sandboxes", feature = "simulation"))]
 mod limits_tests;
 mod logs;
 mod mcp;
@@ -27,7 +27,7 @@ mod mode;
 mod mode;
 mod notices;
 mod notify;
-#[cfg(test)]
+#[cfg(all(test, feature = "sandboxes", feature = "simulation"))]
 mod operations_tests;
 #[cfg(feature = "otel")]
 mod otlp;

@@ -4,6 +4,7 @@
 #[cfg(test)]
 mod bench;
 #[cfg(test)]
+#[cfg(feature = "simulation")]
 mod cluster_names;
 #[cfg(test)]
 mod dns;
@@ -12,6 +13,7 @@ mod kubernetes;
 #[cfg(test)]
 mod local;
 #[cfg(test)]
+#[cfg(feature = "simulation")]
 mod members;
 #[cfg(test)]
 mod multicast;

@@ -26,6 +26,6 @@ pub(crate) use discover::Discover;
 pub(crate) use error::ConfigError;
 pub(crate) use flags::ServeFlags;
 pub(crate) use http::HttpConfig;
-#[cfg(test)]
+#[cfg(all(test, feature = "sandboxes", feature = "simulation"))]
 pub(crate) use http::{CONNECTIONS_DEFAULT, IDLE_DEFAULT};
 pub(crate) use serve::ServeConfig;

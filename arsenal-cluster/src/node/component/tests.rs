@@ -182,6 +182,7 @@ async fn a_component_that_fails_again_and_again_waits_for_somebody() {
     assert_eq!(*unknown.code(), Code::NotFound);
 }
 
+#[cfg(feature = "simulation")]
 #[tokio::test(start_paused = true)]
 async fn built_in_components_are_found_by_their_types() {
     let node = start(|builder| builder).await.unwrap();
@@ -192,6 +193,7 @@ async fn built_in_components_are_found_by_their_types() {
     assert_eq!(simulations.name(), "simulations");
 }
 
+#[cfg(all(feature = "sandboxes", feature = "simulation"))]
 #[tokio::test(start_paused = true)]
 async fn components_come_and_go_while_the_node_runs() {
     let node = start(|builder| builder).await.unwrap();
