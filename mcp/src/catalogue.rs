@@ -3,7 +3,8 @@
 use arsenal_core::{registry::Registry, spec::OperationSpec};
 
 /// The packages whose operations come with every node. All others belong to the user's program.
-const BUILT_IN: [&str; 3] = ["arsenal-operations", "arsenal-runtime", "arsenal-server"];
+const BUILT_IN: [&str; 4] =
+    ["arsenal-actors", "arsenal-operations", "arsenal-runtime", "arsenal-server"];
 
 /// The documented operations of the current API version.
 #[derive(Clone, Debug)]
