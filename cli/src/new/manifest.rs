@@ -131,7 +131,11 @@ pub(super) fn add(manifest: &str, table: &str, line: &str) -> Option<String> {
     let mut document: DocumentMut = manifest.parse().ok()?;
     let mut added: DocumentMut = line.parse().ok()?;
     let name = added.iter().next()?.0.to_owned();
-    let table = document.entry(table).or_insert_with(toml_edit::table).as_table_mut()?;
+    if !document.contains_key(table) {
+        // toml_edit would put a new table before the last comments, which belong to the table above.
+        document = format!("{}\n\n[{table}]\n", manifest.trim_end()).parse().ok()?;
+    }
+    let table = document.get_mut(table)?.as_table_mut().filter(|table| !table.is_dotted())?;
     // Entries with a heading of their own, such as `[dependencies.serde]`, stay where they are.
     let keys = table.get_values().into_iter().filter_map(|(path, _)| path.first().copied());
     let keys: Vec<String> = keys.map(|key| key.get().to_owned()).collect();
