@@ -63,11 +63,11 @@ impl ProcessTable {
     pub fn found_ended(&self, local: u64) {
         let ending = self.ending();
         let name = self.called(local);
-        let (ended, failure) = {
-            let mut started = self.table();
-            let Some(ended) = started.end(local) else { return };
-            (ended, started.half_told.found(local, name.clone()))
+        let Some(ended) = self.table().end(local) else {
+            // It may have been given its name after its end was known.
+            return self.forget_names(vec![local], ending);
         };
+        let failure = self.table().half_told.found(local, name.clone());
         self.forget_names(ended, ending);
         if let Some(failure) = failure {
             self.log_failure(local, &name, &failure);

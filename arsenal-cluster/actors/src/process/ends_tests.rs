@@ -67,6 +67,17 @@ fn an_end_that_is_no_failure_is_not_told_and_nothing_is_kept_of_it() {
 }
 
 #[test]
+fn a_name_that_is_given_after_the_end_is_freed() {
+    told(|table| {
+        table.started(LOCAL, None);
+        table.heard_of_end(LOCAL, None);
+        table.name("shop".parse().unwrap(), LOCAL).unwrap();
+        table.found_ended(LOCAL);
+        assert_eq!(table.names().of(LOCAL), None);
+    });
+}
+
+#[test]
 fn a_name_is_free_once_the_end_is_found_while_a_supervisor_hears_of_it() {
     const ROUNDS: u64 = 20;
     let table = ProcessTable::new("a".parse().unwrap(), 1, false, WallClock::set(UNIX_EPOCH));
