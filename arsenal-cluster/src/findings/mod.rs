@@ -25,6 +25,7 @@
 
 mod evidence;
 #[cfg(test)]
+#[cfg(feature = "sandboxes")]
 mod tests;
 
 use arsenal_core::{context::NodeContext, error::OperationError};

@@ -101,6 +101,7 @@ mod tests {
         assert_eq!(names(&list(json!({ "search": "zebra crossing" })).await), [""; 0]);
     }
 
+    #[cfg(feature = "sandboxes")]
     #[tokio::test]
     async fn internal_operations_are_listed_on_request() {
         let found = async |include_internal: bool| {

@@ -386,6 +386,7 @@ mod tests {
         assert_eq!(error.lines().count(), 4, "{error}");
     }
 
+    #[cfg(feature = "simulation")]
     #[test]
     fn a_simulated_cluster_has_up_to_twenty_nodes() {
         assert_eq!(load(flags(), &[]).unwrap().simulate, None);

@@ -30,6 +30,7 @@ Open the dashboard; this address signs you in once:
     )
 }
 
+#[cfg(feature = "sandboxes")]
 #[cfg(test)]
 mod tests {
     use std::{path::Path, process::Command};

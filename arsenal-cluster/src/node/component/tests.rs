@@ -193,7 +193,6 @@ async fn built_in_components_are_found_by_their_types() {
     assert_eq!(simulations.name(), "simulations");
 }
 
-#[cfg(all(feature = "sandboxes", feature = "simulation"))]
 #[tokio::test(start_paused = true)]
 async fn components_come_and_go_while_the_node_runs() {
     let node = start(|builder| builder).await.unwrap();
@@ -212,6 +211,13 @@ async fn components_come_and_go_while_the_node_runs() {
         "tracing",
         "late-messages",
     ];
+    let is_linked = |name: &&str| match *name {
+        "supervisor" => cfg!(feature = "supervisor"),
+        "sandboxes" => cfg!(feature = "sandboxes"),
+        "simulations" => cfg!(feature = "simulation"),
+        _ => true,
+    };
+    let built_in: Vec<_> = built_in.into_iter().filter(is_linked).collect();
     assert_eq!(names(), built_in);
     let missing = components.register(Part::new("second", &["first"])).await.err().unwrap();
     let needs = NeedError::Missing { component: "second", needs: "first" };
