@@ -9,11 +9,7 @@
 
 #![cfg_attr(
     not(feature = "ractor"),
-    allow(
-        dead_code,
-        unused_imports,
-        reason = "the wrappers of actors are the only writers of records"
-    )
+    allow(dead_code, reason = "the wrappers of actors are the only writers of records")
 )]
 
 extern crate self as arsenal_actors;
@@ -40,8 +36,10 @@ pub mod operations;
 #[cfg(feature = "ractor")]
 pub mod prelude;
 pub mod process;
-mod recording;
-mod specs;
+#[doc(hidden)]
+pub mod recording;
+#[doc(hidden)]
+pub mod specs;
 #[cfg(test)]
 #[expect(dead_code, reason = "arsenal-cluster shares this file and uses the rest")]
 mod test_log;
