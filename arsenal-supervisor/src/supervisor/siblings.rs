@@ -58,6 +58,15 @@ impl Siblings {
 }
 
 impl Run {
+    /// Forgets the process of a child that was terminated, so that the next one with its name is no sign of a failure.
+    pub(super) fn forget_sibling(&mut self, name: &ProcessName) {
+        for needing in self.siblings.needing(name) {
+            if let Some(own) = self.own.get_mut(needing) {
+                own.beside.remove(name);
+            }
+        }
+    }
+
     /// Restarts a child of this node if a process that it depends on has failed and runs again.
     pub(super) fn follow_siblings(&mut self, name: &ProcessName) {
         let needed = self.siblings.needed_by(name);

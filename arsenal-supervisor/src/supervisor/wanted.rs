@@ -112,7 +112,10 @@ impl Run {
             },
             (Some(None), _) => {}
             (None, Some(child)) => self.want(name, child, None),
-            (None, None) => drop(self.wanted.remove(name)),
+            (None, None) => {
+                self.wanted.remove(name);
+                self.forget_sibling(name);
+            }
         }
     }
 

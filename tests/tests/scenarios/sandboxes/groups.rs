@@ -81,6 +81,18 @@ fn a_lost_node_is_a_failure_but_a_move_or_a_request_is_none() {
 }
 
 #[test]
+fn a_child_that_is_terminated_and_started_again_has_not_failed() {
+    let mut lab = lab("one_for_all");
+    let again = |lab: &mut Lab| {
+        lab.ok(0, &Request { method: "DELETE", ..Request::get(format!("{CHILDREN}/second")) });
+        lab.pass(Duration::from_secs(1));
+        lab.ok(0, &Request::post(CHILDREN, json!({ "name": "second", "blueprint": "fragile" })));
+    };
+    assert_eq!(replaced(&mut lab, again), [false, true, false]);
+    assert_eq!(replaced(&mut lab, fail_second), [true; 3]);
+}
+
+#[test]
 fn a_group_is_checked_and_is_part_of_a_backup() {
     let mut lab = lab("one_for_all");
     let refused = lab.ask(0, &set("one_for_one", &["first", "first", "nobody"]));
