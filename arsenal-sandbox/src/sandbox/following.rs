@@ -184,6 +184,8 @@ impl Following {
                         let processes = started.processes;
                         tracing::debug!(sandbox = %id, processes, "started a share");
                     }
+                    // The node that creates the sandbox has started it meanwhile.
+                    Err(_) if sandboxes.shares().contains(&id) => {}
                     Err(error) => tracing::warn!(sandbox = %id, %error, "a share does not start"),
                 }
                 None
