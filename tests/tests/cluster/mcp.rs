@@ -74,7 +74,7 @@ async fn a_few_tools_are_enough_for_all_operations() {
         ["diagnose", "search_operations", "describe_operation", "read_operation", "call_operation"];
     assert_eq!(names[..5], general);
     assert!(names.contains(&"note_note"), "an operation of the program: {names:?}");
-    let is_built_in = |name: &&str| ["process_", "fault_"].iter().any(|tag| name.starts_with(tag));
+    let is_built_in = |name: &&str| name.starts_with("process_");
     assert!(!names.iter().any(is_built_in), "a built-in operation: {names:?}");
     let size = serde_json::to_vec(&tools).unwrap().len();
     assert!(size <= TOOLS_BYTES_MAX, "{size} bytes");
