@@ -30,6 +30,7 @@ pub use self::{
     local::InstrumentedLocal,
     spawning::{SpawnInstrumented, SpawnInstrumentedLocal, Spawned, SpawnedInstantly},
 };
+#[doc(inline)]
 pub use crate::recording::*;
 
 /// Forgets the counters of a simulated node that has ended. Nothing reads them any more.

@@ -21,4 +21,5 @@ pub use replies::Replies;
 #[doc(hidden)]
 pub use wire::{WireReader, WireWriter, split};
 
+#[doc(inline)]
 pub use crate::specs::*;
