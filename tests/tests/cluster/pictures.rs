@@ -20,7 +20,12 @@ fn a_node_shows_who_sees_whom_what_connects_it_and_who_runs_what() {
     let path = &paths[0];
     assert_eq!((&path["node"], &path["status"]), (&json!("b"), &json!("up")), "{paths}");
     assert!(path["round_trip_ms"].is_number() && path["up_since"].is_string(), "{path}");
-    assert_eq!((&paths[1]["node"], &paths[1]["calls_in_flight"]), (&json!("c"), &json!(0)));
+    assert_eq!(paths[1]["node"], "c", "{paths}");
+    // Nodes also call each other unasked, so a call may be in flight at any given moment.
+    until("no call to c is in flight", || {
+        let path = get(&cluster, "connections")["paths"][1].clone();
+        if path["calls_in_flight"] == 0 { Ok(()) } else { Err(path.to_string()) }
+    });
 
     cluster.freeze("c");
     // The node still counts as up. The answer has the known facts, and is not an error.
