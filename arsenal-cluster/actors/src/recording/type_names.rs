@@ -5,8 +5,9 @@ use std::borrow::Cow;
 /// Removes the modules from a type name: `a::Worker<b::c::Job>` → `Worker<Job>`.
 #[doc(hidden)]
 pub fn short_type(name: &'static str) -> Cow<'static, str> {
-    if !name.contains("::") {
-        return Cow::Borrowed(name);
+    // Each row of a list comes here, and most types are plain paths.
+    if name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b':')) {
+        return Cow::Borrowed(name.rsplit_once(':').map_or(name, |(_, last)| last));
     }
     let is_of_word = |letter: char| letter.is_alphanumeric() || letter == '_';
     let mut short = String::with_capacity(name.len());
@@ -27,5 +28,7 @@ mod tests {
         assert_eq!(short_type("Worker"), "Worker");
         assert_eq!(short_type("shop::till::Worker"), "Worker");
         assert_eq!(short_type("a::Worker<b::c::Job, u8, d::E>"), "Worker<Job, u8, E>");
+        assert_eq!(short_type("(a::Job, u8)"), "(Job, u8)");
+        assert_eq!(short_type("läden::Bäcker"), "Bäcker");
     }
 }
