@@ -201,7 +201,8 @@ impl Share {
                 if let Some(why) = &report.gave_up {
                     return Some(format!("node `{node}` has ended its processes: {why}"));
                 }
-                let missing = report.missing();
+                // Until its first processes have started, a share reports that it wants none.
+                let missing = if report.wanted == 0 { processes } else { report.missing() };
                 let error = report.last_error.as_deref().unwrap_or("they have not started yet");
                 (missing > 0)
                     .then(|| format!("{} not run on node `{node}`: {error}", counted(missing)))

@@ -110,8 +110,9 @@ impl Starter<'_> {
             OperationError::conflict(format!("`{name}` did not start within {seconds} s"))
         };
         let starting = self.start_one(supervisor, Some(name.clone()), recipe, start);
-        let cell = timeout_at(until, starting).await.map_err(late)??;
-        let local = cell.get_id().pid();
+        let (local, cell) = timeout_at(until, starting).await.map_err(late)??;
+        // The keeper learns of its end, as if that had come a moment later.
+        let Some(cell) = cell else { return Ok(local) };
         let below = timeout_at(until, self.start_below(&cell, &name, &child.children)).await;
         if let Err(error) = below.map_err(late).flatten() {
             cell.kill();
@@ -149,7 +150,7 @@ impl Starter<'_> {
                     let name = format!("{above}.{}.{number}", child.blueprint).parse().ok();
                     let start = ChildStart::default();
                     let starting = self.start_one(supervisor, name.clone(), recipe.clone(), start);
-                    let cell = starting.await?;
+                    let (_, Some(cell)) = starting.await? else { continue };
                     self.start_below(&cell, name.as_ref().unwrap_or(above), &child.children)
                         .await?;
                 }
@@ -158,13 +159,14 @@ impl Starter<'_> {
         })
     }
 
+    /// Starts one process. Returns its local number, and its actor unless that has ended already.
     async fn start_one(
         &self,
         supervisor: &ActorCell,
         name: Option<ProcessName>,
         recipe: ChildSpec,
         start: ChildStart,
-    ) -> Result<ActorCell, OperationError> {
+    ) -> Result<(u64, Option<ActorCell>), OperationError> {
         let inside = InSandbox {
             id: self.sandbox.clone(),
             name: self.wanted.request.name.clone(),
@@ -183,10 +185,9 @@ impl Starter<'_> {
         if let Some(record) = records::get(pid.local).filter(|_| self.wanted.rules().is_paused) {
             record.pause(PAUSED_FOR);
         }
-        self.sandboxes.node.processes().set_recipe(pid.local, recipe);
-        self.sandboxes.node.processes().find(&ProcessAddress::Id(pid)).map_err(|_ended| {
-            OperationError::conflict("the process ended as soon as it had started")
-        })
+        let processes = self.sandboxes.node.processes();
+        processes.set_recipe(pid.local, recipe);
+        Ok((pid.local, processes.find(&ProcessAddress::Id(pid)).ok()))
     }
 
     /// Asks another node for a process that moves here. If that fails, the process starts without its state.
