@@ -56,9 +56,10 @@ fn a_key_runs_once_on_the_node_that_executes_whichever_is_asked() {
     assert_eq!(second.ok(200), first.ok(200));
     assert!(!is_replayed(&first) && is_replayed(&second));
 
-    let slow = json!({ "ms": 1500 });
+    // A request that arrives after its deadline does not run at all, so the deadline leaves room.
+    let slow = json!({ "ms": 5000 });
     let impatient = a.request("POST", once).with_token().header("idempotency-key", "slow");
-    impatient.json(&slow).deadline_ms(300).send().problem(504, "distributed_timeout");
+    impatient.json(&slow).deadline_ms(2500).send().problem(504, "distributed_timeout");
     let patient = keyed(b, once, "slow", &slow);
     assert!(is_replayed(&patient), "the run continued without its caller");
     assert_eq!(patient.ok(200), json!({ "node": "c", "number": 2 }));

@@ -34,9 +34,11 @@ fn two_clusters_with_different_names_refuse_each_other_and_say_why() {
         cluster.until_whole();
         let why = format!("belongs to the cluster `{other}`, and this node to `{name}`");
         until_refuses(cluster.node("a"), &why);
-        let log = cluster.process("a").output();
-        assert!(log.contains(&why), "{log}");
-        assert!(log.contains(&format!("dropped gossip of the cluster `{other}`")), "{log}");
+        let dropped = format!("dropped gossip of the cluster `{other}`");
+        until("a has logged both refusals", || {
+            let log = cluster.process("a").output();
+            if log.contains(&why) && log.contains(&dropped) { Ok(()) } else { Err(log) }
+        });
         assert_eq!(cluster.node("b").get(STATUS).ok(200)["cluster_name"], name);
         assert_eq!(cluster.seen("a", "b")["cluster_address"], cluster.address("b"));
         cluster.until_whole();

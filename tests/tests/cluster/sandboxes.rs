@@ -52,8 +52,14 @@ fn a_sandbox_lives_on_the_nodes_asked_for_and_is_used_from_any() {
     assert_eq!(counters_by_node(a), [].into(), "gone when DELETE answers");
     let names = a.get("/api/v1/registry").ok(200);
     assert_eq!(names["data"]["items"], json!([]), "their names are gone, too");
+    c.get(&path).problem(404, "not_found");
     for node in [a, b, c] {
-        node.get(&path).problem(404, "not_found");
+        // Only the node that deleted it has waited for its copy of the decision.
+        let gone = until("the node knows of the deletion", || {
+            let answer = node.get(&path);
+            if answer.status == 200 { Err(answer.text()) } else { Ok(answer) }
+        });
+        gone.problem(404, "not_found");
         node.delete(&path).problem(404, "not_found");
         assert_eq!(node.get(SANDBOXES).ok(200)["data"]["items"], json!([]));
     }
@@ -145,18 +151,18 @@ fn a_sandbox_whose_processes_misbehave_leaves_nothing_behind() {
         let stubborn = json!({ "blueprint": "stubborn", "arguments": { "how": how } });
         json!({ "name": how, "children": [{ "blueprint": "counter", "count": 9 }, stubborn] })
     };
-    let post = |how: &str| {
-        let request = a.request("POST", SANDBOXES).with_token().json(&with(how));
-        request.deadline_ms(1000).send()
-    };
+    let post = |how: &str| a.post(SANDBOXES, &with(how));
     post("refuses_to_start").problem(409, "conflict");
     until_nothing_is_left(&cluster);
-    post("never_starts").problem(504, "distributed_timeout");
+    let endless = a.request("POST", SANDBOXES).with_token().json(&with("never_starts"));
+    endless.deadline_ms(3000).send().problem(504, "distributed_timeout");
     until_nothing_is_left(&cluster);
 
     let sandbox = post("never_stops").ok(201);
     let path = format!("{SANDBOXES}/{}", sandbox["id"].as_str().unwrap());
-    let impatient = b.request("DELETE", &path).with_token().deadline_ms(300).send();
+    // The voters get half of the deadline, which passes long before the time to stop.
+    let slowly = format!("{path}?stop_ms=20000");
+    let impatient = b.request("DELETE", &slowly).with_token().deadline_ms(4000).send();
     assert_deletion_is_unfinished(&impatient);
     until_nothing_is_left(&cluster);
     b.get(&path).problem(404, "not_found");

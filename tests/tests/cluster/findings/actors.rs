@@ -26,10 +26,17 @@ fn actors_that_wait_for_each_other_are_found_over_all_nodes() {
     let one = start(&cluster, "a", "asking", "one", &json!({}));
     let two = start(&cluster, "b", "asking", "two", &json!({}));
     let three = start(&cluster, "c", "asking", "three", &json!({}));
-    // Each asks the next one, whose handler asks before it can reply.
+    let to_all = |action: &str| {
+        for pid in [&one, &two, &three] {
+            cluster.node("a").post(&format!("{PROCESSES}/{pid}/{action}"), &json!({})).ok(200);
+        }
+    };
+    // Each asks the next one, whose handler asks before it can reply. The pause keeps the messages in that order.
+    to_all("pause");
     for (who, whom) in [("one", "two"), ("two", "three"), ("three", "one")] {
         ask(&cluster, who, whom);
     }
+    to_all("resume");
     let locked = until("the deadlock is found", || {
         let answer = cluster.node("b").get(FINDINGS).ok(200);
         let first = &answer["findings"][0];

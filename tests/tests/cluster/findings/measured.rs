@@ -33,8 +33,10 @@ fn thresholds_are_the_same_on_all_nodes_and_outlive_them() {
     // Any machine uses more memory than that.
     let set = cluster.node("a").request("PUT", path).with_token();
     set.json(&json!({ "warning": 1, "critical": 100 })).send().ok(200);
-    let found = until_first(&cluster, "b", "memory_short:a");
-    assert_eq!(found["nodes"], json!(["a", "b", "c"]), "{found}");
+    until("all nodes have the threshold", || {
+        let found = until_first(&cluster, "b", "memory_short:a");
+        if found["nodes"] == json!(["a", "b", "c"]) { Ok(()) } else { Err(found.to_string()) }
+    });
     let wrong = cluster.node("b").request("PUT", path).with_token();
     let wrong = wrong.json(&json!({ "warning": 9, "critical": 8 })).send();
     assert_eq!(wrong.problem(422, "invalid_input")["violations"][0]["pointer"], "/warning");

@@ -36,7 +36,7 @@ struct Node {
 }
 
 impl Cluster {
-    /// Starts nodes, and waits until each node knows all others.
+    /// Starts nodes, and waits until each node knows all others, and the voters work.
     pub(crate) fn start(count: u16) -> Self {
         Self::start_all_with(count, &[])
     }
@@ -48,6 +48,13 @@ impl Cluster {
             cluster.start_node(&node);
         }
         cluster.until_whole();
+        // The voters begin their log only while all of them are there, and a test may end one at once.
+        for node in &cluster.nodes {
+            until(&format!("{} has a decision of the voters", node.name), || {
+                let state = node.client.get("/api/v1/supervisor").ok(200);
+                if state["revision"].as_u64() > Some(0) { Ok(()) } else { Err(state.to_string()) }
+            });
+        }
         cluster
     }
 

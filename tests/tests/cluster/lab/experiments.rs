@@ -49,9 +49,10 @@ fn faults_concern_one_sandbox_alone() {
     let [hurt, spared] = [(); 2].map(|()| create(a, 4, &restart));
     let lossy = json!({ "kind": "drop", "percent": 50, "duration_ms": 60_000 });
     a.post(&format!("{hurt}/faults"), &lossy).ok(201);
-    let load =
-        json!({ "message": "get", "rate": 20, "duration_s": 2, "timeout_ms": 500, "run": "x" });
-    for path in [&hurt, &spared] {
+    for (path, timeout_ms) in [(&hurt, 500), (&spared, 5_000)] {
+        let load = json!({
+            "message": "get", "rate": 20, "duration_s": 2, "timeout_ms": timeout_ms, "run": "x",
+        });
         a.post(&format!("{path}/load"), &load).ok(201);
     }
     let killed = a.post(&format!("{hurt}/faults"), &json!({ "kind": "kill" })).ok(201);

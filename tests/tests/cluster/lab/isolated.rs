@@ -41,7 +41,11 @@ fn a_process_of_its_own_fails_without_its_host() {
     let (a, b) = (cluster.node("a"), cluster.node("b"));
     let path =
         create(a, 4, &json!({ "isolation": ISOLATED, "restart": { "strategy": "one_for_one" } }));
-    let sandbox = until_state(b, &path, "running");
+    let sandbox = until("its memory is measured", || {
+        let sandbox = until_state(b, &path, "running");
+        let is_measured = sandbox["shares"][0]["report"]["memory_bytes"].is_u64();
+        if is_measured { Ok(sandbox) } else { Err(sandbox.to_string()) }
+    });
     assert_eq!(running(&sandbox), on(&[("a", 2), ("b", 2)]));
     let report = &sandbox["shares"][0]["report"];
     assert!(report["memory_bytes"].as_u64().unwrap() > 1 << 20, "{report}");

@@ -4,8 +4,13 @@ use std::thread;
 
 use serde_json::{Value, json};
 
-use super::surface::on_both;
+use super::surface::{Surface, on_both};
 use crate::harness::{until, violations};
+
+/// A time in which a few requests are answered, even on a busy machine. Simulated time passes ten times as fast.
+fn long_enough_ms(a: &Surface<'_>) -> u32 {
+    if a.is_simulated() { 20_000 } else { 3_000 }
+}
 
 #[test]
 fn a_process_is_ended_in_each_way() {
@@ -26,8 +31,7 @@ fn a_process_is_ended_in_each_way() {
         assert_eq!((&ended["ended"], &ended["status"]), (&json!(true), &json!("stopped")));
         a.until_gone(&stuck);
 
-        // Long enough that the message is still queued, even on a busy machine.
-        let stuck = a.start("stuck", "drained", &json!({ "hang_ms": 2_000 }));
+        let stuck = a.start("stuck", "drained", &json!({ "hang_ms": long_enough_ms(a) }));
         a.send(&stuck, &json!({ "hang": { "duration_ms": 10 } })).ok(200);
         let drains = a.delete(&format!("{stuck}?mode=drain&timeout_ms=1")).ok(200);
         assert_eq!((&drains["ended"], &drains["status"]), (&json!(false), &json!("draining")));
@@ -76,9 +80,10 @@ fn what_would_take_a_protected_process_with_it_is_refused() {
 fn a_process_is_replaced_by_one_whoever_asks_meanwhile() {
     on_both(|a| {
         let stuck = a.start("stuck", "replaced", &json!({ "hang_ms": 3_600_000 }));
-        let restart = format!("{stuck}/restart");
+        a.until(&stuck, "it hangs", |row| row["counts"]["handling"]["waits"] == true);
+        let (restart, timeout_ms) = (format!("{stuck}/restart"), long_enough_ms(a));
         let mut answers = thread::scope(|scope| {
-            let ask = || a.post(&restart, &json!({ "timeout_ms": 1000 })).status;
+            let ask = || a.post(&restart, &json!({ "timeout_ms": timeout_ms })).status;
             let asked: Vec<_> = (0..3).map(|_| scope.spawn(ask)).collect();
             asked.into_iter().map(|one| one.join().unwrap()).collect::<Vec<u16>>()
         });

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::harness::{Answer, Client, Cluster};
+use crate::harness::{Answer, Client, Cluster, until};
 
 /// Starts a process on a node, and returns its id.
 #[track_caller]
@@ -64,7 +64,11 @@ fn an_address_that_leads_to_no_or_to_several_processes_says_so() {
     let a = cluster.node("a").clone();
     let on_c = start(&a, "c", &json!({ "name": "twice" }));
     let on_b = start(&a, "b", &json!({ "name": "twice" }));
-    let conflict = inspect(&a, "twice").problem(409, "conflict");
+    let conflict = until("a knows of both", || {
+        let answer = inspect(&a, "twice");
+        if answer.status == 409 { Ok(answer) } else { Err(answer.text()) }
+    });
+    let conflict = conflict.problem(409, "conflict");
     assert_eq!(conflict["detail"], "2 nodes have a process `twice`: `twice@b`, `twice@c`");
     assert_eq!(conflict["suggestion"], "name one of them: `twice@b`, `twice@c`");
     assert_eq!(inspect(&a, "twice@b").ok(200)["pid"], on_b);

@@ -33,7 +33,10 @@ fn what_is_wrong_with_processes_is_found_until_it_ends() {
         a.post(&format!("{paused}/pause"), &json!({ "duration_ms": 600_000 })).ok(200);
         a.start("tree", "loops", &json!({ "branches": 1, "leaves": 1 }));
         for _ in 0..4 {
-            let branch = a.list("supervisor=loops").remove(0);
+            let branch = until("a branch runs", || {
+                let mut rows = a.list("supervisor=loops").into_iter();
+                rows.find(|row| row["status"] == "running").ok_or_else(|| String::from("none"))
+            });
             let branch = format!("/processes/{}", branch["pid"].as_str().unwrap());
             a.send(&branch, &json!("fail")).ok(200);
             a.until_gone(&branch);
