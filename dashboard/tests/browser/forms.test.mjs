@@ -217,14 +217,14 @@ const isOf = ({ path: route }, path) =>
 async function run(page, operation, input) {
   const { id, method } = operation;
   const isDry = method !== "GET";
-  /** @param {import("playwright-core").Response} response */
-  const isMeant = (response) => {
-    const request = response.request();
+  /** @param {import("playwright-core").Request} request */
+  const isMeant = (request) => {
     const isSame = request.method() === method && isOf(operation, new URL(request.url()).pathname);
     return isSame && (request.headers()["arsenal-dry-run"] === "true") === isDry;
   };
-  const [response, shown] = await Promise.all([
-    page.waitForResponse(isMeant, { timeout: STEP_MS }),
+  const [request, shown] = await Promise.all([
+    // Not the next response: the form before may still wait for the values that it offers, from the same path.
+    page.waitForRequest(isMeant, { timeout: STEP_MS }),
     page.evaluate(runInPage, {
       address: addressOf(operation, input),
       id,
@@ -233,7 +233,8 @@ async function run(page, operation, input) {
       ms: STEP_MS,
     }),
   ]);
-  const request = response.request();
+  const response = await request.response();
+  assert.ok(response, "the request has no response");
   return {
     ...shown,
     request: { method, path: request.url().slice(cluster.url.length), body: request.postDataJSON() ?? undefined },

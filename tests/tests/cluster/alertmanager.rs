@@ -61,7 +61,9 @@ impl Alertmanager {
 }
 
 /// Lets alerts fire and end with the next look.
-fn be_impatient(node: &Client) {
+fn be_impatient(cluster: &Cluster) {
+    cluster.until_voters_work();
+    let node = cluster.node("a");
     for name in ["alert_after_s", "alert_ends_after_s"] {
         let request = node.request("PUT", &format!("/api/v1/health/thresholds/{name}"));
         request.with_token().json(&json!({ "warning": 0, "critical": 0 })).send().ok(200);
@@ -78,7 +80,7 @@ fn a_node_that_dies_twice_pages_twice() {
     cluster.start_node_with("b", &["--alertmanager", &address, "--alert-label", "team=shop"]);
     cluster.start_node("c");
     cluster.until_whole();
-    be_impatient(cluster.node("a"));
+    be_impatient(&cluster);
 
     cluster.kill("c");
     manager.until_paged("node_down:c", &["prod firing"]);
@@ -105,7 +107,7 @@ fn a_node_that_dies_twice_while_another_is_down_pages_twice() {
     cluster.start_node("c");
     cluster.start_node("d");
     cluster.until_whole();
-    be_impatient(cluster.node("a"));
+    be_impatient(&cluster);
 
     cluster.kill("c");
     manager.until_paged("node_down:c", &["prod firing"]);
@@ -130,7 +132,7 @@ fn two_named_clusters_do_not_end_each_others_alerts() {
     for (cluster, name) in clusters.iter_mut().zip(["prod", "staging"]) {
         cluster.start_node_with("a", &["--cluster-name", name, "--alertmanager", &address]);
         cluster.until_whole();
-        be_impatient(cluster.node("a"));
+        be_impatient(cluster);
     }
     let [prod, staging] = clusters.each_ref().map(|cluster| cluster.node("a"));
     let set = |node: &Client, is_late: bool| {

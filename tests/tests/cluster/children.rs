@@ -54,7 +54,10 @@ impl Clerks {
     }
 
     fn lines(&self) -> Vec<String> {
-        fs::read_to_string(&self.file).unwrap().lines().map(str::to_owned).collect()
+        let text = fs::read_to_string(&self.file).unwrap();
+        // The last line may be there only in part.
+        let (whole, _) = text.rsplit_once('\n').unwrap_or_default();
+        whole.lines().map(str::to_owned).collect()
     }
 
     /// Waits until each child has exactly one process, and no other one writes.

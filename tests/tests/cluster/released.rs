@@ -185,9 +185,12 @@ fn flags_and_metrics_of_a_release_are_still_there() {
             assert!(today.contains(flag), "{flag}");
         }
         let cluster = Cluster::start(1);
-        let metrics = cluster.node("a").get("/metrics").text();
-        for line in fs::read_to_string(state.join("metrics.txt")).unwrap().lines() {
-            assert!(metrics.contains(line), "{line}");
-        }
+        let families = fs::read_to_string(state.join("metrics.txt")).unwrap();
+        // Some appear with the first measurement.
+        until("the node has all released metrics", || {
+            let metrics = cluster.node("a").get("/metrics").text();
+            let missing = families.lines().find(|line| !metrics.contains(line));
+            missing.map_or(Ok(()), |line| Err(line.to_owned()))
+        });
     }
 }

@@ -48,14 +48,19 @@ impl Cluster {
             cluster.start_node(&node);
         }
         cluster.until_whole();
-        // The voters begin their log only while all of them are there, and a test may end one at once.
-        for node in &cluster.nodes {
+        cluster.until_voters_work();
+        cluster
+    }
+
+    /// Waits until each node has a decision. The voters begin their log only while all of them are there, so a test
+    /// must not end one before.
+    pub(crate) fn until_voters_work(&self) {
+        for node in &self.nodes {
             until(&format!("{} has a decision of the voters", node.name), || {
                 let state = node.client.get("/api/v1/supervisor").ok(200);
                 if state["revision"].as_u64() > Some(0) { Ok(()) } else { Err(state.to_string()) }
             });
         }
-        cluster
     }
 
     /// Starts one node with additional arguments, and waits only until it is ready.
