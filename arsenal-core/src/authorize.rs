@@ -19,7 +19,7 @@ pub fn authorize(spec: &OperationSpec, principal: &Principal) -> Result<(), Oper
         return Err(OperationError::forbidden(format!("{needs}, which `{who}` does not have")));
     }
     Err(OperationError::new(Code::Unauthenticated, needs)
-        .suggest("send the header `Authorization: Bearer …` with the token of this cluster"))
+        .suggest("send the header `Authorization: Bearer …` with a token of this server"))
 }
 
 const fn role_for(access: Access) -> Role {

@@ -13,8 +13,8 @@ use tokio::time::Instant;
 use crate::{
     clock::wall_clock,
     duration::milliseconds,
-    error::OperationError,
-    execution::{Memory, OperationStates, StreamPermits},
+    error::{OperationError, Problem},
+    execution::{Memory, OperationStates, Record, Runs, StreamPermits},
     hooks::{HookError, Hooks},
     limits::TIMEOUT_DEFAULT,
     membership::{Alone, Cluster, MembershipView, Mode},
@@ -31,6 +31,8 @@ use crate::{
 pub struct NodeContext {
     pub(crate) node: Arc<NodeParts>,
     pub(crate) invocation: Invocation,
+    /// The run of the long operation that this invocation belongs to.
+    pub(crate) run: Option<Arc<Record>>,
 }
 
 /// The parts of one node that all its invocations share. Immutable.
@@ -47,6 +49,7 @@ pub struct NodeParts {
     pub mode: Mode,
     pub(crate) operations: OperationStates,
     pub(crate) memory: Memory,
+    pub(crate) runs: Runs,
     /// The permits for streams.
     pub(crate) streams: StreamPermits,
     closing: Closing,
@@ -100,7 +103,7 @@ impl Invocation {
 impl NodeContext {
     /// Creates the context of one invocation.
     pub fn new(node: Arc<NodeParts>, invocation: Invocation) -> Self {
-        Self { node, invocation }
+        Self { node, invocation, run: None }
     }
 
     /// Returns the context of a single node without services, for unit tests of operations.
@@ -205,6 +208,7 @@ impl NodeParts {
             mode,
             operations,
             memory,
+            runs: Runs::default(),
             streams,
             closing: Closing::default(),
             changes: None,
@@ -258,8 +262,14 @@ impl NodeParts {
         Ok(self)
     }
 
-    /// Aborts the runs of requests with an `Idempotency-Key`, which continue even if no client
-    /// waits for them. Call this when the node stops.
+    /// Asks the functions of long operations to stop, and refuses new ones. The future resolves when
+    /// they have ended. Call this when the node is about to stop.
+    pub fn cancel_runs(&self) -> impl Future<Output = ()> + Send + use<> {
+        self.runs.close()
+    }
+
+    /// Aborts the runs of long operations and of requests with an `Idempotency-Key`, which continue
+    /// even if no client waits for them. Call this when the node stops.
     pub fn end_runs(&self) {
         self.memory.end_runs();
     }
@@ -274,10 +284,28 @@ impl NodeParts {
     /// surfaces that forward streams which this node did not create.
     pub fn streams_closed(&self) -> impl Future<Output = OperationError> + Send + use<> {
         let (begun, node) = (self.closing.begun(), self.name.clone());
+        let is_standalone = self.registry.is_standalone();
         async move {
             begun.await;
-            closed_by(&node)
+            closed_by(&node, is_standalone)
         }
+    }
+
+    /// Returns the words by which messages name this node.
+    pub(crate) fn place(&self) -> String {
+        if self.registry.is_standalone() {
+            return String::from("this server");
+        }
+        format!("node `{}`", self.name)
+    }
+
+    /// Returns the problem document of an error, as the clients of this node get it.
+    pub(crate) fn problem(&self, error: &OperationError, request_id: &str) -> Problem {
+        let problem = error.to_problem(request_id);
+        if self.registry.is_standalone() {
+            return Problem { failures: Vec::new(), failures_omitted: 0, cluster: None, ..problem };
+        }
+        problem
     }
 
     /// Returns the context for work that the node does itself, not on behalf of a caller.

@@ -1,7 +1,7 @@
 //! **Typed operations: registered by one attribute, served on every surface.**
 
 #![cfg_attr(
-    not(feature = "http"),
+    not(feature = "routes"),
     allow(dead_code, reason = "the HTTP surface is the only user of some functions")
 )]
 
@@ -38,10 +38,14 @@ pub mod headers;
 #[doc(hidden)]
 pub mod health;
 pub mod hooks;
-#[cfg(feature = "http")]
+#[cfg(feature = "routes")]
 pub mod http;
 mod invoke;
 pub mod limits;
+#[cfg(feature = "local")]
+#[doc(hidden)]
+#[clippy::msrv = "1.89"]
+pub mod local;
 #[doc(hidden)]
 pub mod locks;
 pub mod membership;
@@ -49,6 +53,7 @@ pub mod name;
 pub mod nearest;
 pub mod openapi;
 mod operation_name;
+mod own_crates;
 mod ownership;
 mod pages;
 pub mod partition;
@@ -60,6 +65,7 @@ pub mod process;
 pub mod registry;
 mod rehearsal;
 pub mod request_id;
+mod runs;
 #[cfg(test)]
 mod samples;
 #[cfg(test)]

@@ -82,3 +82,24 @@ pub const HEARTBEAT_AFTER: Duration = Duration::from_secs(15);
 /// The remaining time that the function of a running stream sees: its client may stay as long as it
 /// likes. Operations that it invokes have their own time limits.
 pub const STREAM_TIME: Duration = Duration::from_secs(365 * 24 * 3600);
+
+/// Maximum number of long operations that run on one node at once.
+pub const RUNS_MAX: usize = 64;
+
+/// Maximum size of the result of a long operation, which fits into a frame between nodes.
+pub const RUN_RESULT_BYTES_MAX: usize = 1 << 20;
+
+/// Time for which an ended run is kept, unless others need its room.
+pub const RUN_KEPT: Duration = Duration::from_secs(60 * 60);
+
+/// Maximum number of ended runs that one node keeps.
+pub const RUNS_KEPT_MAX: usize = 1000;
+
+/// Maximum size of the results that one node keeps.
+pub const RUNS_KEPT_BYTES_MAX: usize = 64 << 20;
+
+/// Time in which the function of a cancelled run may return by itself. Then it is dropped.
+pub const RUN_CANCEL_MAX: Duration = Duration::from_secs(3);
+
+/// Maximum length of the step that a run reports, in characters. The rest is cut off.
+pub const RUN_STEP_CHARS_MAX: usize = 200;

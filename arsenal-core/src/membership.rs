@@ -97,7 +97,7 @@ pub enum CallError {
     Late,
 }
 
-/// The execution status of an operation on a node.
+/// Says whether an operation ran.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
 )]

@@ -21,6 +21,15 @@ const NODE_NAME_BYTES_MAX: usize = 63;
 const FOR_SANDBOX: &str = "-sandbox-";
 
 impl NodeName {
+    /// Returns the valid name that is most like the name of a program, for a node without a cluster.
+    #[doc(hidden)]
+    pub fn like(program: &str) -> Self {
+        let words = program.split(|letter: char| !letter.is_ascii_alphanumeric());
+        let name = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");
+        let name = name.to_ascii_lowercase().parse().or_else(|_| "service".parse());
+        name.expect("the default is a valid name")
+    }
+
     /// Returns the name as text.
     pub fn as_str(&self) -> &str {
         &self.0

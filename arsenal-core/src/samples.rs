@@ -52,6 +52,7 @@ pub(crate) fn operation(name: &'static str, method: Method, path: &'static str) 
         is_decided_by_voters: false,
         access: if method == Method::Get { Access::Read } else { Access::Operate },
         timeout: TIMEOUT_DEFAULT,
+        run_timeout: None,
         status: 200,
         is_internal: false,
         is_deprecated: false,
@@ -69,6 +70,7 @@ pub(crate) fn operation(name: &'static str, method: Method, path: &'static str) 
         rehearse: None,
         check: |_| Ok(()),
         call: echo,
+        package_version: "1.0.0",
         source: Source { package: "samples", file: "samples.rs", line: 1 },
     }
 }

@@ -113,7 +113,7 @@ pub(crate) fn with_owners(
     context: NodeContext,
     owner: impl Fn(NodeContext, String) -> Owner + Send + Sync + 'static,
 ) -> NodeContext {
-    let NodeContext { node, invocation } = context;
+    let NodeContext { node, invocation, .. } = context;
     let cluster =
         Arc::new(WithOwners { around: Arc::clone(&node.cluster), owner: Box::new(owner) });
     let (name, registry) = (node.name.clone(), Arc::clone(&node.registry));

@@ -15,6 +15,7 @@ use crate::{
     error::{InvalidInput, OperationError, ViolationPlace},
     limits::BODY_BYTES_MAX,
     name::NodeName,
+    own_crates::is_own_crate,
     pattern::Pattern,
 };
 
@@ -47,8 +48,10 @@ pub struct OperationSpec {
     pub is_decided_by_voters: bool,
     /// The role that a caller needs.
     pub access: Access,
-    /// The time limit; for a stream, that of its start.
+    /// The time limit; for a stream or a long operation, that of its start.
     pub timeout: Duration,
+    /// The time limit of the function of a long operation; `None` for all others.
+    pub run_timeout: Option<Duration>,
     /// The HTTP status of a successful answer.
     pub status: u16,
     /// Set if only other nodes call the operation. It is served, but left out of documents, lists and
@@ -86,6 +89,8 @@ pub struct OperationSpec {
     pub check: fn(Arguments<'_>) -> Result<(), InvalidInput>,
     /// Decodes the arguments before it returns; the future runs the function.
     pub call: CallFn,
+    /// `CARGO_PKG_VERSION` of its crate.
+    pub package_version: &'static str,
     /// The source location.
     pub source: Source,
 }
@@ -109,6 +114,16 @@ impl OperationSpec {
     /// Returns true if the operation answers with a stream of events.
     pub const fn is_stream(&self) -> bool {
         matches!(self.answers, Answers::Stream { .. })
+    }
+
+    /// Returns true if the operation answers with a [`Run`](crate::answer::Run), and continues.
+    pub const fn is_long(&self) -> bool {
+        self.run_timeout.is_some()
+    }
+
+    /// Returns true if the operation comes with Arsenal, and false if it is the program's own.
+    pub fn is_built_in(&self) -> bool {
+        is_own_crate(self.source.package)
     }
 
     /// Returns the parameter that receives the undecoded body.

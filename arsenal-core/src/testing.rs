@@ -53,7 +53,7 @@ use crate::{
     context::{Invocation, NodeContext, NodeParts, Services},
     dispatch::dispatch,
     error::OperationError,
-    execution::execute,
+    execution::start_function,
     membership::{Alone, Mode},
     name::NodeName,
     principal::{Principal, Role},
@@ -163,7 +163,8 @@ impl TestNode {
     /// #     .block_on(it_sells()).unwrap();
     /// ```
     ///
-    /// A stream is read to its end: `T` is the list of the data of its events.
+    /// A stream is read to its end: `T` is the list of the data of its events. A long operation
+    /// runs to its end: `T` is its result.
     ///
     /// # Panics
     /// If the test is wrong: the operation does not exist, it needs a state that the node does not
@@ -174,9 +175,10 @@ impl TestNode {
         operation: &str,
         input: impl Serialize,
     ) -> Outcome<T> {
-        let (spec, context, input) = self.prepare(operation, &input);
+        let (spec, mut context, input) = self.prepare(operation, &input);
+        context.invocation.deadline = Instant::now() + spec.run_timeout.unwrap_or(spec.timeout);
         let running = authorize(spec, context.principal())
-            .map(|()| execute(spec, context, Arguments::Json(&input)));
+            .map(|()| start_function(spec, context, Arguments::Json(&input)));
         async move { typed(spec, running?.await?).await }.boxed()
     }
 

@@ -172,7 +172,7 @@ async fn the_document_names_every_case_under_its_status() {
     );
     assert_eq!(text("418"), "`arsenal_core.teapot`: Only for tea.");
     for (status, framework, own) in
-        [("503", "The required nodes", "store"), ("500", "`internal`", "till")]
+        [("503", "The operation is not available", "store"), ("500", "`internal`", "till")]
     {
         assert!(text(status).starts_with(framework), "{}", text(status));
         assert!(text(status).contains(&format!("\n\n`arsenal_core.{own}`: The ")));

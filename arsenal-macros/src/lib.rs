@@ -29,7 +29,7 @@ use proc_macro::TokenStream;
 
 use runtime_crate::RuntimeCrate;
 
-/// Turns a free `async fn` into an operation of the cluster.
+/// Turns a free `async fn` into an operation.
 ///
 /// `#[operation(METHOD, "PATH", key = value, …)]`: the method is `get`, `post`, `put`, `patch` or
 /// `delete`; the path is a template such as `/api/v1/items/{id}`. The first line of the doc comment
@@ -48,13 +48,14 @@ use runtime_crate::RuntimeCrate;
 /// | `require = any \| majority \| all` | the number of nodes that must answer | `any` |
 /// | `partition = any \| majority \| voters` | the side of a network partition that it runs on | `majority` if it changes something on all nodes, else `any` |
 /// | `access = read \| operate \| admin` | the role that a caller needs | `read` for GET, else `operate` |
-/// | `timeout = "2s"` | the time limit, after which the function is dropped at its next `.await` (`ms`, `s`, `m`) | `5s` |
+/// | `timeout = "2s"` | the time limit, after which the function is dropped at its next `.await` (`ms`, `s`, `m`, `h`) | `5s`; with `long`, `1h` |
 /// | `body_limit = "64KiB"` | maximum size of the body (`B`, `KiB`, `MiB`) | `1MiB` |
 /// | `concurrency = 8` | maximum number of concurrent runs on a node | unlimited |
 /// | `rate = "100/s"` | maximum number of starts per second, minute or hour on a node (`s`, `m`, `h`) | unlimited |
 /// | `idempotent` | accepts an `Idempotency-Key`; not for GET | does not accept it |
 /// | `status = 201` | the status of a successful response | `200` |
 /// | `stream` | returns `impl Stream<Item = Result<T, E>>`, served as server-sent events | one answer |
+/// | `long` | answers at once with a run, which clients follow and cancel; the function reports its progress to the `NodeContext` | answers with the result |
 /// | `alias = "/other/{id}"` | an additional path; can be repeated | none |
 /// | `deprecated`, `deprecated = "2026-11-01"` | clients should stop using it, optionally since that day | not deprecated |
 /// | `sunset = "2027-05-01"` | the day on which it is removed | none |

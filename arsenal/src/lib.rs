@@ -177,5 +177,10 @@ pub use arsenal_core::{schemars, serde};
 #[cfg(feature = "node")]
 #[doc(inline)]
 pub use arsenal_server::{Embedded, Embedding, EmbeddingError, Program, run};
+#[cfg(not(feature = "node"))]
+#[doc(inline)]
+pub use arsenal_service::{Program, run};
+#[doc(inline)]
+pub use arsenal_service::{Setup, StartError};
 #[doc(inline)]
 pub use macros::{OperationError, Parameters, operation};

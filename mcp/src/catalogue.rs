@@ -2,10 +2,6 @@
 
 use arsenal_core::{registry::Registry, spec::OperationSpec};
 
-/// The packages whose operations come with every node. All others belong to the user's program.
-const BUILT_IN: [&str; 4] =
-    ["arsenal-actors", "arsenal-operations", "arsenal-runtime", "arsenal-server"];
-
 /// The documented operations of the current API version.
 #[derive(Clone, Debug)]
 pub(crate) struct Catalogue(Registry);
@@ -59,5 +55,5 @@ pub(crate) fn tool_name(spec: &OperationSpec) -> String {
 
 /// Returns true if the operation belongs to the program of the user.
 pub(crate) fn is_of_program(spec: &OperationSpec) -> bool {
-    !BUILT_IN.contains(&spec.source.package)
+    !spec.is_built_in()
 }

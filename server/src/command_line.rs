@@ -1,17 +1,20 @@
 //! The command line with its subcommands, such as `arsenal dev` and `arsenal serve`.
 
-use std::{env, ffi::OsString, io::Write as _, process::ExitCode, sync::Arc, time::Duration};
+use std::{ffi::OsString, process::ExitCode};
 
+use arsenal_service::{
+    equipment::{Planned, Title},
+    exit::{exit_code, on_runtime},
+    mcp::{self, McpFlags},
+};
 use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 use crate::{
     certs::{self, CertsCommand},
-    config::{ConfigError, ServeConfig, ServeFlags},
+    config::ServeFlags,
     dev::{self, DevFlags},
-    equipment::{Equipment, Title},
-    logs::Log,
-    mcp::{self, McpFlags},
-    run::{self, StartError},
+    equipment::Equipment,
+    run,
 };
 
 /// Monitors and controls a cluster of ractor actors over HTTP.
@@ -35,7 +38,7 @@ enum Command {
     /// configuration file (TOML, its keys are the names of the flags), then defaults. At its first
     /// start, the node creates a token for HTTP clients. If it does not join other nodes, it also
     /// creates the secret of the cluster.
-    Serve(Box<ServeFlags>),
+    Serve(ServeFlags),
 
     /// Creates certificates to encrypt the connections between nodes
     #[command(subcommand)]
@@ -65,51 +68,16 @@ impl CommandLine {
 
     /// Runs the command and prints errors to standard error. The exit code is 2 if the command line
     /// or the configuration is invalid, and 1 for other failures.
-    pub(crate) fn execute(self, title: Title, equipment: Equipment) -> ExitCode {
+    pub(crate) fn execute(self, title: Title, program: (Planned, Equipment)) -> ExitCode {
         let done = match self.command {
-            None => return Self::parse_from([title.name, "dev"]).execute(title, equipment),
+            None => return Self::parse_from([title.name, "dev"]).execute(title, program),
             Some(Command::Dev(flags)) => on_runtime(dev::run(flags)),
             Some(Command::Certs(command)) => certs::run(command),
-            Some(Command::Serve(flags)) => serve(*flags, equipment),
+            Some(Command::Serve(flags)) => run::serve(flags.0, program),
             Some(Command::Mcp(flags)) => on_runtime(mcp::run(flags)),
         };
-        match done {
-            Ok(()) => ExitCode::SUCCESS,
-            Err(StartError::Config(error)) => fail(title, &error.to_string(), 2),
-            Err(StartError::Failed(error)) => fail(title, &format!("{error:#}"), 1),
-        }
+        exit_code(title.name, done)
     }
-}
-
-fn serve(flags: ServeFlags, equipment: Equipment) -> Result<(), StartError> {
-    let read = move || ServeConfig::load(flags.clone(), |name| env::var(name).ok());
-    let config = read()?;
-    let log = Log::start(config.name.as_str(), &config.log)
-        .map_err(|error| ConfigError::new(format!("{error:#}")))?;
-    on_runtime(run::serve(config, Arc::new(read), log, equipment))
-}
-
-/// Time to wait for blocking file operations when the program ends.
-const FILES_MAX: Duration = Duration::from_secs(1);
-
-fn on_runtime(work: impl Future<Output = Result<(), StartError>>) -> Result<(), StartError> {
-    let runtime = tokio::runtime::Builder::new_multi_thread()
-        .enable_all()
-        .build()
-        .map_err(anyhow::Error::new)?;
-    let done = runtime.block_on(work);
-    // Reading a file from a network file system may never finish.
-    runtime.shutdown_timeout(FILES_MAX);
-    done
-}
-
-/// Prints an error. If standard error is closed, the message is lost.
-fn fail(title: Title, message: &str, code: u8) -> ExitCode {
-    let mut stderr = std::io::stderr().lock();
-    for line in message.lines() {
-        drop(writeln!(stderr, "{}: {line}", title.name));
-    }
-    ExitCode::from(code)
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use arsenal_cluster::{
 };
 
 use crate::{
-    config::{ConfigError, Discover, ServeConfig, folders},
+    config::{ConfigError, Discover, ServeConfig},
     credentials::{Credentials, Secret},
 };
 
@@ -61,7 +61,7 @@ pub(crate) fn equip(
 /// Returns the discovery folder of the cluster. Each cluster has its own folder, so that nodes of
 /// different clusters do not connect to each other.
 fn local_folder(given: Option<PathBuf>, secret: &Secret) -> Result<PathBuf, ConfigError> {
-    let above = given.map_or_else(folders::shared_by_nodes, Ok)?;
+    let above = given.map_or_else(arsenal_service::folders::shared_by_nodes, Ok)?;
     let mut cluster = String::from("cluster-");
     for byte in secret.key("local-discovery-v1").iter().take(CLUSTER_ID_BYTES) {
         write!(cluster, "{byte:02x}").expect("a string takes all that is written");

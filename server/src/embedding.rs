@@ -3,16 +3,17 @@
 use std::{env, fmt, net::SocketAddr, path::Path, sync::Arc};
 
 use arsenal_cluster::node::{Node, NodeBuilder};
+use arsenal_service::{StartError, settings::Flags};
 use axum::Router;
 use ractor::ActorRef;
 use ractor_cluster::NodeServerMessage;
 
 use crate::{
-    config::{ServeConfig, ServeFlags},
+    config::ServeConfig,
     data_dir::DataDir,
     equipment::Equipment,
     routes::surfaces,
-    run::{self, StartError, Started, Surroundings},
+    run::{self, Started, Surroundings},
 };
 
 /// The settings of a node inside of a program.
@@ -37,7 +38,7 @@ use crate::{
 /// ```
 #[must_use = "the node starts only when `start` is called"]
 pub struct Embedding {
-    flags: ServeFlags,
+    flags: Flags,
     http: SocketAddr,
     equipment: Equipment,
     server: Option<ActorRef<NodeServerMessage>>,
@@ -47,11 +48,7 @@ impl Embedding {
     /// Creates the settings of a node with this name, in a program that serves HTTP at this
     /// address.
     pub fn new(name: &str, http: SocketAddr) -> Self {
-        let flags = ServeFlags {
-            name: Some(name.to_owned()),
-            http: Some(http.to_string()),
-            ..Default::default()
-        };
+        let flags = Flags::default().with("name", name).with("http", http.to_string());
         Self { flags, http, equipment: Arc::new(|builder| builder), server: None }
     }
 
@@ -65,20 +62,22 @@ impl Embedding {
     /// Sets Arsenal's address for connections from other nodes. Its port must differ from that of
     /// the program's node server.
     pub fn listen(mut self, address: SocketAddr) -> Self {
-        self.flags.listen = Some(address.to_string());
+        self.flags = self.flags.without("listen").with("listen", address.to_string());
         self
     }
 
     /// Adds the cluster addresses of other nodes.
     pub fn join(mut self, addresses: impl IntoIterator<Item = SocketAddr>) -> Self {
-        self.flags.join.extend(addresses.into_iter().map(|address| address.to_string()));
+        for address in addresses {
+            self.flags = self.flags.with("join", address.to_string());
+        }
         self
     }
 
     /// Sets the folder for data that must survive a restart. It contains the token and the secret,
     /// unless `ARSENAL_TOKEN_FILE` and `ARSENAL_SECRET_FILE` are set.
     pub fn data_dir(mut self, folder: &Path) -> Self {
-        self.flags.data_dir = Some(folder.display().to_string());
+        self.flags = self.flags.without("data-dir").with("data-dir", folder.display().to_string());
         self
     }
 
@@ -92,7 +91,7 @@ impl Embedding {
     pub async fn start(self) -> Result<Embedded, EmbeddingError> {
         let config = ServeConfig::load(self.flags, |name| env::var(name).ok());
         let config = config.map_err(StartError::from)?;
-        let data_dir = DataDir::open(&config.data_dir);
+        let data_dir = DataDir::open(&config.service.data_dir);
         let data_dir = data_dir.map_err(|error| StartError::Failed(error.into()))?;
         let surroundings =
             Surroundings { http: self.http, server: self.server, is_program: false, metrics: None };
@@ -148,10 +147,7 @@ impl From<StartError> for EmbeddingError {
 
 impl fmt::Display for EmbeddingError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.0 {
-            StartError::Config(error) => error.fmt(formatter),
-            StartError::Failed(error) => write!(formatter, "{error:#}"),
-        }
+        self.0.fmt(formatter)
     }
 }
 

@@ -1,7 +1,6 @@
 //! The `arsenal` program as a library. A program with additional operations needs only three lines.
 
 mod certs;
-mod clock;
 mod command_line;
 mod config;
 mod credentials;
@@ -12,14 +11,10 @@ mod discovery;
 mod docs_tables;
 mod embedding;
 mod equipment;
-mod files_open;
 mod known_peers;
 mod lifeline;
 #[cfg(all(test, feature = "sandboxes", feature = "simulation"))]
 mod limits_tests;
-mod logs;
-mod mcp;
-mod metrics;
 #[cfg(feature = "simulation")]
 mod mode;
 #[cfg(not(feature = "simulation"))]
@@ -36,13 +31,10 @@ mod otlp;
 mod otlp;
 mod outgoing;
 mod program;
-mod reload;
 mod routes;
 mod run;
 #[cfg(feature = "sandboxes")]
 mod sandboxes;
-mod service_manager;
-mod shutdown;
 
 /// The messages of the demo workload, for operations that use its actors.
 pub mod demo {

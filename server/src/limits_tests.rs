@@ -28,10 +28,9 @@ use arsenal_http::{
     sessions::SESSION_LASTS,
 };
 
-use crate::{
-    config::{CONNECTIONS_DEFAULT, IDLE_DEFAULT},
-    docs_tables,
-};
+use arsenal_service::config::{CONNECTIONS_DEFAULT, IDLE_DEFAULT};
+
+use crate::docs_tables;
 
 fn bytes(count: impl TryInto<u64>) -> String {
     let count = count.try_into().unwrap_or(u64::MAX);

@@ -1,14 +1,14 @@
 //! The program with the additional configuration of its nodes: states, hooks, and a version of the
 //! API.
 
-use std::{env, fmt, process::ExitCode, sync::Arc};
+use std::{env, error::Error, fmt, process::ExitCode, sync::Arc};
 
 use arsenal_cluster::node::NodeBuilder;
+use arsenal_core::{hooks::Hooks, spec::Version, telemetry::MetricsSource};
+use arsenal_service::{Setup, StartError, equipment::Title};
+use axum::Router;
 
-use crate::{
-    command_line::CommandLine,
-    equipment::{Equipment, Title},
-};
+use crate::{command_line::CommandLine, equipment::Equipment};
 
 /// The `arsenal` program with every operation that is linked into the calling program.
 ///
@@ -30,6 +30,8 @@ use crate::{
 pub struct Program {
     title: Title,
     equipment: Equipment,
+    /// The part that a program without a cluster has, too.
+    service: arsenal_service::Program,
 }
 
 impl Program {
@@ -37,14 +39,62 @@ impl Program {
     #[expect(clippy::new_without_default, reason = "a program is created to be run")]
     pub fn new() -> Self {
         let title = Title { name: "arsenal", version: env!("CARGO_PKG_VERSION") };
-        Self { title, equipment: Arc::new(|builder| builder) }
+        Self {
+            title,
+            equipment: Arc::new(|builder| builder),
+            service: arsenal_service::Program::new(),
+        }
     }
 
     /// Sets the name and version for `--version`, `--help`, errors and the API documentation. The
     /// defaults are those of Arsenal.
     pub fn called(mut self, name: &'static str, version: &'static str) -> Self {
         self.title = Title { name, version };
+        self.service = self.service.called(name, version);
         self.node(move |node| node.called(name, version))
+    }
+
+    /// Adds the value for arguments `#[state] x: T`. Each call gets a clone, also on simulated nodes:
+    /// [`node`](Self::node) gives each node a value of its own.
+    pub fn state<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
+        Self { service: self.service.state(value), ..self }
+    }
+
+    /// As [`state`](Self::state), for a value that has to be opened, such as a database. The function
+    /// runs once, when the node of this process starts. If it fails, the program ends with its error.
+    pub fn state_from<T, E, F>(self, open: impl FnOnce(Setup) -> F + Send + 'static) -> Self
+    where
+        T: Clone + Send + Sync + 'static,
+        E: Into<Box<dyn Error + Send + Sync>>,
+        F: Future<Output = Result<T, E>> + Send + 'static,
+    {
+        Self { service: self.service.state_from(open), ..self }
+    }
+
+    /// Sets the hooks that run before and after operations.
+    pub fn hooks(self, hooks: Hooks) -> Self {
+        Self { service: self.service.hooks(hooks), ..self }
+    }
+
+    /// Sets the version of the API, which applies to requests that name none.
+    pub fn api_version(self, version: Version) -> Self {
+        Self { service: self.service.api_version(version), ..self }
+    }
+
+    /// Adds a source of `/metrics`.
+    pub fn metrics(self, source: Arc<dyn MetricsSource>) -> Self {
+        Self { service: self.service.metrics(source), ..self }
+    }
+
+    /// Returns the program's own operations, `/docs`, `/openapi.json` and `/metrics` as a router, without
+    /// a node; [`Embedding`](crate::Embedding) starts one. The program says who calls, with a `Principal`
+    /// among the extensions of each request.
+    ///
+    /// # Errors
+    ///
+    /// An operation needs a cluster, or a state is missing or cannot be opened.
+    pub async fn router(self) -> Result<Router, StartError> {
+        self.service.router().await
     }
 
     /// Configures each node before it starts: values for `#[state]` parameters of operations,
@@ -65,7 +115,9 @@ impl Program {
             return arsenal_cli::run(&program, &arguments);
         }
         match CommandLine::read(program, arguments) {
-            Ok(command_line) => command_line.execute(self.title, self.equipment),
+            Ok(command_line) => {
+                command_line.execute(self.title, (self.service.into_planned(), self.equipment))
+            }
             Err(refusal) => {
                 // Help and version are errors in `clap`, too. If printing fails, only the exit code
                 // remains.

@@ -1,6 +1,6 @@
 //! The composition root, which creates and connects the concrete parts of a node.
 
-use std::{io, net::SocketAddr, pin::pin, sync::Arc, time::Duration};
+use std::{env, net::SocketAddr, sync::Arc, time::Duration};
 
 use anyhow::Context as _;
 use arsenal_cluster::{
@@ -11,176 +11,116 @@ use arsenal_cluster::{
     },
     node::{Node, NodeBuilder, NodeRuntime},
 };
-use arsenal_core::{
-    http,
-    principal::{Principal, Role},
-    registry::Registry,
-    telemetry::MetricsSource,
-};
+use arsenal_core::{registry::Registry, telemetry::MetricsSource};
 use arsenal_http::{
-    connections,
-    connections::{Encryption, Terms},
-    middleware::{AnsweredBy, Gate, GateRules, for_pages_of},
-    probes, sessions,
-    sessions::Sessions,
+    middleware::AnsweredBy,
+    sessions::{self, Sessions},
     thread_apart::ThreadApart,
 };
-use axum::{Extension, Router};
-use futures_util::{
-    FutureExt as _,
-    future::{self, select},
+use arsenal_service::{
+    StartError,
+    clock::now,
+    config::HttpConfig,
+    equipment::Planned,
+    exit::on_runtime,
+    guard::{Guarded, guard},
+    logs::Log,
+    reload::{Reread, RereadCertificates},
+    server::{Served, Server},
+    settings::Flags,
+    signals::Shutdown,
 };
+use axum::Router;
 use ractor::ActorRef;
 use ractor_cluster::NodeServerMessage;
-use tokio::{
-    net::{TcpListener, TcpSocket},
-    runtime::Handle,
-    sync::oneshot,
-    task::JoinSet,
-};
-use tower::{Layer as _, util::Either};
-use tower_http::cors::Cors;
+use tokio::task::JoinSet;
 
 use crate::{
-    clock::now,
-    config::{AlertConfig, ConfigError, HttpConfig, ServeConfig},
-    credentials::{Credentials, Expiries},
+    config::{AlertConfig, ConfigError, ServeConfig},
+    credentials::{Credentials, read_cluster_tls},
     data_dir::DataDir,
     discovery,
-    equipment::{Equipment, TROUBLESOME},
-    files_open::connections_max,
+    equipment::{Equipment, TROUBLESOME, with_own},
     known_peers::KnownPeers,
-    logs::Log,
-    metrics::ServerMetrics,
+    lifeline::parent_is_gone,
     mode::ModeSwitch,
     notices::{
         tell_addresses, tell_chosen_voters, tell_packages, warn_of_exposure, warn_of_second_secret,
     },
     notify::{Notifier, SigningKey, Targets},
-    reload::{Files, Reloading, Reread},
+    otlp::Otlp,
     routes::{readiness, readiness_of, routes},
-    service_manager,
-    shutdown::{Reload, Shutdown},
 };
 
 /// Maximum time to wait for the cluster to form before the first request is answered. Proxies send
 /// requests as soon as the port is open, and mutating requests would be refused without a quorum.
 const FORMING_MAX: Duration = Duration::from_secs(1);
 
-/// Size of the backlog of the HTTP listener. If the backlog is full, a client retries after a
-/// second, which is too late for a probe. The operating system may have a lower limit
-/// (`net.core.somaxconn`).
-const WAITING_CONNECTIONS: u32 = 4096;
-
-/// Maximum number of connections to the separate address for probes.
-const PROBES_MAX: usize = 64;
-
 /// Runs one node until it is asked to stop.
-pub(crate) async fn serve(
-    config: ServeConfig,
-    reread: Reread,
-    log: Log,
-    equipment: Equipment,
-) -> Result<(), StartError> {
-    let (shutdown, reload) = (Shutdown::listen()?, Reload::listen()?);
-    let data_dir = DataDir::open(&config.data_dir).map_err(anyhow::Error::new)?;
-    let certificate = config.http_rules.certificate.as_ref();
-    let encryption = certificate.map(Encryption::read).transpose().map_err(ConfigError::new)?;
-    let listener = bind(config.http, "--http")?;
-    let probed = config.http_rules.probes.map(|address| bind(address, "--probes")).transpose()?;
-    let http = listener.local_addr().map_err(anyhow::Error::new)?;
-    let terms = Terms {
-        connections_max: connections_max(&config.http_rules),
-        idle_max: config.http_rules.idle_max,
-        encryption: encryption.clone(),
-        work: Handle::current(),
-        open: Arc::default(),
-    };
-    let expiries = Arc::<Expiries>::default();
-    expiries.look(&config, now());
-    let metrics = Arc::new(ServerMetrics {
-        connections: Arc::clone(&terms.open),
-        connections_max: terms.connections_max,
-        log: log.output().clone(),
-        certificates: Arc::clone(&expiries),
+pub(crate) fn serve(flags: Flags, program: (Planned, Equipment)) -> Result<(), StartError> {
+    let read = move || ServeConfig::load(flags.clone(), |name| env::var(name).ok());
+    let config = read()?;
+    let refused = |error: anyhow::Error| ConfigError::new(format!("{error:#}"));
+    let name = config.name.as_str();
+    let otlp = config.collector.as_ref().map(|collector| Otlp::start(collector, name));
+    let otlp = otlp.transpose().map_err(refused)?;
+    let spans = otlp.as_ref().map(|otlp| Box::new(otlp.spans()) as _);
+    let log = Log::start(name, &config.service.log, spans).map_err(refused)?;
+    let first = config.clone();
+    let reread = Arc::new(move || {
+        read().map(|new| (new.service.clone(), first.differs_beyond_service(&new)))
     });
-    let surroundings = Surroundings::of_program(http, metrics);
-    // Components of the program may take their time to start.
-    let mut stop_requested = pin!(shutdown.requested());
-    let starting = start(&config, equipment, data_dir, surroundings);
-    let started = match select(pin!(starting), &mut stop_requested).await {
-        future::Either::Left((started, _)) => started?,
-        future::Either::Right(_) => return Ok(()),
+    on_runtime(run(&config, reread, (&log, otlp.as_ref()), program))
+}
+
+async fn run(
+    config: &ServeConfig,
+    reread: Reread,
+    (log, otlp): (&Log, Option<&Otlp>),
+    (planned, equipment): (Planned, Equipment),
+) -> Result<(), StartError> {
+    let shutdown = Shutdown::listen(parent_is_gone()?)?;
+    let data_dir = DataDir::open(&config.service.data_dir).map_err(anyhow::Error::new)?;
+    let files = config.files.certificates.clone().into_iter();
+    let files = files.flat_map(|it| [("cluster-cert", it.certificate), ("cluster-ca", it.ca)]);
+    let mut server = Server::bind(&config.service, log, shutdown, files.collect())?;
+    let http = server.address();
+    let surroundings = Surroundings::of_program(http, server.metrics());
+    let starting = async {
+        let own = planned.open(|| Ok(config.service.data_dir.clone())).await?;
+        start(config, with_own(own, equipment), data_dir, surroundings).await
     };
-    log.measure(started.node.runtime());
+    let Some(started) = server.unless_stopped(starting).await.transpose()? else { return Ok(()) };
+    if let Some(otlp) = otlp {
+        otlp.measure(started.node.runtime());
+    }
     started.node.until_formed(FORMING_MAX).await;
-    let gate = started.guard(routes(&started.node));
-    let _told = tell_addresses(&config, started.network.me(), http, &started.credentials);
+    let served = Served {
+        node: Arc::clone(started.node.parts()),
+        routes: started.guard(routes(&started.node)),
+        readiness: readiness_of(&started.node),
+        sessions: started.sessions.clone(),
+        reread,
+        cluster: certificates_again(config, &started.credentials),
+    };
+    tell_addresses(config, started.network.me(), http);
     if let Err(error) = readiness(&started.node) {
         tracing::warn!("this node refuses mutating requests for now: {error}");
     }
-    let door = ThreadApart::start("http").map_err(anyhow::Error::new)?;
-    if let Some(listener) = probed {
-        serve_probes(&door, listener, &terms, started.probes())?;
-    }
-    let listener = polled_by(door.handle(), listener).map_err(anyhow::Error::new)?;
-    let (end, ended) = oneshot::channel::<()>();
-    let serving = connections::serve(listener, terms, gate, ended.map(drop));
-    let serving = door.handle().spawn(serving);
-    service_manager::tell_ready();
-    let mut telling = JoinSet::new();
-    telling.spawn(service_manager::keep_telling());
-    let files = Files {
-        config,
-        sessions: started.sessions.clone(),
-        encryption,
-        cluster: started.credentials.tls.clone(),
-        expiries,
-    };
-    let reloading = Reloading { log: &log, reread, files };
-    let served = async {
-        stop_requested.await;
-        service_manager::tell_stopping();
-        // The node still answers requests, for clients that do not know yet that it is leaving.
-        started.node.leave().await;
-        drop(end);
-        serving.await
-    };
-    tokio::select! {
-        ended = served => ended.map_err(anyhow::Error::new)?,
-        () = reloading.run(reload) => {}
-    }
+    // The node still answers requests while it leaves, for clients that do not know that yet.
+    server.run(served, started.node.leave()).await?;
     started.close().await;
     Ok(())
 }
 
-/// Serves the probes on the thread that accepts connections.
-fn serve_probes(
-    door: &ThreadApart,
-    listener: TcpListener,
-    terms: &Terms,
-    pages: Router,
-) -> anyhow::Result<()> {
-    let terms = Terms {
-        connections_max: PROBES_MAX,
-        encryption: None,
-        work: door.handle().clone(),
-        open: Arc::default(),
-        ..terms.clone()
-    };
-    let listener = polled_by(door.handle(), listener)?;
-    door.handle().spawn(connections::serve(listener, terms, pages, std::future::pending()));
-    Ok(())
+fn certificates_again(
+    config: &ServeConfig,
+    credentials: &Credentials,
+) -> Option<RereadCertificates> {
+    let (tls, files) = (credentials.tls.clone()?, config.files.certificates.clone()?);
+    let name = config.name.clone();
+    Some(Arc::new(move || read_cluster_tls(&name, &files, now()).map(|read| tls.replace(&read))))
 }
-
-/// Registers a listener with another runtime.
-fn polled_by(runtime: &Handle, listener: TcpListener) -> io::Result<TcpListener> {
-    let _registered_there = runtime.enter();
-    TcpListener::from_std(listener.into_std()?)
-}
-
-/// All routes behind the access rules, with CORS for pages of other origins if configured.
-pub(crate) type Guarded = Either<Cors<Gate<ModeSwitch<Router>>>, Gate<ModeSwitch<Router>>>;
 
 /// A running node with its network and its credentials.
 #[derive(Debug)]
@@ -200,26 +140,12 @@ pub(crate) struct Started {
 
 impl Started {
     /// Applies the access rules and the mode switch to routes.
-    pub(crate) fn guard(&self, routes: Router) -> Guarded {
+    pub(crate) fn guard(&self, routes: Router) -> Guarded<ModeSwitch<Router>> {
         let parts = self.node.parts();
         let answered_by = AnsweredBy::new(&parts.name, parts.mode);
         let sessions = self.sessions.clone();
         let routes = routes.merge(sessions::routes(sessions.clone()));
-        let HttpConfig { names, trusted, asks_always, origins, .. } = self.http_rules.clone();
-        let rules = GateRules { names, trusted, asks_always, sessions, answered_by };
-        let gate = Gate::new(rules, ModeSwitch::new(routes, &self.node));
-        if origins.is_empty() {
-            Either::Right(gate)
-        } else {
-            Either::Left(for_pages_of(origins).layer(gate))
-        }
-    }
-
-    /// Returns the health endpoints and the metrics, which need no token on the address for probes.
-    fn probes(&self) -> Router {
-        let metrics = http::metrics_router(Arc::clone(self.node.parts()));
-        let everybody = Extension(Principal::new("probe", Role::Read));
-        probes::routes(readiness_of(&self.node)).merge(metrics).layer(everybody)
+        guard(&self.http_rules, sessions, answered_by, ModeSwitch::new(routes, &self.node))
     }
 
     /// Stops the node and its network.
@@ -246,7 +172,7 @@ pub(crate) struct Surroundings {
 
 impl Surroundings {
     /// Returns the environment of a node that is a program of its own.
-    fn of_program(http: SocketAddr, metrics: Arc<ServerMetrics>) -> Self {
+    fn of_program(http: SocketAddr, metrics: Arc<dyn MetricsSource>) -> Self {
         Self { http, server: None, is_program: true, metrics: Some(metrics) }
     }
 }
@@ -309,7 +235,7 @@ pub(crate) async fn start(
         simulate(node.runtime(), count).await?;
     }
     let sessions = Sessions::new(&credentials.tokens);
-    let http_rules = config.http_rules.clone();
+    let http_rules = config.service.http_rules.clone();
     Ok(Started {
         node,
         sessions,
@@ -400,36 +326,4 @@ fn open_network(
         tls: credentials.tls.clone(),
     });
     async move { network.await.context("cannot serve other nodes (--listen)") }
-}
-
-/// The reason why the program ended or did not start. The exit code is 2 for configuration
-/// errors and 1 for other failures.
-#[derive(Debug)]
-pub(crate) enum StartError {
-    Config(ConfigError),
-    Failed(anyhow::Error),
-}
-
-impl From<ConfigError> for StartError {
-    fn from(error: ConfigError) -> Self {
-        Self::Config(error)
-    }
-}
-
-impl From<anyhow::Error> for StartError {
-    fn from(error: anyhow::Error) -> Self {
-        Self::Failed(error)
-    }
-}
-
-fn bind(address: SocketAddr, flag: &str) -> anyhow::Result<TcpListener> {
-    let listen = || {
-        let socket = if address.is_ipv4() { TcpSocket::new_v4()? } else { TcpSocket::new_v6()? };
-        // Allows a restarted node to bind while the operating system still holds old connections.
-        #[cfg(unix)]
-        socket.set_reuseaddr(true)?;
-        socket.bind(address)?;
-        socket.listen(WAITING_CONNECTIONS)
-    };
-    listen().with_context(|| format!("cannot serve HTTP on {address} ({flag})"))
 }

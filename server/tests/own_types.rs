@@ -107,7 +107,7 @@ fn types_named_like_built_in_ones_are_documented_beside_them() {
         }
     }
     let refused =
-        "/paths/~1api~1v1~1own~1types/get/responses/default/content/application~1problem+json";
+        "/components/responses/OtherProblem/content/application~1problem+json";
     let refused = document.pointer(refused).unwrap();
     assert_eq!(refused["schema"]["$ref"], "#/components/schemas/ArsenalProblem");
 }

@@ -17,6 +17,7 @@ mod passing;
 mod place;
 mod relay;
 mod shop;
+mod slow;
 mod stubborn;
 mod ticks;
 

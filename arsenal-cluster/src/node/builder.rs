@@ -308,6 +308,14 @@ impl NodeBuilder {
         self
     }
 
+    /// Adds values whose types the caller does not know.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn services(mut self, add: impl FnOnce(Services) -> Services + Send + 'static) -> Self {
+        self.states.push(Box::new(|_, services| add(services)));
+        self
+    }
+
     /// Adds a component, which is created when the node starts. Operations access it as `#[state]
     /// x: Arc<C>`, or through [`ComponentExt`](crate::component::ComponentExt), which reports if
     /// the component is down.

@@ -5,6 +5,7 @@ mod event;
 mod fan_out;
 mod gathering;
 mod page;
+mod run;
 mod stream;
 
 use bytes::Bytes;
@@ -16,6 +17,7 @@ pub use fan_out::{FanOut, NodeAnswer, NodeCount};
 pub use futures_util::Stream;
 pub use gathering::{Gather, GatherFn, RawAnswer};
 pub use page::{Cursor, Page};
+pub use run::{Progress, RUNS_PATH, Run, RunState};
 pub use stream::{Emitted, EncodedEvent, EventStream};
 pub(crate) use stream::{is_event_id, is_part_of_merged_id};
 

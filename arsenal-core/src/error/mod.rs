@@ -81,7 +81,7 @@ impl OperationError {
     /// Creates an `internal` error. Add the reason with [`OperationError::because`]: it is only
     /// logged.
     pub fn internal() -> Self {
-        Self::new(Code::Internal, "the operation failed; the reason is in the log of the node")
+        Self::new(Code::Internal, "the operation failed; the reason is in the log of the server")
     }
 
     /// Creates an `invalid_input` error, for rules that only the operation itself can check.

@@ -15,7 +15,6 @@ use crate::{
     context::NodeParts,
     error::{Code, OperationError},
     locks::IgnorePoison as _,
-    name::NodeName,
     spec::{Limits, OperationSpec},
 };
 
@@ -44,13 +43,13 @@ impl Admission {
     fn enter(
         &self,
         spec: &OperationSpec,
-        node: &NodeName,
+        place: impl Fn() -> String,
         now: Instant,
     ) -> Result<Option<Permit>, OperationError> {
         let permit = match &self.permits {
             Some(permits) => {
                 let permit = Arc::clone(permits).try_acquire_owned();
-                Some(permit.map_err(|_none| crowded(spec, node))?)
+                Some(permit.map_err(|_none| crowded(spec, &place()))?)
             }
             None => None,
         };
@@ -58,8 +57,11 @@ impl Admission {
             let mut arrival = self.arrival.lock().ignore_poison();
             *arrival = rate::start(*arrival, now, rate).map_err(|wait| {
                 let detail = format!(
-                    "`{}` may start at most {} times in {:?} on node `{node}`",
-                    spec.name, rate.count, rate.per
+                    "`{}` may start at most {} times in {:?} on {}",
+                    spec.name,
+                    rate.count,
+                    rate.per,
+                    place()
                 );
                 OperationError::new(Code::RateLimited, detail).retry_after(wait)
             })?;
@@ -78,12 +80,12 @@ pub(super) fn enter(
         return Ok(None);
     }
     let Some(state) = node.operations.get(spec) else { return Ok(None) };
-    let entered = state.admission.enter(spec, &node.name, Instant::now());
+    let entered = state.admission.enter(spec, || node.place(), Instant::now());
     entered.map_err(|error| error.refused_by(node.name.clone()))
 }
 
-fn crowded(spec: &OperationSpec, node: &NodeName) -> OperationError {
+fn crowded(spec: &OperationSpec, place: &str) -> OperationError {
     let count = spec.limits.concurrency.unwrap_or_default();
-    let detail = format!("`{}` runs at most {count} times at once on node `{node}`", spec.name);
+    let detail = format!("`{}` runs at most {count} times at once on {place}", spec.name);
     OperationError::new(Code::Overloaded, detail).suggest("try again when some of them have ended")
 }

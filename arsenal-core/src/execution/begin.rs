@@ -21,14 +21,20 @@ pub(super) fn begin(
     context: NodeContext,
     arguments: Arguments<'_>,
 ) -> Result<BoxFuture<'static, Result<Reply, OperationError>>, OperationError> {
-    if !state.is_some_and(|state| state.hooks.has_before()) {
+    if !spec.is_long() && !state.is_some_and(|state| state.hooks.has_before()) {
         return Ok((spec.call)(context, arguments));
     }
-    // Hooks see only valid requests. Requests from another node were checked there.
+    // Only valid requests reach hooks or become runs. Requests from another node were checked there.
     if !context.invocation.is_from_peer {
         (spec.check)(arguments)?;
     }
-    let running = (spec.call)(context.clone(), arguments);
+    let mut running = (spec.call)(context.clone(), arguments);
+    if let Some(run) = context.run.clone().filter(|_| spec.is_long()) {
+        running = Box::pin(async move {
+            run.begin();
+            running.await
+        });
+    }
     Ok(behind_hooks(spec, state, context, running))
 }
 

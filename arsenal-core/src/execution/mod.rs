@@ -8,6 +8,7 @@ mod admission;
 mod begin;
 mod guard;
 mod idempotency;
+mod long;
 mod rate;
 mod states;
 mod stream;
@@ -30,6 +31,7 @@ pub(crate) use guard::guarded;
 pub use guard::panic_text;
 pub(crate) use idempotency::Memory;
 use idempotency::run_once;
+pub(crate) use long::{Missing, Record, RunId, Runs};
 pub(crate) use states::{OperationState, OperationStates, StateIndex};
 pub(crate) use stream::{StreamPermit, StreamPermits};
 
@@ -39,7 +41,6 @@ use crate::{
     context::{NodeContext, NodeParts},
     error::{Code, Failure, OperationError},
     membership::CallError,
-    name::NodeName,
     spec::{Answers, OperationSpec},
     telemetry::Run,
 };
@@ -58,7 +59,20 @@ pub fn execute(
 }
 
 /// Starts a new run.
+#[inline]
 fn start(
+    spec: &'static OperationSpec,
+    context: NodeContext,
+    arguments: Arguments<'_>,
+) -> Execution {
+    match spec.run_timeout {
+        None => start_function(spec, context, arguments),
+        Some(time_limit) => long::start(spec, context, arguments, time_limit),
+    }
+}
+
+/// Starts the function. The future resolves when it has returned, also if the operation is long.
+pub(crate) fn start_function(
     spec: &'static OperationSpec,
     mut context: NodeContext,
     arguments: Arguments<'_>,
@@ -143,7 +157,8 @@ impl Drop for Execution {
 enum Watched {
     /// A run or a replay, which is counted and has its span.
     Run(Run),
-    /// The first request with a key: it waits for a run that does not depend on it.
+    /// The first request with a key, or one for a long operation: it waits for a run that does not
+    /// depend on it.
     Remembered(Arc<NodeParts>),
 }
 
@@ -186,7 +201,7 @@ impl Running {
         // suspended. Then no caller waits for its effect any more.
         if self.timer.is_some() && Instant::now() >= self.deadline {
             self.release(node);
-            return Poll::Ready(Err(timed_out(node.name.clone())));
+            return Poll::Ready(Err(timed_out(node)));
         }
         match guarded(node, self.spec, || Ok(future.as_mut().poll(cx))) {
             Ok(Poll::Pending) => {}
@@ -205,7 +220,7 @@ impl Running {
             return Poll::Pending;
         }
         self.release(node);
-        Poll::Ready(Err(timed_out(node.name.clone())))
+        Poll::Ready(Err(timed_out(node)))
     }
 
     /// Marks the operation as ended. Its future holds no user data any more and is dropped with the
@@ -246,10 +261,10 @@ fn ended(spec: &OperationSpec) -> OperationError {
 }
 
 #[cold]
-fn timed_out(node: NodeName) -> OperationError {
+fn timed_out(node: &NodeParts) -> OperationError {
     let failure = Failure {
-        detail: format!("the operation was still running on node `{node}` at the deadline"),
-        ..Failure::of_call(node, CallError::TimedOut)
+        detail: format!("the operation was still running on {} at the deadline", node.place()),
+        ..Failure::of_call(node.name.clone(), CallError::TimedOut)
     };
     OperationError::new(Code::DistributedTimeout, failure.detail.clone())
         .with_failures(vec![failure])

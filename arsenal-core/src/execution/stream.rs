@@ -44,9 +44,9 @@ impl StreamPermits {
     /// Takes a permit; fails with `overloaded` if the maximum number of streams is open.
     pub(crate) fn take(&self) -> Result<StreamPermit, OperationError> {
         Arc::clone(&self.0).try_acquire_owned().map(StreamPermit).map_err(|_full| {
-            let detail = format!("this node has the maximum of {STREAMS_MAX} streams open");
+            let detail = format!("the maximum of {STREAMS_MAX} streams is open");
             OperationError::new(Code::Overloaded, detail)
-                .suggest("try again later, or use another node")
+                .suggest("try again later, or use another server")
         })
     }
 }

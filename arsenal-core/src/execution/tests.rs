@@ -79,7 +79,7 @@ impl Bench {
             ..operation("own.one", Method::Post, "/own")
         };
         let spec = leaked(vec![spec])[0];
-        let name: NodeName = "a".parse().unwrap();
+        let name: crate::name::NodeName = "a".parse().unwrap();
         let services = Services::default().with(Runs(AtomicU32::new(0)));
         let registry = Arc::new(Registry::from_specs(vec![spec]).unwrap());
         let cluster = Arc::new(Alone::new(name.clone()));

@@ -1,7 +1,10 @@
-//! Serves the OpenAPI documents and the pages that show them. All files are part of the program, so
-//! the pages work without a network.
+//! Serves the OpenAPI documents and the page that shows them. All files are part of the program, so
+//! the page works without a network.
 
-use std::{future::ready, sync::Arc};
+use std::{
+    future::ready,
+    sync::{Arc, OnceLock},
+};
 
 use axum::{
     Router,
@@ -10,18 +13,14 @@ use axum::{
     response::Response,
     routing::{self, MethodRouter},
 };
-use http::{
-    HeaderValue, StatusCode,
-    header::{ETAG, IF_NONE_MATCH, LOCATION},
-    request::Parts,
-};
+use http::{HeaderValue, StatusCode, header::LOCATION, request::Parts};
 
 use super::{
-    examples,
+    files::Fixed,
+    page,
     refused::MethodNotAllowed,
     respond::{Responder, Surface},
-    swagger,
-    versioned_document::{Tagged, VersionedDocument},
+    versioned_document::VersionedDocument,
 };
 use crate::{
     answer::JSON_MEDIA_TYPE,
@@ -30,47 +29,58 @@ use crate::{
     openapi::{document, document_3_0},
 };
 
-/// Serves `/openapi.json` and `/openapi-3.0.json`, and the pages under `/docs`. `?version=1.4`
-/// selects the documents of another version of the API. On the pages, a bearer token can be entered
-/// to try operations that need one; see [`OWN_PATHS`](crate::registry::OWN_PATHS).
+/// Serves `/openapi.json` and `/openapi-3.0.json`, and the documentation under `/docs`. `?version=1.4`
+/// selects the documents of another version of the API. With the feature `swagger`, which is a default
+/// of this crate, Swagger UI is at `/docs/swagger`. See [`OWN_PATHS`](crate::registry::OWN_PATHS).
 pub fn documents_router(node: Arc<NodeParts>) -> Router {
     let surface = Arc::new(Surface::new(node));
     let newer = VersionedDocument::new(surface.registry(), document);
     let older = VersionedDocument::new(surface.registry(), document_3_0);
-    Router::new()
+    let index = Arc::new(OnceLock::new());
+    let index = move |responder: &Responder, head: &Parts| {
+        let made = || Fixed::new(JSON_MEDIA_TYPE, page::index(responder.registry()).to_string());
+        index.get_or_init(made).response(responder, &head.headers)
+    };
+    let router = Router::new()
         .route("/openapi.json", get(&surface, json(newer)))
         .route("/openapi-3.0.json", get(&surface, json(older)))
-        .route("/docs", get(&surface, |responder, _| to_pages(responder)))
-        .route("/docs/openapi.json", examples::route(&surface))
-        .route("/docs/", get(&surface, page))
-        .route("/docs/{*file}", get(&surface, page))
+        .route("/docs", get(&surface, |responder, _| to_page(responder)))
+        .route("/docs/", get(&surface, file))
+        .route("/docs/index.json", get(&surface, index))
+        .route("/docs/operations/{name}", get(&surface, operation))
+        .route("/docs/{*file}", get(&surface, file));
+    #[cfg(feature = "swagger")]
+    let router = router.route("/docs/openapi.json", super::examples::route(&surface));
+    router
+}
+
+/// Returns true for the paths of the page and its files, which tell nothing about the program. A
+/// browser needs them to ask for a token.
+pub fn is_docs_file(path: &str) -> bool {
+    ["/docs", "/docs/"].contains(&path) || path.starts_with("/docs/app/")
 }
 
 /// Returns a handler that serves the document that the query selects.
 fn json(document: VersionedDocument) -> impl Fn(&Responder, &Parts) -> Response + Clone {
-    let media_type = HeaderValue::from_static(JSON_MEDIA_TYPE);
     let document = Arc::new(document);
-    move |responder, head| {
-        let query = head.uri.query().unwrap_or_default();
-        let known = head.headers.get(IF_NONE_MATCH).and_then(|tags| tags.to_str().ok());
-        // A proxy that compresses the document marks the tag as a weak one.
-        let has = |tag: &str| {
-            let mut known = known.into_iter().flat_map(|tags| tags.split(','));
-            known.any(|one| one.trim().trim_start_matches("W/") == tag)
-        };
-        let Tagged { tag, text } = match document.asked_for(responder.registry(), query, has) {
-            Ok(document) => document,
-            Err(invalid) => return responder.problem(&invalid.into()),
-        };
-        let mut response = match text {
-            Some(text) => {
-                responder.response(StatusCode::OK.as_u16(), media_type.clone(), text.into())
-            }
-            None => responder.bare(StatusCode::NOT_MODIFIED.as_u16(), Body::empty()),
-        };
-        response.headers_mut().insert(ETAG, HeaderValue::from_str(&tag).expect("ASCII"));
-        response
+    move |responder, head| match document
+        .asked_for(responder.registry(), head.uri.query().unwrap_or_default())
+    {
+        Ok(document) => document.response(responder, &head.headers),
+        Err(invalid) => responder.problem(&invalid.into()),
     }
+}
+
+/// Serves a document with one operation, whose cost does not depend on the number of the others.
+fn operation(responder: &Responder, head: &Parts) -> Response {
+    let name = head.uri.path().rsplit('/').next().unwrap_or_default();
+    let registry = responder.registry();
+    let Some(spec) = registry.get(name).filter(|spec| !spec.is_internal) else {
+        let error = OperationError::not_found(format!("there is no operation `{name}`"));
+        return responder.problem(&error.suggest("see `/docs/`"));
+    };
+    let document = document(&registry.only(spec)).to_string();
+    Fixed::new(JSON_MEDIA_TYPE, document).response(responder, &head.headers)
 }
 
 /// Returns a route that does not read the body of a request.
@@ -87,19 +97,24 @@ fn get(
     routing::get(handler).fallback_service(refused)
 }
 
-/// Redirects to the pages. Their path must end with a slash, because they refer to their files
-/// relatively.
-fn to_pages(responder: &Responder) -> Response {
+/// Redirects to the page. Its path must end with a slash, because it refers to its files relatively.
+fn to_page(responder: &Responder) -> Response {
     let mut response = responder.bare(StatusCode::TEMPORARY_REDIRECT.as_u16(), Body::empty());
     response.headers_mut().insert(LOCATION, HeaderValue::from_static("docs/"));
     response
 }
 
-fn page(responder: &Responder, head: &Parts) -> Response {
+fn file(responder: &Responder, head: &Parts) -> Response {
     let name = head.uri.path().rsplit_once("/docs/").map_or("", |(_, name)| name);
-    let Some((media_type, bytes)) = swagger::file(name) else {
-        let detail = format!("the documentation has no file `{name}`");
-        return responder.problem(&OperationError::not_found(detail).suggest("see `/docs/`"));
-    };
-    responder.response(StatusCode::OK.as_u16(), HeaderValue::from_static(media_type), bytes.into())
+    let own = if name.is_empty() { Some(page::START) } else { name.strip_prefix("app/") };
+    if let Some(file) = own.and_then(page::file) {
+        return file.response(responder, &head.headers);
+    }
+    #[cfg(feature = "swagger")]
+    if let Some((media_type, bytes)) = super::swagger::file(name) {
+        let media_type = HeaderValue::from_static(media_type);
+        return responder.response(StatusCode::OK.as_u16(), media_type, bytes.into());
+    }
+    let detail = format!("the documentation has no file `{name}`");
+    responder.problem(&OperationError::not_found(detail).suggest("see `/docs/`"))
 }

@@ -1,4 +1,4 @@
-//! The document for the pages under `/docs`, with examples that work when they are sent.
+//! The document for Swagger UI, with examples that work when they are sent.
 
 use std::{sync::Arc, time::Duration};
 

@@ -36,7 +36,8 @@ pub fn json_request(spec: &OperationSpec, arguments: Bytes) -> Request<Body> {
     request
 }
 
-const fn method(method: Method) -> HttpMethod {
+/// Returns the method as requests have it.
+pub(super) const fn method(method: Method) -> HttpMethod {
     match method {
         Method::Get => HttpMethod::GET,
         Method::Post => HttpMethod::POST,

@@ -3,21 +3,27 @@
 mod accept;
 mod body;
 mod control;
+mod direct;
 mod distance;
 mod documents;
 mod drain;
 mod events;
+#[cfg(feature = "swagger")]
 mod examples;
+mod files;
 mod json;
+mod location;
 mod metrics;
 mod near;
 mod not_found;
 mod own_page;
+mod page;
 mod problem;
 mod refused;
 mod respond;
 mod router;
 mod service;
+#[cfg(feature = "swagger")]
 mod swagger;
 mod versioned;
 mod versioned_document;
@@ -25,9 +31,15 @@ mod versioned_document;
 #[cfg(test)]
 mod tests;
 
+#[doc(hidden)]
+pub use direct::{Answering, Direct};
 pub use documents::documents_router;
+#[doc(hidden)]
+pub use documents::is_docs_file;
 pub use drain::{Refusal, drain};
 pub use events::problem_event;
+#[doc(hidden)]
+pub use files::{accepts_gzip, media_type_of};
 pub use json::json_request;
 pub use metrics::{METRICS_PATH, metrics_router};
 pub use not_found::{NotFound, not_found_service};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::{body::Body, response::Response};
 use bytes::Bytes;
 use http::{
-    HeaderMap, HeaderValue, StatusCode,
+    HeaderMap, HeaderName, HeaderValue, StatusCode,
     header::{CONTENT_LENGTH, CONTENT_TYPE, WWW_AUTHENTICATE},
 };
 
@@ -25,8 +25,8 @@ use crate::{
 /// The state that all routes of a node share.
 pub(super) struct Surface {
     node: Arc<NodeParts>,
-    name: HeaderValue,
-    mode: HeaderValue,
+    /// The headers that name the node and its kind of cluster; none without a cluster.
+    origin: Vec<(HeaderName, HeaderValue)>,
     /// The headers of most responses. To copy them is cheaper than to insert them one by one.
     usual: HeaderMap,
 }
@@ -35,17 +35,18 @@ impl Surface {
     pub(super) fn new(node: Arc<NodeParts>) -> Self {
         let name = HeaderValue::from_str(node.name.as_str()).expect("a node's name is ASCII");
         let mode = HeaderValue::from_static(node.mode.as_str());
-        let usual = HeaderMap::from_iter([
-            (headers::NODE, name.clone()),
-            (headers::MODE, mode.clone()),
-            (headers::PARTIAL, boolean(false)),
-            (headers::STALE, boolean(false)),
+        let (mut origin, mut whole) = (Vec::new(), Vec::new());
+        if !node.registry.is_standalone() {
+            origin = vec![(headers::NODE, name), (headers::MODE, mode)];
+            whole = vec![(headers::PARTIAL, boolean(false)), (headers::STALE, boolean(false))];
+        }
+        let usual = origin.iter().cloned().chain(whole).chain([
             (CONTENT_TYPE, HeaderValue::from_static(JSON_MEDIA_TYPE)),
             // Each response sets its own values.
             (headers::REQUEST_ID, HeaderValue::from_static("")),
             (CONTENT_LENGTH, HeaderValue::from_static("")),
         ]);
-        Self { node, name, mode, usual }
+        Self { usual: usual.collect(), node, origin }
     }
 
     pub(super) fn node(&self) -> &Arc<NodeParts> {
@@ -95,7 +96,7 @@ impl Responder {
 
     /// Returns the response for an error.
     pub(super) fn problem(&self, error: &OperationError) -> Response {
-        let problem = error.to_problem(self.request_id.as_str());
+        let problem = self.surface.node.problem(error, self.request_id.as_str());
         let body = serde_json::to_vec(&problem).unwrap_or_default();
         let media_type = HeaderValue::from_static(PROBLEM_MEDIA_TYPE);
         let mut response = self.response(error.status(), media_type, body.into());
@@ -125,8 +126,9 @@ impl Responder {
         *response.status_mut() = status_code(status);
         let headers = response.headers_mut();
         headers.reserve(HEADERS_USUAL);
-        headers.insert(headers::NODE, self.surface.name.clone());
-        headers.insert(headers::MODE, self.surface.mode.clone());
+        for (name, value) in &self.surface.origin {
+            headers.insert(name, value.clone());
+        }
         headers.insert(headers::REQUEST_ID, self.request_id_value());
         response
     }
@@ -179,8 +181,10 @@ impl Responder {
         if is_replayed {
             headers.insert(headers::IDEMPOTENCY_REPLAYED, TRUE);
         }
-        headers.insert(headers::PARTIAL, boolean(answered.is_partial));
-        headers.insert(headers::STALE, boolean(answered.is_stale));
+        if !self.registry().is_standalone() {
+            headers.insert(headers::PARTIAL, boolean(answered.is_partial));
+            headers.insert(headers::STALE, boolean(answered.is_stale));
+        }
         response
     }
 }

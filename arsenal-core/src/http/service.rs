@@ -14,7 +14,7 @@ use axum::{
 };
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
-use http::{HeaderMap, HeaderValue, Uri};
+use http::{HeaderMap, HeaderValue, Uri, header::LOCATION};
 use tokio::time::Instant;
 use tower_service::Service;
 
@@ -23,6 +23,7 @@ use super::{
     control::Controls,
     drain::Refusal,
     json::JsonArguments,
+    location,
     respond::{Responder, Surface},
 };
 use crate::{
@@ -33,7 +34,7 @@ use crate::{
     error::{OperationError, ViolationPlace},
     headers,
     principal::Principal,
-    spec::{OperationSpec, Versions},
+    spec::{Method, OperationSpec, Versions},
     telemetry::{self, TraceContext},
 };
 
@@ -54,6 +55,10 @@ impl OperationService {
         Self { surface, spec, template }
     }
 
+    pub(super) fn method(&self) -> Method {
+        self.spec.method
+    }
+
     pub(super) fn versions(&self) -> Versions {
         self.spec.versions
     }
@@ -68,9 +73,16 @@ impl Service<Request> for OperationService {
         Poll::Ready(Ok(()))
     }
 
+    fn call(&mut self, request: Request) -> Running {
+        self.answer(request)
+    }
+}
+
+impl OperationService {
     /// If there is no body, nothing is moved or boxed before the operation itself. This matters for
     /// small requests.
-    fn call(&mut self, request: Request) -> Running {
+    #[inline]
+    pub(super) fn answer(&self, request: Request) -> Running {
         let (spec, template) = (self.spec, self.template);
         let responder = Responder::new(Arc::clone(&self.surface), request.headers());
         let context = match self.context(&responder, &request) {
@@ -81,6 +93,11 @@ impl Service<Request> for OperationService {
                 return Running::Refused(Refusal::new(request, response));
             }
         };
+        if spec.is_long() {
+            return Running::Reading(Box::pin(start_run(
+                spec, template, context, request, responder,
+            )));
+        }
         if let Some(JsonArguments(object)) = request.extensions().get() {
             let future = dispatch(spec, context, Arguments::Json(object));
             return Running::Operation { future, spec, responder };
@@ -98,9 +115,7 @@ impl Service<Request> for OperationService {
             responder.outcome(spec, outcome)
         }))
     }
-}
 
-impl OperationService {
     /// Creates the context of the invocation before its arguments are read. Authorisation comes
     /// first: if the caller may not call the operation, the content of the request does not matter,
     /// and no body is read into memory.
@@ -135,6 +150,25 @@ impl OperationService {
         };
         Ok(NodeContext::new(Arc::clone(self.surface.node()), invocation))
     }
+}
+
+/// Starts a long operation, and adds the address of its run to the response.
+async fn start_run(
+    spec: &'static OperationSpec,
+    template: &'static str,
+    context: NodeContext,
+    request: Request,
+    responder: Responder,
+) -> Response {
+    let outcome = match request.extensions().get().cloned() {
+        Some(JsonArguments(object)) => dispatch(spec, context, Arguments::Json(&object)).await,
+        None => read_and_dispatch(spec, template, context, request).await,
+    };
+    let location =
+        outcome.as_ref().ok().and_then(|answered| location::of(template, &answered.reply));
+    let mut response = responder.outcome(spec, outcome);
+    response.headers_mut().extend(location.map(|location| (LOCATION, location)));
+    response
 }
 
 async fn read_and_dispatch(

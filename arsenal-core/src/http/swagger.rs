@@ -36,9 +36,9 @@ const PADLOCKS: &[u8] = br"
 .swagger-ui .authorization__btn.unlocked::after { content: '\01F512' }
 ";
 
-/// Returns the media type and the content of a file; of the page itself if the name is empty.
+/// Returns the media type and the content of a file; of the page itself for the name `swagger`.
 pub(super) fn file(name: &str) -> Option<(&'static str, Bytes)> {
-    let name = if name.is_empty() { "index.html" } else { name };
+    let name = if name == "swagger" { "index.html" } else { name };
     let media_type = match name.rsplit_once('.')?.1 {
         "html" => "text/html",
         "css" => "text/css",
@@ -78,7 +78,7 @@ mod tests {
 
     #[test]
     fn every_file_that_the_page_names_is_there() {
-        let (_, page) = file("").unwrap();
+        let (_, page) = file("swagger").unwrap();
         let page = String::from_utf8(page.to_vec()).unwrap();
         let references = page.split("src=\"").skip(1).chain(page.split("href=\"").skip(1));
         let names: Vec<&str> = references

@@ -1,11 +1,13 @@
 //! The OpenAPI document of the version of the API that a query selects.
 
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
 use serde_json::{Map, Value};
 
+use super::files::Fixed;
 use crate::{
+    answer::JSON_MEDIA_TYPE,
     error::{InvalidInput, Violation, ViolationPlace},
     fnv::Fnv,
     registry::Registry,
@@ -36,6 +38,8 @@ pub(super) struct VersionedDocument {
     /// The document for requests without a version, then one for each range between boundaries, the
     /// newest first.
     kept: Vec<OnceLock<Rendering>>,
+    /// The document that nearly all clients ask for, so that it is compressed once.
+    usual: OnceLock<Arc<Fixed>>,
 }
 
 impl VersionedDocument {
@@ -43,10 +47,11 @@ impl VersionedDocument {
     pub(super) fn new(registry: &Registry, render: fn(&Registry) -> Value) -> Self {
         let boundaries = registry.boundaries();
         let count = (boundaries.len() + 2).min(DOCUMENTS_KEPT_MAX);
-        Self { render, boundaries, kept: (0..count).map(|_| OnceLock::new()).collect() }
+        let kept = (0..count).map(|_| OnceLock::new()).collect();
+        Self { render, boundaries, kept, usual: OnceLock::new() }
     }
 
-    /// Returns the document that a query selects; only its tag if the client `has` this document.
+    /// Returns the document that a query selects.
     ///
     /// # Errors
     /// If `version` is not a version, or is newer than the API.
@@ -54,35 +59,30 @@ impl VersionedDocument {
         &self,
         registry: &Registry,
         query: &str,
-        has: impl Fn(&str) -> bool,
-    ) -> Result<Tagged, InvalidInput> {
+    ) -> Result<Arc<Fixed>, InvalidInput> {
         let version = registry
             .meant(asked(query)?)
             .map_err(|too_new| too_new.violation(ViolationPlace::Query, VERSION))?;
         let render = || Rendering::new((self.render)(&registry.those_of(version)));
-        let tagged = |rendering: &Rendering| {
-            let tag = rendering.tag(version);
-            let text = (!has(&tag)).then(|| rendering.naming(version));
-            Tagged { tag, text }
+        let fixed = |rendering: &Rendering| {
+            Arc::new(Fixed::tagged(
+                JSON_MEDIA_TYPE,
+                rendering.tag(version),
+                rendering.naming(version),
+            ))
         };
-        Ok(match self.kept.get(self.place(version)) {
-            Some(kept) => tagged(kept.get_or_init(render)),
-            None => tagged(&render()),
-        })
+        let document = || match self.kept.get(self.place(version)) {
+            Some(kept) => fixed(kept.get_or_init(render)),
+            None => fixed(&render()),
+        };
+        let is_usual = version == registry.api_version();
+        Ok(if is_usual { Arc::clone(self.usual.get_or_init(document)) } else { document() })
     }
 
     fn place(&self, version: Option<Version>) -> usize {
         let later = |version| self.boundaries.iter().filter(|it| **it > version).count();
         version.map_or(0, |version| 1 + later(version))
     }
-}
-
-/// A document with its entity tag.
-pub(super) struct Tagged {
-    /// The tag, in quotes as in the header `ETag`. It changes with the document.
-    pub(super) tag: String,
-    /// `None` if the client has the document.
-    pub(super) text: Option<Bytes>,
 }
 
 fn asked(query: &str) -> Result<Option<Version>, InvalidInput> {
@@ -157,8 +157,8 @@ mod tests {
         let registry = Registry::from_specs(samples::leaked(catalogue)).unwrap();
         let documents = VersionedDocument::new(&registry, counted);
         let asked = |query: &str| {
-            let text = documents.asked_for(&registry, query, |_| false).unwrap().text;
-            let document: Value = serde_json::from_slice(&text.unwrap()).unwrap();
+            let text = documents.asked_for(&registry, query).unwrap();
+            let document: Value = serde_json::from_slice(text.plain()).unwrap();
             let rendered = RENDERED.load(Ordering::Relaxed);
             (document["info"]["version"].as_str().unwrap().to_owned(), rendered)
         };

@@ -7,6 +7,7 @@ use super::{frame, schemas::Schemas};
 use crate::{
     answer::{
         DRY_RUN_MEDIA_TYPE, DryRun, EVENTS_MEDIA_TYPE, FanOut, Gather, JSON_MEDIA_TYPE, NodeEvent,
+        Run,
     },
     spec::{OperationSpec, Target},
 };
@@ -26,16 +27,22 @@ const EVENTS_OF_ALL: &str = "Server-sent events of all nodes, as they happen. A 
     document as `data`: the client then closes the connection. A client reconnects only if neither \
     arrived.";
 
+const RUN: &str = "The run, which goes on. `GET /api/v1/operations/runs/{id}` has its progress, and in \
+    the end its `result` or its `error`.";
+
 type SchemaFn = fn(&mut SchemaGenerator) -> Schema;
 
 /// Returns the response object.
 pub(super) fn response(spec: &'static OperationSpec, schemas: &mut Schemas) -> Value {
     let names = frame::ANSWER_HEADERS.into_iter().chain(frame::OUTCOME_HEADERS);
     let names = names.chain(frame::outcome_headers_of(spec));
-    let mut response = json!({
-        "description": description(spec),
-        "headers": frame::header_refs(names),
-    });
+    let mut headers = frame::header_refs(names);
+    if spec.is_long() {
+        let about = "The address of the run, relative to that of the request.";
+        let location = json!({ "description": about, "schema": { "type": "string" } });
+        headers.insert(String::from("Location"), location);
+    }
+    let mut response = json!({ "description": description(spec), "headers": headers });
     if let (Value::Object(members), true) = (&mut response, spec.status != NO_CONTENT) {
         let media_type = if spec.is_stream() { EVENTS_MEDIA_TYPE } else { JSON_MEDIA_TYPE };
         let content = json!({ media_type: { "schema": schema(spec, schemas) } });
@@ -61,21 +68,30 @@ pub(super) fn dry_run(schemas: &mut Schemas) -> Value {
 /// [`NodeEvent`] for many.
 pub(super) fn schema(spec: &'static OperationSpec, schemas: &mut Schemas) -> Value {
     match (spec.target, spec.gather) {
+        _ if spec.is_long() => {
+            let result = output(spec.output, schemas);
+            framed(Run::json_schema, "result", result, schemas)
+        }
         (Target::AllNodes { .. }, _) if spec.is_stream() => {
             let data = output(spec.output, schemas);
-            framed(NodeEvent::<bool>::json_schema, data, schemas)
+            framed(NodeEvent::<bool>::json_schema, "data", data, schemas)
         }
         (Target::AllNodes { .. }, Gather::PerNode) => {
             let one = output(spec.output, schemas);
-            framed(FAN_OUT, json!({ "type": "object", "additionalProperties": one }), schemas)
+            framed(
+                FAN_OUT,
+                "data",
+                json!({ "type": "object", "additionalProperties": one }),
+                schemas,
+            )
         }
         (Target::AllNodes { .. }, Gather::Pages) => {
             let page = output(spec.output, schemas);
-            framed(FAN_OUT, page, schemas)
+            framed(FAN_OUT, "data", page, schemas)
         }
         (Target::AllNodes { .. }, Gather::With(gather)) => {
             let gathered = output(gather.output, schemas);
-            framed(FAN_OUT, gathered, schemas)
+            framed(FAN_OUT, "data", gathered, schemas)
         }
         (Target::Here | Target::Node { .. } | Target::Owner { .. } | Target::Any, _) => {
             output(spec.output, schemas)
@@ -95,10 +111,12 @@ fn output(schema: SchemaFn, schemas: &mut Schemas) -> Value {
 
 const FAN_OUT: SchemaFn = FanOut::<bool>::json_schema;
 
-/// Returns the schema of a frame, with the schema of its `data` inserted.
-fn framed(frame: SchemaFn, data: Value, schemas: &mut Schemas) -> Value {
+/// Returns the schema of a frame, with the schema of one member inserted.
+fn framed(frame: SchemaFn, member: &str, data: Value, schemas: &mut Schemas) -> Value {
     let mut frame = schemas.of(frame);
-    if let (Some(place), Value::Object(mut data)) = (frame.pointer_mut("/properties/data"), data) {
+    if let (Some(place), Value::Object(mut data)) =
+        (frame.pointer_mut(&format!("/properties/{member}")), data)
+    {
         if let (None, Some(text)) = (data.get("description"), place.get("description")) {
             data.insert(String::from("description"), text.clone());
         }
@@ -112,9 +130,10 @@ fn description(spec: &OperationSpec) -> &'static str {
         Target::AllNodes { .. } if spec.is_stream() => EVENTS_OF_ALL,
         _ if spec.is_stream() => EVENTS_OF_ONE,
         Target::AllNodes { .. } => "The answers; `failures` lists the nodes that did not answer.",
+        _ if spec.is_long() => RUN,
         _ if spec.status == NO_CONTENT => "The operation succeeded.",
         Target::Here | Target::Node { .. } | Target::Owner { .. } | Target::Any => {
-            "The answer of the node."
+            "The answer of the operation."
         }
     }
 }

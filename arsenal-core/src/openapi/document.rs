@@ -4,7 +4,7 @@ use schemars::SchemaGenerator;
 use serde_json::{Map, Value};
 
 use super::{
-    frame, names, operation, referenced,
+    frame, names, no_cluster, operation, referenced,
     references::{Targets, rewrite},
     schemas::{Contract, DEFINITIONS, INPUT_DEFINITIONS, Schemas},
     shared, three_zero, twofold,
@@ -37,6 +37,10 @@ pub fn document(registry: &Registry) -> Value {
         Targets { from: DEFINITIONS, to: DEFINITIONS, names: &written },
     ];
     let mut paths = Value::Object(paths);
+    if registry.is_standalone() {
+        let problem = written.get("Problem").map_or("Problem", String::as_str);
+        no_cluster::strip(&mut paths, &mut components, outputs.get_mut(problem));
+    }
     rewrite(&mut paths, &renamed);
     let parts = [&mut components, &mut inputs, &mut outputs];
     parts.into_iter().flat_map(Map::values_mut).for_each(|part| rewrite(part, &renamed));
@@ -51,7 +55,7 @@ pub fn document(registry: &Registry) -> Value {
     let mut document = Value::Object(document);
     let moved = Targets { from: INPUT_DEFINITIONS, to: DEFINITIONS, names: &input_names };
     rewrite(&mut document, &[moved]);
-    referenced::keep_referenced(&mut document, &shared::KINDS);
+    referenced::keep_referenced(&mut document);
     document
 }
 

@@ -40,6 +40,13 @@ const ABOUT: &str = "Every operation of this cluster. Errors are problem documen
     If there is a simulated cluster beside the real one, `Arsenal-Mode: simulated` or \
     `simulated; node=NAME` sends one request to it, and `Arsenal-Mode: cluster` to the real one.";
 
+const ABOUT_STANDALONE: &str = "Errors are problem documents (RFC 9457). With \
+    `Arsenal-Dry-Run: true`, an operation only checks the request and does not run.";
+
+const TOKEN: &str = "The token of the cluster: the file `token` in the data directory, or the file given by `--token-file`.";
+
+const TOKEN_STANDALONE: &str = "A token of the server.";
+
 /// The extension that refers to the header of a dry run and to its response.
 const DRY_RUNS: &str = "x-arsenal-dry-run";
 
@@ -52,15 +59,15 @@ const HERE: &str = ".";
 
 /// Returns the document without paths and schemas.
 pub(super) fn frame(registry: &Registry) -> Map<String, Value> {
-    let (title, version) = registry.program.unwrap_or(("Arsenal", env!("CARGO_PKG_VERSION")));
-    let version =
-        registry.api_version().map_or_else(|| version.to_owned(), |version| version.to_string());
-    let info = InfoBuilder::new().title(title).version(version).description(Some(ABOUT)).build();
+    let (title, version) = registry.title();
+    let (about, token) = if registry.is_standalone() {
+        (ABOUT_STANDALONE, TOKEN_STANDALONE)
+    } else {
+        (ABOUT, TOKEN)
+    };
+    let info = InfoBuilder::new().title(title).version(version).description(Some(about)).build();
     let tags = tags(registry).map(|tag| TagBuilder::new().name(tag).build());
-    let bearer = HttpBuilder::new()
-        .scheme(HttpAuthScheme::Bearer)
-        .description(Some("The token of the cluster: the file `token` in the data directory, or the file given by `--token-file`."))
-        .build();
+    let bearer = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).description(Some(token)).build();
     let frame = OpenApiBuilder::new()
         .info(info)
         .servers(Some([ServerBuilder::new().url(HERE).build()]))
@@ -71,18 +78,18 @@ pub(super) fn frame(registry: &Registry) -> Map<String, Value> {
         .build();
     let frame = serde_json::to_value(frame).expect("utoipa's model is plain data");
     let mut frame = keywords(frame);
-    frame.insert(
-        String::from(DRY_RUNS),
-        json!({ "parameter": control_ref(DRY_RUN), "response": response_ref(DRY_RUN_RESPONSE) }),
-    );
+    let dry_runs = if registry.is_standalone() {
+        json!({ "parameter": control_ref(DRY_RUN) })
+    } else {
+        json!({ "parameter": control_ref(DRY_RUN), "response": response_ref(DRY_RUN_RESPONSE) })
+    };
+    frame.insert(String::from(DRY_RUNS), dry_runs);
     frame
 }
 
 /// Returns all tags. Those of the program's own operations come first.
 fn tags(registry: &Registry) -> impl Iterator<Item = &'static str> {
-    let is_built_in = |specs: &[&OperationSpec]| {
-        specs.iter().all(|spec| spec.source.package.starts_with("arsenal-"))
-    };
+    let is_built_in = |specs: &[&OperationSpec]| specs.iter().all(|spec| spec.is_built_in());
     let (built_in, own): (Vec<_>, Vec<_>) =
         registry.by_tag().into_iter().partition(|(_, specs)| is_built_in(specs));
     own.into_iter().chain(built_in).map(|(tag, _)| tag)
@@ -112,6 +119,7 @@ pub(super) fn control_ref(name: &str) -> Value {
     json!({ "$ref": format!("#/components/parameters/{name}") })
 }
 
-fn response_ref(name: &str) -> Value {
+/// Returns a reference to a shared response.
+pub(super) fn response_ref(name: &str) -> Value {
     json!({ "$ref": format!("#/components/responses/{name}") })
 }

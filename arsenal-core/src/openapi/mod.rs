@@ -6,10 +6,11 @@
 mod answer;
 mod body;
 mod document;
-#[cfg(feature = "http")]
+#[cfg(feature = "swagger")]
 mod examples;
 mod frame;
 mod names;
+mod no_cluster;
 mod operation;
 mod parameter;
 mod plain;
@@ -28,7 +29,7 @@ mod tests;
 
 pub(crate) use body::object;
 pub use document::{document, document_3_0};
-#[cfg(feature = "http")]
+#[cfg(feature = "swagger")]
 pub(crate) use examples::{Live, fill, sources};
 pub(crate) use schemas::{Contract, IS_ENFORCED, Schemas};
 pub use standalone::{input_schema, output_schema, parameters_schema, read_schema, written_schema};

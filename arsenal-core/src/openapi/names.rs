@@ -9,25 +9,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::schemas::Definitions;
-
-/// The crates of Arsenal's own types.
-const OWN_CRATES: [&str; 15] = [
-    "arsenal_core",
-    "arsenal_actors",
-    "arsenal_membership",
-    "arsenal_network",
-    "arsenal_directory",
-    "arsenal_health",
-    "arsenal_node",
-    "arsenal_runtime",
-    "arsenal_supervisor",
-    "arsenal_sandbox",
-    "arsenal_simulation",
-    "arsenal_cluster",
-    "arsenal_operations",
-    "arsenal_dashboard",
-    "arsenal_server",
-];
+use crate::own_crates::is_own_crate;
 
 /// The prefix for a type of Arsenal if the program has a type with the same name.
 const OWN: &str = "Arsenal";
@@ -109,7 +91,7 @@ fn keeps_name<'a>(paths: &BTreeSet<&'a str>) -> Option<&'a str> {
 }
 
 fn is_own(path: &str) -> bool {
-    path.split_once("::").is_some_and(|(root, _)| OWN_CRATES.contains(&root))
+    path.split_once("::").is_some_and(|(root, _)| is_own_crate(root))
 }
 
 /// Returns the name that the type itself has, without the number that schemars added because the

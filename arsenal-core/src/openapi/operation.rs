@@ -42,8 +42,11 @@ pub(super) fn operation(spec: &'static OperationSpec, schemas: &mut BothWays) ->
     if spec.is_stream() {
         set("x-arsenal-stream", true.into());
     }
-    let milliseconds = milliseconds(spec.timeout);
-    set("x-arsenal-timeout-ms", milliseconds.into());
+    if let Some(time_limit) = spec.run_timeout {
+        set("x-arsenal-long", true.into());
+        set("x-arsenal-run-timeout-ms", milliseconds(time_limit).into());
+    }
+    set("x-arsenal-timeout-ms", milliseconds(spec.timeout).into());
     let Versions { since, until, replaced_by } = spec.versions;
     for (key, version) in [("x-arsenal-since", since), ("x-arsenal-until", until)] {
         if let Some(version) = version {

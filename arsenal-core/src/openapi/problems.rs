@@ -14,67 +14,124 @@ use crate::{
 /// A condition that is true if an operation can have the problem.
 type Applies = fn(&OperationSpec) -> bool;
 
-/// Status, codes and meaning of the framework's problems, with the operations that can have them.
-const PROBLEMS: &[(&str, &str, Applies)] = &[
-    ("400", "`malformed`: the request cannot be parsed.", |spec| !spec.parameters.is_empty()),
-    ("401", "`unauthenticated`: credentials are missing or unknown.", |_| true),
-    ("403", "`forbidden`: the role is too low, or the resource is protected.", |_| true),
+/// Name, status, codes and meaning of the framework's problems, with the operations that can have them.
+const PROBLEMS: &[(&str, &str, &str, Applies)] = &[
+    ("Malformed", "400", "`malformed`: the request cannot be parsed.", |spec| {
+        !spec.parameters.is_empty()
+    }),
+    ("Unauthenticated", "401", "`unauthenticated`: credentials are missing or unknown.", |_| true),
+    ("Forbidden", "403", "`forbidden`: the role is too low, or the resource is protected.", |_| {
+        true
+    }),
     (
+        "NotFound",
         "404",
-        "`not_found`: a resource or node that the request names does not exist.",
+        "`not_found`: a resource that the request names does not exist.",
         acts_on_something,
     ),
     (
+        "NotInVersionYet",
         "404",
         "`not_found`: the requested version of the API does not have the operation yet.",
         |spec| spec.versions.since.is_some(),
     ),
-    ("406", "`not_acceptable`: the client does not accept the media type of the answer.", |_| true),
-    ("408", "`request_timeout`: timed out reading the body.", OperationSpec::has_body),
     (
+        "NotAcceptable",
+        "406",
+        "`not_acceptable`: the client does not accept the media type of the answer.",
+        |_| true,
+    ),
+    (
+        "RequestTimeout",
+        "408",
+        "`request_timeout`: timed out reading the body.",
+        OperationSpec::has_body,
+    ),
+    (
+        "Conflict",
         "409",
         "`conflict`: the state of a resource does not allow the request, or several resources \
          match; or the `Idempotency-Key` was used for another request.",
         acts_on_something,
     ),
-    ("410", "`gone`: the resource existed and is permanently gone.", acts_on_something),
-    ("410", "`gone`: the requested version of the API no longer has the operation.", |spec| {
-        spec.versions.until.is_some()
-    }),
-    ("413", "`too_large`: the body is too large.", OperationSpec::has_body),
+    ("Gone", "410", "`gone`: the resource existed and is permanently gone.", acts_on_something),
     (
+        "RemovedFromVersion",
+        "410",
+        "`gone`: the requested version of the API no longer has the operation.",
+        |spec| spec.versions.until.is_some(),
+    ),
+    ("TooLarge", "413", "`too_large`: the body is too large.", OperationSpec::has_body),
+    (
+        "UnsupportedMediaType",
         "415",
         "`unsupported_media_type`: the media type of the body is not supported.",
         OperationSpec::has_body,
     ),
-    ("422", "`invalid_input`: values are missing, unknown, or break a rule.", |_| true),
-    ("429", "`rate_limited`: too many requests; the operation did not run.", has_rate),
-    ("500", "`internal`: an error of the node; the reason is in its log.", |_| true),
-    ("503", "The required nodes cannot answer; `code` states the reason.", |_| true),
-    ("504", "`distributed_timeout`: the deadline passed; the operation may have run.", |_| true),
-    ("default", "Another problem, such as a code that the operation defines.", |_| true),
+    (
+        "InvalidInput",
+        "422",
+        "`invalid_input`: values are missing, unknown, or break a rule.",
+        |_| true,
+    ),
+    (
+        "RateLimited",
+        "429",
+        "`rate_limited`: too many requests; the operation did not run.",
+        has_rate,
+    ),
+    ("Internal", "500", "`internal`: an error of the server; the reason is in its log.", |_| true),
+    ("Unavailable", "503", "The operation is not available now; `code` states the reason.", |_| {
+        true
+    }),
+    (
+        "Timeout",
+        "504",
+        "`distributed_timeout`: the deadline passed; the operation may have run.",
+        |_| true,
+    ),
+    (
+        "OtherProblem",
+        "default",
+        "Another problem, such as a code that the operation defines.",
+        |_| true,
+    ),
 ];
 
 /// Statuses whose problems can state when to retry, in addition to those of the operation's own
 /// codes.
 const ASKS_TO_WAIT: [&str; 3] = ["429", "503", "default"];
 
+/// Returns the responses of the framework's problems, by name.
+pub(super) fn shared() -> Map<String, Value> {
+    let named = PROBLEMS.iter().map(|(name, status, meaning, _)| {
+        ((*name).to_owned(), response(status, &[meaning], &[], &[]))
+    });
+    named.collect()
+}
+
 /// Returns the problems of an operation as responses, by status: those of the framework and its
-/// own.
+/// own. Most are references to the shared ones.
 pub(super) fn responses(spec: &OperationSpec) -> Map<String, Value> {
     let own = own_cases(spec);
-    let framework = PROBLEMS.iter().filter(|(_, _, applies)| applies(spec));
-    let mut meanings: BTreeMap<String, Vec<&str>> =
-        own.keys().map(|status| (status.clone(), Vec::new())).collect();
-    for (status, meaning, _) in framework {
-        meanings.entry((*status).to_owned()).or_default().push(meaning);
+    let headers: Vec<_> = frame::outcome_headers_of(spec).collect();
+    let mut by_status: BTreeMap<&str, Vec<(&str, &str)>> =
+        own.keys().map(|status| (status.as_str(), Vec::new())).collect();
+    for (name, status, meaning, _) in PROBLEMS.iter().filter(|(.., applies)| applies(spec)) {
+        by_status.entry(status).or_default().push((name, meaning));
     }
-    let response = |(status, meanings): (String, Vec<&str>)| {
-        let cases = own.get(&status).map_or(&[][..], Vec::as_slice);
-        let response = response(spec, &status, &meanings, cases);
-        (status, response)
+    let response = |(status, problems): (&str, Vec<(&str, &str)>)| {
+        let cases = own.get(status).map_or(&[][..], Vec::as_slice);
+        let response = match (&problems[..], cases, &headers[..]) {
+            ([(name, _)], [], []) => frame::response_ref(name),
+            _ => {
+                let meanings: Vec<&str> = problems.iter().map(|(_, meaning)| *meaning).collect();
+                response(status, &meanings, cases, &headers)
+            }
+        };
+        (status.to_owned(), response)
     };
-    meanings.into_iter().map(response).collect()
+    by_status.into_iter().map(response).collect()
 }
 
 /// Returns the errors of the operation's own type, by status.
@@ -86,8 +143,8 @@ fn own_cases(spec: &OperationSpec) -> BTreeMap<String, Vec<ErrorCase>> {
     by_status
 }
 
-fn response(spec: &OperationSpec, status: &str, meanings: &[&str], own: &[ErrorCase]) -> Value {
-    let names = frame::ANSWER_HEADERS.into_iter().chain(frame::outcome_headers_of(spec));
+fn response(status: &str, meanings: &[&str], own: &[ErrorCase], headers: &[&'static str]) -> Value {
+    let names = frame::ANSWER_HEADERS.into_iter().chain(headers.iter().copied());
     let mut headers = frame::header_refs(names);
     if status == "401" {
         let challenge =

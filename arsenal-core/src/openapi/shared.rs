@@ -1,9 +1,9 @@
-//! Components that operations share: headers of requests and responses, and the response to a dry
-//! run.
+//! Components that operations share: headers of requests and responses, problems, and the response to
+//! a dry run.
 
 use serde_json::{Map, Value, json};
 
-use super::{answer, frame, schemas::Schemas};
+use super::{answer, frame, problems, schemas::Schemas};
 use crate::{
     headers::shown::{
         API_VERSION, DEADLINE_MS, DEPRECATION, DRY_RUN, IDEMPOTENCY_KEY, IDEMPOTENCY_REPLAYED,
@@ -17,16 +17,14 @@ use crate::{
 /// the first form.
 const MODE_PATTERN: &str = "^(cluster|simulated(; ?node=[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?)$";
 
-/// The kinds of components that are defined here.
-pub(super) const KINDS: [&str; 3] = ["headers", "parameters", "responses"];
-
-/// Returns the headers that operations refer to, and the response that all of them can return.
+/// Returns the headers that operations refer to, and the responses that many of them have.
 pub(super) fn components(schemas: &mut Schemas) -> Map<String, Value> {
-    let responses = json!({ frame::DRY_RUN_RESPONSE: answer::dry_run(schemas) });
+    let mut responses = problems::shared();
+    responses.insert(frame::DRY_RUN_RESPONSE.to_owned(), answer::dry_run(schemas));
     Map::from_iter([
         (String::from("headers"), headers()),
         (String::from("parameters"), parameters()),
-        (String::from("responses"), responses),
+        (String::from("responses"), responses.into()),
     ])
 }
 
@@ -80,13 +78,13 @@ fn parameters() -> Value {
         ),
         DRY_RUN: control(
             DRY_RUN,
-            "If true, only checks the request and names the nodes on which it would run.",
+            "If true, only checks the request and says where it would run.",
             json!({ "type": "boolean" }),
         ),
         IDEMPOTENCY_KEY: control(
             IDEMPOTENCY_KEY,
             "A key that the client chooses. If a request is repeated with the same key, it gets the \
-             answer of the first one and does not run again, on a node that remembers the key.",
+             answer of the first one and does not run again, on a server that remembers the key.",
             json!({
                 "type": "string",
                 "minLength": 1,
@@ -96,7 +94,7 @@ fn parameters() -> Value {
         ),
         REQUEST_ID: control(
             REQUEST_ID,
-            "An id for the request. The node generates one unless this is 1 to 128 visible ASCII \
+            "An id for the request. The server generates one unless this is 1 to 128 visible ASCII \
             characters.",
             json!({ "type": "string" }),
         ),

@@ -16,6 +16,11 @@ fn registry() -> Registry {
     Registry::from_specs(samples::leaked(samples::catalogue())).unwrap()
 }
 
+/// Returns the target of a reference, or the value itself.
+fn resolved<'a>(document: &'a Value, value: &'a Value) -> &'a Value {
+    value["$ref"].as_str().map_or(value, |target| document.pointer(&target[1..]).unwrap())
+}
+
 /// Returns path, method and operation object of every operation.
 fn operations(document: &Value) -> Vec<(String, String, Value)> {
     let paths = document["paths"].as_object().unwrap();
@@ -80,9 +85,10 @@ fn every_capture_of_a_path_is_a_parameter() {
 
 #[test]
 fn every_error_is_a_problem_and_every_answer_has_a_shape() {
-    for (path, _, operation) in operations(&document(&registry())) {
+    let document = document(&registry());
+    for (path, _, operation) in operations(&document) {
         for (status, response) in operation["responses"].as_object().unwrap() {
-            let content = &response["content"];
+            let content = &resolved(&document, response)["content"];
             if status.starts_with('2') {
                 let schema = &content["application/json"]["schema"];
                 let has_shape = schema.as_object().is_some_and(|schema| !schema.is_empty());
@@ -201,7 +207,7 @@ fn a_version_that_lacks_an_operation_is_a_documented_problem() {
     for (status, words) in [("404", "does not have the operation yet"), ("410", "no longer")] {
         let at = format!("/paths/~1api~1v1~1items/get/responses/{status}");
         assert_eq!(before.pointer(&at), None, "{status}");
-        let description = after.pointer(&at).unwrap()["description"].as_str().unwrap();
+        let description = resolved(&after, after.pointer(&at).unwrap())["description"].as_str().unwrap();
         assert!(description.contains(words), "{description}");
     }
 }

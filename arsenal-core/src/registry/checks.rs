@@ -19,7 +19,7 @@ const RESERVED_PREFIX: &str = "arsenal";
 pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
     if operations.is_empty() {
         return vec![String::from(
-            "no operation is linked; name each crate of operations with `arsenal_core::operations!`",
+            "no operation is linked; write one with `#[operation]`, and name other crates of operations with `operations!`",
         )];
     }
     let mut problems = duplicate_names(operations);

@@ -20,9 +20,10 @@ pub use routes::{DASHBOARD_PATH, OWN_PATHS};
 pub use versions::TooNew;
 
 use crate::{
+    answer::RUNS_PATH,
     context::Services,
     nearest,
-    spec::{OperationSpec, Registration, Version},
+    spec::{OperationSpec, Registration, Target, Version},
 };
 
 /// The catalogue of operations. It cannot be changed or removed at run time.
@@ -31,7 +32,11 @@ pub struct Registry {
     operations: Vec<&'static OperationSpec>,
     api_version: Option<Version>,
     /// The name and the version of the program, if it has set them.
-    pub(crate) program: Option<(&'static str, &'static str)>,
+    program: Option<(&'static str, &'static str)>,
+    /// Set if the program has no cluster.
+    is_standalone: bool,
+    /// Set if the operations are no commands of the program itself.
+    lacks_commands: bool,
 }
 
 impl Registry {
@@ -46,10 +51,11 @@ impl Registry {
     /// Returns all operations that the linker kept, in no order and without checks. For programs that
     /// only describe them: a node checks them when it starts.
     pub fn linked() -> impl Iterator<Item = &'static OperationSpec> {
-        inventory::iter::<Registration>().map(|entry| entry.0)
+        let has_runs = registered().any(OperationSpec::is_long);
+        registered().filter(move |spec| has_runs || !is_for_runs(spec))
     }
 
-    /// Creates a catalogue of these operations.
+    /// Creates a catalogue of these operations. If one is long, it also has those that follow its runs.
     ///
     /// # Errors
     /// All problems at once, each with file and line: an empty catalogue, a name or a route that
@@ -58,11 +64,43 @@ impl Registry {
     /// enforced, parameters that the framework cannot serve, and parameters whose values should
     /// come from an operation that does not list any.
     pub fn from_specs(mut operations: Vec<&'static OperationSpec>) -> Result<Self, RegistryError> {
+        if operations.iter().any(|spec| spec.is_long()) {
+            operations.retain(|spec| !is_for_runs(spec));
+            operations.extend(registered().filter(|spec| is_for_runs(spec)));
+        }
         operations.sort_by_key(|spec| (spec.name, spec.source.file, spec.source.line));
         let problems = checks::problems(&operations);
         let api_version = versions::newest(&operations);
         RegistryError::unless_empty(problems)?;
-        Ok(Self { operations, api_version, program: None })
+        Ok(Self { operations, api_version, ..Self::default() })
+    }
+
+    /// Creates the catalogue of a program without a cluster: its own linked operations. Its documents,
+    /// headers and errors do not speak of nodes.
+    ///
+    /// # Errors
+    /// As [`Registry::from_specs`], and each operation that needs a cluster.
+    pub fn standalone() -> Result<Self, RegistryError> {
+        let own: Vec<_> = Self::linked().filter(|spec| !spec.is_built_in()).collect();
+        RegistryError::unless_empty(own.iter().filter_map(|spec| needs_cluster(spec)).collect())?;
+        Ok(Self { is_standalone: true, ..Self::from_specs(own)? })
+    }
+
+    /// Returns true if the program has no cluster.
+    pub const fn is_standalone(&self) -> bool {
+        self.is_standalone
+    }
+
+    /// Records that the program has no commands for its operations, so that examples use `arsenal`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_commands(self) -> Self {
+        Self { lacks_commands: true, ..self }
+    }
+
+    /// Returns the name of the program whose commands call the operations.
+    pub fn command(&self) -> &'static str {
+        self.program.filter(|_| !self.lacks_commands).map_or("arsenal", |(name, _)| name)
     }
 
     /// Sets the name and the version of the program, which the documents show in their titles.
@@ -76,6 +114,12 @@ impl Registry {
         self.program
     }
 
+    /// Returns the name and the version that documents show: that of the API, if it has one.
+    pub(crate) fn title(&self) -> (&'static str, String) {
+        let (name, version) = self.program.unwrap_or(("Arsenal", env!("CARGO_PKG_VERSION")));
+        (name, self.api_version.map_or_else(|| version.to_owned(), |version| version.to_string()))
+    }
+
     /// Returns all operations, sorted by name.
     pub fn operations(&self) -> &[&'static OperationSpec] {
         &self.operations
@@ -87,6 +131,11 @@ impl Registry {
         let mut documented = self.clone();
         documented.operations.retain(|spec| !spec.is_internal);
         documented
+    }
+
+    /// Returns the catalogue with only this operation.
+    pub(crate) fn only(&self, spec: &'static OperationSpec) -> Self {
+        Self { operations: vec![spec], ..*self }
     }
 
     /// Returns the operation with this name.
@@ -135,8 +184,8 @@ impl Registry {
                 .map(|state| {
                     let type_name = (state.type_name)();
                     format!(
-                        "{}: the node has no state `{type_name}`; add it where the program starts: \
-                         `.node(|node| node.state(|_| …))`",
+                        "{}: the program has no state `{type_name}`; add it where it starts: \
+                         `Program::new().state(…)`",
                         error::whence(spec)
                     )
                 })
@@ -144,4 +193,27 @@ impl Registry {
         };
         RegistryError::unless_empty(self.operations.iter().flat_map(missing).collect())
     }
+}
+
+fn registered() -> impl Iterator<Item = &'static OperationSpec> {
+    inventory::iter::<Registration>().map(|entry| entry.0)
+}
+
+/// Returns true for the operations that list, follow and cancel runs.
+fn is_for_runs(spec: &OperationSpec) -> bool {
+    spec.path.starts_with(RUNS_PATH) && spec.source.package == env!("CARGO_PKG_NAME")
+}
+
+fn needs_cluster(spec: &OperationSpec) -> Option<String> {
+    let target = match spec.target {
+        Target::Here | Target::Any => return None,
+        Target::AllNodes { .. } => "all_nodes",
+        Target::Node { .. } => "node(…)",
+        Target::Owner { .. } => "owner(…)",
+    };
+    Some(format!(
+        "{} has `target = {target}`, which needs a cluster: turn on the feature `cluster` of \
+         `arsenal`, and start the program with `run` or `Embedding`",
+        error::whence(spec)
+    ))
 }

@@ -80,11 +80,7 @@ impl Registry {
     pub(crate) fn those_of(&self, version: Option<Version>) -> Self {
         let operations = self.operations.iter().copied();
         let has = |spec: &&OperationSpec| version.is_none_or(|version| spec.versions.has(version));
-        Self {
-            operations: operations.filter(has).collect(),
-            api_version: version,
-            program: self.program,
-        }
+        Self { operations: operations.filter(has).collect(), api_version: version, ..*self }
     }
 
     #[cold]

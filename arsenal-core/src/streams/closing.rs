@@ -35,7 +35,12 @@ impl Closing {
 }
 
 /// Returns the last event of a stream that its node closes.
-pub(crate) fn closed_by(node: &NodeName) -> OperationError {
+pub(crate) fn closed_by(node: &NodeName, is_standalone: bool) -> OperationError {
+    if is_standalone {
+        let detail = "this server is shutting down and ends its streams";
+        return OperationError::new(Code::DistributedExit, detail)
+            .suggest("continue once it is back");
+    }
     let detail = format!("node `{node}` is shutting down and ends its streams");
     let error = OperationError::new(Code::DistributedExit, detail)
         .suggest("continue at another node, or at this one once it is back");

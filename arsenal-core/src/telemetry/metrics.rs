@@ -17,7 +17,9 @@ use crate::{context::NodeParts, membership::NodeStatus};
 pub fn metrics(node: &NodeParts, format: MetricsFormat) -> String {
     let mut text = Exposition::new(format);
     of_node(&mut text, node);
-    of_members(&mut text, node);
+    if !node.registry.is_standalone() {
+        of_members(&mut text, node);
+    }
     of_operations(&mut text, node);
     node.metrics.iter().for_each(|source| source.write(&mut text));
     text.finish()

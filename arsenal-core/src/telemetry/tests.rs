@@ -289,7 +289,7 @@ async fn a_node_keeps_changes_also_where_nobody_logs_them() {
     let changes = OperationSpec { call: ANSWERS, ..operation("own.end", Method::Delete, "/own") };
     let reads = OperationSpec { call: ANSWERS, ..operation("own.read", Method::Get, "/own") };
     for spec in leaked(vec![changes, reads]) {
-        let NodeContext { node, invocation } = asked(spec);
+        let NodeContext { node, invocation, .. } = asked(spec);
         let (cluster, registry) = (Arc::clone(&node.cluster), Arc::clone(&node.registry));
         let parts =
             NodeParts::new(node.name.clone(), cluster, registry, Services::default(), node.mode);

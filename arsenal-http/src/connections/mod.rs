@@ -7,6 +7,8 @@ mod encryption;
 #[cfg(not(feature = "tls"))]
 #[path = "no_encryption.rs"]
 mod encryption;
+#[cfg(feature = "tls")]
+mod expiry;
 mod reception;
 mod server;
 mod slots;
@@ -16,5 +18,9 @@ pub use certificate::HttpCertificate;
 pub use connection::HEAD_BYTES_MAX;
 pub(crate) use connection::OnlyProbes;
 pub use encryption::Encryption;
+#[cfg(not(feature = "tls"))]
+pub use encryption::expires_at;
+#[cfg(feature = "tls")]
+pub use expiry::expires_at;
 pub use server::{Terms, serve};
 pub use stream::HEAD_MAX;

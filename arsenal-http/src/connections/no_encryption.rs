@@ -1,6 +1,6 @@
 //! HTTPS in a program without the feature `tls`: it is refused.
 
-use std::io;
+use std::{io, path::Path, time::SystemTime};
 
 use tokio::net::TcpStream;
 
@@ -24,4 +24,9 @@ impl Encryption {
     pub(super) async fn accept(&self, _stream: TcpStream) -> io::Result<TcpStream> {
         match *self {}
     }
+}
+
+/// Returns `None`, because this program cannot read certificates.
+pub fn expires_at(_path: &Path) -> Option<SystemTime> {
+    None
 }

@@ -1,13 +1,13 @@
 //! Files that only their owner may read. They are created atomically and checked before use.
 
 use std::{
-    io::{self, Write as _},
+    io,
     path::{Path, PathBuf},
 };
 
 use arsenal_core::plain_text::plain_text;
 
-use super::whole_file::unfinished_in;
+use super::whole_file;
 
 /// Maximum size of a credential file.
 const PRIVATE_BYTES_MAX: u64 = 4096;
@@ -43,7 +43,7 @@ pub fn read_or_create(
         return Ok(text);
     }
     let text = create()?;
-    match persist(path, &text) {
+    match whole_file::create(path, &format!("{text}\n")) {
         Ok(()) => Ok(text),
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => read(path),
         Err(error) => Err(PrivateFileError::new(path, error.to_string())),
@@ -66,17 +66,6 @@ fn read_if_there(path: &Path) -> Result<Option<String>, PrivateFileError> {
     let text =
         plain_text(&bytes).map_err(|error| PrivateFileError::new(path, error.to_string()))?;
     Ok(Some(text.trim().to_owned()))
-}
-
-/// Writes the file under a temporary name and then links it to its path, so that readers never see
-/// a partial file.
-fn persist(path: &Path, text: &str) -> io::Result<()> {
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
-    let mut file = unfinished_in(folder.unwrap_or_else(|| Path::new(".")))?;
-    writeln!(file, "{text}")?;
-    file.as_file().sync_all()?;
-    file.persist_noclobber(path)?;
-    Ok(())
 }
 
 /// Logs a warning only, because files that an orchestrator mounts are often readable by a group.

@@ -1,36 +1,65 @@
 //! Atomic writes of files.
 
 use std::{
+    fs::{self, File},
     io::{self, Write as _},
-    path::Path,
+    path::{Path, PathBuf},
 };
-
-use tempfile::NamedTempFile;
 
 /// The prefix for the names of unfinished files.
 pub const UNFINISHED: &str = ".unfinished-";
 
-/// Creates a temporary file, which gets its final name once it is complete.
-pub(super) fn unfinished_in(folder: &Path) -> io::Result<NamedTempFile> {
-    tempfile::Builder::new().prefix(UNFINISHED).tempfile_in(folder)
+/// A complete file beside its final place, readable by its owner only. Its name is removed when this
+/// value is dropped.
+struct Unfinished(PathBuf);
+
+impl Unfinished {
+    fn beside(path: &Path, text: &str) -> io::Result<Self> {
+        let number = getrandom::u64().map_err(|error| io::Error::other(error.to_string()))?;
+        let unfinished = Self(folder_of(path).join(format!("{UNFINISHED}{number:016x}")));
+        let mut options = File::options();
+        #[cfg(unix)]
+        std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+        let mut file = options.write(true).create_new(true).open(&unfinished.0)?;
+        file.write_all(text.as_bytes())?;
+        file.sync_all()?;
+        Ok(unfinished)
+    }
+}
+
+impl Drop for Unfinished {
+    fn drop(&mut self) {
+        drop(fs::remove_file(&self.0));
+    }
 }
 
 /// Replaces a file atomically. After a crash, the file has either the old or the new text. Once
 /// this function has returned, the new text is on disk.
 pub fn replace(path: &Path, text: &str) -> io::Result<()> {
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
-    let folder = folder.unwrap_or_else(|| Path::new("."));
-    let mut file = unfinished_in(folder)?;
-    file.write_all(text.as_bytes())?;
-    file.as_file().sync_all()?;
-    file.persist(path)?;
-    sync(folder)
+    fs::rename(&Unfinished::beside(path, text)?.0, path)?;
+    sync(folder_of(path))
+}
+
+/// Creates a file atomically, unless it exists.
+pub(super) fn create(path: &Path, text: &str) -> io::Result<()> {
+    let unfinished = Unfinished::beside(path, text)?;
+    match fs::hard_link(&unfinished.0, path) {
+        // Some file systems have no links.
+        Err(error) if error.kind() != io::ErrorKind::AlreadyExists && !path.exists() => {
+            fs::rename(&unfinished.0, path)
+        }
+        linked => linked,
+    }
+}
+
+fn folder_of(path: &Path) -> &Path {
+    path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or_else(|| Path::new("."))
 }
 
 /// Syncs the folder, because a new file name is durable only after that.
 #[cfg(unix)]
 fn sync(folder: &Path) -> io::Result<()> {
-    std::fs::File::open(folder)?.sync_all()
+    File::open(folder)?.sync_all()
 }
 
 /// Does nothing, because other systems cannot open folders as files.

@@ -64,7 +64,7 @@ fn foreign(origin: &str) -> OperationError {
         Some(host) => {
             let name: String = host.host().chars().take(100).collect();
             error.suggest(format!(
-                "if `{name}` is a host name of this node, start the node with `--http-name {name}`"
+                "if `{name}` is a host name of this server, start it with `--http-name {name}`"
             ))
         }
         None => error,

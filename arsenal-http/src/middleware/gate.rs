@@ -52,7 +52,7 @@ impl GateRules {
         let is_one_too_many = request.extensions.get::<OnlyProbes>().is_some();
         if is_one_too_many && !PROBES.contains(&request.uri.path()) {
             let detail =
-                "this node has reached its maximum of HTTP connections (--http-connections)";
+                "this server has reached its maximum of HTTP connections (--http-connections)";
             return Err(OperationError::new(Code::Overloaded, detail));
         }
         let told = Told::of(request, &self.trusted);

@@ -18,18 +18,15 @@ const HEADERS: [(HeaderName, HeaderValue); 2] = [
     (header::REFERRER_POLICY, HeaderValue::from_static("no-referrer")),
 ];
 
-/// The headers that identify the node and the cluster.
-#[derive(Clone, Debug)]
-pub struct AnsweredBy {
-    node: HeaderValue,
-    mode: HeaderValue,
-}
+/// The headers that identify the node and the cluster. The default is for a program without a cluster.
+#[derive(Clone, Debug, Default)]
+pub struct AnsweredBy(Option<(HeaderValue, HeaderValue)>);
 
 impl AnsweredBy {
     /// Creates the headers of a node.
     pub fn new(node: &NodeName, mode: Mode) -> Self {
         let node = HeaderValue::from_str(node.as_str()).expect("a node name is visible ASCII");
-        Self { node, mode: HeaderValue::from_static(mode.as_str()) }
+        Self(Some((node, HeaderValue::from_static(mode.as_str()))))
     }
 
     /// Adds the headers to a response. Existing node and mode headers are kept.
@@ -39,7 +36,9 @@ impl AnsweredBy {
         }
         let policy = headers.entry(header::CONTENT_SECURITY_POLICY);
         policy.or_insert(HeaderValue::from_static(CONTENT_SECURITY_POLICY));
-        headers.entry(NODE).or_insert_with(|| self.node.clone());
-        headers.entry(MODE).or_insert_with(|| self.mode.clone());
+        if let Some((node, mode)) = &self.0 {
+            headers.entry(NODE).or_insert_with(|| node.clone());
+            headers.entry(MODE).or_insert_with(|| mode.clone());
+        }
     }
 }

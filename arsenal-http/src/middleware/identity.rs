@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 
 use arsenal_core::{
     error::{Code, OperationError},
+    http::is_docs_file,
     principal::{Principal, Role},
 };
 use axum::extract::ConnectInfo;
@@ -63,13 +64,13 @@ pub(super) fn without_token(
     let path = request.uri.path();
     if !asks_always && is_local(request, host) {
         Ok(Principal::local_reader())
-    } else if OPEN_PATHS.contains(&path) || path.starts_with(OPEN_PREFIX) {
+    } else if OPEN_PATHS.contains(&path) || path.starts_with(OPEN_PREFIX) || is_docs_file(path) {
         Ok(Principal::nobody())
     } else {
         Err(unauthenticated(match host {
             _ if asks_always => "credentials are required",
             Some(host) if !host::is_loopback(host) => {
-                "credentials are required, except on the node's own machine under `localhost`"
+                "credentials are required, except on the server's own machine under `localhost`"
             }
             _ => "credentials are required from other machines and through proxies",
         }))
@@ -103,7 +104,7 @@ fn is_forwarded(request: &Parts) -> bool {
 
 fn unauthenticated(detail: &str) -> OperationError {
     OperationError::new(Code::Unauthenticated, detail).suggest(
-        "send `Authorization: Bearer …` with the token of this cluster, from the file `token` in \
+        "send `Authorization: Bearer …` with the token of this server, from the file `token` in \
          the data directory or the file of `--token-file`",
     )
 }

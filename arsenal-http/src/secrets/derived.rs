@@ -1,13 +1,22 @@
 //! Derives keys from a secret.
 
-use hkdf::Hkdf;
-use sha2::Sha256;
+use hmac_sha256::HKDF;
 
 /// Derives a key for one purpose (HKDF-SHA-256, RFC 5869), so that each purpose has its own key.
 pub fn key(secret: &str, purpose: &str) -> [u8; 32] {
     let mut key = [0; 32];
-    Hkdf::<Sha256>::new(Some(b"arsenal"), secret.as_bytes())
-        .expand(purpose.as_bytes(), &mut key)
-        .expect("32 bytes are one block");
+    HKDF::expand(&mut key, HKDF::extract("arsenal", secret), purpose);
     key
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::secrets::random::hexadecimal;
+
+    /// Nodes of different releases must derive the same keys. The value is from Python's `hmac`.
+    #[test]
+    fn the_key_is_that_of_the_standard() {
+        let expected = "5af74a94459dce82e924161386e9dbdc2023baa443838f2940bc7e3e3888d3fd";
+        assert_eq!(hexadecimal(&super::key("secret", "session")), expected);
+    }
 }

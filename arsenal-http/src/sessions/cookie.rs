@@ -2,9 +2,9 @@
 
 use std::time::{Duration, SystemTime};
 
-use hmac::{Hmac, KeyInit as _, Mac as _};
+use hmac_sha256::HMAC;
 use http::{HeaderMap, header::COOKIE};
-use sha2::Sha256;
+use subtle::ConstantTimeEq as _;
 
 use crate::secrets::{Token, random::hexadecimal};
 
@@ -35,22 +35,15 @@ impl Seal {
     pub(super) fn close(&self, until: SystemTime) -> String {
         let seconds = until.duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default().as_secs();
         let text = seconds.to_string();
-        let mark = self.mark(&text).finalize().into_bytes();
+        let mark = HMAC::mac(&text, self.key);
         format!("{text}.{}", hexadecimal(&mark))
     }
 
     /// Returns the end of a session, or `None` if the signature is invalid.
     pub(super) fn open(&self, value: &str) -> Option<SystemTime> {
         let (text, shown) = value.split_once('.')?;
-        self.mark(text).verify_slice(&bytes(shown)?).ok()?;
+        bool::from(HMAC::mac(text, self.key).ct_eq(&bytes(shown)?)).then_some(())?;
         SystemTime::UNIX_EPOCH.checked_add(Duration::from_secs(text.parse().ok()?))
-    }
-
-    fn mark(&self, text: &str) -> Hmac<Sha256> {
-        let mut mac =
-            Hmac::<Sha256>::new_from_slice(&self.key).expect("HMAC takes keys of any length");
-        mac.update(text.as_bytes());
-        mac
     }
 }
 

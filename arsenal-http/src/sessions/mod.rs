@@ -23,7 +23,7 @@ use http::{HeaderMap, Method, request::Parts};
 pub use routes::{ADDRESS as SESSION, routes};
 
 use self::{codes::Codes, cookie::Seal};
-use crate::secrets::{Token, Tokens};
+use crate::secrets::{Token, Tokens, random::random_text};
 
 /// Duration of a session.
 pub const SESSION_LASTS: Duration = Duration::from_hours(12);
@@ -90,9 +90,18 @@ impl Sessions {
         let mut held = self.keys.write().ignore_poison();
         if !keys.current.token.matches(held.current.token.expose().as_bytes()) {
             self.codes.clear();
-            tracing::info!("the token of this node has changed");
+            tracing::info!("the token has changed");
         }
         *held = keys;
+    }
+
+    /// Returns a code with which one browser can sign in, for a short time.
+    pub fn new_code(&self) -> Result<String, getrandom::Error> {
+        let mut code = random_text()?;
+        // 128 bits are enough for a quarter of an hour, and the address fits on one line of a terminal.
+        code.truncate(32);
+        self.codes.add(code.clone(), now());
+        Ok(code)
     }
 
     fn keys<T>(&self, ask: impl FnOnce(&Keys) -> T) -> T {

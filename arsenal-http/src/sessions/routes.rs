@@ -25,7 +25,6 @@ use serde_json::json;
 use tokio::time::timeout;
 
 use super::{Key, SESSION_LASTS, Sessions, now, person};
-use crate::secrets::random::random_text;
 
 /// The path to sign in and out.
 pub const ADDRESS: &str = "/-/session";
@@ -81,16 +80,12 @@ async fn make_code(State(sessions): State<Sessions>, request: Request) -> Respon
     let made = if !has_token {
         Err(OperationError::forbidden("creating a sign-in code requires a token with full access"))
     } else {
-        random_text().map_err(|error| OperationError::internal().because(error))
+        sessions.new_code().map_err(|error| OperationError::internal().because(error))
     };
     match made {
-        Ok(mut code) => {
-            // 128 bits are enough for a quarter of an hour, and the address fits on one line of a
-            // terminal.
-            code.truncate(32);
+        Ok(code) => {
             let mount = known(request.extensions().get()).unwrap_or_default();
             let answer = json!({ "code": code, "path": format!("{mount}/#/now?sign-in={code}") });
-            sessions.codes.add(code, now());
             answered(&answer)
         }
         Err(error) => {
@@ -145,11 +140,11 @@ impl Sessions {
         let (signed_in, detail) = self.keys(|keys| match shown {
             Shown::Token(token) => (
                 keys.with_token(token.trim().as_bytes()).map(SignedIn::by),
-                "this is not a token of this cluster",
+                "this is not a token of this server",
             ),
             Shown::Code(code) => (
                 self.codes.take(&code, now()).then(|| SignedIn::by(&keys.current)),
-                "the code was already used, has expired, or belongs to another node",
+                "the code was already used, has expired, or belongs to another server",
             ),
         });
         signed_in.ok_or_else(|| {

@@ -20,7 +20,7 @@ pub(super) struct Version {
 
 /// Reads `= "2s"`, in milliseconds.
 pub(super) fn timeout(input: ParseStream<'_>) -> syn::Result<u64> {
-    let message = "a timeout is a whole number of `ms`, `s` or `m`, above 0, as in `\"2s\"`";
+    let message = "a timeout is a whole number of `ms`, `s`, `m` or `h`, above 0, as in `\"2s\"`";
     text(input, message, milliseconds)
 }
 
@@ -66,6 +66,7 @@ fn milliseconds(text: &str) -> Option<u64> {
         "ms" => 1,
         "s" => 1_000,
         "m" => 60_000,
+        "h" => 3_600_000,
         _ => return None,
     };
     number.checked_mul(factor)

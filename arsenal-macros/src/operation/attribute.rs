@@ -30,6 +30,7 @@ const KEYS: &[&str] = &[
     "rate",
     "idempotent",
     "stream",
+    "long",
     "since",
     "until",
     "replaced_by",
@@ -81,6 +82,7 @@ pub(super) struct Attribute {
     pub(super) rate: Option<Rate>,
     pub(super) idempotent: Option<Ident>,
     pub(super) stream: Option<Ident>,
+    pub(super) long: Option<Ident>,
     pub(super) since: Option<Version>,
     pub(super) until: Option<(Ident, Version)>,
     pub(super) replaced_by: Option<(Ident, LitStr)>,
@@ -139,6 +141,7 @@ impl Attribute {
             "rate" => keys::set(&mut self.rate, key, amounts::rate(input)?),
             "idempotent" => keys::set(&mut self.idempotent, key, key.clone()),
             "stream" => keys::set(&mut self.stream, key, key.clone()),
+            "long" => keys::set(&mut self.long, key, key.clone()),
             "since" => keys::set(&mut self.since, key, amounts::version(input)?),
             "until" => keys::set(&mut self.until, key, (key.clone(), amounts::version(input)?)),
             "replaced_by" => {
@@ -242,7 +245,7 @@ mod tests {
     #[test]
     fn every_mistake_is_found_in_one_go() {
         let (_, errors) = read(quote! {
-            got, "a", methd = 1, status = 404, timeout = "2h", access = root, tag = "A", tag "b",
+            got, "a", methd = 1, status = 404, timeout = "2d", access = root, tag = "A", tag "b",
             status = 200, sunset = "tomorrow"
         });
         for expected in [

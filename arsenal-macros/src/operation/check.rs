@@ -36,6 +36,8 @@ pub(super) struct Operation {
     pub(super) partition: &'static str,
     pub(super) access: &'static str,
     pub(super) timeout_ms: u64,
+    /// The time limit of the function of a long operation.
+    pub(super) run_timeout_ms: Option<u64>,
     pub(super) status: u16,
     pub(super) is_deprecated: bool,
     pub(super) deprecated_from: Option<Date>,
@@ -73,6 +75,7 @@ pub(super) enum Passed {
 }
 
 const TIMEOUT_MS_DEFAULT: u64 = 5_000;
+const RUN_TIMEOUT_MS_DEFAULT: u64 = 3_600_000;
 
 /// Returns `None` only after an error was reported.
 pub(super) fn check(
@@ -91,6 +94,7 @@ pub(super) fn check(
     check_places(&parameters, &attribute, errors);
     check_end(&attribute, errors);
     check_stream_keys(&attribute, errors);
+    check_long_keys(&attribute, errors);
     check_versions(&attribute, errors);
     let target = attribute.target.unwrap_or(Target::Here);
     target.check(&parameters, errors);
@@ -113,6 +117,7 @@ pub(super) fn check(
     let method = attribute.method?;
     let is_get = method == Method::Get;
     let partition_default = if !is_get && target.is_all_nodes() { "Majority" } else { "Any" };
+    let is_long = attribute.long.is_some();
     Some(Operation {
         function: function.ident.clone(),
         method,
@@ -127,8 +132,9 @@ pub(super) fn check(
         require: attribute.require.map_or("Any", |(_, variant)| variant),
         partition: attribute.partition.map_or(partition_default, |(_, variant)| variant),
         access: attribute.access.map_or(if is_get { "Read" } else { "Operate" }, |(_, it)| it),
-        timeout_ms: attribute.timeout_ms.unwrap_or(TIMEOUT_MS_DEFAULT),
-        status: attribute.status.map_or(200, |(_, status)| status),
+        timeout_ms: attribute.timeout_ms.filter(|_| !is_long).unwrap_or(TIMEOUT_MS_DEFAULT),
+        run_timeout_ms: is_long.then(|| attribute.timeout_ms.unwrap_or(RUN_TIMEOUT_MS_DEFAULT)),
+        status: attribute.status.map_or(if is_long { 202 } else { 200 }, |(_, status)| status),
         is_deprecated: attribute.deprecated.is_some(),
         deprecated_from: match attribute.deprecated {
             Some(Deprecated::From(date)) => Some(date),
@@ -329,6 +335,30 @@ fn check_stream_keys(attribute: &Attribute, errors: &mut Errors) {
     ];
     for key in keys.into_iter().flatten() {
         errors.at(key.span(), format!("`{key}` is for one answer, not for a `stream`"));
+    }
+}
+
+/// Reports a method and keys that a long operation cannot have.
+fn check_long_keys(attribute: &Attribute, errors: &mut Errors) {
+    let Some(long) = &attribute.long else { return };
+    let refusals = [
+        (
+            attribute.method == Some(Method::Get),
+            "starts a run, which a GET request must not: use `post`",
+        ),
+        (attribute.stream.is_some(), "has one result: it cannot be a `stream`"),
+        (attribute.status.is_some(), "answers with 202: it cannot have a `status`"),
+        (
+            attribute.call.is_some(),
+            "answers with a run, not with its result: it cannot have `call`",
+        ),
+        (
+            attribute.target.as_ref().is_some_and(Target::is_all_nodes),
+            "runs on one node: let it call another operation with `target = all_nodes`",
+        ),
+    ];
+    for (_, why) in refusals.into_iter().filter(|(applies, _)| *applies) {
+        errors.at(long.span(), format!("a `long` operation {why}"));
     }
 }
 

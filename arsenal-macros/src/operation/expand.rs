@@ -219,13 +219,9 @@ fn spec(operation: &Operation, gather: &TokenStream, rehearse: &TokenStream) -> 
             quote!(__arsenal::Answers::Stream { is_resumable: #is_resumable })
         }
     };
-    let method = own(match operation.method {
-        Method::Get => "Get",
-        Method::Post => "Post",
-        Method::Put => "Put",
-        Method::Patch => "Patch",
-        Method::Delete => "Delete",
-    });
+    let method = own(&format!("{:?}", operation.method));
+    let run_timeout =
+        optional(operation.run_timeout_ms.map(|ms| quote!(__arsenal::Duration::from_millis(#ms))));
     let path = &operation.path.literal;
     let aliases = operation.aliases.iter().map(|alias| &alias.literal);
     let target = operation.target.tokens(&operation.parameters);
@@ -254,6 +250,7 @@ fn spec(operation: &Operation, gather: &TokenStream, rehearse: &TokenStream) -> 
             #partition
             access: __arsenal::Access::#access,
             timeout: __arsenal::Duration::from_millis(#timeout_ms),
+            run_timeout: #run_timeout,
             status: #status,
             is_internal: #is_internal,
             is_deprecated: #is_deprecated,
@@ -271,6 +268,7 @@ fn spec(operation: &Operation, gather: &TokenStream, rehearse: &TokenStream) -> 
             rehearse: #rehearse,
             check: __arsenal::check::<__Operation>,
             call: __call,
+            package_version: ::core::env!("CARGO_PKG_VERSION"),
             source: __arsenal::Source {
                 package: ::core::env!("CARGO_PKG_NAME"),
                 file: ::core::file!(),

@@ -86,6 +86,7 @@ const _: () = {
         is_decided_by_voters: false,
         access: __arsenal::Access::Operate,
         timeout: __arsenal::Duration::from_millis(5000u64),
+        run_timeout: ::core::option::Option::None,
         status: 200u16,
         is_internal: true,
         is_deprecated: true,
@@ -124,6 +125,7 @@ const _: () = {
         rehearse: ::core::option::Option::None,
         check: __arsenal::check::<__Operation>,
         call: __call,
+        package_version: ::core::env!("CARGO_PKG_VERSION"),
         source: __arsenal::Source {
             package: ::core::env!("CARGO_PKG_NAME"),
             file: ::core::file!(),

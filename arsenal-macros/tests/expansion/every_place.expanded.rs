@@ -204,6 +204,7 @@ const _: () = {
         is_decided_by_voters: false,
         access: __arsenal::Access::Admin,
         timeout: __arsenal::Duration::from_millis(2000u64),
+        run_timeout: ::core::option::Option::None,
         status: 201u16,
         is_internal: false,
         is_deprecated: false,
@@ -230,6 +231,7 @@ const _: () = {
         rehearse: ::core::option::Option::None,
         check: __arsenal::check::<__Operation>,
         call: __call,
+        package_version: ::core::env!("CARGO_PKG_VERSION"),
         source: __arsenal::Source {
             package: ::core::env!("CARGO_PKG_NAME"),
             file: ::core::file!(),

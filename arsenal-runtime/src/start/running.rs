@@ -45,12 +45,14 @@ impl Running {
         self.leave_within(GRACE_DEFAULT)
     }
 
-    /// Accepts no more changes, ends the processes of this node within this time, and announces to
+    /// Cancels long operations. Accepts no more changes, ends the processes of this node within this time, and announces to
     /// the other nodes that it leaves. Then ends the streams to clients. The node continues to
     /// answer other requests until it is dropped.
     pub fn leave_within(&self, grace: Duration) -> impl Future<Output = ()> + Send + use<> {
         let (node, parts) = (Arc::clone(&self.node), Arc::clone(&self.parts));
         async move {
+            // Before the others forget this node, so that the clients of runs see their end.
+            let _in_time = timeout(grace, parts.cancel_runs()).await;
             if let Err(error) = node.drain(&parts, grace).await {
                 tracing::warn!(%error, "this node did not leave the cluster gracefully");
             }

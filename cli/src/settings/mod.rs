@@ -1,7 +1,11 @@
 //! Which server a command asks, and with which credentials.
 
 mod contexts;
-pub mod local;
+
+/// The nodes that run on this machine, for commands without any settings.
+pub mod local {
+    pub use arsenal_core::local::{Announcement, LocalNode, nodes};
+}
 
 use std::{
     env, fs,

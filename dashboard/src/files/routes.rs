@@ -2,7 +2,7 @@
 
 use arsenal_core::{
     error::{Code, OperationError},
-    http::problem,
+    http::{accepts_gzip, media_type_of, problem},
 };
 use axum::{
     Router,
@@ -100,7 +100,7 @@ async fn asset(
     let mut response = Body::from(bytes).into_response();
     let own = response.headers_mut();
     own.extend(PROTECTION);
-    own.insert(CONTENT_TYPE, HeaderValue::from_static(media_type(&name)));
+    own.insert(CONTENT_TYPE, HeaderValue::from_static(media_type_of(&name)));
     own.insert(VARY, HeaderValue::from(ACCEPT_ENCODING));
     if is_packed {
         own.insert(CONTENT_ENCODING, HeaderValue::from_static("gzip"));
@@ -113,27 +113,9 @@ async fn asset(
 
 /// Returns the bytes in a format that the client accepts, and true if they are compressed.
 fn body(file: &File, headers: &HeaderMap) -> (Bytes, bool) {
-    let accepted = headers.get_all(ACCEPT_ENCODING).iter().filter_map(|value| value.to_str().ok());
-    let takes_gzip = accepted.flat_map(|value| value.split(',')).any(|coding| {
-        let coding: Vec<_> = coding.split(';').map(str::trim).collect();
-        coding.first() == Some(&"gzip") && coding.get(1) != Some(&"q=0")
-    });
     match &file.gzip {
-        Some(packed) if takes_gzip => (packed.clone(), true),
+        Some(packed) if accepts_gzip(headers) => (packed.clone(), true),
         _ => (file.plain.clone(), false),
-    }
-}
-
-fn media_type(name: &str) -> &'static str {
-    match name.rsplit_once('.').map(|(_, kind)| kind) {
-        Some("css") => "text/css; charset=utf-8",
-        Some("html") => "text/html; charset=utf-8",
-        Some("js") => "text/javascript; charset=utf-8",
-        Some("json") => "application/json",
-        Some("png") => "image/png",
-        Some("svg") => "image/svg+xml",
-        Some("woff2") => "font/woff2",
-        _ => "application/octet-stream",
     }
 }
 

@@ -8,7 +8,7 @@ use std::{
 
 use anyhow::Context as _;
 
-use crate::{config::ConfigError, run::StartError};
+use arsenal_service::{StartError, settings::ConfigError};
 
 /// Files to write into one folder.
 pub(super) struct NewFiles {

@@ -13,7 +13,7 @@ use arsenal_cluster::network::ractor::{ClusterTls, TlsError};
 use arsenal_core::name::NodeName;
 
 use self::{authority::Authority, files::NewFiles};
-use crate::{config::ConfigError, run::StartError};
+use arsenal_service::{StartError, settings::ConfigError};
 
 /// The base name of the authority's files.
 const AUTHORITY: &str = "ca";

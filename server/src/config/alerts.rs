@@ -2,10 +2,9 @@
 
 use std::{collections::BTreeMap, path::PathBuf};
 
-use super::{
-    settings::Settings,
-    values::{PATH, path},
-};
+use arsenal_service::settings::Settings;
+
+use super::values::{PATH, path};
 use crate::notify::{Target, TargetKind, parse_label};
 
 /// The settings of notifications.
@@ -48,10 +47,7 @@ fn addresses(text: &str) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use crate::config::{
-        ServeFlags,
-        samples::{file, flags, load},
-    };
+    use crate::config::samples::{file, flags, load};
 
     #[test]
     fn an_address_may_contain_commas() {
@@ -61,8 +57,8 @@ mod tests {
         };
         let both = ["http://a/x?tags=a,b", "https://b/y?c,next=http://d"];
         let file = file(&format!("alert-webhook = {both:?}"));
-        let config = Some(file.path().display().to_string());
-        assert_eq!(urls(ServeFlags { config, ..flags() }, &[]), both);
+        let config = file.path().display().to_string();
+        assert_eq!(urls(flags().with("config", config), &[]), both);
         let list = both.join(", ") + ",";
         assert_eq!(urls(flags(), &[("ARSENAL_ALERTMANAGER", &list)]), both);
         for wrong in ["http://a,b.example", "http://a/x,ftp://b", ","] {

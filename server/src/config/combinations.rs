@@ -4,47 +4,26 @@ use std::{net::SocketAddr, path::Path};
 
 use arsenal_cluster::membership::Electorate;
 
-use super::{ConfigError, Discover, ServeConfig, settings::Settings};
+use arsenal_service::{config::Exposure, settings::Settings};
+
+use super::{ConfigError, Discover, ServeConfig};
 
 impl ServeConfig {
     /// Reports every combination of settings with which the node could not work as configured.
     pub(super) fn refuse_combinations(&self, settings: &mut Settings) {
-        self.refuse_exposure(settings);
+        if let Some(exposure) = self.exposure().filter(|_| !self.service.is_insecure_bind) {
+            exposure.refuse(settings);
+        }
         self.refuse_undialable(settings);
         self.refuse_unheard(settings);
         self.refuse_idle_voter(settings);
     }
 
-    /// Refuses addresses that other machines reach without encryption, unless `--insecure-bind` is
-    /// set.
-    fn refuse_exposure(&self, settings: &mut Settings) {
-        if self.is_insecure_bind {
-            return;
-        }
-        for (key, address, remedy) in self.exposed() {
-            let spelled = settings.spelled(key);
-            settings.refuse(format!(
-                "{spelled}: {address} is not a loopback address, and its traffic is not encrypted; \
-                 {remedy}if the network is trusted, add --insecure-bind"
-            ));
-        }
-    }
-
-    /// Returns the addresses that other machines reach without encryption, each with its key and
-    /// the flags that encrypt it. Gossip is always encrypted.
-    pub(crate) fn exposed(&self) -> Vec<(&'static str, SocketAddr, &'static str)> {
-        let listen = self.files.certificates.is_none().then_some((
-            "listen",
-            self.listen,
-            "set --cluster-cert, --cluster-key and --cluster-ca or, ",
-        ));
-        let http = self.http_rules.certificate.is_none().then_some((
-            "http",
-            self.http,
-            "set --http-cert and --http-key or, ",
-        ));
-        let addresses = [http, listen].into_iter().flatten();
-        addresses.filter(|(_, address, _)| !address.ip().is_loopback()).collect()
+    /// Returns the address for other nodes if other machines reach it without encryption. Gossip is
+    /// always encrypted.
+    pub(crate) fn exposure(&self) -> Option<Exposure> {
+        let remedy = "--cluster-cert, --cluster-key and --cluster-ca";
+        Exposure::of("listen", self.listen, self.files.certificates.is_some(), remedy)
     }
 
     /// Refuses an advertised address that other nodes cannot connect to: a wildcard address or port
@@ -114,17 +93,14 @@ impl ServeConfig {
 
 #[cfg(test)]
 mod tests {
+    use arsenal_service::settings::variable;
+
     use super::*;
-    use crate::config::{
-        ServeFlags,
-        layer::variable,
-        samples::{flags, load},
-    };
+    use crate::config::samples::{flags, load};
 
     #[test]
     fn what_cannot_find_anybody_is_refused() {
-        let looking =
-            |discover: &str| ServeFlags { discover: vec![discover.to_owned()], ..flags() };
+        let looking = |discover: &str| flags().with("discover", discover);
         let error = load(looking("local"), &[]).unwrap_err().to_string();
         assert!(error.contains("--name: a node that joins others"), "{error}");
         let named = [("ARSENAL_NAME", "b"), ("ARSENAL_LISTEN", "[::1]:7000")];
@@ -135,7 +111,7 @@ mod tests {
         let voters = [("ARSENAL_VOTERS", "a,b,c"), ("ARSENAL_OBSERVER", "true")];
         let error = load(flags(), &voters).unwrap_err().to_string();
         assert!(error.contains("ARSENAL_OBSERVER: an observer cannot vote"), "{error}");
-        let flags = ServeFlags { join: vec!["node-b".to_owned()], ..flags() };
+        let flags = flags().with("join", "node-b");
         let error = load(flags, &[("ARSENAL_DNS_SERVER", "dns.example")]).unwrap_err().to_string();
         assert!(
             error.contains("--join: `node-b` is not an address or a host with a port"),
@@ -149,8 +125,8 @@ mod tests {
         let chosen = |voters: &str| {
             Electorate::new(2, voters.split(',').map(|name| name.parse().unwrap()).collect())
         };
-        let flags = ServeFlags { observer: true, name: Some("b".to_owned()), ..flags() };
-        let flags = ServeFlags { join: vec!["127.0.0.1:7001".to_owned()], ..flags };
+        let flags = flags().with("observer", "true").with("name", "b");
+        let flags = flags.with("join", "127.0.0.1:7001");
         let observer = load(flags.clone(), &[]).unwrap();
         let file = Path::new("/data/voters");
         let error = observer.refuse_chosen_observer(&chosen("a,b,c"), file).unwrap_err();
@@ -158,7 +134,7 @@ mod tests {
                     operator chose (/data/voters); start the node without --observer";
         assert!(error.to_string().starts_with(told), "{error}");
         observer.refuse_chosen_observer(&chosen("a,c"), file).unwrap();
-        let voter = load(ServeFlags { observer: false, ..flags }, &[]).unwrap();
+        let voter = load(flags.without("observer"), &[]).unwrap();
         voter.refuse_chosen_observer(&chosen("a,b,c"), file).unwrap();
     }
 
@@ -169,20 +145,21 @@ mod tests {
             let exposed = [(variable.as_str(), "0.0.0.0:5000")];
             let error = load(flags(), &exposed).unwrap_err().to_string();
             assert!(error.contains(&variable) && error.contains("--insecure-bind"), "{error}");
-            let advertise = Some("10.0.0.7:5000".to_owned());
-            let flags = ServeFlags { insecure_bind: true, advertise, ..flags() };
-            assert!(load(flags, &exposed).unwrap().is_insecure_bind);
+            let advertise = "10.0.0.7:5000".to_owned();
+            let flags = flags().with("insecure-bind", "true").with("advertise", advertise);
+            assert!(load(flags, &exposed).unwrap().service.is_insecure_bind);
         }
     }
 
     #[test]
     fn an_address_that_others_cannot_dial_is_not_told_to_them() {
-        let on = |listen: &str| ServeFlags {
-            name: Some("b".to_owned()),
-            insecure_bind: true,
-            listen: Some(listen.to_owned()),
-            join: vec!["10.0.0.7:7000".to_owned(), "10.0.0.8:7000".to_owned()],
-            ..flags()
+        let on = |listen: &str| {
+            flags()
+                .with("name", "b")
+                .with("insecure-bind", "true")
+                .with("listen", listen)
+                .with("join", "10.0.0.7:7000")
+                .with("join", "10.0.0.8:7000")
         };
         for listen in ["0.0.0.0:7000", "[::]:7000"] {
             let error = load(on(listen), &[]).unwrap_err().to_string();

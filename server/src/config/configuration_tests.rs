@@ -1,8 +1,8 @@
 //! Generates the tables of settings in `docs/configuration.md` from the flags and their help texts.
 
+use arsenal_service::settings::{CONFIG, INSECURE_BIND, variable};
 use clap::{Arg, Command, CommandFactory as _};
 
-use super::layer::{INSECURE_BIND, KEYS, variable};
 use crate::{command_line::CommandLine, docs_tables};
 
 /// The columns of a table. A column without content is left out.
@@ -38,9 +38,7 @@ fn table(rows: &[Row]) -> String {
 fn row(command: &str, flag: &Arg) -> Row {
     let name = flag.get_long().expect("every flag has a long name");
     let (variable, key) = if command == "arsenal serve" {
-        let is_key = KEYS.contains(&name);
-        assert!(is_key || name == "config", "the configuration file does not support `{name}`");
-        ((name != INSECURE_BIND).then(|| variable(name)), is_key.then_some(name))
+        ((name != INSECURE_BIND).then(|| variable(name)), (name != CONFIG).then_some(name))
     } else {
         (flag.get_env().map(|name| name.to_string_lossy().into_owned()), None)
     };

@@ -3,8 +3,7 @@
 use std::{
     collections::BTreeSet,
     net::{Ipv4Addr, SocketAddr},
-    path::{Path, PathBuf},
-    str::FromStr as _,
+    path::PathBuf,
 };
 
 #[cfg(feature = "simulation")]
@@ -13,20 +12,21 @@ use arsenal_cluster::{membership::Zone, network::ClusterName, node::NodeBuilder}
 use arsenal_core::name::NodeName;
 use http::Uri;
 
+use arsenal_service::{
+    config::ServiceConfig,
+    settings::{Flags, Settings},
+};
+
 use super::{
-    AlertConfig, ConfigError, CredentialFiles, Discover, HttpConfig, ServeFlags,
+    AlertConfig, ConfigError, CredentialFiles, Discover,
     discover::{Join, multicast_interface, name_server},
-    folders,
-    layer::{Layer, variable},
-    settings::Settings,
+    flags::TABLE,
     values::{LABEL, NODE_NAME, PATH, ZONE, address, cluster_name, label, path, switch},
     voters::voters,
 };
-use crate::logs::{LogFilter, LogFormat, LogSettings};
 
 const NAME_DEFAULT: &str = "a";
 const LISTEN_DEFAULT: SocketAddr = loopback(7000);
-const HTTP_DEFAULT: SocketAddr = loopback(4000);
 
 const JOINED: &str =
     "an address or a host with a port, such as 10.0.0.7:7000 or node-b.example.org:7000";
@@ -48,8 +48,6 @@ pub(crate) struct ServeConfig {
     /// The address that other nodes connect to, if it differs from `listen`. Required if `listen`
     /// is a wildcard.
     pub(crate) advertise: Option<SocketAddr>,
-    /// The address of the HTTP server.
-    pub(crate) http: SocketAddr,
     /// The cluster addresses of other nodes, without the node's own address.
     pub(crate) join: BTreeSet<SocketAddr>,
     /// Further discovery sources for other nodes.
@@ -75,14 +73,10 @@ pub(crate) struct ServeConfig {
     pub(crate) simulate: Option<usize>,
     /// The credential files outside of the data directory.
     pub(crate) files: CredentialFiles,
-    /// The folder for data that must survive a restart.
-    pub(crate) data_dir: PathBuf,
-    /// True if addresses other than loopback are allowed without encryption.
-    pub(crate) is_insecure_bind: bool,
-    /// The HTTP settings: names, trusted clients and limits.
-    pub(crate) http_rules: HttpConfig,
-    /// The settings of the log.
-    pub(crate) log: LogSettings,
+    /// The settings that every program has.
+    pub(crate) service: ServiceConfig,
+    /// The collector of OpenTelemetry that gets spans and measurements.
+    pub(crate) collector: Option<Uri>,
     /// The systems that are notified of alerts.
     pub(crate) alerts: AlertConfig,
 }
@@ -90,15 +84,10 @@ pub(crate) struct ServeConfig {
 impl ServeConfig {
     /// Merges the sources and checks every value. The caller provides access to the environment.
     pub(crate) fn load(
-        flags: ServeFlags,
+        flags: Flags,
         environment: impl Fn(&str) -> Option<String>,
     ) -> Result<Self, ConfigError> {
-        let file = flags.config.clone().or_else(|| environment(&variable("config")));
-        let mut layers = vec![Layer::from_flags(flags), Layer::from_environment(environment)?];
-        if let Some(file) = file.filter(|file| !file.is_empty()) {
-            layers.push(Layer::from_file(Path::new(&file))?);
-        }
-        let mut settings = Settings::new(layers);
+        let mut settings = Settings::read(TABLE, flags, environment)?;
         let config = Self::parse(&mut settings);
         settings.finish()?;
         config
@@ -111,13 +100,11 @@ impl ServeConfig {
         let name: NodeName =
             name.unwrap_or_else(|| NAME_DEFAULT.parse().expect("the default is a valid name"));
         let listen = settings.one_explained("listen", address).unwrap_or(LISTEN_DEFAULT);
-        let data_dir = settings.one("data-dir", PATH, path);
         let (join, discover) = sought(settings);
         let config = Self {
             cluster_name: settings.one_explained("cluster-name", cluster_name),
             listen,
             advertise: settings.one_explained("advertise", address),
-            http: settings.one_explained("http", address).unwrap_or(HTTP_DEFAULT),
             join,
             discover,
             dns_server: settings.one("dns-server", NAME_SERVER, name_server),
@@ -133,15 +120,12 @@ impl ServeConfig {
             simulate: settings.one("simulate", "a number of nodes from 1 to 20", |text| {
                 text.parse().ok().filter(|count| (1..=NODES_MAX).contains(count))
             }),
-            is_insecure_bind: switch(settings, "insecure-bind"),
-            http_rules: HttpConfig::of(settings),
-            log: log(settings),
+            collector: settings.one("otlp", "an address such as http://127.0.0.1:4318", |text| {
+                text.parse().ok().filter(|url: &Uri| url.host().is_some() && url.scheme().is_some())
+            }),
             alerts: AlertConfig::of(settings),
             files: CredentialFiles::of(settings),
-            data_dir: match data_dir {
-                Some(folder) => folder,
-                None => folders::default_for(name.as_str())?,
-            },
+            service: ServiceConfig::of(settings, name.as_str())?,
             name,
         };
         config.refuse_combinations(settings);
@@ -155,12 +139,9 @@ impl ServeConfig {
         Ok(config)
     }
 
-    /// Applies the settings that a running node can change. Returns true if nothing else has
-    /// changed.
-    pub(crate) fn take_over(&mut self, new: &Self) -> bool {
-        self.log.filter = new.log.filter.clone();
-        self.files.take_over_tokens(&new.files);
-        self == new
+    /// Returns true if other settings than those of the service differ.
+    pub(crate) fn differs_beyond_service(&self, new: &Self) -> bool {
+        *self != Self { service: self.service.clone(), ..new.clone() }
     }
 
     /// Applies the settings for the node's role in the cluster.
@@ -206,22 +187,6 @@ impl ServeConfig {
     }
 }
 
-fn log(settings: &mut Settings) -> LogSettings {
-    let filter = settings.one_explained("log", |text| {
-        let example = "such as info or info,arsenal_cluster=debug";
-        LogFilter::from_str(text)
-            .map_err(|why| format!("`{text}` is not a log filter, {example}: {why}"))
-    });
-    LogSettings {
-        filter: filter.unwrap_or_default(),
-        format: settings.one("log-format", "text or json", LogFormat::parse).unwrap_or_default(),
-        file: settings.one("log-file", PATH, path),
-        collector: settings.one("otlp", "an address such as http://127.0.0.1:4318", |text| {
-            text.parse().ok().filter(|url: &Uri| url.host().is_some() && url.scheme().is_some())
-        }),
-    }
-}
-
 const fn loopback(port: u16) -> SocketAddr {
     SocketAddr::new(std::net::IpAddr::V4(Ipv4Addr::LOCALHOST), port)
 }
@@ -250,35 +215,30 @@ mod tests {
         let config = load(flags(), &[]).unwrap();
         assert_eq!(config.name.as_str(), "a");
         assert_eq!(config.listen.to_string(), "127.0.0.1:7000");
-        assert_eq!(config.http.to_string(), "127.0.0.1:4000");
-        assert!(config.join.is_empty() && config.voters.is_empty() && !config.is_insecure_bind);
+        assert_eq!(config.service.http.to_string(), "127.0.0.1:4000");
+        assert!(
+            config.join.is_empty() && config.voters.is_empty() && !config.service.is_insecure_bind
+        );
     }
 
     #[test]
     fn a_flag_beats_the_environment_and_that_beats_the_file() {
         let file = file("name = 'f'\nhttp = '127.0.0.1:1'\nlisten = '127.0.0.1:2'\nlog = 'debug'");
         let environment = [("ARSENAL_NAME", "e"), ("ARSENAL_HTTP", "127.0.0.1:11")];
-        let flags = ServeFlags {
-            name: Some("g".to_owned()),
-            config: Some(file.path().display().to_string()),
-            ..flags()
-        };
+        let flags = flags().with("name", "g").with("config", file.path().display().to_string());
         let config = load(flags, &environment).unwrap();
         assert_eq!(config.name.as_str(), "g");
-        assert_eq!(config.http.port(), 11);
+        assert_eq!(config.service.http.port(), 11);
         assert_eq!(config.listen.port(), 2);
-        assert_eq!(config.log.filter.to_string(), "debug");
+        assert_eq!(config.service.log.filter.to_string(), "debug");
     }
 
     #[test]
     fn lists_are_repeated_or_separated_by_commas_and_leave_the_node_itself_out() {
-        let flags = ServeFlags {
-            join: vec!["127.0.0.1:7000".to_owned(), "127.0.0.1:7001".to_owned()],
-            ..flags()
-        };
+        let flags = flags().with("join", "127.0.0.1:7000").with("join", "127.0.0.1:7001");
         let error = load(flags.clone(), &[]).unwrap_err().to_string();
         assert!(error.contains("--name"), "{error}");
-        let flags = ServeFlags { name: Some("b".to_owned()), ..flags };
+        let flags = flags.with("name", "b");
         let config = load(flags, &[("ARSENAL_VOTERS", "a, b,c")]).unwrap();
         assert_eq!(config.join, [loopback(7001)].into());
         assert_eq!(config.voters.len(), 3);
@@ -287,12 +247,10 @@ mod tests {
     #[test]
     fn nodes_are_looked_for_where_each_source_says() {
         let file = file("discover = ['file:/s', 'local']\ndns-server = '10.0.0.53'");
-        let flags = ServeFlags {
-            name: Some("b".to_owned()),
-            join: vec!["node-c.example:7000,127.0.0.1:7001".to_owned()],
-            config: Some(file.path().display().to_string()),
-            ..flags()
-        };
+        let flags = flags()
+            .with("name", "b")
+            .with("join", "node-c.example:7000,127.0.0.1:7001")
+            .with("config", file.path().display().to_string());
         let config = load(flags.clone(), &[("ARSENAL_OBSERVER", "true")]).unwrap();
         let host = Discover::Dns { host: "node-c.example".to_owned(), port: 7000 };
         let expected = [Discover::File("/s".into()), Discover::Local(None), host.clone()];
@@ -308,36 +266,33 @@ mod tests {
     }
 
     #[test]
-    fn a_running_node_takes_over_its_tokens_and_the_filter_of_its_log() {
-        let mut running = load(flags(), &[]).unwrap();
-        let changed = [("ARSENAL_LOG", "debug"), ("ARSENAL_ACCEPT_TOKEN_FILE", "/new")];
-        assert!(running.take_over(&load(flags(), &changed).unwrap()));
-        assert_eq!(running.files.accepted_token, Some("/new".into()));
-        let other = load(flags(), &[("ARSENAL_HTTP", "127.0.0.1:1")]).unwrap();
-        assert!(!running.take_over(&other) && running.http == HTTP_DEFAULT);
+    fn a_changed_setting_of_the_node_is_noticed() {
+        let running = load(flags(), &[]).unwrap();
+        let differs = |changed| running.differs_beyond_service(&load(flags(), &[changed]).unwrap());
+        assert!(differs(("ARSENAL_ZONE", "west")) && !differs(("ARSENAL_LOG", "debug")));
     }
 
     #[test]
     fn faults_are_allowed_only_where_somebody_says_so() {
         let allows = |flags, environment: &[_]| load(flags, environment).unwrap().allows_faults;
         assert!(!allows(flags(), &[]));
-        assert!(allows(ServeFlags { allow_faults: true, ..flags() }, &[]));
+        assert!(allows(flags().with("allow-faults", "true"), &[]));
         assert!(allows(flags(), &[("ARSENAL_ALLOW_FAULTS", "true")]));
         let file = file("allow-faults = true");
-        let config = Some(file.path().display().to_string());
-        assert!(allows(ServeFlags { config, ..flags() }, &[]));
+        let config = file.path().display().to_string();
+        assert!(allows(flags().with("config", config), &[]));
     }
 
     #[test]
     fn a_zone_is_taken_from_each_source_and_checked() {
         let file = file("zone = 'rack-7'");
-        let config = Some(file.path().display().to_string());
+        let config = file.path().display().to_string();
         let zone = |flags| load(flags, &[]).unwrap().zone.map(|zone| zone.to_string());
         assert_eq!(zone(flags()), None);
-        assert_eq!(zone(ServeFlags { config, ..flags() }).as_deref(), Some("rack-7"));
-        let flags = ServeFlags { zone: Some("eu-west-1a".to_owned()), ..flags() };
+        assert_eq!(zone(flags().with("config", config)).as_deref(), Some("rack-7"));
+        let flags = flags().with("zone", "eu-west-1a");
         assert_eq!(zone(flags.clone()).as_deref(), Some("eu-west-1a"));
-        let error = load(ServeFlags { zone: None, ..flags }, &[("ARSENAL_ZONE", "a/b")]);
+        let error = load(flags.without("zone"), &[("ARSENAL_ZONE", "a/b")]);
         let error = error.unwrap_err().to_string();
         assert!(error.contains("ARSENAL_ZONE: `a/b` is not a zone: 1 to 63"), "{error}");
     }
@@ -345,12 +300,12 @@ mod tests {
     #[test]
     fn the_name_of_the_cluster_is_taken_from_each_source_and_checked() {
         let file = file("cluster-name = 'f'");
-        let filed = ServeFlags { config: Some(file.path().display().to_string()), ..flags() };
+        let filed = flags().with("config", file.path().display().to_string());
         let name = |flags, environment: &[_]| load(flags, environment).map(|it| it.cluster_name);
         assert_eq!(name(flags(), &[]).unwrap(), None);
         assert_eq!(name(filed.clone(), &[]).unwrap(), "f".parse().ok());
         assert_eq!(name(filed, &[("ARSENAL_CLUSTER_NAME", "e")]).unwrap(), "e".parse().ok());
-        let wrong = ServeFlags { cluster_name: Some("a b".to_owned()), ..flags() };
+        let wrong = flags().with("cluster-name", "a b");
         let error = name(wrong, &[]).unwrap_err().to_string();
         assert!(error.contains("--cluster-name: `a b` is not a cluster name"), "{error}");
     }
@@ -372,12 +327,10 @@ mod tests {
     #[test]
     fn every_mistake_is_named_with_its_source() {
         let file = file("listen = 7000");
-        let flags = ServeFlags {
-            http: Some("here".to_owned()),
-            config: Some(file.path().display().to_string()),
-            log: Some("a=b=c".to_owned()),
-            ..flags()
-        };
+        let flags = flags()
+            .with("http", "here")
+            .with("config", file.path().display().to_string())
+            .with("log", "a=b=c");
         let error = load(flags, &[("ARSENAL_NAME", "Not Good")]).unwrap_err().to_string();
         assert!(error.contains("--http: `here` is not an address"), "{error}");
         assert!(error.contains("ARSENAL_NAME: `Not Good` is not a node name"), "{error}");
@@ -392,13 +345,13 @@ mod tests {
         assert_eq!(load(flags(), &[]).unwrap().simulate, None);
         assert_eq!(load(flags(), &[("ARSENAL_SIMULATE", "20")]).unwrap().simulate, Some(NODES_MAX));
         for count in ["0", "21", "three"] {
-            let flags = ServeFlags { simulate: Some(count.to_owned()), ..flags() };
+            let flags = flags().with("simulate", count);
             let error = load(flags, &[]).unwrap_err().to_string();
             assert!(error.contains("is not a number of nodes from 1 to 20"), "{error}");
         }
         let file = file("simulate = 3");
-        let config = Some(file.path().display().to_string());
-        assert_eq!(load(ServeFlags { config, ..flags() }, &[]).unwrap().simulate, Some(3));
+        let config = file.path().display().to_string();
+        assert_eq!(load(flags().with("config", config), &[]).unwrap().simulate, Some(3));
     }
 
     #[test]

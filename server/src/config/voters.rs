@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 
 use arsenal_core::name::NodeName;
 
-use super::{settings::Settings, values::NODE_NAME};
+use arsenal_service::settings::Settings;
+
+use super::values::NODE_NAME;
 
 /// The key of the voter list.
 pub(super) const VOTERS: &str = "voters";
@@ -41,19 +43,18 @@ fn without_name(spelled: &str) -> String {
 #[cfg(test)]
 mod tests {
     use crate::config::{
-        ConfigError, ServeConfig, ServeFlags,
+        ConfigError, ServeConfig,
         samples::{file, flags, load},
     };
 
     /// Loads the same list from each source. Returns the results with the expected spelling of the
     /// key.
     fn from_each(list: &str) -> [(Result<ServeConfig, ConfigError>, &'static str); 4] {
-        let by_flag =
-            ServeFlags { voters: list.split(',').map(str::to_owned).collect(), ..flags() };
+        let by_flag = flags().with("voters", list);
         let with_file = |text: String| {
             let file = file(&text);
-            let config = Some(file.path().display().to_string());
-            load(ServeFlags { config, ..flags() }, &[])
+            let config = file.path().display().to_string();
+            load(flags().with("config", config), &[])
         };
         let items: Vec<_> = list.split(',').map(|name| format!("'{name}'")).collect();
         [
@@ -81,8 +82,8 @@ mod tests {
             assert_eq!(loaded.unwrap().voters.len(), 3);
         }
         let file = file("voters = []");
-        let config = Some(file.path().display().to_string());
-        let error = load(ServeFlags { config, ..flags() }, &[]).unwrap_err().to_string();
+        let config = file.path().display().to_string();
+        let error = load(flags().with("config", config), &[]).unwrap_err().to_string();
         assert!(error.contains("a name is missing"), "{error}");
     }
 }

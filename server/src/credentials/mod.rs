@@ -2,11 +2,9 @@
 //! shown.
 
 mod certificates;
-mod expiry;
 mod node;
 mod secret;
 
 pub(crate) use certificates::read as read_cluster_tls;
-pub(crate) use expiry::Expiries;
-pub(crate) use node::{Credentials, read_tokens_again};
+pub(crate) use node::Credentials;
 pub(crate) use secret::Secret;

@@ -1,12 +1,10 @@
 //! The credentials of one node, from the configured files or from its data directory.
 
-use std::{path::PathBuf, time::SystemTime};
+use std::time::SystemTime;
 
 use arsenal_cluster::network::{DatagramKey, DatagramKeys, ractor::ClusterTls};
-use arsenal_http::{
-    files::PrivateFileError,
-    secrets::{Token, Tokens},
-};
+use arsenal_http::secrets::Tokens;
+use arsenal_service::config::unusable;
 
 use super::{Secret, certificates};
 use crate::{
@@ -21,8 +19,6 @@ pub(crate) struct Credentials {
     /// A second secret that is accepted for datagrams while the secret is being changed.
     accepted_secret: Option<Secret>,
     pub(crate) tokens: Tokens,
-    /// The file of the HTTP token.
-    pub(crate) token_file: PathBuf,
     /// The certificates for connections to other nodes; `None` if they are not encrypted.
     pub(crate) tls: Option<ClusterTls>,
 }
@@ -36,13 +32,11 @@ impl Credentials {
         now: SystemTime,
     ) -> Result<Self, ConfigError> {
         let tls = config.files.certificates.as_ref();
-        let token_file = token_file(config);
         let secret = secret(config, data_dir)?;
         Ok(Self {
             accepted_secret: accepted_secret(config, &secret)?,
             secret,
-            tokens: read_tokens(config)?,
-            token_file,
+            tokens: config.service.read_tokens()?,
             tls: tls.map(|files| certificates::read(&config.name, files, now)).transpose()?,
         })
     }
@@ -90,56 +84,15 @@ fn accepted_secret(config: &ServeConfig, secret: &Secret) -> Result<Option<Secre
     Ok(Some(accepted))
 }
 
-fn token_file(config: &ServeConfig) -> PathBuf {
-    config.files.token.clone().unwrap_or_else(|| config.data_dir.join("token"))
-}
-
-/// Reads the tokens at the start of a node. Creates the main token if no file is configured.
-fn read_tokens(config: &ServeConfig) -> Result<Tokens, ConfigError> {
-    if config.files.token.is_none() {
-        let made = Token::read_or_create(&token_file(config));
-        made.map_err(|error| unusable("the token", &error))?;
-    }
-    read_tokens_again(config)
-}
-
-/// Reads the tokens from their files again. A missing token is an error: a new one would lock out
-/// all clients.
-pub(crate) fn read_tokens_again(config: &ServeConfig) -> Result<Tokens, ConfigError> {
-    let what = if config.files.token.is_some() { "--token-file" } else { "the token" };
-    let current = Token::read(&token_file(config)).map_err(|error| unusable(what, &error))?;
-    let given = |file: &Option<PathBuf>, flag| {
-        let token = file.as_deref().map(Token::read).transpose();
-        token.map_err(|error| unusable(flag, &error))
-    };
-    let accepted = given(&config.files.accepted_token, "--accept-token-file")?;
-    let reading = given(&config.files.reading_token, "--read-token-file")?;
-    if let Some(reading) = &reading
-        && [Some(&current), accepted.as_ref()]
-            .into_iter()
-            .flatten()
-            .any(|token| token.matches(reading.expose().as_bytes()))
-    {
-        return Err(ConfigError::new(String::from(
-            "--read-token-file: this token has write access; use another one for read-only clients",
-        )));
-    }
-    Ok(Tokens { current, accepted, reading })
-}
-
-fn unusable(what: &str, error: &PrivateFileError) -> ConfigError {
-    ConfigError::new(format!("{what}: {error}"))
-}
-
 #[cfg(test)]
 mod tests {
     use std::path::Path;
 
     use super::*;
-    use crate::config::ServeFlags;
+    use arsenal_service::settings::Flags;
 
-    fn load(folder: &Path, flags: ServeFlags) -> Result<Credentials, ConfigError> {
-        let flags = ServeFlags { data_dir: Some(folder.display().to_string()), ..flags };
+    fn load(folder: &Path, flags: Flags) -> Result<Credentials, ConfigError> {
+        let flags = flags.with("data-dir", folder.display().to_string());
         let config = ServeConfig::load(flags, |_| None).unwrap();
         Credentials::of(&config, &DataDir::open(folder).unwrap(), SystemTime::UNIX_EPOCH)
     }
@@ -148,19 +101,14 @@ mod tests {
     fn the_first_node_makes_what_the_others_are_given() {
         let folder = tempfile::tempdir().unwrap();
         let (first, second) = (folder.path().join("a"), folder.path().join("b"));
-        let made = load(&first, ServeFlags::default()).unwrap();
+        let made = load(&first, Flags::default()).unwrap();
 
-        let joining = ServeFlags {
-            name: Some("b".to_owned()),
-            join: vec!["127.0.0.1:7009".to_owned()],
-            ..Default::default()
-        };
+        let joining = Flags::default().with("name", "b").with("join", "127.0.0.1:7009");
         let error = load(&second, joining.clone()).unwrap_err().to_string();
         assert!(error.contains("needs their secret"), "{error}");
 
-        let file = |name: &str| Some(first.join(name).display().to_string());
-        let joining =
-            ServeFlags { secret_file: file("secret"), token_file: file("token"), ..joining };
+        let file = |name: &str| first.join(name).display().to_string();
+        let joining = joining.with("secret-file", file("secret")).with("token-file", file("token"));
         let joined = load(&second, joining).unwrap();
         assert_eq!(joined.secret.key("x"), made.secret.key("x"));
         assert_ne!(joined.secret.key("x"), made.secret.key("y"));
@@ -170,11 +118,11 @@ mod tests {
     #[test]
     fn a_given_file_must_exist() {
         let folder = tempfile::tempdir().unwrap();
-        let flags = ServeFlags { token_file: Some("/no/token".to_owned()), ..Default::default() };
+        let flags = Flags::default().with("token-file", "/no/token");
         let error = load(folder.path(), flags).unwrap_err().to_string();
         assert!(error.contains("--token-file: /no/token: there is no such file"), "{error}");
-        let accept_secret_file = Some("/no/secret".to_owned());
-        let flags = ServeFlags { accept_secret_file, ..Default::default() };
+        let accept_secret_file = "/no/secret".to_owned();
+        let flags = Flags::default().with("accept-secret-file", accept_secret_file);
         let error = load(folder.path(), flags).unwrap_err().to_string();
         assert!(error.contains("--accept-secret-file: /no/secret: there is no such"), "{error}");
     }
@@ -182,9 +130,9 @@ mod tests {
     #[test]
     fn a_token_for_reading_is_another_one() {
         let folder = tempfile::tempdir().unwrap();
-        load(folder.path(), ServeFlags::default()).unwrap();
-        let own = Some(folder.path().join("token").display().to_string());
-        let flags = ServeFlags { read_token_file: own, ..Default::default() };
+        load(folder.path(), Flags::default()).unwrap();
+        let own = folder.path().join("token").display().to_string();
+        let flags = Flags::default().with("read-token-file", own);
         let error = load(folder.path(), flags).unwrap_err().to_string();
         assert!(error.contains("has write access"), "{error}");
     }
@@ -192,9 +140,9 @@ mod tests {
     #[test]
     fn a_second_secret_is_another_one() {
         let folder = tempfile::tempdir().unwrap();
-        load(folder.path(), ServeFlags::default()).unwrap();
-        let own = Some(folder.path().join("secret").display().to_string());
-        let flags = ServeFlags { accept_secret_file: own, ..Default::default() };
+        load(folder.path(), Flags::default()).unwrap();
+        let own = folder.path().join("secret").display().to_string();
+        let flags = Flags::default().with("accept-secret-file", own);
         let error = load(folder.path(), flags).unwrap_err().to_string();
         assert!(error.contains("has the secret that this node already uses"), "{error}");
     }

@@ -7,6 +7,7 @@ use std::{
 };
 
 use arsenal_http::files::UNFINISHED;
+use arsenal_service::folders::create;
 
 /// The data folder of a node. It stays locked until this value is dropped or the process ends for
 /// any reason.
@@ -51,18 +52,6 @@ fn remove_unfinished(folder: &Path) {
             drop(std::fs::remove_file(entry.path()));
         }
     }
-}
-
-/// Creates a folder and its parents, with access for the owner only.
-#[cfg(unix)]
-pub(crate) fn create(path: &Path) -> io::Result<()> {
-    use std::os::unix::fs::DirBuilderExt as _;
-    std::fs::DirBuilder::new().recursive(true).mode(0o700).create(path)
-}
-
-#[cfg(not(unix))]
-pub(crate) fn create(path: &Path) -> io::Result<()> {
-    std::fs::create_dir_all(path)
 }
 
 /// The reason why the folder of a node cannot be used. The node was not started.

@@ -5,5 +5,5 @@ mod generation;
 mod peers;
 mod voters;
 
-pub(crate) use folder::{DataDir, DataDirError, create};
+pub(crate) use folder::{DataDir, DataDirError};
 pub(crate) use peers::{Peers, keep as keep_peers};

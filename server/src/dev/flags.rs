@@ -55,5 +55,5 @@ pub(crate) struct DevFlags {
         value_name = "FILTER",
         default_value = "warn,arsenal::change=info,ractor=off,ractor_cluster=off"
     )]
-    pub(crate) log: crate::logs::LogFilter,
+    pub(crate) log: arsenal_service::logs::LogFilter,
 }

@@ -160,15 +160,15 @@ mod tests {
     #[test]
     fn each_line_is_a_valid_serve_that_knows_the_others() {
         let plan = plan(&["--nodes", "3"]).unwrap();
-        let flags = Serve::parse_from(&plan.nodes[1].arguments).flags;
+        let flags = Serve::parse_from(&plan.nodes[1].arguments).flags.0;
         let config = ServeConfig::load(flags, |_| None).unwrap();
         assert_eq!(config.name.as_str(), "b");
-        assert_eq!(config.http.to_string(), "127.0.0.1:4001");
+        assert_eq!(config.service.http.to_string(), "127.0.0.1:4001");
         assert_eq!(config.listen.to_string(), "127.0.0.1:7001");
         assert_eq!(config.join, [loopback(7000), loopback(7002)].into());
         assert!(config.voters.len() == 3 && config.allows_faults);
-        assert_eq!(config.data_dir, Path::new("/d/b"));
-        assert_eq!(config.files.token.as_deref(), Some(plan.token().as_path()));
+        assert_eq!(config.service.data_dir, Path::new("/d/b"));
+        assert_eq!(config.service.tokens.current.as_deref(), Some(plan.token().as_path()));
         assert!(plan.line(&plan.nodes[1]).starts_with("'/opt/my arsenal' serve --name b "));
     }
 

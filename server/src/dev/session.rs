@@ -7,6 +7,11 @@ use std::{
 
 use anyhow::{Context as _, anyhow};
 use arsenal_http::secrets::Token;
+use arsenal_service::{
+    StartError, folders,
+    logs::{Log, LogSettings},
+    signals::Shutdown,
+};
 use tempfile::TempDir;
 
 use super::{
@@ -17,20 +22,13 @@ use super::{
     plan::Plan,
     ports, ready, sign_in, summary,
 };
-use crate::{
-    config::{ConfigError, folders},
-    credentials::Secret,
-    data_dir,
-    logs::{Log, LogSettings},
-    run::StartError,
-    shutdown::Shutdown,
-};
+use crate::{config::ConfigError, credentials::Secret, lifeline::parent_is_gone};
 
 /// Runs the cluster until the user stops it.
 pub(crate) async fn run(flags: DevFlags) -> Result<(), StartError> {
     let settings = LogSettings { filter: flags.log.clone(), ..Default::default() };
-    let _log = Log::start("dev", &settings)?;
-    let shutdown = Shutdown::listen()?;
+    let _log = Log::start("dev", &settings, None)?;
+    let shutdown = Shutdown::listen(parent_is_gone()?)?;
     let home = Home::open(&flags)?;
     let program = env::current_exe().context("cannot find the path of this program")?;
     let plan = Plan::new(&flags, &program, home.path())?;
@@ -106,7 +104,7 @@ impl Home {
         };
         let folder = std::path::absolute(&folder)
             .with_context(|| format!("cannot use {}", folder.display()))?;
-        data_dir::create(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
+        folders::create(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
         Ok(Self::Kept(folder))
     }
 

@@ -48,7 +48,8 @@ impl Post {
         body: String,
         key: Option<&SigningKey>,
     ) -> Self {
-        let since = crate::clock::now().duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
+        let since =
+            arsenal_service::clock::now().duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
         let timestamp = i64::try_from(since.as_secs()).unwrap_or_default();
         let signature = key.map(|key| ("webhook-signature", key.sign(&id, timestamp, &body)));
         let headers = [("webhook-id", id), ("webhook-timestamp", timestamp.to_string())];

@@ -5,8 +5,7 @@ use std::{fmt, path::Path};
 
 use arsenal_http::files::{PrivateFileError, read_private};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
-use hmac::{Hmac, KeyInit as _, Mac as _};
-use sha2::Sha256;
+use hmac_sha256::HMAC;
 
 /// The beginning of a secret that is written in base64.
 const PREFIX: &str = "whsec_";
@@ -40,9 +39,7 @@ impl SigningKey {
 
     /// Returns the value of the header `webhook-signature`.
     pub(super) fn sign(&self, id: &str, timestamp: i64, body: &str) -> String {
-        let mut mac = Hmac::<Sha256>::new_from_slice(&self.0).expect("a key has any length");
-        mac.update(format!("{id}.{timestamp}.{body}").as_bytes());
-        format!("v1,{}", STANDARD.encode(mac.finalize().into_bytes()))
+        format!("v1,{}", STANDARD.encode(HMAC::mac(format!("{id}.{timestamp}.{body}"), &self.0)))
     }
 }
 

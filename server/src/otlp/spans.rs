@@ -22,7 +22,7 @@ use tracing::{
 use tracing_subscriber::{Layer, layer::Context, registry::LookupSpan};
 
 use super::sampling::Sampling;
-use crate::clock::now;
+use arsenal_service::clock::now;
 
 /// The target of the spans.
 const TARGET: &str = "arsenal::operation";

@@ -172,11 +172,11 @@ fn flags(config: &ServeConfig, data_dir: &Path) -> Vec<String> {
         String::from("--secret-file"),
         file(&config.files.secret, "secret"),
         String::from("--token-file"),
-        file(&config.files.token, "token"),
+        file(&config.service.tokens.current, "token"),
         String::from("--log"),
-        config.log.filter.to_string(),
+        config.service.log.filter.to_string(),
         String::from("--log-format"),
-        config.log.format.name().to_owned(),
+        config.service.log.format.name().to_owned(),
     ];
     if let Some(files) = &config.files.certificates {
         let files = [
@@ -193,7 +193,7 @@ fn flags(config: &ServeConfig, data_dir: &Path) -> Vec<String> {
     if config.allows_faults {
         flags.push(String::from("--allow-faults"));
     }
-    if config.is_insecure_bind {
+    if config.service.is_insecure_bind {
         flags.push(String::from("--insecure-bind"));
     }
     flags

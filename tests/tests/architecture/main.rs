@@ -15,7 +15,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 28] = [
+const OURS: [(&str, &[&str]); 31] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros"]),
@@ -102,6 +102,7 @@ const OURS: [(&str, &[&str]); 28] = [
             "arsenal-supervisor",
         ],
     ),
+    ("arsenal-service", &["arsenal-cli", "arsenal-core", "arsenal-http", "arsenal-mcp"]),
     (
         "arsenal-server",
         &[
@@ -114,6 +115,7 @@ const OURS: [(&str, &[&str]); 28] = [
             "arsenal-mcp",
             "arsenal-node",
             "arsenal-operations",
+            "arsenal-service",
         ],
     ),
     (
@@ -124,13 +126,16 @@ const OURS: [(&str, &[&str]); 28] = [
             "arsenal-dashboard",
             "arsenal-macros",
             "arsenal-server",
+            "arsenal-service",
         ],
     ),
     ("custom-operation", &["arsenal"]),
     ("embed", &["arsenal"]),
     ("greeter", &["arsenal"]),
+    ("notes", &["arsenal"]),
     ("own-component", &["arsenal"]),
     ("arsenal-compiler-tests", &[]),
+    ("arsenal-service-tests", &["arsenal-core", "arsenal-service"]),
     ("arsenal-test-support", &[]),
     ("arsenal-tests", &["arsenal-core", "arsenal-cluster", "arsenal-server"]),
 ];
@@ -200,7 +205,7 @@ fn nobody_pays_for_what_they_do_not_use() {
 }
 
 /// The crates that each size compiles on Linux, ours included. A commit that needs more says why.
-const CRATES_MAX: [(&str, usize); 2] = [("", 73), ("cluster", 373)];
+const CRATES_MAX: [(&str, usize); 2] = [("", 99), ("cluster", 373)];
 
 #[test]
 fn no_size_compiles_more_crates_than_its_budget() {

@@ -1,6 +1,6 @@
 //! Digest of undecoded arguments, which shows if two requests are the same.
 
-use sha2::{Digest as _, Sha256};
+use hmac_sha256::Hash;
 
 use crate::{
     arguments::Arguments,
@@ -13,7 +13,7 @@ pub(super) type InputDigest = [u8; 32];
 
 /// Returns the digest. It covers bytes, not values: different white space is different input.
 pub(super) fn digest(spec: &OperationSpec, arguments: Arguments<'_>) -> InputDigest {
-    let mut hash = Sha256::new();
+    let mut hash = Hash::new();
     // The length precedes each part, so that different lists of parts never have the same bytes.
     let mut add = |part: &[u8]| {
         hash.update(part.len().to_le_bytes());
@@ -37,7 +37,7 @@ pub(super) fn digest(spec: &OperationSpec, arguments: Arguments<'_>) -> InputDig
             add(object);
         }
     }
-    hash.finalize().into()
+    hash.finalize()
 }
 
 #[cfg(test)]

@@ -155,7 +155,8 @@ impl Memory {
         done
     }
 
-    fn spawn(&self, run: impl Future<Output = ()> + Send + 'static) {
+    /// Spawns a run that does not depend on its client.
+    pub(super) fn spawn(&self, run: impl Future<Output = ()> + Send + 'static) {
         let mut runs = self.runs.lock().ignore_poison();
         while runs.try_join_next().is_some() {}
         runs.spawn(run);
@@ -191,7 +192,7 @@ fn used_otherwise(spec: &OperationSpec) -> OperationError {
 }
 
 fn full() -> OperationError {
-    let detail = "too many requests with an Idempotency-Key run on this node";
+    let detail = "too many requests with an Idempotency-Key run at once";
     OperationError::new(Code::Overloaded, detail).suggest("try again when some of them have ended")
 }
 

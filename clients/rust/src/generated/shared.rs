@@ -880,7 +880,7 @@ pub struct Quorum {
     pub verdict: Verdict,
 }
 
-/// The execution status of an operation on a node.
+/// Says whether an operation ran.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ran {
     /// The operation ran.

@@ -1,0 +1,34 @@
+//! The id of a run. It names the node and its start, so that any node knows whom to ask, and a
+//! restarted node knows that the run is lost.
+
+use std::fmt;
+
+use crate::name::NodeName;
+
+/// The id of a run, such as `a.19b5e3c1f00.7`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct RunId {
+    pub(crate) node: NodeName,
+    /// The time of the first run since the node has started, in milliseconds since 1970.
+    pub(super) epoch: u64,
+    pub(super) number: u64,
+}
+
+impl RunId {
+    /// Reads an id; `None` if the text is not one.
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        let (node, rest) = text.split_once('.')?;
+        let (epoch, number) = rest.split_once('.')?;
+        Some(Self {
+            node: node.parse().ok()?,
+            epoch: u64::from_str_radix(epoch, 16).ok()?,
+            number: number.parse().ok()?,
+        })
+    }
+}
+
+impl fmt::Display for RunId {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{}.{:x}.{}", self.node, self.epoch, self.number)
+    }
+}

@@ -1,0 +1,87 @@
+//! `operation.list_runs`.
+
+use std::sync::Arc;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use crate::{
+    answer::{Run, RunState},
+    arguments::OwnedArguments,
+    authorize::authorize,
+    context::NodeContext,
+    error::OperationError,
+    fan_out::{NodeCall, fan_out},
+    limits::{INVOKE_MARGIN_MAX, RUNS_KEPT_MAX},
+    operation,
+};
+
+/// Runs of long operations.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+struct Runs {
+    /// The runs, the newest first, without their results and errors.
+    items: Vec<Run>,
+    /// Number of all runs that match.
+    total: usize,
+    /// The servers that did not answer, so that their runs are missing.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    unanswered: Vec<String>,
+}
+
+/// Lists the long operations that run, and those that have ended in the last hour.
+///
+/// The list has only the runs of operations that the caller may start.
+#[operation(get, "/api/v1/operations/runs", name = "operation.list_runs")]
+async fn list_runs(
+    context: NodeContext,
+    /// Only the runs of this operation.
+    #[param(length(max = 200))]
+    operation: Option<String>,
+    /// Only the runs in this state.
+    state: Option<RunState>,
+    /// Maximum number of runs.
+    #[param(default = 100, range(min = 1, max = RUNS_KEPT_MAX))]
+    limit: usize,
+) -> Result<Runs, OperationError> {
+    let records = context.node.runs.all().into_iter();
+    let items: Vec<Run> = records
+        .filter(|record| authorize(record.spec, context.principal()).is_ok())
+        .filter(|record| operation.as_deref().is_none_or(|name| name == record.spec.name))
+        .map(|record| Run { error: None, ..record.summary() })
+        .filter(|run| state.is_none_or(|state| state == run.state))
+        .collect();
+    let mut runs = Runs { total: items.len(), items, unanswered: Vec::new() };
+    if !context.invocation.is_from_peer {
+        let arguments = json!({ "operation": operation, "state": state, "limit": limit });
+        add_others(&context, &mut runs, OwnedArguments::Json(arguments.to_string().into())).await?;
+    }
+    runs.items.sort_by(|one, other| other.started_at.cmp(&one.started_at));
+    runs.items.truncate(limit);
+    Ok(runs)
+}
+
+/// Adds the runs of all other nodes.
+async fn add_others(
+    context: &NodeContext,
+    runs: &mut Runs,
+    arguments: OwnedArguments,
+) -> Result<(), OperationError> {
+    let spec =
+        context.registry().get("operation.list_runs").ok_or_else(OperationError::internal)?;
+    let (view, arguments) = (context.membership(), Arc::new(arguments));
+    let others = view.members.iter().filter(|member| member.name != view.me);
+    let calls =
+        others.map(|member| NodeCall { member: member.clone(), arguments: Arc::clone(&arguments) });
+    let inner = context.inner(context.time_left().saturating_sub(INVOKE_MARGIN_MAX));
+    for (node, outcome) in fan_out(spec, &inner, calls.collect()).await {
+        match outcome.ok().and_then(|json| serde_json::from_str::<Runs>(json.get()).ok()) {
+            Some(theirs) => {
+                runs.items.extend(theirs.items);
+                runs.total += theirs.total;
+            }
+            None => runs.unanswered.push(node.to_string()),
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,13 @@
+//! The configuration that every program has, merged from all sources and validated.
+
+mod http;
+#[cfg(test)]
+mod samples;
+mod service;
+mod table;
+mod tokens;
+
+pub use self::http::{CONNECTIONS_DEFAULT, HttpConfig, IDLE_DEFAULT};
+pub use service::{Exposure, ServiceConfig};
+pub use table::{SETTINGS, TABLE};
+pub use tokens::{TokenFiles, unusable};

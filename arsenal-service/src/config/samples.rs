@@ -1,0 +1,19 @@
+//! Sources of settings for the tests of this folder.
+
+use super::{ServiceConfig, TABLE};
+use crate::settings::{ConfigError, Flags, Settings};
+
+/// Loads the configuration from flags and environment variables.
+pub(super) fn load(
+    flags: Flags,
+    environment: &[(&str, &str)],
+) -> Result<ServiceConfig, ConfigError> {
+    let variable =
+        |name: &str| environment.iter().find(|it| it.0 == name).map(|it| it.1.to_owned());
+    ServiceConfig::load(Settings::read(TABLE, flags, variable)?, "shop")
+}
+
+/// Returns flags with a data directory, so that no user folder is needed.
+pub(super) fn flags() -> Flags {
+    Flags::default().with("data-dir", "/d")
+}

@@ -1,0 +1,150 @@
+//! The settings of the HTTP server, its tokens, its log and its data folder.
+
+use std::{
+    net::{Ipv4Addr, SocketAddr, SocketAddrV4},
+    path::PathBuf,
+    str::FromStr as _,
+};
+
+use super::{HttpConfig, TokenFiles};
+use crate::{
+    folders,
+    logs::{LogFilter, LogFormat, LogSettings},
+    settings::{
+        ConfigError, INSECURE_BIND, Settings,
+        values::{PATH, address, path, switch},
+    },
+};
+
+const HTTP_DEFAULT: SocketAddr = SocketAddr::V4(SocketAddrV4::new(Ipv4Addr::LOCALHOST, 4000));
+
+/// The configuration that every program has.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ServiceConfig {
+    /// The address of the HTTP server.
+    pub http: SocketAddr,
+    /// The HTTP settings: names, trusted clients and limits.
+    pub http_rules: HttpConfig,
+    /// The files with tokens outside of the data directory.
+    pub tokens: TokenFiles,
+    /// The folder for data that must survive a restart.
+    pub data_dir: PathBuf,
+    /// True if addresses other than loopback are allowed without encryption.
+    pub is_insecure_bind: bool,
+    /// The settings of the log.
+    pub log: LogSettings,
+}
+
+impl ServiceConfig {
+    /// Checks all settings of a program that has no others. `name` names its default data folder.
+    pub fn load(mut settings: Settings, name: &str) -> Result<Self, ConfigError> {
+        let config = Self::of(&mut settings, name);
+        settings.finish()?;
+        config
+    }
+
+    /// Parses all values. Each invalid value is recorded in `settings` and replaced by its default.
+    pub fn of(settings: &mut Settings, name: &str) -> Result<Self, ConfigError> {
+        let config = Self {
+            http: settings.one_explained("http", address).unwrap_or(HTTP_DEFAULT),
+            is_insecure_bind: switch(settings, INSECURE_BIND),
+            http_rules: HttpConfig::of(settings),
+            log: log(settings),
+            tokens: TokenFiles::of(settings),
+            data_dir: match settings.one("data-dir", PATH, path) {
+                Some(folder) => folder,
+                None => folders::default_for(name)?,
+            },
+        };
+        if let Some(exposure) = config.exposure().filter(|_| !config.is_insecure_bind) {
+            exposure.refuse(settings);
+        }
+        Ok(config)
+    }
+
+    /// Returns the HTTP address if other machines reach it without encryption.
+    pub fn exposure(&self) -> Option<Exposure> {
+        let is_encrypted = self.http_rules.certificate.is_some();
+        Exposure::of("http", self.http, is_encrypted, "--http-cert and --http-key")
+    }
+
+    /// Returns `http` or `https`.
+    pub const fn scheme(&self) -> &'static str {
+        if self.http_rules.certificate.is_some() { "https" } else { "http" }
+    }
+
+    /// Applies the settings that a running program can change. Returns true if nothing else has
+    /// changed.
+    pub fn take_over(&mut self, new: &Self) -> bool {
+        self.log.filter = new.log.filter.clone();
+        self.tokens = new.tokens.clone();
+        self == new
+    }
+}
+
+/// An address that other machines reach without encryption.
+#[derive(Clone, Copy, Debug)]
+pub struct Exposure {
+    key: &'static str,
+    address: SocketAddr,
+    /// The flags that encrypt it.
+    remedy: &'static str,
+}
+
+impl Exposure {
+    /// Returns the exposure of the address of a setting, if there is one.
+    pub fn of(
+        key: &'static str,
+        address: SocketAddr,
+        is_encrypted: bool,
+        remedy: &'static str,
+    ) -> Option<Self> {
+        (!is_encrypted && !address.ip().is_loopback()).then_some(Self { key, address, remedy })
+    }
+
+    /// Records it as a mistake.
+    pub fn refuse(self, settings: &mut Settings) {
+        let (Self { address, remedy, .. }, spelled) = (self, settings.spelled(self.key));
+        settings.refuse(format!(
+            "{spelled}: {address} is not a loopback address, and its traffic is not encrypted; \
+             set {remedy} or, if the network is trusted, add --insecure-bind"
+        ));
+    }
+
+    /// Logs it as a warning.
+    pub fn warn(self) {
+        let Self { key, address, .. } = self;
+        tracing::warn!(
+            "--{key} {address}: reachable from other machines, not encrypted (--insecure-bind)"
+        );
+    }
+}
+
+fn log(settings: &mut Settings) -> LogSettings {
+    let filter = settings.one_explained("log", |text| {
+        let example = "such as info or info,my_crate=debug";
+        LogFilter::from_str(text)
+            .map_err(|why| format!("`{text}` is not a log filter, {example}: {why}"))
+    });
+    LogSettings {
+        filter: filter.unwrap_or_default(),
+        format: settings.one("log-format", "text or json", LogFormat::parse).unwrap_or_default(),
+        file: settings.one("log-file", PATH, path),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::config::samples::{flags, load};
+
+    #[test]
+    fn a_running_program_takes_over_its_tokens_and_the_filter_of_its_log() {
+        let mut running = load(flags(), &[]).unwrap();
+        let changed = [("ARSENAL_LOG", "debug"), ("ARSENAL_ACCEPT_TOKEN_FILE", "/new")];
+        assert!(running.take_over(&load(flags(), &changed).unwrap()));
+        assert_eq!(running.tokens.accepted, Some("/new".into()));
+        let other = load(flags(), &[("ARSENAL_HTTP", "127.0.0.1:1")]).unwrap();
+        assert!(!running.take_over(&other) && running.http == HTTP_DEFAULT);
+    }
+}

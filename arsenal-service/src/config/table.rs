@@ -1,0 +1,90 @@
+//! The settings that every program has.
+
+use crate::settings::{Setting, Table};
+
+/// All settings of a program without a cluster.
+pub const TABLE: Table = Table(&[SETTINGS]);
+
+/// The settings that every program has.
+pub const SETTINGS: &[Setting] = &[
+    Setting::one("http", "ADDRESS", "Address of the HTTP server [default: 127.0.0.1:4000]"),
+    Setting::list(
+        "http-name",
+        "NAME",
+        "Host name at which users and proxies reach the HTTP server, such as ops.example.org; \
+         may be given several times. Reads from this machine then require the token, too",
+    ),
+    Setting::list(
+        "http-trust",
+        "NETWORK",
+        "Address or network of a trusted proxy, whose X-Forwarded-Host and X-Forwarded-User \
+         headers are used; may be given several times. Reads from this machine then require the \
+         token, too",
+    ),
+    Setting::list(
+        "http-origin",
+        "ORIGIN",
+        "Origin of web pages that may call this server with the token, such as \
+         `https://app.example.org`; may be given several times",
+    ),
+    Setting::switch(
+        "no-local-reads",
+        "Require the token for reads from this machine, too; behind a proxy",
+    ),
+    Setting::one(
+        "http-cert",
+        "FILE",
+        "Certificate for HTTPS (PEM), followed by its intermediate certificates [default: no \
+         encryption]",
+    ),
+    Setting::one("http-key", "FILE", "Private key of the HTTPS certificate (PEM)"),
+    Setting::one(
+        "http-connections",
+        "NUMBER",
+        "Maximum number of open HTTP connections [default: 2048]",
+    ),
+    Setting::one(
+        "http-idle",
+        "TIME",
+        "Idle timeout of HTTP connections, from 1s to 1h [default: 75s]",
+    ),
+    Setting::one(
+        "probes",
+        "ADDRESS",
+        "Additional address that serves /healthz, /readyz and /metrics without a token",
+    ),
+    Setting::one(
+        "token-file",
+        "FILE",
+        "File with the token for HTTP clients [default: <data-dir>/token]",
+    ),
+    Setting::one(
+        "accept-token-file",
+        "FILE",
+        "File with a second token that is accepted, too, while the token is being changed",
+    ),
+    Setting::one(
+        "read-token-file",
+        "FILE",
+        "File with a read-only token, for monitoring and for users without write access",
+    ),
+    Setting::one(
+        "data-dir",
+        "FOLDER",
+        "Folder for data that must survive a restart [default: arsenal/<name> in your state \
+         folder]",
+    ),
+    Setting::one(
+        "config",
+        "FILE",
+        "Configuration file (TOML); its keys are the names of these flags",
+    ),
+    Setting::switch("insecure-bind", "Allow addresses other than loopback without encryption"),
+    Setting::one(
+        "log",
+        "FILTER",
+        "Log filter, such as `info,arsenal_cluster=debug` [default: info]",
+    ),
+    Setting::one("log-format", "FORMAT", "Log format: text or json [default: text]"),
+    Setting::one("log-file", "FILE", "Log file; SIGHUP reopens it [default: standard error]"),
+];

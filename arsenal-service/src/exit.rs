@@ -1,0 +1,35 @@
+//! Runs a command to its end, and turns its outcome into the exit code.
+
+use std::{io::Write as _, process::ExitCode, time::Duration};
+
+use anyhow::anyhow;
+use tokio::runtime::{Builder, Handle};
+
+use crate::StartError;
+
+/// Time to wait for blocking file operations when the program ends.
+const FILES_MAX: Duration = Duration::from_secs(1);
+
+/// Runs work on a new runtime.
+pub fn on_runtime(work: impl Future<Output = Result<(), StartError>>) -> Result<(), StartError> {
+    if Handle::try_current().is_ok() {
+        let why = "`run` starts a runtime of its own: call it from a `main` without `#[tokio::main]`, \
+                   and open what is asynchronous with `Program::state_from`";
+        return Err(anyhow!(why).into());
+    }
+    let runtime = Builder::new_multi_thread().enable_all().build().map_err(anyhow::Error::new)?;
+    let done = runtime.block_on(work);
+    // Reading a file from a network file system may never finish.
+    runtime.shutdown_timeout(FILES_MAX);
+    done
+}
+
+/// Prints an error after the name of the program. If standard error is closed, the message is lost.
+pub fn exit_code(program: &str, done: Result<(), StartError>) -> ExitCode {
+    let Err(error) = done else { return ExitCode::SUCCESS };
+    let mut stderr = std::io::stderr().lock();
+    for line in error.to_string().lines() {
+        drop(writeln!(stderr, "{program}: {line}"));
+    }
+    ExitCode::from(error.exit_code())
+}

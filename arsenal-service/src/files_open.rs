@@ -1,0 +1,27 @@
+//! The operating system's limit on open files and connections of this process.
+
+use crate::config::HttpConfig;
+
+/// Returns the configured maximum of HTTP connections, or less if the limit of open files is too
+/// low for them together with cluster connections and files.
+///
+/// Most systems start programs with a limit of 1,024, but allow them to raise it to many times that
+/// number.
+#[cfg(unix)]
+pub(crate) fn connections_max(http: &HttpConfig) -> usize {
+    let allowed =
+        rlimit::increase_nofile_limit(u64::MAX).or_else(|_| rlimit::Resource::NOFILE.get_soft());
+    let room = allowed.map_or(usize::MAX, |files| usize::try_from(files / 2).unwrap_or(usize::MAX));
+    if room < http.connections_max {
+        tracing::warn!(
+            "the limit of open files is too low (ulimit -n): at most {room} HTTP connections instead of {}",
+            http.connections_max
+        );
+    }
+    http.connections_max.min(room)
+}
+
+#[cfg(not(unix))]
+pub(crate) fn connections_max(http: &HttpConfig) -> usize {
+    http.connections_max
+}

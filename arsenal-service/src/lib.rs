@@ -1,0 +1,30 @@
+//! **A program that serves operations**: settings, log, tokens, probes, signals and an orderly stop. It is the
+//! smallest size of Arsenal, and the part of `arsenal serve` that knows no cluster.
+//!
+//! Its items are public for the other crates of Arsenal. Programs may rely on those that `arsenal` re-exports.
+
+pub mod clock;
+mod command_line;
+pub mod config;
+pub mod equipment;
+mod error;
+pub mod exit;
+mod expiry;
+mod files_open;
+pub mod folders;
+pub mod guard;
+pub mod logs;
+#[cfg(all(feature = "cli", feature = "mcp"))]
+pub mod mcp;
+mod metrics;
+mod program;
+pub mod reload;
+pub mod server;
+mod service_manager;
+pub mod settings;
+pub mod signals;
+mod standalone;
+
+pub use equipment::Setup;
+pub use error::StartError;
+pub use program::{Program, run};

@@ -1,0 +1,144 @@
+//! The log filter.
+
+use std::{borrow::Cow, fmt, str::FromStr};
+
+use arsenal_core::nearest::meant;
+use tracing_subscriber::EnvFilter;
+
+/// Default directives, which a filter for the same crates overrides. ractor logs every stopped
+/// actor as an error; Arsenal logs the relevant ones itself. `ractor_cluster` logs every message
+/// between nodes with its content. openraft logs each voter that does not answer, several times a second.
+/// rmcp logs each request twice.
+const ALWAYS: &str = "ractor=off,ractor_cluster=error,openraft=off,rmcp=warn";
+
+/// The released modules that log, and the crates and modules that contain their code.
+const MOVED_MODULES: [(&str, &str); 20] = [
+    ("arsenal_cluster::alerts", "arsenal_node::alerts"),
+    ("arsenal_cluster::component", "arsenal_node::component"),
+    ("arsenal_cluster::findings", "arsenal_node::findings"),
+    ("arsenal_cluster::health", "arsenal_node::health"),
+    ("arsenal_cluster::handle", "arsenal_runtime::node::handle"),
+    ("arsenal_cluster::node", "arsenal_runtime::node"),
+    ("arsenal_cluster::node", "arsenal_runtime::start"),
+    ("arsenal_cluster::process", "arsenal_runtime::process"),
+    ("arsenal_cluster::sandbox", "arsenal_sandbox::sandbox"),
+    ("arsenal_cluster::simulation", "arsenal_simulation"),
+    ("arsenal_cluster::supervisor::backup", "arsenal_runtime::voters::backup"),
+    ("arsenal_cluster::supervisor", "arsenal_supervisor::supervisor"),
+    ("arsenal_server::connections", "arsenal_http::connections"),
+    ("arsenal_server::credentials::expiry", "arsenal_service::expiry"),
+    ("arsenal_server::logs", "arsenal_service::logs"),
+    ("arsenal_server::reload", "arsenal_service::reload"),
+    ("arsenal_server::run", "arsenal_service"),
+    ("arsenal_server::shutdown", "arsenal_service::signals"),
+    ("arsenal_server::middleware", "arsenal_http::middleware"),
+    ("arsenal_server::sessions", "arsenal_http::sessions"),
+];
+
+const LEVELS: [&str; 6] = ["off", "error", "warn", "info", "debug", "trace"];
+
+/// A valid log filter. It is parsed early, so that a typo is reported as a configuration error.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogFilter(String);
+
+impl LogFilter {
+    /// Returns true if the filter lets events through because of the span that they are in.
+    pub(super) fn names_spans(&self) -> bool {
+        self.0.contains('[')
+    }
+
+    pub(super) fn directives(&self) -> EnvFilter {
+        let implied: Vec<String> = self.0.split(',').flat_map(implied).collect();
+        EnvFilter::new(format!("{ALWAYS},{},{}", implied.join(","), self.0))
+    }
+}
+
+/// Returns what a directive for a released crate, or for one of its modules, means for the crates behind it.
+fn implied(directive: &str) -> impl Iterator<Item = String> {
+    MOVED_MODULES.iter().filter_map(move |(module, target)| {
+        let rest = directive.strip_prefix(module.split("::").next()?)?;
+        let rest = if rest.starts_with("::") { directive.strip_prefix(module)? } else { rest };
+        Some(format!("{target}{rest}"))
+    })
+}
+
+impl Default for LogFilter {
+    fn default() -> Self {
+        Self(String::from("info"))
+    }
+}
+
+impl FromStr for LogFilter {
+    type Err = String;
+
+    /// Parses a filter. `tracing` takes every word that is not a level for the name of a crate, so
+    /// a misspelled level would silence the log.
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let words = text.split([',', ' ']).filter(|word| !word.is_empty());
+        let words: Vec<Cow<'_, str>> = words.map(checked).collect::<Result<_, _>>()?;
+        if words.is_empty() {
+            return Err(String::from("the filter is empty; use `off` to disable the log"));
+        }
+        let text = words.join(",");
+        let parsed = EnvFilter::builder().parse(&text).map_err(|error| error.to_string());
+        parsed.map(|_| Self(text))
+    }
+}
+
+/// Checks one part of a filter: a level, a crate, or `crate=level`.
+fn checked(word: &str) -> Result<Cow<'_, str>, String> {
+    let (before, level) = word.rsplit_once('=').map_or(("", word), |(of, level)| (of, level));
+    if level.eq_ignore_ascii_case("warning") {
+        let between = if before.is_empty() { "" } else { "=" };
+        return Ok(Cow::Owned(format!("{before}{between}warn")));
+    }
+    let is_level = LEVELS.iter().any(|known| known.eq_ignore_ascii_case(level));
+    match meant(level, LEVELS).filter(|_| !is_level) {
+        Some(near) => Err(format!("`{level}` is not a log level; did you mean `{near}`?")),
+        None => Ok(Cow::Borrowed(word)),
+    }
+}
+
+impl fmt::Display for LogFilter {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_typo_does_not_silence_the_log() {
+        let read = |text: &str| text.parse::<LogFilter>().map(|filter| filter.to_string());
+        assert_eq!(read("Warning").unwrap(), "warn");
+        assert_eq!(read("info arsenal_cluster=debug").unwrap(), "info,arsenal_cluster=debug");
+        assert_eq!(read("warn,my_shop").unwrap(), "warn,my_shop");
+        for (wrong, said) in [("inof", "`info`"), ("info,shop=degub", "`debug`"), (" ", "`off`")] {
+            assert!(read(wrong).unwrap_err().contains(said), "{wrong}: {:?}", read(wrong));
+        }
+    }
+
+    #[test]
+    fn a_level_for_the_facade_applies_to_the_crates_behind_it() {
+        let shown = |filter: &str| filter.parse::<LogFilter>().unwrap().directives().to_string();
+        let all = shown("warn,arsenal_cluster=debug");
+        assert!(all.contains("arsenal_runtime::node=debug"), "{all}");
+        assert!(all.contains("arsenal_node::alerts=debug"), "{all}");
+        let one = shown("warn,arsenal_cluster::supervisor::run=trace");
+        assert!(one.contains("arsenal_supervisor::supervisor::run=trace"), "{one}");
+        assert!(!one.contains("arsenal_runtime"), "{one}");
+        assert!(!shown("warn").contains("arsenal"));
+    }
+
+    #[test]
+    fn a_level_for_all_does_not_let_out_what_nodes_say_to_each_other() {
+        let shown = |filter: &str| filter.parse::<LogFilter>().unwrap().directives().to_string();
+        for filter in ["debug", "trace", "info,arsenal_cluster=debug"] {
+            assert!(shown(filter).contains("ractor_cluster=error"), "{}", shown(filter));
+        }
+        let asked = shown("info,ractor_cluster=debug");
+        assert!(asked.contains("ractor_cluster=debug") && !asked.contains("=error"), "{asked}");
+    }
+}

@@ -1,0 +1,181 @@
+//! The log of a process: its filter, formats and outputs.
+
+mod filter;
+mod format;
+mod output;
+mod repeats;
+
+use std::{
+    backtrace::{Backtrace, BacktraceStatus},
+    io::{self, IsTerminal as _},
+    panic,
+    path::PathBuf,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+    time::Duration,
+};
+
+use anyhow::Context as _;
+use arsenal_core::telemetry::{self, SpansOnDemand};
+use tracing_subscriber::{
+    EnvFilter, Layer, Registry, fmt,
+    fmt::format::{Format, JsonFields},
+    layer::{Layered, SubscriberExt as _},
+    reload::{self, Handle},
+    util::SubscriberInitExt as _,
+};
+
+pub use filter::LogFilter;
+use format::{JsonWithNode, WithNode, WithoutDetails};
+pub(crate) use output::Output;
+use output::Sink;
+use repeats::SummingUp;
+
+/// Maximum time to wait for a blocked reader of the log when the process ends.
+const FINISH_MAX: Duration = Duration::from_millis(500);
+
+/// Takes all spans of the log, for example to send them to a collector.
+pub type Spans =
+    Box<dyn Layer<Layered<reload::Layer<EnvFilter, Registry>, Registry>> + Send + Sync>;
+
+/// The settings of the log.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LogSettings {
+    /// The lines that are written.
+    pub filter: LogFilter,
+    /// The format of the lines.
+    pub format: LogFormat,
+    /// The log file; `None` for standard error.
+    pub file: Option<PathBuf>,
+}
+
+/// The format of a log line.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum LogFormat {
+    /// Readable text.
+    #[default]
+    Text,
+    /// JSON, one object per line.
+    Json,
+}
+
+impl LogFormat {
+    /// Returns the name that [`Self::parse`] reads.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Text => "text",
+            Self::Json => "json",
+        }
+    }
+
+    /// Parses `text` or `json`, case-insensitively.
+    pub fn parse(text: &str) -> Option<Self> {
+        [("text", Self::Text), ("json", Self::Json)]
+            .into_iter()
+            .find_map(|(name, format)| name.eq_ignore_ascii_case(text).then_some(format))
+    }
+}
+
+/// The log of this process. Dropping it first writes the waiting lines, unless the output is
+/// blocked.
+#[derive(Debug)]
+pub struct Log {
+    output: Output,
+    /// `None` if the program has its own log.
+    filter: Option<Handle<EnvFilter, Registry>>,
+    /// True while the filter depends on spans.
+    needs_spans: Arc<AtomicBool>,
+}
+
+impl Log {
+    /// Starts the log. If the program has already set up its own log, that one stays.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the file cannot be written, or if a thread cannot be started.
+    pub fn start(node: &str, settings: &LogSettings, spans: Option<Spans>) -> anyhow::Result<Self> {
+        let (sink, is_terminal) = match &settings.file {
+            Some(path) => {
+                let sink = Sink::file(path);
+                (
+                    sink.with_context(|| format!("cannot write the log to {}", path.display()))?,
+                    false,
+                )
+            }
+            None => (Sink::StandardError, io::stderr().is_terminal()),
+        };
+        let output = Output::start(sink).context("cannot start the thread of the log")?;
+        let (filter, handle) = reload::Layer::new(settings.filter.directives());
+        // Internal errors of the log would go to standard error, which may be the output that
+        // failed.
+        let lines = fmt::layer().with_writer(output.clone()).log_internal_errors(false);
+        let node = node.to_owned();
+        let lines = match settings.format {
+            LogFormat::Text => lines
+                .with_ansi(is_terminal)
+                .event_format(WithNode { node, format: Format::default() })
+                .fmt_fields(WithoutDetails)
+                .boxed(),
+            LogFormat::Json => lines
+                .with_ansi(false)
+                .fmt_fields(JsonFields::new())
+                .event_format(JsonWithNode::new(&node))
+                .boxed(),
+        };
+        let has_collector = spans.is_some();
+        let filtered = tracing_subscriber::registry().with(filter).with(spans);
+        let subscriber = filtered.with(SummingUp(output.clone())).with(lines);
+        let needs_spans = Arc::new(AtomicBool::new(settings.filter.names_spans()));
+        let started = if has_collector {
+            subscriber.try_init()
+        } else {
+            SpansOnDemand::new(subscriber).unless(Arc::clone(&needs_spans)).try_init()
+        };
+        if started.is_err() {
+            tracing::debug!("the program has its own log");
+        }
+        log_panics();
+        Ok(Self { output, filter: started.is_ok().then_some(handle), needs_spans })
+    }
+
+    /// Changes the log filter.
+    pub(crate) fn set_filter(&self, filter: &LogFilter) {
+        self.needs_spans.store(filter.names_spans(), Ordering::Relaxed);
+        if let Some(handle) = &self.filter
+            && let Err(error) = handle.reload(filter.directives())
+        {
+            tracing::error!(%error, "cannot change the log filter");
+        }
+    }
+
+    /// Returns the output of the log.
+    pub(crate) fn output(&self) -> &Output {
+        &self.output
+    }
+}
+
+impl Drop for Log {
+    fn drop(&mut self) {
+        telemetry::finish_log(FINISH_MAX);
+        self.output.finish(FINISH_MAX);
+    }
+}
+
+/// Logs panics as normal log lines. The standard library would write them directly to standard
+/// error, and could block there if the reader is slow.
+fn log_panics() {
+    panic::set_hook(Box::new(|panic| {
+        let thread = std::thread::current();
+        let backtrace = Backtrace::capture();
+        let backtrace = (backtrace.status() == BacktraceStatus::Captured).then_some(backtrace);
+        tracing::error!(
+            target: "panic",
+            thread = thread.name(),
+            backtrace = backtrace.map(tracing::field::display),
+            "{panic}"
+        );
+    }));
+    telemetry::locate_panics();
+}

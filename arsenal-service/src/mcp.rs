@@ -1,0 +1,47 @@
+//! The command `mcp`: the tools of a server for agents that start a program.
+
+use arsenal_cli::settings::{Place, ServerFlags};
+use arsenal_mcp::{Profile, StdioServer, serve_stdio};
+use clap::{ArgMatches, Args, Command, FromArgMatches as _};
+
+use crate::{StartError, exit::on_runtime, settings::ConfigError};
+
+/// The server and the tools that an agent gets.
+#[derive(Clone, Debug, Args)]
+pub struct McpFlags {
+    /// Groups of operations that become tools of their own, such as process,node
+    #[arg(long, value_name = "GROUPS", value_delimiter = ',')]
+    tags: Vec<String>,
+    /// Offers only operations that need at most this role
+    #[arg(long, value_name = "ROLE", value_parser = ["read", "operate", "admin"])]
+    access: Option<String>,
+    #[command(flatten)]
+    server: ServerFlags,
+}
+
+/// Describes the command.
+pub(crate) fn command() -> Command {
+    McpFlags::augment_args(Command::new("mcp"))
+        .about("Offers the operations to agents (MCP) over standard input and output")
+}
+
+/// Runs the command, which a program has matched as its subcommand.
+pub(crate) fn run_matched(program: &ArgMatches) -> Result<(), StartError> {
+    let matches = program.subcommand().map_or(program, |(_, matches)| matches);
+    let flags = McpFlags::from_arg_matches(matches);
+    on_runtime(run(flags.map_err(|error| ConfigError::new(error.to_string()))?))
+}
+
+/// Serves an agent until it closes standard input.
+pub async fn run(flags: McpFlags) -> Result<(), StartError> {
+    let place = flags.server.place().map_err(|error| ConfigError::new(error.to_string()))?;
+    let Place { server, token, authorities, .. } = place;
+    let settings = StdioServer {
+        server,
+        token,
+        authorities,
+        mode: flags.server.simulated.map(|is| if is { "simulated" } else { "cluster" }),
+        profile: Profile { tags: flags.tags, access: flags.access },
+    };
+    serve_stdio(settings).await.map_err(|error| StartError::Failed(error.into()))
+}

@@ -1,0 +1,32 @@
+//! The metrics of the server process: HTTP connections, log and certificates.
+
+use std::sync::{
+    Arc,
+    atomic::{AtomicUsize, Ordering},
+};
+
+use arsenal_core::telemetry::{Exposition, Kind, MetricsSource};
+
+use crate::{expiry::Expiries, logs::Output};
+
+pub(crate) struct ServerMetrics {
+    pub(crate) connections: Arc<AtomicUsize>,
+    pub(crate) connections_max: usize,
+    pub(crate) log: Output,
+    pub(crate) certificates: Arc<Expiries>,
+}
+
+impl MetricsSource for ServerMetrics {
+    fn write(&self, text: &mut Exposition) {
+        let open = self.connections.load(Ordering::Relaxed);
+        text.family("arsenal_http_connections", Kind::Gauge, "Number of open HTTP connections.")
+            .sample(&[], open);
+        let help = "Maximum number of open HTTP connections. Beyond it, only probes are answered.";
+        text.family("arsenal_http_connections_max", Kind::Gauge, help)
+            .sample(&[], self.connections_max);
+        let help = "Number of log lines that were dropped because the output was too slow.";
+        text.family("arsenal_log_lines_dropped", Kind::Counter, help)
+            .sample(&[], self.log.dropped());
+        self.certificates.write(text);
+    }
+}

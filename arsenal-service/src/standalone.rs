@@ -1,0 +1,152 @@
+//! The composition root of a program without a cluster.
+
+use std::{
+    env,
+    io::{self, IsTerminal as _, Write as _},
+    net::SocketAddr,
+    sync::Arc,
+};
+
+use arsenal_core::{
+    context::{NodeParts, Services},
+    http::{self, Direct},
+    local::reachable,
+    membership::{Alone, Mode},
+    name::NodeName,
+    registry::Registry,
+};
+use arsenal_http::{
+    middleware::AnsweredBy,
+    probes::{self, Readiness},
+    sessions::{self, Sessions},
+};
+use axum::{Router, response::Redirect, routing::get};
+
+use crate::{
+    StartError,
+    config::{ServiceConfig, TABLE},
+    equipment::{Equipment, Planned, Title},
+    exit::on_runtime,
+    folders,
+    guard::guard,
+    logs::Log,
+    reload::Reread,
+    server::{Served, Server},
+    settings::{ConfigError, Flags, Settings},
+    signals::Shutdown,
+};
+
+/// Serves until the program is asked to stop.
+pub(crate) fn serve(title: Title, flags: Flags, planned: Planned) -> Result<(), StartError> {
+    let read = move || {
+        let settings = Settings::read(TABLE, flags.clone(), |name| env::var(name).ok())?;
+        ServiceConfig::load(settings, title.name)
+    };
+    let config = read()?;
+    let mut registry = registry(title)?;
+    if !cfg!(feature = "cli") {
+        registry = registry.without_commands();
+    }
+    let log = Log::start(NodeName::like(title.name).as_str(), &config.log, None)
+        .map_err(|error| ConfigError::new(format!("{error:#}")))?;
+    let reread = Arc::new(move || read().map(|config| (config, false)));
+    on_runtime(run(&config, &log, reread, (registry, planned)))
+}
+
+async fn run(
+    config: &ServiceConfig,
+    log: &Log,
+    reread: Reread,
+    (registry, planned): (Registry, Planned),
+) -> Result<(), StartError> {
+    let mut server = Server::bind(config, log, Shutdown::listen(None)?, Vec::new())?;
+    let sessions = Sessions::new(&config.read_tokens()?);
+    let Some(equipment) = server.unless_stopped(planned.open(|| Ok(config.data_dir.clone()))).await
+    else {
+        return Ok(());
+    };
+    let node = Arc::new(node(registry, equipment?)?.with_metrics(server.metrics()));
+    let readiness: Readiness = Arc::new(|| Ok(()));
+    let others = pages(&node)
+        .merge(tools(&node))
+        .merge(probes::routes(Arc::clone(&readiness)))
+        .merge(sessions::routes(sessions.clone()))
+        .route("/", get(async || Redirect::temporary("docs/")));
+    let routes = Direct::new(Arc::clone(&node), others);
+    let routes = guard(&config.http_rules, sessions.clone(), AnsweredBy::default(), routes);
+    tell_addresses(config, server.address(), &node.registry, &sessions);
+    let served =
+        Served { node: Arc::clone(&node), routes, readiness, sessions, reread, cluster: None };
+    let leave = async {
+        node.close_streams();
+        node.cancel_runs().await;
+    };
+    server.run(served, leave).await?;
+    node.end_runs();
+    Ok(())
+}
+
+/// Returns the routes for a program with its own server.
+pub(crate) async fn router(title: Title, planned: Planned) -> Result<Router, StartError> {
+    let registry = registry(title)?.without_commands();
+    let equipment = planned.open(|| folders::default_for(title.name)).await?;
+    let node = Arc::new(node(registry, equipment)?);
+    Ok(http::routes(Arc::clone(&node)).merge(pages(&node)).merge(tools(&node)))
+}
+
+fn registry(Title { name, version }: Title) -> anyhow::Result<Registry> {
+    Ok(Registry::standalone()?.of_program(name, version))
+}
+
+fn node(mut registry: Registry, equipment: Equipment) -> anyhow::Result<NodeParts> {
+    let Equipment { states, hooks, api_version, metrics } = equipment;
+    if let Some(version) = api_version {
+        registry = registry.with_api_version(version);
+    }
+    let services = states.iter().fold(Services::default(), |services, add| add(services));
+    registry.check_states(&services)?;
+    let name = NodeName::like(registry.program().map_or("", |(name, _)| name));
+    let alone = Arc::new(Alone::new(name.clone()));
+    let node = NodeParts::new(name, alone, Arc::new(registry), services, Mode::Cluster);
+    let node = metrics.into_iter().fold(node, NodeParts::with_metrics);
+    Ok(node.with_hooks(&hooks.unwrap_or_default())?)
+}
+
+fn pages(node: &Arc<NodeParts>) -> Router {
+    http::documents_router(Arc::clone(node)).merge(http::metrics_router(Arc::clone(node)))
+}
+
+#[cfg(feature = "mcp")]
+fn tools(node: &Arc<NodeParts>) -> Router {
+    arsenal_mcp::router(Arc::clone(node), http::router(Arc::clone(node)))
+}
+
+#[cfg(not(feature = "mcp"))]
+fn tools(_: &Arc<NodeParts>) -> Router {
+    Router::new()
+}
+
+/// Logs the address and the path of the token file, but never the token. A person at a terminal also
+/// gets an address that signs in.
+fn tell_addresses(
+    config: &ServiceConfig,
+    http: SocketAddr,
+    registry: &Registry,
+    sessions: &Sessions,
+) {
+    if let Some(exposure) = config.exposure() {
+        exposure.warn();
+    }
+    let (scheme, operations) = (config.scheme(), registry.operations().len());
+    tracing::info!(
+        operations,
+        token_file = %config.token_file().display(),
+        "HTTP on {scheme}://{http}, documentation at /docs"
+    );
+    if io::stdout().is_terminal()
+        && let Ok(code) = sessions.new_code()
+    {
+        let address = reachable(http);
+        drop(writeln!(io::stdout(), "Documentation: {scheme}://{address}/docs/#sign-in={code}"));
+    }
+}
