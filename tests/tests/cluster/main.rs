@@ -85,6 +85,8 @@ mod reload;
 #[cfg(test)]
 mod resolve;
 #[cfg(test)]
+mod runs;
+#[cfg(test)]
 mod sandboxes;
 #[cfg(test)]
 mod secrets;
