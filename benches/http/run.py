@@ -28,7 +28,7 @@ import time
 
 HERE = pathlib.Path(__file__).parent
 BASE = "axum-hand"
-SERVERS = [BASE, "control", "floor", "arsenal", "utoipa-axum", "dropshot", "poem-openapi"]
+SERVERS = [BASE, "control", "floor", "arsenal-service", "arsenal", "utoipa-axum", "dropshot", "poem-openapi"]
 # dropshot and poem-openapi use 400 instead of 422, and have no option to change it.
 ANSWERS_400 = {"dropshot", "poem-openapi"}
 PORT_BASE = 18250
@@ -37,6 +37,8 @@ OBSERVATIONS = {
     "plain": "No log and no spans. Only Arsenal counts, which cannot be switched off:",
 }
 CONNECTIONS = 32
+# All servers get the same requests. Only arsenal-service checks this.
+TOKEN = "ars_" + "0123456789abcdef" * 4
 
 GET = "/bench/items/7?verbose=true&limit=50"
 POST = "/bench/items"
@@ -121,8 +123,14 @@ class Server:
         with socket.socket() as probe:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             probe.bind(("127.0.0.1", port))
+        self.folder = tempfile.TemporaryDirectory()
+        arguments = [str(port), observation]
+        if name == "arsenal-service":
+            pathlib.Path(self.folder.name, "token").write_text(TOKEN)
+            arguments = ["--http", f"127.0.0.1:{port}", "--data-dir", self.folder.name,
+                         "--log", "info" if observation == "observed" else "off"]
         self.process = subprocess.Popen(
-            [target / "release" / f"{program}-server", str(port), observation],
+            [target / "release" / f"{program}-server", *arguments],
             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
         )
 
@@ -151,7 +159,7 @@ class Server:
     def ask(self, method, path, body=None):
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=5)
         headers = {"content-type": "application/json"} if body is not None else {}
-        connection.request(method, path, body, headers)
+        connection.request(method, path, body, {**headers, "authorization": f"Bearer {TOKEN}"})
         response = connection.getresponse()
         answer = response.status, response.read()
         connection.close()
@@ -164,6 +172,7 @@ class Server:
         except subprocess.TimeoutExpired:
             self.process.kill()
             self.process.wait()
+        self.folder.cleanup()
 
 
 def check(server):
@@ -218,7 +227,8 @@ def one_round(servers, method, script, number, seconds):
 def load(server, method, script, seconds):
     """Runs `wrk` once, and returns requests per second and CPU seconds per request."""
     path = GET if method == "GET" else POST
-    command = ["wrk", "-t1", f"-c{CONNECTIONS}", f"-d{max(1, round(seconds))}s"]
+    command = ["wrk", "-t1", f"-c{CONNECTIONS}", f"-d{max(1, round(seconds))}s",
+               "-H", f"Authorization: Bearer {TOKEN}"]
     if method == "POST":
         command += ["-s", str(script)]
     before = server.cpu_seconds()
@@ -236,14 +246,14 @@ def load(server, method, script, seconds):
 def report(options, servers, rounds, memory):
     print(f"{options.rounds} rounds × {max(1, round(options.seconds))} s, {CONNECTIONS} connections, "
           f"{os.cpu_count()} cores; ratios to {BASE}, mean and 95 % interval over the rounds\n")
-    print(f"| {'server':13} | GET CPU/request   | POST CPU/request  | GET requests/s    "
+    print(f"| {'server':15} | GET CPU/request   | POST CPU/request  | GET requests/s    "
           f"| POST requests/s   | memory         |")
     print("|---|---|---|---|---|---|")
     for server in servers:
         cells = [ratio(rounds[method], server.name, what)
                  for what in ("cpu", "rate") for method in ("GET", "POST")]
-        held = f"{memory[server.name]:.1f} MiB ({memory[server.name] / memory[BASE]:.1f})"
-        print(f"| {server.name:13} | " + " | ".join(cells) + f" | {held:14} |")
+        held = f"{memory[server.name]:.1f} MiB ({memory[server.name] / memory[BASE]:.2f})"
+        print(f"| {server.name:15} | " + " | ".join(cells) + f" | {held:14} |")
     for method in rounds:
         cpu = statistics.median(found[BASE]["cpu"] for found in rounds[method])
         rate = statistics.median(found[BASE]["rate"] for found in rounds[method])
