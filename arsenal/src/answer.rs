@@ -4,5 +4,5 @@
 pub use arsenal_core::answer::Stream;
 #[doc(inline)]
 pub use arsenal_core::answer::{
-    Cursor, Event, FanOut, NodeAnswer, NodeCount, Page, Progress, Run, RunState,
+    Cursor, Event, FanOut, NodeAnswer, NodeCount, Page, Progress, Run, RunState, Unit, columns,
 };

@@ -6,6 +6,7 @@ mod fan_out;
 mod gathering;
 mod page;
 mod run;
+mod shown;
 mod stream;
 
 use bytes::Bytes;
@@ -18,6 +19,9 @@ pub use futures_util::Stream;
 pub use gathering::{Gather, GatherFn, RawAnswer};
 pub use page::{Cursor, Page};
 pub use run::{Progress, RUNS_PATH, Run, RunState};
+#[doc(hidden)]
+pub use shown::{Column, Shown};
+pub use shown::{Unit, columns};
 pub use stream::{Emitted, EncodedEvent, EventStream};
 pub(crate) use stream::{is_event_id, is_part_of_merged_id};
 
