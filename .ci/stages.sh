@@ -73,6 +73,8 @@ stage_packages() {
 stage_install() {
     stage_packages
     tests/install "$target/package" "$target/install"
+    # With the whole workspace, it has the features of a cluster.
+    cargo test "${locked[@]}" -p notes
 }
 
 stage_tools() {
@@ -91,11 +93,20 @@ stage_lint() {
     # Without the features that other crates of the workspace turn on.
     cargo check "${locked[@]}" --profile heavy -p arsenal-actors -p arsenal-network -p arsenal-membership \
         -p arsenal-directory -p arsenal-health -p arsenal-http
+    # The smallest size, bare and with commands and tools but without TLS.
+    cargo clippy "${locked[@]}" --profile heavy -p arsenal "${denied[@]}"
+    cargo clippy "${locked[@]}" --profile heavy -p arsenal --features cli,mcp "${denied[@]}"
     # Without ractor.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal-operations --no-default-features --features processes \
         "${denied[@]}"
     # Without the tools, and without OpenTelemetry.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features "${denied[@]}"
+}
+
+stage_readme() {
+    has_python || { skip "the first steps of the README" "Python 3.11"; return; }
+    by_apt curl:curl
+    tests/test_first_steps.py
 }
 
 stage_quick() {

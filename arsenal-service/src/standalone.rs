@@ -10,6 +10,7 @@ use std::{
 use arsenal_core::{
     context::{NodeParts, Services},
     http::{self, Direct},
+    limits::RUN_CANCEL_MAX,
     local::reachable,
     membership::{Alone, Mode},
     name::NodeName,
@@ -21,6 +22,7 @@ use arsenal_http::{
     sessions::{self, Sessions},
 };
 use axum::{Router, response::Redirect, routing::get};
+use tokio::time::timeout;
 
 use crate::{
     StartError,
@@ -79,7 +81,8 @@ async fn run(
         Served { node: Arc::clone(&node), routes, readiness, sessions, reread, cluster: None };
     let leave = async {
         node.close_streams();
-        node.cancel_runs().await;
+        // A function that blocks its thread cannot be dropped.
+        let _in_time = timeout(2 * RUN_CANCEL_MAX, node.cancel_runs()).await;
     };
     server.run(served, leave).await?;
     node.end_runs();

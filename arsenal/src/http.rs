@@ -1,28 +1,16 @@
-//! The operations of a node as plain axum routers, under any prefix and behind any layers.
+//! The operations as plain axum routers, under any prefix and behind any layers.
 //!
-//! The routers have no tokens: the program says who calls, with a [`Principal`] among the
-//! extensions of the request. This one has no cluster, and lets everybody read:
+//! [`Program::router`](crate::Program::router) returns all routes of a program without a cluster; the functions here
+//! return parts of them, for any node. The routers have no tokens: the program says who calls, with a [`Principal`]
+//! among the extensions of the request. This one lets everybody read:
 //!
 //! ```no_run
-//! use std::sync::Arc;
-//!
-//! use arsenal::{
-//!     NodeName,
-//!     http::{self, Principal, Role},
-//!     node::{Alone, Mode, NodeParts, Registry, Services},
-//! };
+//! use arsenal::http::{Principal, Role};
 //!
 //! #[tokio::main(flavor = "current_thread")]
 //! async fn main() -> Result<(), Box<dyn std::error::Error>> {
-//!     let name: NodeName = "kitchen".parse()?;
-//!     let alone = Arc::new(Alone::new(name.clone()));
-//!     let registry = Arc::new(Registry::from_linked()?);
-//!     let node = NodeParts::new(name, alone, registry, Services::default(), Mode::Cluster);
-//!     let node = Arc::new(node);
-//!
-//!     let routes = http::router(Arc::clone(&node))
-//!         .merge(http::documents_router(node))
-//!         .layer(axum::Extension(Principal::new("guest", Role::Read)));
+//!     let routes = arsenal::Program::new().router().await?;
+//!     let routes = routes.layer(axum::Extension(Principal::new("guest", Role::Read)));
 //!     let listener = tokio::net::TcpListener::bind("127.0.0.1:4000").await?;
 //!     Ok(axum::serve(listener, routes).await?)
 //! }

@@ -1,15 +1,15 @@
-//! **Turns Rust functions into operations, and serves them on one node or on a cluster.**
+//! **Turns Rust functions into operations, and serves them alone or on a cluster.**
 //!
 //! An operation is an `async fn` with one attribute. Its signature and its doc comments give it a
-//! route, an OpenAPI entry, validation, a role, a deadline and metrics. In a cluster it is also a
-//! command, a form in the dashboard and a tool for agents, and it can run on any node or on all.
+//! route, an OpenAPI entry, validation, a role, a deadline and metrics. With features, it is also a
+//! command and a tool for agents, and it can run on any node of a cluster or on all.
 //!
 //! Depend on a copy of the repository, or on its address (`git = "…"`). The crate `arsenal` in the
 //! public registry belongs to another project.
 //!
 //! ```toml
 //! [dependencies]
-//! arsenal = { path = "../arsenal/arsenal", features = ["cluster"] }
+//! arsenal = { path = "../arsenal/arsenal" }
 //! schemars = "1"
 //! serde = { version = "1", features = ["derive"] }
 //! ```
@@ -65,26 +65,22 @@
 //!
 //! # Serve it
 //!
-//! With the feature `cluster`, one line makes a program with all commands of `arsenal`:
+//! One line makes a service with settings, tokens, documentation, metrics, probes and an orderly stop:
 //!
 //! ```no_run
-//! # #[cfg(feature = "node")]
 //! fn main() -> std::process::ExitCode {
 //!     arsenal::run()
 //! }
-//! # #[cfg(not(feature = "node"))]
-//! # fn main() {}
 //! ```
 //!
 //! ```sh
-//! cargo run -- dev                       # three nodes; the dashboard is at http://127.0.0.1:4000
-//! cargo run -- dish quote soup           # in another terminal
-//! curl -s 127.0.0.1:4000/api/v1/dishes/soup/quote
+//! cargo run                              # the documentation is at http://127.0.0.1:4000/docs
+//! curl 127.0.0.1:4000/api/v1/dishes/soup/quote
 //! ```
 //!
-//! `Program` gives the nodes states, hooks and components. `Embedding` starts a node inside a
-//! program that has its own `main`. Without the feature, [`http`] gives the operations as an axum
-//! router.
+//! [`Program`] gives the operations states and hooks, or returns them as an axum router. With the feature
+//! `cluster`, the same line makes a node with all commands of `arsenal`, and `Embedding` starts one inside a
+//! program that has its own `main`.
 //!
 //! # Observe actors
 //!
@@ -125,14 +121,18 @@
 //!
 //! | Feature | Gives |
 //! |---|---|
-//! | none | operations, their tests, and an axum router with documentation and metrics; no ractor |
+//! | none | `run` and `Program`: a service without a cluster, or an axum router; no ractor, no C code |
+//! | `cli` | a command of the program for each operation |
+//! | `mcp` | the operations as tools for agents |
+//! | `tls` | HTTPS, for the server and for commands |
+//! | `swagger` | Swagger UI at `/docs/swagger` |
 //! | `cluster` | `node` and the three tools below it |
-//! | `node` | `run`, `Program` and `Embedding`, with command line, dashboard, MCP and TLS; the modules `actors`, `dashboard`, `findings` and `network` |
+//! | `node` | the four above; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors`, `dashboard`, `findings` and `network` |
 //! | `supervisor` | `node`, and children that run on any node; the module `supervisor` |
 //! | `sandboxes` | `supervisor`, and sandboxes; the module `sandboxes` |
 //! | `simulation` | `node`, and simulated clusters; the module `simulation` |
 //! | `otel` | with `node`: traces and metrics for a collector of OpenTelemetry |
-//! | `actors`, `cli`, `mcp`, `tls` | nothing by themselves; `node` includes them |
+//! | `actors` | nothing by itself; `node` includes it |
 //!
 //! A node has the operations and the findings of the tools that are switched on. Give all nodes of a cluster
 //! the same ones.

@@ -25,6 +25,7 @@ pages! {
     Embedding: "docs/embedding.md",
     Health: "docs/health.md",
     NamesAndSupervision: "docs/names-and-supervision.md",
+    Service: "docs/service.md",
     WritingOperations: "docs/writing-operations.md",
 }
 

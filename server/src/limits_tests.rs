@@ -21,7 +21,8 @@ use arsenal_cluster::{
 };
 use arsenal_core::limits::{
     BODY_BYTES_MAX, BODY_READ_MAX, EVENT_BYTES_MAX, IDEMPOTENCY_KEPT, IDEMPOTENCY_KEYS_MAX,
-    STREAMS_MAX, TIMEOUT_DEFAULT,
+    RUN_KEPT, RUN_RESULT_BYTES_MAX, RUNS_KEPT_BYTES_MAX, RUNS_KEPT_MAX, RUNS_MAX, STREAMS_MAX,
+    TIMEOUT_DEFAULT,
 };
 use arsenal_http::{
     connections::{HEAD_BYTES_MAX, HEAD_MAX},
@@ -81,6 +82,13 @@ fn rows() -> Vec<[String; 3]> {
             "idempotency keys that a node remembers",
             &number(IDEMPOTENCY_KEYS_MAX),
             &format!("for {}", time(IDEMPOTENCY_KEPT)),
+        ),
+        row("long operations that run on a node", &number(RUNS_MAX), ""),
+        row("size of the result of a long operation", &bytes(RUN_RESULT_BYTES_MAX), ""),
+        row(
+            "ended runs that a node keeps",
+            &number(RUNS_KEPT_MAX),
+            &format!("{} together, for {}", bytes(RUNS_KEPT_BYTES_MAX), time(RUN_KEPT)),
         ),
         row("duration of a sign-in", &time(SESSION_LASTS), ""),
         row("members of a cluster", &number(MEMBERS_MAX), ""),
