@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the first steps of the README as they are written, outside of the repository and without a C compiler.
+"""Runs the first steps of the README as written, outside of the repository, without a C compiler.
 
 Then changes the operation, and runs it again. Prints the times; they decide nothing.
 """
@@ -32,12 +32,20 @@ def main():
         work = pathlib.Path(folder)
         (work / "arsenal").symlink_to(REPOSITORY)
         shell = {"shell": True, "text": True, "env": environment(work)}
-        made = subprocess.run(f"set -e; {create}cargo fetch --quiet; pwd", cwd=work, check=True, stdout=subprocess.PIPE, **shell)
+        made = subprocess.run(
+            f"set -e; {create}cargo fetch --quiet; pwd",
+            cwd=work,
+            check=True,
+            stdout=subprocess.PIPE,
+            **shell,
+        )
         package = pathlib.Path(made.stdout.strip())
         for what, word in [("first build", "Hello"), ("after a change", "Welcome")]:
             (package / "src/main.rs").write_text(program.replace("Hello", word))
             began = time.monotonic()
-            server = subprocess.Popen(f"exec {run.replace('cargo run', 'cargo run --quiet')}", cwd=package, **shell)
+            server = subprocess.Popen(
+                f"exec {run.replace('cargo run', 'cargo run --quiet')}", cwd=package, **shell
+            )
             try:
                 until_served(server, docs)
                 print(f"{what}: {time.monotonic() - began:.1f} s")
@@ -50,7 +58,10 @@ def main():
             finally:
                 server.kill()
         refused = subprocess.run(
-            "cargo run --quiet -- --http-cert c.pem --http-key k.pem", cwd=package, capture_output=True, **shell
+            "cargo run --quiet -- --http-cert c.pem --http-key k.pem",
+            cwd=package,
+            capture_output=True,
+            **shell,
         )
         assert refused.returncode == 2 and "feature `tls`" in refused.stderr, refused
 
@@ -59,7 +70,11 @@ def environment(work):
     """Returns the environment of a new user, in which build scripts find no C compiler."""
     of_checks = ("ARSENAL_", "CARGO_TARGET_DIR", "CARGO_INCREMENTAL", "RUSTC_WRAPPER")
     kept = {name: value for name, value in os.environ.items() if not name.startswith(of_checks)}
-    own = {"XDG_STATE_HOME": str(work / "state"), "XDG_RUNTIME_DIR": str(work), "CC": shutil.which("false")}
+    own = {
+        "XDG_STATE_HOME": str(work / "state"),
+        "XDG_RUNTIME_DIR": str(work),
+        "CC": shutil.which("false"),
+    }
     return {**kept, **own, "no_proxy": ",".join(filter(None, ["127.0.0.1", kept.get("no_proxy")]))}
 
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Compares what the same small service costs to write and to build with each framework.
 
-Each is built from nothing as a new user would: `cargo build`, with the default profile and an empty target folder.
-The order rotates from round to round. A round takes about six minutes on two cores.
+Each is built from nothing as a new user would: `cargo build`, with the default profile and an
+empty target folder. The order rotates from round to round. A round takes about six minutes.
 """
 
 import argparse
@@ -21,7 +21,8 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=1)
     rounds = parser.parse_args().rounds
     subprocess.run(["cargo", "fetch", "--quiet"], cwd=HERE, check=True)
-    print("| server | lines | crates | first build | its CPU time | after a change |\n|---|---|---|---|---|---|")
+    print("| server | lines | crates | first build | its CPU time | after a change |")
+    print("|---" * 6 + "|")
     for number in range(rounds):
         turn = number % len(SERVERS)
         for name in SERVERS[turn:] + SERVERS[:turn]:
@@ -30,13 +31,18 @@ def main() -> None:
                 first, cpu = build(name, target)
                 source.touch()
                 again, _ = build(name, target)
-            print(f"| {name} | {lines(source)} | {crates(name)} | {first:.0f} s | {cpu:.0f} s | {again:.1f} s |")
+            times = f"{first:.0f} s | {cpu:.0f} s | {again:.1f} s"
+            print(f"| {name} | {lines(source)} | {crates(name)} | {times} |")
 
 
 def build(name: str, target: str) -> tuple[float, float]:
     """Returns the wall time and the CPU time of a build, in seconds."""
     began, used = time.monotonic(), cpu_seconds()
-    subprocess.run(["cargo", "build", "--quiet", "-p", f"{name}-server", "--target-dir", target], cwd=HERE, check=True)
+    subprocess.run(
+        ["cargo", "build", "--quiet", "-p", f"{name}-server", "--target-dir", target],
+        cwd=HERE,
+        check=True,
+    )
     return time.monotonic() - began, cpu_seconds() - used
 
 
@@ -53,9 +59,20 @@ def lines(source: pathlib.Path) -> int:
 
 def crates(name: str) -> int:
     """Counts the crates that are compiled, without those of this folder."""
-    command = ["cargo", "tree", "-p", f"{name}-server", "--edges", "normal,build", "--prefix", "none"]
+    command = [
+        "cargo",
+        "tree",
+        "-p",
+        f"{name}-server",
+        "--edges",
+        "normal,build",
+        "--prefix",
+        "none",
+    ]
     tree = subprocess.run(command, cwd=HERE, check=True, capture_output=True, text=True).stdout
-    return len({tuple(line.split()[:2]) for line in tree.splitlines() if str(HERE.resolve()) not in line})
+    return len(
+        {tuple(line.split()[:2]) for line in tree.splitlines() if str(HERE.resolve()) not in line}
+    )
 
 
 if __name__ == "__main__":
