@@ -1,4 +1,5 @@
-//! How people see an answer: the columns that matter, and the units of values.
+//! How people see an answer: the columns that matter, the units of values, and the fields that
+//! report unfinished work.
 //!
 //! A type says this in its schema, so it reaches every client with the OpenAPI document. The command
 //! line, the form and MCP read the same keywords.
@@ -8,6 +9,7 @@ use serde_json::Value;
 
 const COLUMNS: &str = "x-arsenal-columns";
 const UNIT: &str = "x-arsenal-unit";
+const SHORTFALL: &str = "x-arsenal-shortfall";
 
 /// Maximum number of references and alternatives between a schema and its keywords. It ends the
 /// search in a schema that refers to itself.
@@ -95,6 +97,38 @@ impl Transform for Unit {
     }
 }
 
+/// Marks a field that reports unfinished work: `#[schemars(transform = Shortfall::Failed)]`.
+///
+/// If the field has a value other than `false`, zero or an empty one, the command prints the answer
+/// and does not exit with 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Shortfall {
+    /// The operation, or a part of it, has failed. The exit code is 1.
+    Failed,
+    /// The subject of the answer does not work. The exit code is 1, unless the operation only reads
+    /// or deletes the subject.
+    NotWorking,
+    /// Some servers did not answer. The exit code is 7.
+    Unanswered,
+}
+
+impl Shortfall {
+    const fn keyword(self) -> &'static str {
+        match self {
+            Self::Failed => "failed",
+            Self::NotWorking => "not_working",
+            Self::Unanswered => "unanswered",
+        }
+    }
+}
+
+impl Transform for Shortfall {
+    fn transform(&mut self, schema: &mut Schema) {
+        schema.insert(SHORTFALL.into(), self.keyword().into());
+    }
+}
+
 /// A column that a type names.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -115,6 +149,12 @@ pub struct Shown<'a> {
 }
 
 impl<'a> Shown<'a> {
+    /// The keyword of the columns.
+    pub const COLUMNS: &'static str = COLUMNS;
+
+    /// The keywords that say how an answer is shown.
+    pub const KEYWORDS: [&'static str; 3] = [COLUMNS, UNIT, SHORTFALL];
+
     /// Reads a schema whose references point into `root`.
     pub fn new(schema: &'a Value, root: &'a Value) -> Self {
         Self { schemas: Vec::new(), root }.with([schema])
@@ -138,6 +178,23 @@ impl<'a> Shown<'a> {
             .or_else(|| is_time().then_some(Unit::Time))
             .or_else(|| Unit::of_name(name))
             .unwrap_or(Unit::None)
+    }
+
+    /// Returns the unfinished work that this value reports.
+    pub fn shortfall(&self) -> Option<Shortfall> {
+        let declared = self.keyword(SHORTFALL)?;
+        let all = [Shortfall::Failed, Shortfall::NotWorking, Shortfall::Unanswered];
+        all.into_iter().find(|one| declared == one.keyword())
+    }
+
+    /// Returns true if there can be a value at a path: it is a field, or lies inside of any JSON.
+    pub fn allows(&self, path: &str) -> bool {
+        let is_any = || self.is_known() && self.keyword("type").is_none();
+        is_any()
+            || match path.split_once('.') {
+                Some((first, rest)) => self.field(first).allows(rest),
+                None => self.field(path).is_known(),
+            }
     }
 
     /// Returns the schema of a field, or of the value under a key of a map.
@@ -189,7 +246,8 @@ impl<'a> Shown<'a> {
         !self.schemas.is_empty()
     }
 
-    fn keywords(&self, keyword: &str) -> impl Iterator<Item = &'a Value> {
+    /// Returns the values of a keyword in all alternatives.
+    pub fn keywords(&self, keyword: &str) -> impl Iterator<Item = &'a Value> {
         self.schemas.iter().filter_map(move |schema| schema.get(keyword))
     }
 

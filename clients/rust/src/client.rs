@@ -92,6 +92,7 @@ impl Client {
     /// The address cannot be used.
     pub fn with_server(mut self, server: &str) -> Result<Self, Error> {
         self.server = address(server)?;
+        transport::ensure_supported(&self.server)?;
         Ok(self)
     }
 
@@ -243,7 +244,8 @@ impl fmt::Debug for Client {
 }
 
 /// Returns an address in the form in which two of the same server are equal: with a scheme, without a
-/// slash at its end. Without a scheme, it is `http` for this machine, and `https` for all others.
+/// fragment or a slash at its end. Without a scheme, it is `http` for this machine, and `https` for all
+/// others.
 ///
 /// # Errors
 ///
@@ -259,7 +261,7 @@ pub fn address(server: &str) -> Result<String, Error> {
     let is_server = |url: &reqwest::Url| {
         ["http", "https"].contains(&url.scheme()) && url.has_host() && url.query().is_none()
     };
-    let url = reqwest::Url::parse(&full)
+    let mut url = reqwest::Url::parse(&full)
         .ok()
         .filter(is_server)
         .ok_or_else(|| refused("is not the address of a server, such as http://127.0.0.1:4000"))?;
@@ -268,6 +270,8 @@ pub fn address(server: &str) -> Result<String, Error> {
             "an address cannot contain a name or a password",
         )));
     }
+    // The address of a page of the dashboard differs from that of its server in the fragment only.
+    url.set_fragment(None);
     Ok(url.as_str().trim_end_matches('/').to_owned())
 }
 
@@ -280,6 +284,7 @@ mod tests {
         for (given, expected) in [
             ("127.0.0.1:4000", "http://127.0.0.1:4000"),
             ("localhost:4000/", "http://localhost:4000"),
+            ("http://127.0.0.1:4000/#/now?node=a", "http://127.0.0.1:4000"),
             ("[::1]:4000", "http://[::1]:4000"),
             ("shop.example", "https://shop.example"),
             ("HTTP://Shop.example:80/arsenal/", "http://shop.example/arsenal"),

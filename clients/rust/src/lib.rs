@@ -36,6 +36,8 @@
 //! # Ok(())
 //! # }
 //! ```
+//!
+//! A long operation answers with a [`Run`], which [`Client::follow`] follows to its end.
 
 mod answer;
 #[cfg(feature = "operations")]
@@ -57,6 +59,7 @@ mod generated;
 #[cfg(feature = "operations")]
 mod prelude;
 mod request;
+mod run;
 #[doc(hidden)]
 pub mod transport;
 
@@ -74,4 +77,5 @@ pub use error::{Error, NodeFailure, Problem, Violation};
 pub use events::{Event, Events};
 pub use gathered::{FromNode, Gathered, NodeCount, Page};
 pub use request::{Method, Request};
+pub use run::{Run, RunProgress, RunStatus};
 pub use transport::is_loopback;

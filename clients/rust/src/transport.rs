@@ -2,41 +2,67 @@
 
 use std::{error::Error as _, time::Duration};
 
-use reqwest::{Certificate, Client, redirect::Policy};
+use reqwest::{Client, ClientBuilder, redirect::Policy};
 
 use crate::Error;
 
 /// The time after which an address that does not answer is given up.
 const CONNECT_MAX: Duration = Duration::from_secs(5);
 
+/// The reason of a request that has reached its time limit.
+pub(crate) const TIMED_OUT: &str = "timed out";
+
 /// Returns a client for one server. It trusts the authorities of the system and these (PEM), takes proxies from the
 /// environment, and follows no redirects.
 pub fn client(server: &str, authorities: &[u8]) -> Result<Client, Error> {
-    let authorities = Certificate::from_pem_bundle(authorities)
-        .map_err(|error| Error::Unusable(format!("cannot read a certificate: {error}")))?;
-    let builder = || {
-        let builder = Client::builder()
-            .user_agent(concat!("arsenal/", env!("CARGO_PKG_VERSION")))
-            .connect_timeout(CONNECT_MAX)
-            .redirect(Policy::none());
-        // A proxy cannot reach the loopback interface of this machine, and must not get the token.
-        if is_loopback(server) { builder.no_proxy() } else { builder }
+    ensure_supported(server)?;
+    #[cfg(feature = "tls")]
+    let built = {
+        let authorities = reqwest::Certificate::from_pem_bundle(authorities)
+            .map_err(|error| Error::Unusable(format!("cannot read a certificate: {error}")))?;
+        let without_system = || builder(server).tls_certs_only(authorities.clone()).build();
+        // Reading the authorities of the system takes longer than a local request.
+        if server.starts_with("http:") && is_loopback(server) {
+            without_system()
+        } else {
+            // A system may have none, as small containers do. A request over TLS then fails by itself.
+            let with_system = builder(server).tls_certs_merge(authorities.clone()).build();
+            with_system.or_else(|_none| without_system())
+        }
     };
-    let without_system = || builder().tls_certs_only(authorities.clone()).build();
-    // Reading the authorities of the system takes longer than a local request.
-    let built = if server.starts_with("http:") && is_loopback(server) {
-        without_system()
-    } else {
-        // A system may have none, as small containers do. A request over TLS then fails by itself.
-        builder().tls_certs_merge(authorities.clone()).build().or_else(|_none| without_system())
+    #[cfg(not(feature = "tls"))]
+    let built = {
+        // Without TLS, no certificate is ever checked.
+        let _ = authorities;
+        builder(server).build()
     };
     built.map_err(|error| Error::Unusable(reason(&error)))
+}
+
+/// Refuses an address with `https` in a program without TLS. The message omits the address, which may hold a secret.
+pub(crate) fn ensure_supported(server: &str) -> Result<(), Error> {
+    let is_https = server.get(..6).is_some_and(|scheme| scheme.eq_ignore_ascii_case("https:"));
+    if is_https && !cfg!(feature = "tls") {
+        return Err(Error::Unusable(String::from(
+            "an address with https needs the feature `tls`, and this program was built without it",
+        )));
+    }
+    Ok(())
+}
+
+fn builder(server: &str) -> ClientBuilder {
+    let builder = Client::builder()
+        .user_agent(concat!("arsenal/", env!("CARGO_PKG_VERSION")))
+        .connect_timeout(CONNECT_MAX)
+        .redirect(Policy::none());
+    // A proxy cannot reach the loopback interface of this machine, and must not get the token.
+    if is_loopback(server) { builder.no_proxy() } else { builder }
 }
 
 /// Returns the innermost reason of an error: the outer ones repeat the address, which may hold a secret.
 pub fn reason(error: &reqwest::Error) -> String {
     if error.is_timeout() {
-        return String::from("timed out");
+        return String::from(TIMED_OUT);
     }
     let causes = std::iter::successors(error.source(), |&cause| cause.source());
     causes.last().map_or_else(|| String::from("the request failed"), ToString::to_string)
