@@ -4,10 +4,12 @@ use std::borrow::Cow;
 
 use bytes::Bytes;
 use http::HeaderMap;
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 
-use crate::spec::{Location, OperationSpec};
+use crate::{
+    address::address,
+    spec::{Location, OperationSpec},
+};
 
 /// Undecoded, borrowed arguments.
 #[derive(Clone, Copy, Debug)]
@@ -29,10 +31,6 @@ pub enum Arguments<'a> {
     Json(&'a [u8]),
 }
 
-/// Everything but the characters that a path segment may always contain (RFC 3986).
-const SEGMENT: &AsciiSet =
-    &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'@').remove(b':');
-
 impl<'a> Arguments<'a> {
     /// Returns the requested path, percent-encoded. For JSON, it is the path of an equivalent HTTP
     /// request; a missing value is `-`.
@@ -45,7 +43,7 @@ impl<'a> Arguments<'a> {
                     let Some(name) = name else { return Cow::Borrowed(segment) };
                     let value = self.text(name).filter(|value| !value.is_empty());
                     let value = value.unwrap_or_else(|| String::from("-"));
-                    Cow::Owned(utf8_percent_encode(&value, SEGMENT).to_string())
+                    Cow::Owned(address("{}", &[&value]))
                 };
                 Cow::Owned(spec.path.split('/').map(segment).collect::<Vec<_>>().join("/"))
             }

@@ -189,6 +189,8 @@ async fn an_operation_that_chooses_nodes_says_itself_where_it_would_run() {
     };
     let answer = itself(|_, _| on_node("b")).await.unwrap();
     assert_eq!(answer["nodes"], serde_json::json!([{ "node": "b", "reachable": true }]));
+    let answer = itself(|_, _| Box::pin(ready(Ok(Vec::new())))).await.unwrap();
+    assert_eq!(answer["nodes"], serde_json::json!([{ "node": "a", "reachable": true }]));
     for (rehearse, code) in [
         ((|_, _| on_node("c")) as RehearseFn, Code::NodeUnavailable),
         (|_, _| on_node("x"), Code::NotFound),

@@ -10,6 +10,7 @@ extern crate self as arsenal_core;
 #[doc(hidden)]
 #[path = "private.rs"]
 pub mod __private;
+pub mod address;
 pub mod answer;
 pub mod arguments;
 pub mod authorize;

@@ -54,6 +54,10 @@ pub(crate) fn rehearse_itself(
 }
 
 fn addressed(nodes: &[NodeName], view: &MembershipView) -> Result<Addressed, OperationError> {
+    // The operation would succeed without any other node, as for a sandbox without processes.
+    if nodes.is_empty() {
+        return Ok(Addressed::Here);
+    }
     let member = |node: &NodeName| -> Result<Member, OperationError> {
         let unknown = || OperationError::not_found(format!("no node `{node}` in this cluster"));
         view.member(node.as_str()).cloned().ok_or_else(unknown)

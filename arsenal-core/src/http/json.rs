@@ -30,10 +30,24 @@ impl JsonArguments {
 pub fn json_request(spec: &OperationSpec, arguments: Bytes) -> Request<Body> {
     let mut request = Request::new(Body::empty());
     *request.method_mut() = method(spec.method);
-    let path = Arguments::Json(&arguments).path(spec).into_owned();
+    let path = past_fixed_routes(spec.path, &Arguments::Json(&arguments).path(spec));
     *request.uri_mut() = Uri::try_from(path).unwrap_or_else(|_| Uri::from_static(spec.path));
     request.extensions_mut().insert(JsonArguments(arguments));
     request
+}
+
+/// Percent-encodes the first byte of each value in a path. Fixed segments are compared undecoded, so
+/// that a value such as `all` then cannot select the operation of `/notes/all`.
+fn past_fixed_routes(template: &str, path: &str) -> String {
+    let segments = template.split('/').zip(path.split('/')).map(|(pattern, segment)| {
+        match (segment.bytes().next(), segment.get(1..)) {
+            (Some(first), Some(rest)) if pattern.starts_with('{') && first != b'%' => {
+                format!("%{first:02X}{rest}")
+            }
+            _ => segment.to_owned(),
+        }
+    });
+    segments.collect::<Vec<_>>().join("/")
 }
 
 /// Returns the method as requests have it.

@@ -23,6 +23,7 @@ mod refused;
 mod respond;
 mod router;
 mod service;
+mod shadowed;
 #[cfg(feature = "swagger")]
 mod swagger;
 mod versioned;

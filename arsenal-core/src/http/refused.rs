@@ -15,6 +15,8 @@ use super::{
     drain::Refusal,
     near::Routes,
     respond::{Responder, Surface},
+    service::Running,
+    shadowed::Shadowed,
 };
 use crate::{
     error::{Code, OperationError},
@@ -22,7 +24,7 @@ use crate::{
 };
 
 /// Names the methods of the path, their purpose, and a similar path that supports the requested
-/// method.
+/// method. If a less specific template has the method, its operation answers instead.
 #[derive(Clone)]
 pub(super) struct MethodNotAllowed {
     surface: Arc<Surface>,
@@ -30,6 +32,7 @@ pub(super) struct MethodNotAllowed {
     /// The purpose of the documented methods; empty for a page.
     does: Arc<str>,
     routes: Option<Arc<Routes>>,
+    shadowed: Option<Arc<Shadowed>>,
 }
 
 impl MethodNotAllowed {
@@ -37,6 +40,7 @@ impl MethodNotAllowed {
         surface: Arc<Surface>,
         operations: &[&'static OperationSpec],
         routes: Arc<Routes>,
+        shadowed: Arc<Shadowed>,
     ) -> Self {
         let allowed: BTreeSet<Method> = operations.iter().map(|spec| spec.method).collect();
         let allowed: Vec<&str> = allowed.into_iter().map(name).collect();
@@ -46,12 +50,18 @@ impl MethodNotAllowed {
             documented.map(|spec| (spec.method, spec.summary)).collect();
         let does: Vec<String> = does.iter().map(sentence).collect();
         let (allowed, does) = (allowed.join(", ").into(), does.join(" ").into());
-        Self { surface, allowed, does, routes: Some(routes) }
+        Self { surface, allowed, does, routes: Some(routes), shadowed: Some(shadowed) }
     }
 
     /// Creates the service for a page.
     pub(super) fn of_page(surface: Arc<Surface>) -> Self {
-        Self { surface, allowed: name(Method::Get).into(), does: "".into(), routes: None }
+        Self {
+            surface,
+            allowed: name(Method::Get).into(),
+            does: "".into(),
+            routes: None,
+            shadowed: None,
+        }
     }
 
     fn error(&self, method: &str, path: &str) -> OperationError {
@@ -80,19 +90,24 @@ const fn name(method: Method) -> &'static str {
 impl Service<Request> for MethodNotAllowed {
     type Response = Response;
     type Error = Infallible;
-    type Future = Refusal;
+    type Future = Running;
 
     fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
         Poll::Ready(Ok(()))
     }
 
     fn call(&mut self, request: Request) -> Self::Future {
+        let shadowed = self.shadowed.as_ref();
+        let found = shadowed.and_then(|it| it.find(request.method(), request.uri().path()));
+        if let Some(mut operation) = found {
+            return operation.call(request);
+        }
         let responder = Responder::new(Arc::clone(&self.surface), request.headers());
         let error = self.error(request.method().as_str(), request.uri().path());
         let mut response = responder.problem(&error);
         if let Ok(allowed) = HeaderValue::from_str(&self.allowed) {
             response.headers_mut().insert(ALLOW, allowed);
         }
-        Refusal::new(request, response)
+        Running::Refused(Refusal::new(request, response))
     }
 }

@@ -4,12 +4,12 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use axum::{
     Router,
-    routing::{MethodFilter, MethodRouter},
+    routing::{MethodFilter, MethodRouter, any_service},
 };
 
 use super::{
     near::Routes, not_found::NotFound, refused::MethodNotAllowed, respond::Surface,
-    service::OperationService, versioned::VersionedService,
+    service::OperationService, shadowed::Shadowed, versioned::VersionedService,
 };
 use crate::{
     context::NodeParts,
@@ -81,8 +81,11 @@ pub fn routes(node: Arc<NodeParts>) -> Router {
 
 fn routes_of(surface: &Arc<Surface>, known: &Arc<Routes>) -> Router {
     let mut router = Router::new();
+    let shadowed = Arc::new(Shadowed::new(surface));
     for (template, operations) in templates(surface.registry().operations()) {
-        router = router.route(template, methods(surface, known, template, &operations));
+        let (known, shadowed) = (Arc::clone(known), Arc::clone(&shadowed));
+        let refused = MethodNotAllowed::new(Arc::clone(surface), &operations, known, shadowed);
+        router = router.route(template, methods(surface, refused, template, &operations));
     }
     router
 }
@@ -100,20 +103,29 @@ pub(super) fn templates(
     templates
 }
 
-fn methods(
+/// Returns the services of one path. A method has several if they serve different versions.
+pub(super) fn by_method(
     surface: &Arc<Surface>,
-    known: &Arc<Routes>,
     template: &'static str,
     operations: &[&'static OperationSpec],
-) -> MethodRouter {
-    let refused = MethodNotAllowed::new(Arc::clone(surface), operations, Arc::clone(known));
+) -> BTreeMap<Method, Vec<OperationService>> {
     let mut by_method: BTreeMap<Method, Vec<OperationService>> = BTreeMap::new();
     for spec in operations {
         let service = OperationService::new(Arc::clone(surface), spec, template);
         by_method.entry(spec.method).or_default().push(service);
     }
-    let methods = MethodRouter::new().fallback_service(refused);
-    by_method.into_iter().fold(methods, |methods, (method, mut services)| {
+    by_method
+}
+
+fn methods(
+    surface: &Arc<Surface>,
+    refused: MethodNotAllowed,
+    template: &'static str,
+    operations: &[&'static OperationSpec],
+) -> MethodRouter {
+    let by_method = by_method(surface, template, operations).into_iter();
+    // Unlike a fallback, this adds no header `Allow` to the response of a shadowed operation.
+    by_method.fold(any_service(refused), |methods, (method, mut services)| {
         match (services.pop(), services.is_empty()) {
             (Some(only), true) => methods.on_service(filter(method), only),
             (last, _) => {

@@ -1,12 +1,17 @@
 //! Tests requests that are served.
 
+use std::sync::Arc;
+
 use axum::{Router, body::Body};
 
 use super::{app, app_of, get, json, request, send, send_to};
 use crate::{
+    context::NodeParts,
     http::json_request,
     principal::{Principal, Role},
+    registry::Registry,
     samples,
+    spec::Method,
 };
 
 #[tokio::test]
@@ -127,4 +132,33 @@ async fn a_surface_sends_all_arguments_as_one_object() {
     assert_eq!((answer.status.as_u16(), &answer.json()["body"]), (201, &r#"{"id":"a b"}"#.into()));
     let long = format!(r#"{{"id":"{}"}}"#, "x".repeat(spec.limits.body_bytes_max));
     assert_eq!(send(long).await.problem(), "too_large");
+}
+
+/// Returns a node whose fixed route `GET /items/all` stands beside `/items/{id}`.
+fn with_fixed_route() -> Arc<NodeParts> {
+    let mut specs = samples::catalogue();
+    specs.push(samples::operation("item.list_all", Method::Get, "/api/v1/items/all"));
+    samples::node_of(Registry::from_specs(samples::leaked(specs)).unwrap())
+}
+
+#[tokio::test]
+async fn a_fixed_route_hides_only_its_own_methods() {
+    let app = app_of(&with_fixed_route());
+    let send =
+        |method, path| send_to(app.clone(), request(method, path).body(Body::empty()).unwrap());
+    let deleted = send("DELETE", "/api/v1/items/all").await;
+    assert_eq!((deleted.status.as_u16(), deleted.header("allow")), (204, ""));
+    assert_eq!(send("GET", "/api/v1/items/all").await.json()["template"], "/api/v1/items/all");
+    assert_eq!(send("GET", "/api/v1/items/%61ll").await.json()["template"], "/api/v1/items/{id}");
+    assert_eq!(send("PUT", "/api/v1/items/all").await.problem(), "method_not_allowed");
+}
+
+#[tokio::test]
+async fn a_value_of_a_surface_never_selects_another_operation() {
+    let node = with_fixed_route();
+    let mut request =
+        json_request(node.registry.get("item.show").unwrap(), r#"{"id":"all"}"#.into());
+    request.extensions_mut().insert(Principal::new("tester", Role::Admin));
+    let answer = send_to(app_of(&node), request).await;
+    assert_ne!(answer.header("deprecation"), "", "only `item.show` is deprecated");
 }

@@ -1,0 +1,32 @@
+//! Addresses of requests that the node suggests. Names that users chose may contain `#`, `?`, `/` or
+//! `%`, so a name that is pasted into a path can address something else.
+
+use std::fmt::Display;
+
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+
+/// The characters that may have a meaning in a path, in a query, or in a shell.
+const RESERVED: &AsciiSet =
+    &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'@').remove(b':');
+
+/// Returns a path and query in which each `{}` of the template is replaced by the next value,
+/// encoded as one segment or as one value of the query.
+///
+/// ```
+/// use arsenal_core::address::address;
+///
+/// let path = address("/jobs/{}/runs?of={}", &[&"job#2", &"a&b"]);
+/// assert_eq!(path, "/jobs/job%232/runs?of=a%26b");
+/// ```
+pub fn address(template: &str, values: &[&dyn Display]) -> String {
+    debug_assert_eq!(template.matches("{}").count(), values.len(), "{template}");
+    let mut values = values.iter();
+    let mut address = String::new();
+    for text in template.split("{}") {
+        address.push_str(text);
+        if let Some(value) = values.next() {
+            address.extend(utf8_percent_encode(&value.to_string(), RESERVED));
+        }
+    }
+    address
+}
