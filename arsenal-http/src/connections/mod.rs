@@ -9,6 +9,7 @@ mod encryption;
 mod encryption;
 #[cfg(feature = "tls")]
 mod expiry;
+mod large_head;
 mod reception;
 mod server;
 mod slots;

@@ -21,6 +21,8 @@ use tokio::{
     time::{Sleep, sleep},
 };
 
+use super::large_head;
+
 /// Maximum time without progress while data waits to be sent.
 const STALL_MAX: Duration = Duration::from_secs(30);
 
@@ -59,6 +61,8 @@ pub(super) struct Stream<T> {
     head: Head,
     /// Timer that runs while a write is pending.
     stall: Option<Pin<Box<Sleep>>>,
+    /// The unsent rest of the response to a head that was too large.
+    refusal: Option<Vec<u8>>,
     /// Marks the connection as open, even after an upgrade to a WebSocket.
     _open: watch::Receiver<()>,
 }
@@ -75,7 +79,15 @@ enum Head {
 impl<T> Stream<T> {
     pub(super) fn new(transport: T, phase: Phase, open: watch::Receiver<()>) -> Self {
         // A new connection must send its first request head in time.
-        Self { transport, phase, seen: 0, head: Head::Part, stall: None, _open: open }
+        Self {
+            transport,
+            phase,
+            seen: 0,
+            head: Head::Part,
+            stall: None,
+            refusal: None,
+            _open: open,
+        }
     }
 
     /// Detects a new phase. Bytes from before the last response are not part of the next head.
@@ -95,6 +107,14 @@ impl<T> Stream<T> {
         ready!(late.as_mut().poll(context));
         let text = "timed out reading the request head";
         Poll::Ready(io::Error::new(io::ErrorKind::TimedOut, text))
+    }
+
+    /// Returns true if hyper writes these bytes to refuse a head for its size. No request has begun
+    /// since the head did, so they are not part of a body.
+    fn is_refusal(&self, bytes: &[u8]) -> bool {
+        bytes.starts_with(large_head::STATUS_LINE.as_bytes())
+            && !matches!(self.head, Head::Nothing)
+            && self.seen == self.phase.0.load(Ordering::Relaxed)
     }
 
     /// Returns the result of a write, or an error if the write has been pending for too long.
@@ -134,12 +154,16 @@ impl<T: AsyncRead + Unpin> AsyncRead for Stream<T> {
     }
 }
 
-impl<T: AsyncWrite + Unpin> AsyncWrite for Stream<T> {
+impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for Stream<T> {
     fn poll_write(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
+        if self.is_refusal(bytes) {
+            self.refusal = Some(large_head::response());
+            return Poll::Ready(Ok(bytes.len()));
+        }
         let written = Pin::new(&mut self.transport).poll_write(context, bytes);
         self.bounded(context, written)
     }
@@ -149,6 +173,9 @@ impl<T: AsyncWrite + Unpin> AsyncWrite for Stream<T> {
         context: &mut Context<'_>,
         slices: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
+        if let Some(first) = slices.first().filter(|first| self.is_refusal(first)) {
+            return self.poll_write(context, first);
+        }
         let written = Pin::new(&mut self.transport).poll_write_vectored(context, slices);
         self.bounded(context, written)
     }
@@ -158,11 +185,29 @@ impl<T: AsyncWrite + Unpin> AsyncWrite for Stream<T> {
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.transport).poll_flush(context)
+        let this = &mut *self;
+        while let Some(rest) = this.refusal.as_ref().filter(|rest| !rest.is_empty()) {
+            let written = Pin::new(&mut this.transport).poll_write(context, rest);
+            match ready!(this.bounded(context, written))? {
+                0 => return Poll::Ready(Err(io::ErrorKind::WriteZero.into())),
+                count => this.refusal.iter_mut().for_each(|rest| drop(rest.drain(..count))),
+            }
+        }
+        Pin::new(&mut this.transport).poll_flush(context)
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.transport).poll_shutdown(context)
+        ready!(Pin::new(&mut self.transport).poll_shutdown(context))?;
+        // A socket that is closed with unread bytes is reset, and the client may lose the refusal.
+        while self.refusal.is_some() && self.poll_head(context).is_pending() {
+            let mut bytes = [0; 4096];
+            let mut rest = ReadBuf::new(&mut bytes);
+            ready!(Pin::new(&mut self.transport).poll_read(context, &mut rest))?;
+            if rest.filled().is_empty() {
+                break;
+            }
+        }
+        Poll::Ready(Ok(()))
     }
 }
 

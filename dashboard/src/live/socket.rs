@@ -6,7 +6,10 @@ use arsenal_core::error::OperationError;
 use futures_util::{FutureExt as _, SinkExt as _, StreamExt as _};
 use hyper::upgrade::Upgraded;
 use hyper_util::rt::TokioIo;
-use tokio::time::{Instant, interval_at, timeout};
+use tokio::{
+    io::{copy, sink},
+    time::{Instant, interval_at, timeout},
+};
 use tokio_websockets::{CloseCode, Limits, Message, ServerBuilder, WebSocketStream};
 
 use super::{
@@ -41,7 +44,11 @@ async fn tell(socket: &mut Socket, tab: &mut Tab) {
     loop {
         let message = tokio::select! {
             heard = socket.next() => {
-                let Some(Ok(heard)) = heard else { return };
+                let heard = match heard {
+                    Some(Ok(heard)) => heard,
+                    Some(Err(_)) => return drop(timeout(GOODBYE_MAX, refuse(socket)).await),
+                    None => return,
+                };
                 is_there = true;
                 match heard.as_text().and_then(|text| tab.hear(text)) {
                     Some(refusal) => Message::text(refusal),
@@ -60,6 +67,15 @@ async fn tell(socket: &mut Socket, tab: &mut Tab) {
             return;
         }
     }
+}
+
+/// Sends the close frame that the socket has queued for an invalid message. If the message was too
+/// long, the frame names the limit.
+async fn refuse(socket: &mut Socket) -> Result<(), tokio_websockets::Error> {
+    socket.flush().await?;
+    // A connection that is closed with unread bytes is reset, and the tab may lose the frame.
+    copy(socket.get_mut(), &mut sink()).await?;
+    Ok(())
 }
 
 /// Sends a message together with all other available frames, up to a limit, so that messages from
