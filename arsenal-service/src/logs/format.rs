@@ -91,7 +91,7 @@ pub(super) struct WithoutDetails;
 
 impl<'writer> FormatFields<'writer> for WithoutDetails {
     fn format_fields<R: RecordFields>(&self, writer: Writer<'writer>, fields: R) -> fmt::Result {
-        written(DefaultVisitor::new(writer, true), fields)
+        written(writer, true, fields)
     }
 
     fn add_fields(
@@ -100,14 +100,37 @@ impl<'writer> FormatFields<'writer> for WithoutDetails {
         fields: &Record<'_>,
     ) -> fmt::Result {
         let is_first = current.fields.is_empty();
-        written(DefaultVisitor::new(current.as_writer(), is_first), fields)
+        written(current.as_writer(), is_first, fields)
     }
 }
 
-fn written<R: RecordFields>(visitor: DefaultVisitor<'_>, fields: R) -> fmt::Result {
-    let mut shown = Shown(visitor);
+fn written<R: RecordFields>(writer: Writer<'_>, is_first: bool, fields: R) -> fmt::Result {
+    let mut escaping = Escaping(writer);
+    let mut shown = Shown(DefaultVisitor::new(Writer::new(&mut escaping), is_first));
     fields.record(&mut shown);
     shown.0.finish()
+}
+
+/// A writer for text that may come from anybody, such as names and the errors of other systems. It
+/// escapes what would control a terminal, and indents further lines, so that they cannot pass for
+/// entries of the log.
+struct Escaping<'writer>(Writer<'writer>);
+
+impl fmt::Write for Escaping<'_> {
+    fn write_str(&mut self, text: &str) -> fmt::Result {
+        let mut rest = text;
+        while let Some((plain, tail)) = rest.find(char::is_control).map(|at| rest.split_at(at)) {
+            self.0.write_str(plain)?;
+            let mut letters = tail.chars();
+            match letters.next() {
+                Some('\n') => self.0.write_str("\n    ")?,
+                Some(control) => write!(self.0, "{}", control.escape_debug())?,
+                None => {}
+            }
+            rest = letters.as_str();
+        }
+        self.0.write_str(rest)
+    }
 }
 
 /// A visitor that skips the hidden fields.
@@ -155,8 +178,8 @@ mod tests {
         }
     }
 
-    #[test]
-    fn a_line_says_operation_request_and_trace() {
+    /// Returns the text log of a function.
+    fn logged(run: impl FnOnce()) -> String {
         let output = Output::default();
         let writer = output.clone();
         let subscriber = tracing_subscriber::fmt()
@@ -165,7 +188,26 @@ mod tests {
             .event_format(WithNode { node: "n-1".into(), format: Format::default() })
             .fmt_fields(WithoutDetails)
             .finish();
-        tracing::subscriber::with_default(subscriber, || {
+        tracing::subscriber::with_default(subscriber, run);
+        let bytes = output.0.lock().unwrap().clone();
+        String::from_utf8(bytes).unwrap()
+    }
+
+    #[test]
+    fn foreign_text_neither_controls_a_terminal_nor_forges_an_entry() {
+        let foreign = "\u{1b}[2J\u{9b}1m\r\nn-1 ERROR forged";
+        let text = logged(|| {
+            let span = tracing::info_span!("own", name = %foreign);
+            span.in_scope(|| tracing::warn!(%foreign, "said {foreign}"));
+        });
+        assert!(!text.contains(['\u{1b}', '\u{9b}', '\r']), "{text:?}");
+        assert_eq!(text.matches("\n    n-1 ERROR forged").count(), 3, "{text:?}");
+        assert_eq!(text.lines().filter(|line| line.starts_with("n-1")).count(), 1, "{text:?}");
+    }
+
+    #[test]
+    fn a_line_says_operation_request_and_trace() {
+        let text = logged(|| {
             let span = tracing::info_span!(
                 target: "arsenal::operation",
                 "operation",
@@ -180,7 +222,6 @@ mod tests {
             span.record("error.type", "internal");
             span.in_scope(|| tracing::warn!(target: "own", count = 3, "it went wrong"));
         });
-        let text = String::from_utf8(output.0.lock().unwrap().clone()).unwrap();
         let span =
             "operation{otel.name=own.one arsenal.request_id=r-1 traceparent=00-4bf9-00f0-01}";
         let line = format!(" WARN {span}: own: it went wrong count=3\n");
