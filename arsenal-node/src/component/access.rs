@@ -3,6 +3,7 @@
 use std::{fmt, ops::Deref, pin::pin, sync::Arc, time::Duration};
 
 use arsenal_core::{
+    address::address,
     error::{Code, OperationError},
     name::NodeName,
 };
@@ -56,7 +57,8 @@ impl<C> ComponentRef<C> {
             ComponentState::Failed => {
                 let detail = format!("component `{name}` of node `{node}` has failed too often");
                 let error = OperationError::new(Code::NodeUnavailable, detail);
-                Err(error.suggest(format!("POST /api/v1/tools/{name}/restart?node={node}")))
+                Err(error
+                    .suggest(address("POST /api/v1/tools/{}/restart?node={}", &[&name, &node])))
             }
             ComponentState::Stopping | ComponentState::Stopped => {
                 let detail = format!("component `{name}` of node `{node}` was stopped");

@@ -1,10 +1,7 @@
 //! Operations that show more or help, with their arguments filled in. A test of the operations
 //! compares each with the operation that it names.
 
-use std::fmt::Display;
-
-use arsenal_core::name::NodeName;
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use arsenal_core::{address::address, name::NodeName};
 use serde_json::{Map, Value};
 
 use super::NextOperation;
@@ -30,39 +27,36 @@ impl NextOperation {
 
 /// Returns the request for the first processes in this order.
 pub fn list_processes_by(sort: &str) -> NextOperation {
-    let path = &format!("/cluster/processes?sort={sort}");
+    let path = &address("/cluster/processes?sort={}", &[&sort]);
     NextOperation::get("Show the first actors", "process.list", path)
 }
 
 /// Returns the request for the history of a series.
 pub fn show_history(series: &str, node: Option<&NodeName>) -> NextOperation {
-    let of = node.map_or_else(String::new, |node| format!("&node={node}"));
-    let path = &format!("/health/history?series={series}{of}");
+    let of = node.map_or_else(String::new, |node| address("&node={}", &[node]));
+    let path = &(address("/health/history?series={}", &[&series]) + &of);
     NextOperation::get("Show its history", "health.history", path)
 }
 
 pub(super) fn show_operation(name: &str) -> NextOperation {
-    NextOperation::get("Show the operation", "operation.inspect", &format!("/operations/{name}"))
+    NextOperation::get(
+        "Show the operation",
+        "operation.inspect",
+        &address("/operations/{}", &[&name]),
+    )
 }
 
 /// Returns the request for the details of a node.
 pub fn show_node(node: &NodeName) -> NextOperation {
-    NextOperation::get("Show the node", "node.inspect", &format!("/cluster/nodes/{node}"))
+    NextOperation::get("Show the node", "node.inspect", &address("/cluster/nodes/{}", &[node]))
 }
 
 /// Returns the request for the state of a component.
 pub fn show_tool(name: &str) -> NextOperation {
-    NextOperation::get("Show the component", "tool.show", &format!("/tools/{name}"))
+    NextOperation::get("Show the component", "tool.show", &address("/tools/{}", &[&name]))
 }
 
 pub(super) fn restart_tool(name: &str, node: &NodeName) -> NextOperation {
-    let path = &format!("/tools/{name}/restart?node={node}");
+    let path = &address("/tools/{}/restart?node={}", &[&name, node]);
     NextOperation::new("Restart the component", "tool.restart", "POST", path, None)
-}
-
-/// Encodes a text as one segment of a path, or one value of a query.
-pub fn encoded(text: &str) -> impl Display {
-    const RESERVED: &AsciiSet =
-        &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
-    utf8_percent_encode(text, RESERVED)
 }

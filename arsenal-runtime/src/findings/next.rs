@@ -2,39 +2,39 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::{name::NodeName, process::ProcessId};
+use arsenal_core::{address::address, name::NodeName, process::ProcessId};
+use arsenal_node::findings::NextOperation;
 pub(super) use arsenal_node::findings::next::{show_history, show_node, show_tool};
-use arsenal_node::findings::{NextOperation, next::encoded};
 use serde_json::{Map, json};
 
 use crate::faults::Fault;
 
 pub(super) fn show_process(pid: &ProcessId) -> NextOperation {
-    NextOperation::get("Show the process", "process.inspect", &format!("/processes/{pid}"))
+    NextOperation::get("Show the process", "process.inspect", &address("/processes/{}", &[pid]))
 }
 
 pub(super) fn restart_process(pid: &ProcessId) -> NextOperation {
-    let path = &format!("/processes/{pid}/restart");
+    let path = &address("/processes/{}/restart", &[pid]);
     NextOperation::new("Restart the process", "process.restart", "POST", path, Some(Map::new()))
 }
 
 pub(super) fn kill_process(pid: &ProcessId) -> NextOperation {
-    let path = &format!("/processes/{pid}?mode=kill");
+    let path = &address("/processes/{}?mode=kill", &[pid]);
     NextOperation::new("Kill the process", "process.stop", "DELETE", path, None)
 }
 
 pub(super) fn resume_process(pid: &ProcessId) -> NextOperation {
-    let path = &format!("/processes/{pid}/resume");
+    let path = &address("/processes/{}/resume", &[pid]);
     NextOperation::new("Resume the process", "process.resume", "POST", path, None)
 }
 
 pub(super) fn trace_process(pid: &ProcessId) -> NextOperation {
-    let path = &format!("/processes/{pid}/trace");
+    let path = &address("/processes/{}/trace", &[pid]);
     NextOperation::new("Trace its messages", "process.trace", "POST", path, Some(Map::new()))
 }
 
 pub(super) fn list_processes(actor_type: &str, sort: &str) -> NextOperation {
-    let path = &format!("/cluster/processes?type={}&sort={sort}", encoded(actor_type));
+    let path = &address("/cluster/processes?type={}&sort={}", &[&actor_type, &sort]);
     NextOperation::get("Show all of them", "process.list", path)
 }
 
@@ -43,17 +43,17 @@ pub(super) fn show_status() -> NextOperation {
 }
 
 pub(super) fn show_failing_tree(root: &ProcessId) -> NextOperation {
-    let path = &format!("/cluster/supervision-trees?failing=true&root={root}");
+    let path = &address("/cluster/supervision-trees?failing=true&root={}", &[root]);
     NextOperation::get("Show what fails below it", "supervisor.trees", path)
 }
 
 pub(super) fn list_failures(actor_type: &str) -> NextOperation {
-    let path = &format!("/cluster/failures?type={}", encoded(actor_type));
+    let path = &address("/cluster/failures?type={}", &[&actor_type]);
     NextOperation::get("Show the failures", "process.failures", path)
 }
 
 pub(super) fn show_trees(actor_type: &str) -> NextOperation {
-    let path = &format!("/cluster/supervision-trees?type={}", encoded(actor_type));
+    let path = &address("/cluster/supervision-trees?type={}", &[&actor_type]);
     NextOperation::get("Show their supervisors", "supervisor.trees", path)
 }
 
@@ -72,8 +72,8 @@ pub(super) fn end_cuts(faults: &[&Fault]) -> NextOperation {
     let path = match faults {
         [fault] => {
             let between: Vec<String> =
-                fault.between.iter().map(|node| format!("between={node}")).collect();
-            format!("/cluster/faults?{}", between.join("&"))
+                fault.between.iter().map(|node| address("between={}", &[node])).collect();
+            String::from("/cluster/faults?") + &between.join("&")
         }
         _ => String::from("/cluster/faults"),
     };
@@ -105,7 +105,7 @@ pub(super) fn list_held_records() -> NextOperation {
 }
 
 pub(super) fn delete_record(kind: &str, name: &str) -> NextOperation {
-    let path = &format!("/supervisor/records?kind={}&name={}", encoded(kind), encoded(name));
+    let path = &address("/supervisor/records?kind={}&name={}", &[&kind, &name]);
     NextOperation::new("Delete the record", "supervisor.delete_record", "DELETE", path, None)
 }
 

@@ -2,6 +2,7 @@
 
 mod adoption;
 mod agent;
+mod ambiguous;
 mod background;
 mod catch_up;
 mod cluster;

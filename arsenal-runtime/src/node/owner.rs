@@ -44,7 +44,10 @@ pub(super) async fn node_of(
         .map_err(|error| OperationError::internal().because(error))?;
     match address {
         ProcessAddress::Id(id) => Ok(id.node),
-        ProcessAddress::NameOn(_, node) => Ok(node),
+        ProcessAddress::NameOn(name, node) => {
+            ClusterNode::of(&context)?.check_address(&name, &node)?;
+            Ok(node)
+        }
         ProcessAddress::Name(name) => {
             until_child_runs(&context, &name).await?;
             if let Some(node) = known_node(&context, &name, named.is_for_change) {

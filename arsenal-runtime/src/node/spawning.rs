@@ -119,7 +119,7 @@ impl ClusterNode {
     /// Returns the callback that records the ends of children in the table of processes.
     pub fn child_ended(self: &Arc<Self>) -> ChildEnded {
         let processes = Arc::clone(&self.processes);
-        Arc::new(move |local, failure| processes.heard_of_end(local, failure.as_deref()))
+        Arc::new(move |local, exit| processes.heard_of_end(local, exit.failure()))
     }
 }
 

@@ -96,6 +96,7 @@ fn prepare(
     request: &StartRequest,
 ) -> Result<(ChildSpec, ActorCell), OperationError> {
     let recipe = check_arguments(runtime, &request.blueprint, &request.arguments)?;
+    request.name.iter().try_for_each(|name| runtime.check_new_name(name))?;
     let processes = runtime.processes();
     let supervisor = match &request.supervisor {
         Some(address) => processes.find_free(address)?,

@@ -1,14 +1,15 @@
 //! Operations that show more or help, with their arguments filled in.
 
-use arsenal_node::findings::{NextOperation, next::encoded};
+use arsenal_core::address::address;
+use arsenal_node::findings::NextOperation;
 
 pub(super) fn show_child(name: &str) -> NextOperation {
-    let path = &format!("/supervisor/children/{}", encoded(name));
+    let path = &address("/supervisor/children/{}", &[&name]);
     NextOperation::get("Show the child", "supervisor.inspect_child", path)
 }
 
 pub(super) fn restart_child(name: &str) -> NextOperation {
-    let path = &format!("/supervisor/children/{}/restart", encoded(name));
+    let path = &address("/supervisor/children/{}/restart", &[&name]);
     NextOperation::new("Restart the child", "supervisor.restart_child", "POST", path, None)
 }
 

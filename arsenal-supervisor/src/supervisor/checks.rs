@@ -3,6 +3,7 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use arsenal_core::{
+    address::address,
     error::{Code, OperationError, Violation},
     limits::RECORD_BYTES_MAX,
     membership::NodeStatus,
@@ -187,7 +188,7 @@ impl Supervisor {
         let why = why.unwrap_or_else(|| String::from("it is moving to another node"));
         let detail = format!("the child `{name}` does not run here at the moment: {why}");
         let error = OperationError::new(Code::NodeUnavailable, detail);
-        Some(error.suggest(format!("see /api/v1/supervisor/children/{name}")))
+        Some(error.suggest(address("see GET /api/v1/supervisor/children/{}", &[name])))
     }
 
     /// Returns the child that a process of this node belongs to.
@@ -213,8 +214,13 @@ impl Supervisor {
     ///
     /// # Errors
     ///
-    /// `conflict` if a process that is no child has the name.
+    /// `conflict` if a process that is no child has the name; `invalid_input` if the name is the address of
+    /// another process.
     pub fn check_child_name(&self, name: &ProcessName) -> Result<(), OperationError> {
+        // A stored child keeps its name, and the request that started it may be repeated.
+        if self.child(name).is_none() {
+            self.node.check_new_name(name)?;
+        }
         let names = self.node.directory().names();
         let Some((process, _)) = names.first(&Scope::default(), name) else { return Ok(()) };
         if names.first(&super::scope(), name).is_some() || self.child(name).is_some() {

@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 use arsenal_actors::{
     child_start::{ChildStart, StartReason},
     instrument::records,
-    process::{Rest, WholeTree},
+    process::{ChildExit, Rest, WholeTree},
 };
 use arsenal_core::process::ProcessName;
 use arsenal_directory::{
@@ -142,22 +142,22 @@ impl Run {
         if let Some((answer, _)) = answer {
             let _gone = answer.send(Ok(()));
         }
-        if let Some(error) = self.early_ends.remove(&local) {
-            self.ended(local, error);
+        if let Some(exit) = self.early_ends.remove(&local) {
+            self.ended(local, exit);
         }
         if self.is_leaving {
             self.compare(name);
         }
     }
 
-    /// Records that a process has ended. `error` is set if it failed.
-    pub(super) fn ended(&mut self, local: u64, error: Option<String>) {
+    /// Records that a process has ended.
+    pub(super) fn ended(&mut self, local: u64, exit: ChildExit) {
         let Some(name) = self.by_local.remove(&local) else {
             // Its start is reported in a moment. A process that was killed before may never be.
             while self.early_ends.len() >= EARLY_ENDS_MAX {
                 self.early_ends.pop_first();
             }
-            self.early_ends.insert(local, error);
+            self.early_ends.insert(local, exit);
             return;
         };
         let Some(own) = self.own.get_mut(&name) else { return };
@@ -165,7 +165,7 @@ impl Run {
             Phase::Running(_) => {}
             // It counts if the child stays.
             Phase::Leaving(_) => {
-                own.end_in_move = Some((local, error));
+                own.end_in_move = Some((local, exit));
                 return;
             }
             // Whoever ends it reports it.
@@ -180,13 +180,18 @@ impl Run {
         }
         let is_over = match own.child.restart {
             RestartPolicy::Permanent => false,
-            RestartPolicy::Transient => error.is_none(),
+            RestartPolicy::Transient => exit.failure().is_none(),
             RestartPolicy::Temporary => true,
         };
         if is_over {
             return self.complete(&name);
         }
-        self.failed(&name, error.unwrap_or_else(|| String::from("it ended by itself")));
+        let why = match exit {
+            ChildExit::Failed(error) => error,
+            ChildExit::Stopped(Some(reason)) => format!("it was stopped: {reason}"),
+            ChildExit::Stopped(None) => String::from("it was stopped"),
+        };
+        self.failed(&name, why);
     }
 
     /// Starts a child again after a delay, unless that was done too often.

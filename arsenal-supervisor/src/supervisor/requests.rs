@@ -3,6 +3,7 @@
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use arsenal_core::{
+    address::address,
     error::{Code, OperationError},
     membership::{Cluster as _, Ran, Verdict},
     partition::refusal,
@@ -321,7 +322,7 @@ impl Supervisor {
 
 pub(super) fn name_taken(name: &ProcessName) -> OperationError {
     OperationError::conflict(format!("there is another child `{name}`"))
-        .suggest(format!("end it first: DELETE /api/v1/supervisor/children/{name}"))
+        .suggest(address("end it first: DELETE /api/v1/supervisor/children/{}", &[name]))
 }
 
 fn no_child(name: &ProcessName) -> OperationError {

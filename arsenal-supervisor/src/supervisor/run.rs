@@ -6,6 +6,7 @@ use std::{
     time::Duration,
 };
 
+use arsenal_actors::process::ChildExit;
 use arsenal_core::{name::NodeName, process::ProcessName};
 use arsenal_directory::{Scope, agreement::Revision, names::NameEvent};
 use arsenal_runtime::node::{CatchUp, SpawnError};
@@ -65,10 +66,10 @@ impl Parent {
     pub(super) async fn get(&self, supervisor: &Arc<Supervisor>) -> Result<&ActorCell, SpawnError> {
         let start = || {
             let (log, ends) = (supervisor.node.child_ended(), self.ends.clone());
-            supervisor.node.spawn_supervisor_with(Arc::new(move |local, error| {
-                log(local, error.clone());
+            supervisor.node.spawn_supervisor_with(Arc::new(move |local, exit| {
+                log(local, exit.clone());
                 // The supervisor may be ending.
-                let _gone = ends.send((local, error));
+                let _gone = ends.send((local, exit));
             }))
         };
         let cell = self.cell.get_or_try_init(start).await?;
@@ -87,7 +88,7 @@ impl Drop for Parent {
 }
 
 /// The end of a process: its local number, and the error if it failed.
-pub(super) type End = (u64, Option<String>);
+pub(super) type End = (u64, ChildExit);
 
 /// The supervisor of a node while it runs.
 pub(super) struct Run {
@@ -103,7 +104,7 @@ pub(super) struct Run {
     pub(super) tasks: JoinSet<TaskEnd>,
     pub(super) ends: mpsc::UnboundedReceiver<End>,
     /// Ends that were reported before the start.
-    pub(super) early_ends: BTreeMap<u64, Option<String>>,
+    pub(super) early_ends: BTreeMap<u64, ChildExit>,
     /// The children that another node or the voters were asked for.
     pub(super) asked: BTreeSet<ProcessName>,
     /// The children that wait for room among those, and among the moves.
@@ -179,7 +180,7 @@ impl Run {
             // Biased, so that a simulated world repeats.
             tokio::select! {
                 biased;
-                Some((local, error)) = self.ends.recv() => self.ended(local, error),
+                Some((local, exit)) = self.ends.recv() => self.ended(local, exit),
                 Some(Ok(end)) = self.tasks.join_next(), if !self.tasks.is_empty() => {
                     self.task_ended(end);
                 }

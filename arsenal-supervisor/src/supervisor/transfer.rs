@@ -76,9 +76,9 @@ impl Run {
             return self.kill(name);
         }
         self.report(name);
-        if let Some((local, error)) = end {
+        if let Some((local, exit)) = end {
             self.by_local.insert(local, name.clone());
-            self.ended(local, error);
+            self.ended(local, exit);
         } else if is_to_restart {
             self.restart(name);
         }

@@ -6,6 +6,7 @@ use arsenal_cluster::{
     process::{AnyJson, ProcessAddress, ProcessName},
 };
 use arsenal_core::prelude::*;
+use arsenal_runtime::node::ClusterNode;
 
 use super::list::RegisteredName;
 
@@ -39,8 +40,13 @@ pub async fn register(
 ) -> Result<RegisteredName, OperationError> {
     let runtime = context.runtime()?;
     let cell = runtime.processes().find_free(&pid)?;
+    let scope = scope.unwrap_or_default();
+    // Only the names of the default scope are addresses.
+    if scope == Scope::default() {
+        ClusterNode::of(&context)?.check_new_name(&name)?;
+    }
     let value = value.map(|value| value.0.get().into());
-    let request = NameRequest { scope: scope.unwrap_or_default(), name, class, value };
+    let request = NameRequest { scope, name, class, value };
     let entry = runtime.register_name(&cell, request, context.time_left()).await?;
     Ok(entry.into())
 }

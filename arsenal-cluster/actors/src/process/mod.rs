@@ -67,7 +67,7 @@ pub use snapshot::{
     HandlerTimes, Handling, Process, ProcessCounters, ProcessKind, ProcessStatus, Rates,
 };
 #[cfg(feature = "ractor")]
-pub use supervisor::{ChildEnded, NoMessage, Supervisor};
+pub use supervisor::{ChildEnded, ChildExit, NoMessage, Supervisor};
 pub use table::ProcessTable;
 pub use totals::{HealthTotals, ProcessPage, merge_processes};
 pub use traced::check_subject;

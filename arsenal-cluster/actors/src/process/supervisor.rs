@@ -4,9 +4,29 @@ use std::sync::Arc;
 
 use ractor::{Actor, ActorProcessingErr, ActorRef, Message, SupervisionEvent};
 
-/// The callback for the end of a child: its local number and, if it failed, the error.
+/// The callback for the end of a child: its local number, and how it ended.
 #[doc(hidden)]
-pub type ChildEnded = Arc<dyn Fn(u64, Option<String>) + Send + Sync>;
+pub type ChildEnded = Arc<dyn Fn(u64, ChildExit) + Send + Sync>;
+
+/// The way in which a child ended.
+#[derive(Clone, Debug)]
+#[doc(hidden)]
+pub enum ChildExit {
+    /// The child stopped, with this reason.
+    Stopped(Option<String>),
+    /// The child failed with this error.
+    Failed(String),
+}
+
+impl ChildExit {
+    /// Returns the error if the child failed.
+    pub fn failure(&self) -> Option<&str> {
+        match self {
+            Self::Stopped(_) => None,
+            Self::Failed(error) => Some(error),
+        }
+    }
+}
 
 /// The root actor of a node and of each share of a sandbox.
 #[derive(Debug)]
@@ -41,9 +61,11 @@ impl Actor for Supervisor {
         ended: &mut ChildEnded,
     ) -> Result<(), ActorProcessingErr> {
         match event {
-            SupervisionEvent::ActorTerminated(cell, _, _) => ended(cell.get_id().pid(), None),
+            SupervisionEvent::ActorTerminated(cell, _, reason) => {
+                ended(cell.get_id().pid(), ChildExit::Stopped(reason));
+            }
             SupervisionEvent::ActorFailed(cell, error) => {
-                ended(cell.get_id().pid(), Some(error.to_string()));
+                ended(cell.get_id().pid(), ChildExit::Failed(error.to_string()));
             }
             SupervisionEvent::ActorStarted(_)
             | SupervisionEvent::ProcessGroupChanged(_)

@@ -83,8 +83,9 @@ pub(super) async fn begin_share(
     }
     let (ends_of, ends) = ends();
     let log = sandboxes.node.child_ended();
-    let supervisor = sandboxes.node.spawn_supervisor_with(Arc::new(move |local, error| {
-        log(local, error.clone());
+    let supervisor = sandboxes.node.spawn_supervisor_with(Arc::new(move |local, exit| {
+        let error = exit.failure().map(str::to_owned);
+        log(local, exit);
         // The share may be ending.
         let _gone = ends_of.send((local, error));
     }));
