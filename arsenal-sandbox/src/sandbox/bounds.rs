@@ -9,7 +9,7 @@ use arsenal_core::{
 };
 use serde::Serialize;
 
-use super::{Sandbox, SandboxChild, SandboxDefinition};
+use super::{Sandbox, SandboxChild, SandboxDefinition, Share, definition::total};
 
 /// Maximum number of `labels`, and of `node_labels`, of a new sandbox.
 pub const LABELS_MAX: usize = 64;
@@ -30,6 +30,23 @@ pub(super) fn of_definition(definition: &SandboxDefinition) -> Vec<Violation> {
 /// Checks the record of a sandbox that is new, or has more processes than before. `field` is the parameter to blame.
 pub(super) fn check_record(field: &str, sandbox: &Sandbox) -> Result<(), OperationError> {
     refuse(of_arguments(field, &sandbox.children).into_iter().chain(of_size(field, sandbox)))
+}
+
+/// Checks that the planned processes alone stay within `limits.actors` on each node. A node that exceeds the limit would
+/// end all processes of its share.
+pub(super) fn check_actors(field: &str, sandbox: &Sandbox) -> Result<(), OperationError> {
+    let Some(most) = sandbox.limits.actors else { return Ok(()) };
+    let of_share = |share: &Share| {
+        let actors = share.plan.iter().filter_map(|assigned| {
+            let child = sandbox.children.get(usize::try_from(assigned.child).ok()?)?;
+            Some(assigned.count.saturating_mul(total(&child.children).saturating_add(1)))
+        });
+        let (actors, node) = (actors.fold(0, u32::saturating_add), &share.node);
+        let message =
+            format!("would make {actors} actors on node `{node}`; `limits.actors` is {most}");
+        (actors > most).then(|| Violation::of_body(field, message))
+    };
+    refuse(sandbox.shares.iter().find_map(of_share))
 }
 
 /// Checks the shares after a move, which can split their ranges of processes.

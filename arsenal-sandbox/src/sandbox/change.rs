@@ -62,7 +62,11 @@ pub async fn scale(
             return Err(OperationError::invalid_input([Violation::of_body("count", message)]));
         }
         sandbox.shares = placed(sandbox, &nodes);
-        if sandbox.wanted() > before { bounds::check_record("count", sandbox) } else { Ok(()) }
+        if sandbox.wanted() <= before {
+            return Ok(());
+        }
+        bounds::check_actors("count", sandbox)?;
+        bounds::check_record("count", sandbox)
     })
     .await
 }

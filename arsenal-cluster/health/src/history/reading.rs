@@ -25,7 +25,7 @@ pub enum Aggregate {
 /// A time range in equal steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Range {
-    /// The first second, since 1970; a multiple of the step.
+    /// The first second, since 1970; a multiple of the step, if there are several.
     pub from: u32,
     /// Length of a step in seconds.
     pub step: u32,
@@ -48,11 +48,16 @@ impl Range {
         let age = u64::from(now.saturating_sub(from));
         let finest = [SAMPLES, TENS, MINUTES].into_iter().find(|(_, kept)| age <= kept.as_secs());
         let finest = finest.unwrap_or(MINUTES).0;
+        if points <= 1 {
+            // A step that begins at a multiple of its length may never hold the whole range.
+            let from = from / finest * finest;
+            return Self { from, step: (to.saturating_sub(from) / finest + 1) * finest, steps: 1 };
+        }
         let length = to.saturating_sub(from);
         // A larger step is a multiple of the finer one, so that none has more points than another.
-        let mut step = length.div_ceil(points.max(1)).div_ceil(finest).max(1) * finest;
+        let mut step = length.div_ceil(points).div_ceil(finest).max(1) * finest;
         let steps = |step| to.saturating_sub(from / step * step) / step + 1;
-        while steps(step) > points.max(2) {
+        while steps(step) > points {
             step += finest;
         }
         Self { from: from / step * step, step, steps: steps(step) }
@@ -170,6 +175,16 @@ mod tests {
         let ranges = steps.map(|(age, points)| (points, Range::of(now - age, now, points, now)));
         assert_eq!(ranges.map(|(_, range)| range.step), [2, 10, 30, 180, 60]);
         assert!(ranges.iter().all(|(points, range)| range.steps <= *points), "{ranges:?}");
+    }
+
+    #[test]
+    fn one_point_holds_the_whole_range() {
+        let (_, now) = two_days();
+        for age in [0, 60, 61, 3_607, 86_400] {
+            let range = Range::of(now - age, now, 1, now);
+            assert_eq!([range.index(now - age), range.index(now)], [Some(0); 2], "{range:?}");
+            assert_eq!(range.steps, 1);
+        }
     }
 
     #[test]

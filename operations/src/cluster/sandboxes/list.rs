@@ -27,9 +27,12 @@ pub async fn list_sandboxes(
 ) -> Result<Page<Sandbox>, OperationError> {
     let after: Option<SandboxId> = cursor.and_then(|cursor| cursor.as_str().parse().ok());
     let limit = usize::try_from(limit).unwrap_or(usize::MAX);
-    let has = |sandbox: &Sandbox, label: &String| match label.split_once('=') {
-        Some((key, value)) => sandbox.labels.get(key).is_some_and(|known| known == value),
-        None => sandbox.labels.contains_key(label),
+    let has = |sandbox: &Sandbox, label: &String| {
+        // A key may contain `=`, too.
+        sandbox.labels.iter().any(|(key, value)| {
+            let rest = label.strip_prefix(key.as_str());
+            rest.is_some_and(|rest| rest.is_empty() || rest.strip_prefix('=') == Some(value))
+        })
     };
     let is_wanted = |sandbox: &Sandbox| {
         name.as_ref().is_none_or(|text| sandbox.name.contains(text.as_str()))

@@ -36,6 +36,7 @@ pub async fn create_silence(
     reason: Option<String>,
 ) -> Result<Silence, OperationError> {
     let alerts = Alerts::of(&context)?;
+    alert.as_deref().map(check_alert).transpose()?;
     let view = context.membership();
     if let Some(node) = &node
         && view.member(node.as_str()).is_none()
@@ -55,4 +56,15 @@ pub async fn create_silence(
         reason,
     };
     alerts.silence(silence, context.time_left() / 2).await
+}
+
+/// Checks that an alert can have this id. It need not fire yet: a silence often comes before the work that causes it.
+fn check_alert(id: &str) -> Result<(), OperationError> {
+    let code = id.split_once(':').map_or(id, |(code, _)| code);
+    if serde_json::from_value::<FindingCode>(code.into()).is_ok() {
+        return Ok(());
+    }
+    let message = "is not the id of an alert, which begins with its code, as in `node_down:c`";
+    let error = OperationError::invalid_input([Violation::of_body("alert", message)]);
+    Err(error.suggest("GET /api/v1/health/alerts lists the alerts with their ids"))
 }

@@ -3,6 +3,9 @@
 use arsenal_core::{health::Threshold, prelude::*};
 use arsenal_node::health::{Monitor, ThresholdName, ThresholdRow};
 
+/// The largest value of the format `int64`, which the schema declares.
+const VALUE_MAX: u64 = i64::MAX.unsigned_abs();
+
 /// Sets the values from which on something is a problem, on all nodes.
 ///
 /// The voters of the cluster keep them.
@@ -20,8 +23,10 @@ pub async fn set_threshold(
     /// The threshold.
     name: ThresholdName,
     /// The value from which on it is a warning.
+    #[param(range(max = VALUE_MAX))]
     warning: u64,
     /// The value from which on it is critical.
+    #[param(range(max = VALUE_MAX))]
     critical: u64,
 ) -> Result<ThresholdRow, OperationError> {
     let monitor = Monitor::of(&context)?;

@@ -91,6 +91,16 @@ fn the_actors_of_a_sandbox_are_counted_when_they_start() {
 }
 
 #[test]
+fn scaling_beyond_the_limit_of_actors_is_refused_and_changes_nothing() {
+    let mut lab = Lab::start();
+    let id = lab.create(0, definition(2, &json!({ "nodes": ["b"], "limits": { "actors": 3 } })));
+    let refused = lab.ask(0, &scale(&id, 4)).body;
+    assert!(refused["violations"].to_string().contains("`limits.actors` is 3"), "{refused}");
+    assert_eq!(lab.processes(), [0, 2, 0]);
+    assert_eq!(lab.ok(0, &scale(&id, 3))["state"], "running");
+}
+
+#[test]
 fn the_actors_of_a_node_are_counted_when_they_start() {
     let mut lab = Lab::with(|_, builder| builder.max_actors(100)).started();
     let small = lab.create(0, definition(5, &json!({ "nodes": ["b"] })));
