@@ -25,7 +25,7 @@ impl AlertConfig {
             settings.list_split(key, addresses, |text| Target::parse(kind, text))
         });
         Self {
-            targets: targets.collect(),
+            targets: Target::numbered(targets.collect()),
             secret: settings.one("alert-secret-file", PATH, path),
             labels: settings.list_explained("alert-label", parse_label).into_iter().collect(),
         }

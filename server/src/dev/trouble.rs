@@ -1,9 +1,7 @@
 //! `/api/v1/trouble`: processes with problems, for trying out the dashboard.
 
-use std::time::Duration;
-
 use arsenal_cluster::{
-    faults::FaultKind,
+    faults::{Fault, FaultKind},
     node::RuntimeExt as _,
     sandbox::{Sandbox, SandboxId},
 };
@@ -24,14 +22,12 @@ const NAME: &str = "trouble";
 /// The blueprints in the sandbox. They distinguish it from other sandboxes with the same name.
 const BLUEPRINTS: [&str; 3] = ["leaky", "stuck", "crashing"];
 
-/// Duration of the cut, unless it is ended before.
-const CUT_MS: u32 = 600_000;
+/// Duration of the cut, unless it is ended before. A cut has no name, so this unusual number tells
+/// it from the cuts of users, on every node.
+const CUT_MS: u32 = 599_317;
 
 /// The time that the processes get to stop.
 const STOP_MS: u32 = 2_000;
-
-/// Maximum time between the creation of the sandbox and the cut.
-const MADE_WITHIN: Duration = Duration::from_secs(40);
 
 /// The problems that were started.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -87,28 +83,32 @@ pub(super) async fn create_trouble(context: NodeContext) -> Result<Trouble, Oper
 #[operation(delete, "/api/v1/trouble", tag = "trouble", timeout = "40s")]
 pub(super) async fn delete_trouble(context: NodeContext) -> Result<EndedTrouble, OperationError> {
     let mut ended = Vec::new();
-    for Sandbox { id, created_at, .. } in sandboxes(&context).await? {
-        // The link is restored first, because a sandbox ends faster if all links work.
-        if let Err(error) = mend(&context, &created_at).await {
-            tracing::debug!(%error, "cannot restore the cut link");
-        }
+    // The link is restored first, because a sandbox ends faster if all links work.
+    if let Err(error) = mend(&context).await {
+        tracing::debug!(%error, "cannot restore the cut link");
+    }
+    for Sandbox { id, .. } in sandboxes(&context).await? {
         call_delete_sandbox(&context, id.to_string(), STOP_MS).await?;
         ended.push(id);
     }
     Ok(EndedTrouble { sandboxes: ended })
 }
 
-/// Ends the cut that was made together with a sandbox, and no other.
-async fn mend(context: &NodeContext, created_at: &str) -> Result<(), OperationError> {
-    let time = |text: &str| humantime::parse_rfc3339(text).ok();
-    for fault in call_list_faults(context).await?.data.faults {
-        let begun = time(&fault.begins_at).zip(time(created_at));
-        let after = begun.and_then(|(begun, created)| begun.duration_since(created).ok());
-        if after.is_some_and(|after| after < MADE_WITHIN) {
-            call_delete_faults(context, Some(fault.between)).await?;
-        }
+/// Ends the cut that `POST` made, and no other.
+async fn mend(context: &NodeContext) -> Result<(), OperationError> {
+    let faults = call_list_faults(context).await?.data.faults;
+    for fault in faults.into_iter().filter(is_own_cut) {
+        call_delete_faults(context, Some(fault.between)).await?;
     }
     Ok(())
+}
+
+fn is_own_cut(fault: &Fault) -> bool {
+    let time = |text: &str| humantime::parse_rfc3339(text).ok();
+    let times = time(&fault.begins_at).zip(time(&fault.ends_at));
+    let duration = times.and_then(|(begin, end)| end.duration_since(begin).ok());
+    // Each of the two times is rounded.
+    duration.is_some_and(|duration| duration.as_millis().abs_diff(CUT_MS.into()) <= 2)
 }
 
 /// Returns the sandboxes that earlier requests created.
@@ -130,6 +130,11 @@ async fn cut(context: &NodeContext) -> Result<(NodeName, NodeName), String> {
         return Err(String::from("at least three nodes must be up"));
     };
     let between = vec![(*left).clone(), (*right).clone()];
+    let known = call_list_faults(context).await.map_err(|error| error.detail().to_owned())?;
+    // A new cut would replace the user's, and end with the problems.
+    if known.data.faults.iter().any(|fault| between.iter().all(|end| fault.between.contains(end))) {
+        return Err(format!("the link between {left} and {right} is cut already"));
+    }
     let answer = call_create_fault(context, FaultKind::Cut, between, CUT_MS).await;
     answer.map_err(|error| error.detail().to_owned())?;
     Ok(((*left).clone(), (*right).clone()))

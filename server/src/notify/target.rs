@@ -23,6 +23,8 @@ pub(crate) struct Targets {
 pub(crate) struct Target {
     pub(crate) kind: TargetKind,
     pub(crate) url: Uri,
+    /// Its position among the targets of its kind, from one; only if another target has the same host and port.
+    number: Option<usize>,
 }
 
 /// The form of the notifications.
@@ -43,11 +45,27 @@ impl Target {
     pub(crate) fn parse(kind: TargetKind, text: &str) -> Result<Self, String> {
         let url: Uri = text.parse().map_err(|error| format!("is not an address: {error}"))?;
         match (url.scheme_str(), url.host()) {
-            (Some("http" | "https"), Some(host)) if !host.contains(',') => Ok(Self { kind, url }),
+            (Some("http" | "https"), Some(host)) if !host.contains(',') => {
+                Ok(Self { kind, url, number: None })
+            }
             _ => Err(String::from(
                 "is not an address with http:// or https://, such as https://hooks.example.org/arsenal",
             )),
         }
+    }
+
+    /// Numbers the targets that only the secret parts of their addresses would tell apart.
+    pub(crate) fn numbered(mut targets: Vec<Self>) -> Vec<Self> {
+        let shown: Vec<(TargetKind, String)> =
+            targets.iter().map(|target| (target.kind, target.to_string())).collect();
+        for (index, target) in targets.iter_mut().enumerate() {
+            let own = target.to_string();
+            if shown.iter().filter(|(_, other)| *other == own).count() > 1 {
+                let so_far = shown.iter().take(index + 1).filter(|(kind, _)| *kind == target.kind);
+                target.number = Some(so_far.count());
+            }
+        }
+        targets
     }
 
     /// Returns the address for requests.
@@ -63,7 +81,12 @@ impl fmt::Display for Target {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let scheme = self.url.scheme_str().unwrap_or_default();
         write!(formatter, "{scheme}://{}", self.url.host().unwrap_or_default())?;
-        self.url.port().map_or(Ok(()), |port| write!(formatter, ":{port}"))
+        self.url.port().map_or(Ok(()), |port| write!(formatter, ":{port}"))?;
+        let kind = match self.kind {
+            TargetKind::Webhook => "webhook",
+            TargetKind::Alertmanager => "Alertmanager",
+        };
+        self.number.map_or(Ok(()), |number| write!(formatter, " ({kind} {number})"))
     }
 }
 
@@ -91,6 +114,24 @@ mod tests {
         for wrong in ["hooks.example", "ftp://a", "http://", "a b"] {
             assert!(Target::parse(TargetKind::Webhook, wrong).is_err(), "{wrong}");
         }
+    }
+
+    #[test]
+    fn receivers_on_one_host_are_numbered_in_the_order_of_their_flag() {
+        let hooks =
+            ["http://a/x", "http://b/x", "http://a/y"].map(|url| (TargetKind::Webhook, url));
+        let all = hooks.into_iter().chain([(TargetKind::Alertmanager, "http://a")]);
+        let all =
+            Target::numbered(all.map(|(kind, url)| Target::parse(kind, url).unwrap()).collect());
+        assert_eq!(
+            all.iter().map(Target::to_string).collect::<Vec<_>>(),
+            [
+                "http://a (webhook 1)",
+                "http://b",
+                "http://a (webhook 3)",
+                "http://a (Alertmanager 1)"
+            ]
+        );
     }
 
     #[test]

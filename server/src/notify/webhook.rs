@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 use super::labels::{CLUSTER, Labels};
 
 /// The characters of an alert's id that an id of a notification must not have: a header takes no line breaks, and a full
-/// stop separates the id from what else is signed.
-const ESCAPED: &AsciiSet = &CONTROLS.add(b'.');
+/// stop separates the id from what else is signed. With `%` unchanged, the names `a.b` and `a%2Eb` would share an id.
+const ESCAPED: &AsciiSet = &CONTROLS.add(b'.').add(b'%');
 
 /// The changes that one webhook has taken from this node: the last one of each alert, by its id and its begin.
 #[derive(Debug, Default)]
