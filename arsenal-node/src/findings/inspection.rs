@@ -21,7 +21,7 @@ use futures_util::future::join;
 use tokio::time::{Instant, sleep};
 
 use super::{
-    Evidence, FINDINGS_MAX, Findings, LookedAt,
+    Evidence, FINDINGS_MAX, Findings, LookedAt, causes,
     operation::call_share_findings,
     report,
     report::Report,
@@ -86,6 +86,7 @@ pub fn detect(
     for detect in detectors.into_iter().chain([report::detect as Detector]) {
         detect(evidence, &mut found)?;
     }
+    causes::remove_symptoms(&mut found.findings);
     found.findings.sort_by(|one, other| {
         (one.level, one.code, &one.id).cmp(&(other.level, other.code, &other.id))
     });

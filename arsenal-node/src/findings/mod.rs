@@ -4,6 +4,7 @@
 //! are pure, turn this [`Evidence`] into findings. A tool takes part as an [`Inspector`]; its detectors read the members
 //! of the evidence that they know.
 
+mod causes;
 mod clocks;
 mod detector;
 mod disks;

@@ -223,6 +223,12 @@ fn a_value_that_was_never_seen_before_is_found() {
     let mut cluster = cluster_with(&["a"], |_| "1.0", |_, builder| builder);
     cluster.start(0).unwrap();
     cluster.world_mut().run(Duration::from_mins(61));
+    // A finding about the actor would explain the anomaly, and replace it.
+    for name in ["mailbox_depth", "oldest_message_ms"] {
+        let high = json!({ "warning": 1_000_000, "critical": 1_000_000 });
+        let path = format!("/api/v1/health/thresholds/{name}");
+        ask(&mut cluster, &Request { method: "PUT", ..Request::post(&path, high) });
+    }
     let leaky = json!({
         "blueprint": "leaky", "name": "leaks",
         "arguments": { "per_second": 200, "handling_ms": 1000 },

@@ -114,6 +114,13 @@ fn voters_that_lost_their_data_are_found_and_chosen_again_as_advised() {
 #[test]
 fn the_node_with_all_the_work_is_found() {
     let cluster = Cluster::start_all_with(3, &["--allow-faults"]);
+    // No single actor is a finding.
+    let thresholds =
+        ["mailbox_depth", "oldest_message_ms"].map(|it| format!("/api/v1/health/thresholds/{it}"));
+    for path in &thresholds {
+        let high = json!({ "warning": 1_000_000, "critical": 1_000_000 });
+        cluster.node("a").request("PUT", path).with_token().json(&high).send().ok(200);
+    }
     let leaky = json!({
         "blueprint": "leaky", "name": "leaks", "node": "b",
         "arguments": { "per_second": 500, "handling_ms": 1000 },
@@ -126,7 +133,16 @@ fn the_node_with_all_the_work_is_found() {
         found.cloned().ok_or_else(|| answer.to_string())
     });
     assert_eq!(found["nodes"], json!(["b"]), "{found}");
+
+    // Once the actor is a finding, it explains the difference.
+    thresholds.iter().for_each(|path| drop(cluster.node("a").delete(path).ok(200)));
+    let answer = until("the actor is found", || {
+        let answer = cluster.node("a").get(FINDINGS).ok(200).to_string();
+        if answer.contains("mailbox_growth:Leaky") { Ok(answer) } else { Err(answer) }
+    });
+    assert!(!answer.contains("node_differs:b.mailbox_messages"), "{answer}");
     cluster.node("a").delete("/api/v1/processes/leaks?mode=kill").ok(200);
+    until_gone(&cluster, "a", "mailbox_growth:Leaky");
     until_gone(&cluster, "a", found["id"].as_str().unwrap());
 }
 
