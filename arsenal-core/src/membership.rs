@@ -10,7 +10,10 @@ use futures_util::{future::BoxFuture, stream::BoxStream};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::{context::NodeContext, envelope::WIRE_VERSION, error::OperationError, name::NodeName};
+use crate::{
+    answer::Unit, context::NodeContext, envelope::WIRE_VERSION, error::OperationError,
+    name::NodeName,
+};
 
 /// The other nodes of the cluster, as seen by one node.
 ///
@@ -240,6 +243,7 @@ pub struct Quorum {
     /// The voters that do not answer.
     pub missing: BTreeSet<NodeName>,
     /// The time since which the verdict holds (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub since: String,
 }
 

@@ -4,5 +4,6 @@
 pub use arsenal_core::answer::Stream;
 #[doc(inline)]
 pub use arsenal_core::answer::{
-    Cursor, Event, FanOut, NodeAnswer, NodeCount, Page, Progress, Run, RunState, Unit, columns,
+    Cursor, Event, FanOut, NodeAnswer, NodeCount, Page, Progress, Run, RunState, Shortfall, Unit,
+    columns,
 };

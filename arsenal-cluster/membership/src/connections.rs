@@ -2,7 +2,12 @@
 
 use std::{collections::BTreeMap, net::SocketAddr};
 
-use arsenal_core::{duration::milliseconds, membership::NodeStatus, name::NodeName};
+use arsenal_core::{
+    answer::{Unit, columns},
+    duration::milliseconds,
+    membership::NodeStatus,
+    name::NodeName,
+};
 use arsenal_network::{Attempt, Peer, Refusals, endpoint::PeerState};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -39,6 +44,9 @@ pub struct Connections {
 
 /// A path that is up.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "node", "status", "address", "round_trip_ms", "missed", "Age=up_since",
+]))]
 pub struct PathInfo {
     /// The node at the other end.
     pub node: NodeName,
@@ -49,6 +57,7 @@ pub struct PathInfo {
     /// `up`, or `suspect` while pings are not answered.
     pub status: NodeStatus,
     /// The time at which the path came up (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub up_since: String,
     /// Round-trip time of the last answered ping in ms; absent before the first answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -74,6 +83,7 @@ pub struct Unreached {
     /// The status of the member, as this node sees it.
     pub status: NodeStatus,
     /// The time since which the status holds (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub since: String,
     /// The reason for the status, as text.
     pub reason: String,
@@ -83,6 +93,7 @@ pub struct Unreached {
 
 /// An address that cannot be reached.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["address", "node", "count", "Since=failed_since", "reason"]))]
 pub struct DialFailure {
     /// The address.
     pub address: SocketAddr,
@@ -97,6 +108,7 @@ pub struct DialFailure {
     /// Number of failed dials in a row.
     pub count: u32,
     /// The time of the first of these failures (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub failed_since: String,
     /// Time until the next dial in ms; zero while a dial is in progress.
     pub next_try_in_ms: u64,

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_core::{membership::NodeStatus, name::NodeName, process::ProcessCounts};
+use arsenal_core::{
+    answer::columns, membership::NodeStatus, name::NodeName, process::ProcessCounts,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -35,6 +37,9 @@ pub struct Distribution {
 
 /// The processes of one node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "node", "status", "role", "Processes=processes.total", "share", "Busy=processes.busy_share",
+]))]
 pub struct NodeLoad {
     /// The node.
     pub node: NodeName,
@@ -59,6 +64,7 @@ pub struct NodeLoad {
 
 /// The distribution of the processes of one type.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["type", "total", "skew", "nodes"]))]
 pub struct TypeSpread {
     /// The type.
     #[serde(rename = "type")]

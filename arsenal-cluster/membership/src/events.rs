@@ -6,7 +6,7 @@ use std::{
     sync::{Mutex, MutexGuard},
 };
 
-use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
+use arsenal_core::{answer::Unit, locks::IgnorePoison as _, name::NodeName};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
@@ -26,6 +26,7 @@ pub struct ClusterEvent {
     /// The number of the event, counted from the start of the node.
     pub number: u64,
     /// The time at which the node saw it (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub at: String,
     /// The node that saw it.
     pub seen_by: NodeName,

@@ -21,7 +21,7 @@ pub use page::{Cursor, Page};
 pub use run::{Progress, RUNS_PATH, Run, RunState};
 #[doc(hidden)]
 pub use shown::{Column, Shown};
-pub use shown::{Unit, columns};
+pub use shown::{Shortfall, Unit, columns};
 pub use stream::{Emitted, EncodedEvent, EventStream};
 pub(crate) use stream::{is_event_id, is_part_of_merged_id};
 

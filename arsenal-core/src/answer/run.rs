@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, value::RawValue};
 
+use super::columns;
 use crate::{error::Problem, membership::Ran};
 
 /// The path below which each run has its address.
@@ -12,6 +13,10 @@ pub const RUNS_PATH: &str = "/api/v1/operations/runs";
 /// One run of a long operation.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
+#[schemars(transform = columns([
+    "id", "operation", "state", "Done=progress.done", "Total=progress.total", "Age=started_at",
+    "Step=progress.step",
+]))]
 pub struct Run {
     /// The id, for `operation.inspect_run` and `operation.cancel_run`.
     pub id: String,

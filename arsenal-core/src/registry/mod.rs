@@ -2,6 +2,7 @@
 //! immutable.
 
 mod checks;
+mod columns;
 mod error;
 mod places;
 mod routes;

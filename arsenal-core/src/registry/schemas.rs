@@ -1,9 +1,10 @@
-//! Checks for answers without a schema, about which the documents would say nothing.
+//! Checks for answers without a schema, about which the documents would say nothing, and for
+//! mistakes in their columns.
 
 use schemars::{Schema, SchemaGenerator};
 use serde_json::{Map, Value};
 
-use super::error::whence;
+use super::{columns, error::whence};
 use crate::{
     answer::Gather,
     openapi::{Contract, Schemas},
@@ -18,11 +19,16 @@ pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
     let answers = operations.iter().flat_map(|spec| answers_of(spec).map(move |f| (spec, f)));
     let described: Vec<_> = answers.map(|(spec, answer)| (spec, schemas.of(answer))).collect();
     let definitions = schemas.into_definitions();
-    described
-        .into_iter()
+    let mut problems: Vec<String> = (described.iter())
         .filter(|(_, schema)| says_nothing(schema, &definitions))
         .map(|(spec, _)| format!("{}: the schema of its answer allows anything", whence(spec)))
-        .collect()
+        .collect();
+    let root = columns::root(definitions);
+    for (spec, schema) in &described {
+        let mistakes = columns::mistakes(schema, &root).into_iter();
+        problems.extend(mistakes.map(|mistake| format!("{}: {mistake}", whence(spec))));
+    }
+    problems
 }
 
 /// Keywords that describe values, but do not restrict them.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use crate::{
-    answer::{Run, RunState},
+    answer::{Run, RunState, Shortfall},
     arguments::OwnedArguments,
     authorize::authorize,
     context::NodeContext,
@@ -26,6 +26,7 @@ struct Runs {
     total: usize,
     /// The servers that did not answer, so that their runs are missing.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(transform = Shortfall::Unanswered)]
     unanswered: Vec<String>,
 }
 

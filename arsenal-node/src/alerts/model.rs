@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{
+    answer::{Unit, columns},
+    name::NodeName,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -10,12 +13,17 @@ use crate::findings::{Finding, FindingCode};
 
 /// A finding that has lasted.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "id", "Level=finding.level", "Summary=finding.summary", "Age=since", "Silence=silenced_by",
+    "Acknowledged=acknowledged.by",
+]))]
 pub struct Alert {
     /// Identifier: that of the finding. An alert that comes again has the same one.
     pub id: String,
     /// True as long as the finding lasts, and a little longer.
     pub is_firing: bool,
     /// The time at which the finding was first seen (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub since: String,
     /// The time at which it became an alert, in ms since 1970.
     pub fired_at_ms: i64,
@@ -78,6 +86,7 @@ pub struct Acknowledgement {
     /// The caller.
     pub by: String,
     /// The time, in ms since 1970.
+    #[schemars(transform = Unit::EpochMilliseconds)]
     pub at_ms: i64,
     /// A note for others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -86,6 +95,7 @@ pub struct Acknowledgement {
 
 /// Alerts that nobody is to be notified of for a while. The voters keep it as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["id", "Ends=until_ms", "alert", "code", "node", "by", "reason"]))]
 pub struct Silence {
     /// Identifier.
     #[serde(default)]
@@ -100,6 +110,7 @@ pub struct Silence {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<NodeName>,
     /// The time at which it ends, in ms since 1970.
+    #[schemars(transform = Unit::EpochMilliseconds)]
     pub until_ms: i64,
     /// The caller.
     pub by: String,

@@ -1,6 +1,10 @@
 //! The state of a component, as operations show it.
 
-use arsenal_core::{health::Health, name::NodeName};
+use arsenal_core::{
+    answer::{Unit, columns},
+    health::Health,
+    name::NodeName,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -8,6 +12,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Tool")]
 #[non_exhaustive]
+#[schemars(transform = columns([
+    "name", "node", "state", "health.status", "restarts", "since", "Error=last_error",
+]))]
 pub struct ComponentStatus {
     /// The name of the component.
     pub name: String,
@@ -18,6 +25,7 @@ pub struct ComponentStatus {
     /// Its health; `critical` if it does not run.
     pub health: Health,
     /// Time of the last change of `state`, or of its last restart (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub since: String,
     /// Number of restarts since the node started.
     pub restarts: u32,

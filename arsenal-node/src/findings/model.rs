@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use arsenal_core::{
+    answer::{Unit, columns},
     health::{HealthStatus, PROCESSES_NAMED_MAX},
     name::NodeName,
     process::ProcessId,
@@ -18,8 +19,10 @@ pub struct Findings {
     /// Problems, the worst first; empty if there are none.
     pub findings: Vec<Finding>,
     /// Scope of the check.
+    #[schemars(transform = Unit::None)]
     pub looked_at: LookedAt,
     /// Time of the check (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub at: String,
 }
 
@@ -46,6 +49,7 @@ const fn is_none(number: &usize) -> bool {
 
 /// A problem.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["level", "summary", "nodes", "Age=since", "id"]))]
 pub struct Finding {
     /// Identifier, which stays the same while the problem lasts.
     pub id: String,
@@ -62,6 +66,7 @@ pub struct Finding {
     pub nodes: Vec<NodeName>,
     /// Start of the problem, as far as known (RFC 3339).
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Unit::Time)]
     pub since: Option<String>,
     /// Evidence of the problem, as text.
     pub evidence: String,

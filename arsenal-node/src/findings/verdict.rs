@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{
+    answer::{Unit, columns},
+    name::NodeName,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -36,11 +39,13 @@ pub struct ClusterHealth {
     /// The problems, the worst first. `cluster.findings` has their details.
     pub reasons: Vec<HealthReason>,
     /// Time of the check (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub at: String,
 }
 
 /// A reason for which something is not healthy.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["level", "summary", "finding"]))]
 pub struct HealthReason {
     /// The id of the finding.
     pub finding: String,

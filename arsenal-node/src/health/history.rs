@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use arsenal_core::answer::{Unit, columns};
 use arsenal_health::{
     history::{Aggregate, Line, Range, Sample},
     series::Series,
@@ -14,9 +15,16 @@ use super::{Monitor, SamplingRate};
 
 /// The last measurements of a node.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "CPU=values.cpu_percent", "Memory=values.memory_bytes", "Actors=values.actors",
+    "Waiting=values.mailbox_messages", "Messages/s=values.messages_per_s",
+    "Failures/s=values.failures_per_s", "Operations/s=values.operations_per_s",
+    "Disk=values.disk_percent",
+]))]
 pub struct NodeMeasurements {
     /// Time of the measurement (RFC 3339); absent if there was none yet.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Unit::Time)]
     pub at: Option<String>,
     /// The rate at which the node measures itself.
     pub sampling: SamplingRate,

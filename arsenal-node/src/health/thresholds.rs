@@ -4,6 +4,7 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use arsenal_core::{
+    answer::columns,
     error::{OperationError, Violation},
     health::Threshold,
 };
@@ -78,6 +79,9 @@ thresholds! {
 
 /// A threshold, as operations show it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "name", "warning", "critical", "Changed=is_changed", "description",
+]))]
 pub struct ThresholdRow {
     /// The name.
     pub name: ThresholdName,

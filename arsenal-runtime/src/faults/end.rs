@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use arsenal_core::{
+    answer::Shortfall,
     context::NodeContext,
     error::OperationError,
     membership::{Member, NodeStatus},
@@ -30,6 +31,7 @@ pub struct HealedLinks {
     /// The faults that were ended.
     pub ended: Vec<Fault>,
     /// The nodes that could not be reached. Their links stay cut until the time is over.
+    #[schemars(transform = Shortfall::Unanswered)]
     pub unreached: Vec<NodeName>,
 }
 

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_core::{answer::NodeAnswer, name::NodeName};
+use arsenal_core::{
+    answer::{NodeAnswer, columns},
+    name::NodeName,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -27,6 +30,7 @@ pub enum FaultKind {
 
 /// A fault that an operator requested.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["kind", "between", "by", "Age=begins_at", "ends_at"]))]
 pub struct Fault {
     /// The kind of the fault.
     pub kind: FaultKind,

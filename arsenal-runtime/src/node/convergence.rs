@@ -1,6 +1,6 @@
 //! How far this node knows the names of the others.
 
-use arsenal_core::{membership::NodeStatus, name::NodeName};
+use arsenal_core::{answer::columns, membership::NodeStatus, name::NodeName};
 use arsenal_directory::{Scope, Told};
 use arsenal_network::PeerId;
 use schemars::JsonSchema;
@@ -10,6 +10,7 @@ use super::ClusterNode;
 
 /// A node whose names this node knows.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["node", "status", "names", "Behind=changes_behind", "detail"]))]
 pub struct RegistryMember {
     /// The node.
     pub node: NodeName,

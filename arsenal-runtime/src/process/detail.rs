@@ -6,6 +6,7 @@ use arsenal_actors::{
     process::{NamedProcess, Process, ProcessTable, above},
 };
 use arsenal_core::{
+    answer::columns,
     context::NodeContext,
     error::OperationError,
     process::{ProcessAddress, ProcessId},
@@ -103,6 +104,7 @@ pub struct StartedFrom {
 
 /// A message that a process accepts.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["name", "Call=is_call", "Offered=is_offered", "description"]))]
 pub struct MessageInfo {
     /// The name of the message in JSON.
     pub name: String,

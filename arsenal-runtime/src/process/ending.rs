@@ -7,6 +7,7 @@ use arsenal_actors::{
     process::{ProcessStatus, Rest, WholeTree, below, millis},
 };
 use arsenal_core::{
+    answer::Shortfall,
     context::NodeContext,
     error::OperationError,
     process::{ProcessAddress, ProcessId},
@@ -65,6 +66,7 @@ pub struct ProcessEnd {
     pub waited_ms: u64,
     /// The reason for which the process has not ended yet; absent if it has.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Shortfall::Failed)]
     pub detail: Option<String>,
 }
 

@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use arsenal_actors::process::AnyJson;
-use arsenal_core::error::OperationError;
+use arsenal_core::{answer::columns, error::OperationError};
 use arsenal_directory::agreement::{Agreed, HeldRecord};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use schemars::JsonSchema;
@@ -20,6 +20,7 @@ const AT_ONCE: usize = 64;
 /// A version of a record that has no effect until it is kept.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
+#[schemars(transform = columns(["id", "kind", "name", "Other_version=has_other_version"]))]
 pub struct HeldRow {
     /// Identifies this version.
     pub id: String,

@@ -4,7 +4,12 @@
 use std::{borrow::Cow, collections::BTreeMap, fmt};
 
 use arsenal_actors::process::AnyJson;
-use arsenal_core::{Parameters, name::NodeName, openapi::CHECKS_ITSELF};
+use arsenal_core::{
+    Parameters,
+    answer::{Shortfall, columns},
+    name::NodeName,
+    openapi::CHECKS_ITSELF,
+};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{
     Deserialize, Deserializer, Serialize,
@@ -141,6 +146,9 @@ pub enum SandboxState {
 /// A sandbox, as known to the voters.
 // Stored by the voters as JSON: fields are only ever added, each with a default.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "id", "name", "state", "Age=created_at", "expires_at", "owner", "reason",
+]))]
 pub struct Sandbox {
     /// The id of the sandbox.
     pub id: SandboxId,
@@ -205,6 +213,10 @@ pub struct Sandbox {
 
 /// The part of a sandbox that runs on one node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "node", "state", "processes", "Running=report.running", "Restarts=report.restarts",
+    "Waiting=report.waiting_messages", "Error=report.last_error",
+]))]
 pub struct Share {
     /// The node.
     pub node: NodeName,
@@ -331,6 +343,7 @@ pub struct SandboxDeleted {
     /// Number of processes that were ended.
     pub stopped: usize,
     /// The nodes that did not answer, or on which processes do not end. They are ended as soon as that is possible.
+    #[schemars(transform = Shortfall::Unanswered)]
     pub pending: Vec<NodeName>,
     /// The reason for each of these nodes.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]

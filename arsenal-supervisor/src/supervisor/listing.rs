@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use arsenal_core::{
+    answer::{Shortfall, columns},
     membership::{Cluster as _, Verdict},
     name::NodeName,
     process::ProcessName,
@@ -22,6 +23,10 @@ use super::{
 
 /// A child: how it should run, and how it does.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "name", "Blueprint=desired.blueprint", "node", "State=report.state", "Restarts=report.restarts",
+    "Problem=why_not_running", "Age=desired.created_at",
+]))]
 pub struct ChildRow {
     /// The name of the child, and of its process.
     pub name: ProcessName,
@@ -38,6 +43,7 @@ pub struct ChildRow {
     pub report: Option<ChildReport>,
     /// The reason for which it does not run; absent if it does.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Shortfall::NotWorking)]
     pub why_not_running: Option<String>,
     /// True if the voters do not have the child yet: only the answering node has stored it, and hands it to them
     /// as soon as they decide again.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::{name::NodeName, process::ProcessId};
+use arsenal_core::{answer::Unit, name::NodeName, process::ProcessId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -164,6 +164,7 @@ pub struct ChildReport {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_error: Option<String>,
     /// The time since which the state holds (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub since: String,
 }
 

@@ -1,6 +1,6 @@
 //! The operations on notes.
 
-use arsenal::prelude::*;
+use arsenal::{answer::columns, prelude::*};
 use rusqlite::{OptionalExtension as _, Row};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -9,6 +9,7 @@ use crate::{database::Database, error::NoteError};
 
 /// A note.
 #[derive(Debug, Serialize, JsonSchema)]
+#[schemars(transform = columns(["id", "title", "changed_at"]))]
 struct Note {
     /// The number of the note, which never changes.
     id: u32,

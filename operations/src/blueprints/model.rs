@@ -1,13 +1,14 @@
 //! Blueprints as the catalogue shows them.
 
 use arsenal_cluster::blueprint::BlueprintSpec;
-use arsenal_core::openapi;
+use arsenal_core::{answer::columns, openapi};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 /// A blueprint in a list.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["name", "summary", "package"]))]
 pub struct BlueprintInfo {
     /// The name of the blueprint.
     pub name: String,

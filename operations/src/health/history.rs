@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use arsenal_core::{
+    answer::{self, Shortfall, columns},
     error::{Violation, ViolationPlace},
     prelude::*,
 };
@@ -25,19 +26,23 @@ const LAST: u32 = 15 * 60;
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct MeasurementHistory {
     /// The beginning of the first step (RFC 3339).
+    #[schemars(transform = answer::Unit::Time)]
     pub from: String,
     /// The beginning of the first step, in ms since 1970.
+    #[schemars(transform = answer::Unit::EpochMilliseconds)]
     pub from_ms: i64,
     /// Length of a step in seconds.
     pub step_s: u32,
     /// The requested series.
     pub series: Vec<SeriesHistory>,
     /// Nodes that did not answer.
+    #[schemars(transform = Shortfall::Unanswered)]
     pub missing: Vec<NodeName>,
 }
 
 /// A series of all nodes over a time range.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["name", "unit", "Values=all"]))]
 pub struct SeriesHistory {
     /// The series.
     pub name: Series,

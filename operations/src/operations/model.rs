@@ -1,6 +1,7 @@
 //! Operations as the catalogue shows them.
 
 use arsenal_core::{
+    answer::columns,
     duration::milliseconds,
     openapi,
     spec::{ErrorCase, Limits, OperationSpec, Target},
@@ -11,6 +12,7 @@ use serde_json::{Map, Value};
 
 /// An operation in a list.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["name", "Role=access", "summary", "method", "path"]))]
 pub struct OperationInfo {
     /// The permanent name.
     pub name: String,

@@ -10,7 +10,7 @@ use arsenal_cluster::{
     node::{NodeRuntime, RuntimeExt as _},
     process::{AnyJson, ProcessId},
 };
-use arsenal_core::prelude::*;
+use arsenal_core::{answer::columns, prelude::*};
 use arsenal_runtime::node::children_scope;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -18,6 +18,7 @@ use serde_json::value::RawValue;
 
 /// A name and its process.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["name", "pid", "node", "class", "value"]))]
 pub struct RegisteredName {
     /// The name.
     pub name: String,

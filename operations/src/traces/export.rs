@@ -7,7 +7,7 @@ use arsenal_cluster::{
         TraceSession, chrome,
     },
 };
-use arsenal_core::{error::Failure, prelude::*};
+use arsenal_core::{answer::Shortfall, error::Failure, prelude::*};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -61,6 +61,7 @@ struct TraceFile {
     omitted: Option<u64>,
     /// The nodes that did not respond, or not completely.
     #[schemars(skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Shortfall::Unanswered)]
     failures: Option<Vec<Failure>>,
     /// The events.
     #[schemars(skip_serializing_if = "Option::is_none")]

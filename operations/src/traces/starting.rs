@@ -6,7 +6,7 @@ use arsenal_cluster::{
     node::RuntimeExt as _,
     trace::{SessionId, TraceSession, Traced},
 };
-use arsenal_core::{error::Failure, prelude::*};
+use arsenal_core::{answer::Shortfall, error::Failure, prelude::*};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -22,6 +22,7 @@ pub struct TraceOnNodes {
     /// The session.
     pub session: TraceSession,
     /// The nodes on which the session did not start, or could not be ended.
+    #[schemars(transform = Shortfall::Unanswered)]
     pub failures: Vec<Failure>,
 }
 

@@ -1,7 +1,7 @@
 //! `POST /api/v1/health/alerts/test`
 
 use arsenal_cluster::{component::ComponentExt as _, node::RuntimeExt as _};
-use arsenal_core::prelude::*;
+use arsenal_core::{answer::Shortfall, prelude::*};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -11,10 +11,11 @@ use super::{Notifier, TargetKind, sending::Post, webhook};
 /// The result of a test notification.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct Delivery {
-    /// The receiver, without the secret parts of its address.
+    /// The receiver, without the secret parts of its address. Receivers on one host are numbered.
     pub(crate) target: String,
     /// The reason for which it did not take the notification; absent if it did.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Shortfall::Failed)]
     pub(crate) error: Option<String>,
 }
 

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use arsenal_core::{
+    answer::Unit,
     context::NodeContext,
     error::OperationError,
     process::{ProcessAddress, ProcessId},
@@ -27,6 +28,7 @@ pub struct ProcessPause {
     pub was_paused: bool,
     /// The time at which the pause ends by itself (RFC 3339); absent if the process is not paused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Unit::Time)]
     pub until: Option<String>,
     /// Running time of the current handler, which a pause does not interrupt, in ms; absent if no
     /// handler runs.

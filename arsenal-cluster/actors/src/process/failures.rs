@@ -2,7 +2,11 @@
 
 use std::{cmp::Reverse, sync::Arc, time::Duration};
 
-use arsenal_core::{answer::Cursor, error::OperationError, name::NodeName};
+use arsenal_core::{
+    answer::{Cursor, Unit, columns},
+    error::OperationError,
+    name::NodeName,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -15,8 +19,10 @@ use crate::recording::{End, Ended, clock, short_type};
 
 /// A process that failed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["When=at", "pid", "type", "error", "restarts", "ran_ms", "name"]))]
 pub struct ProcessFailure {
     /// Time of the failure (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub at: String,
     /// The node that the process ran on.
     pub node: NodeName,

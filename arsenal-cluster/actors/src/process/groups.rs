@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use arsenal_core::{
-    answer::{Cursor, Page},
+    answer::{Cursor, Page, columns},
     error::OperationError,
     name::NodeName,
     process::INTERNAL_GROUP_SCOPE,
@@ -19,6 +19,7 @@ const MEMBERS_SHOWN_MAX: usize = 100;
 
 /// The members of a process group on one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["name", "scope", "node", "Members=members_total"]))]
 pub struct ProcessGroup {
     /// The scope of the group; `__default_scope__` if it was created without one.
     pub scope: String,

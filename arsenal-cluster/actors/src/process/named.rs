@@ -1,6 +1,6 @@
 //! The identity of a process without its counters. Cheap: reads no counters and walks no tree.
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{answer::columns, name::NodeName};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -9,6 +9,7 @@ use crate::recording::{records, short_type};
 
 /// The id, names and type of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["pid", "name", "type", "node"]))]
 pub struct NamedProcess {
     /// The id of the process in the cluster.
     pub pid: ProcessId,

@@ -1,6 +1,6 @@
 //! A process as shown in lists.
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{answer::columns, name::NodeName};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -8,6 +8,10 @@ use super::{Health, ProcessId, ProcessSandbox, Rank};
 
 /// A process. Unknown values are absent, never zero.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "pid", "name", "type", "health.status", "rank", "Waiting=counts.mailbox_depth",
+    "Handled=counts.handled", "Age=counts.started_at", "node",
+]))]
 pub struct Process {
     /// The id of the process in the cluster.
     pub pid: ProcessId,

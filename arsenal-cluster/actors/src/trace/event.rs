@@ -3,6 +3,7 @@
 use std::{sync::Arc, time::Duration};
 
 use arsenal_core::{
+    answer::{Unit, columns},
     name::NodeName,
     process::ProcessId,
     telemetry::{SpanId, TraceId},
@@ -12,6 +13,9 @@ use serde::{Deserialize, Serialize};
 
 /// One event of a session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "at", "node", "kind", "message", "duration_us", "type", "pid", "error",
+]))]
 pub struct TraceEvent {
     /// The node on which the event happened.
     pub node: NodeName,
@@ -21,6 +25,7 @@ pub struct TraceEvent {
     pub at: String,
     /// The same time in µs since 1970, for calculations. The clocks of nodes differ, so the order
     /// of events is that of the list, not of these times.
+    #[schemars(transform = Unit::None)]
     pub at_us: u64,
     /// The kind of event.
     pub kind: TraceKind,

@@ -2,7 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_core::{answer::NodeAnswer, error::Failure, name::NodeName};
+use arsenal_core::{
+    answer::{NodeAnswer, Shortfall, columns},
+    error::Failure,
+    name::NodeName,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -64,6 +68,9 @@ impl ShareEvents {
 
 /// A session on all nodes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "id", "Process=on.process.pid", "Type=on.type", "Running=is_running", "events", "duration_ms",
+]))]
 pub struct TraceSession {
     /// The plan of the session.
     #[serde(flatten)]
@@ -104,6 +111,7 @@ pub struct TraceEvents {
     /// node did not return.
     pub omitted: u64,
     /// The nodes that did not answer, or not completely.
+    #[schemars(transform = Shortfall::Unanswered)]
     pub failures: Vec<Failure>,
 }
 

@@ -2,11 +2,15 @@
 
 use std::net::SocketAddr;
 
+use arsenal_core::answer::{Unit, columns};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// The state of one source of addresses.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "kind", "watches", "addresses", "answered_at", "Error=last_error.message",
+]))]
 pub struct Discovery {
     /// The kind of the source.
     pub kind: DiscoveryKind,
@@ -34,6 +38,7 @@ pub struct Discovery {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct DiscoveryError {
     /// The time of the error (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub at: String,
     /// The error message.
     pub message: String,

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use arsenal_core::{
+    answer::{Unit, columns},
     membership::{NodeStatus, Quorum, Verdict},
     name::NodeName,
 };
@@ -48,6 +49,9 @@ pub struct Partitions {
 
 /// Two live nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "one", "other", "One_sees_other=one_sees_other.sight", "Other_sees_one=other_sees_one.sight",
+]))]
 pub struct Pair {
     /// The first node.
     pub one: NodeName,
@@ -67,6 +71,7 @@ pub struct Look {
     /// The time since which it holds (RFC 3339). For the node that answered it is measured; for
     /// other nodes it is the time at which that node received their report. Absent if unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Unit::Time)]
     pub since: Option<String>,
 }
 
@@ -78,6 +83,7 @@ pub struct GoneMember {
     /// The status of the member, as the node that answered sees it.
     pub status: NodeStatus,
     /// The time since which the status holds (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub since: String,
     /// The reason for the status, as text.
     pub reason: String,
@@ -85,12 +91,14 @@ pub struct GoneMember {
 
 /// The quorum verdict that a node reports about itself.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["node", "verdict", "since", "voters", "Current=is_current"]))]
 pub struct NodeVerdict {
     /// The node.
     pub node: NodeName,
     /// The verdict.
     pub verdict: Verdict,
     /// The time since which the verdict holds, by the clock of that node (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub since: String,
     /// The voters that the node uses.
     pub voters: BTreeSet<NodeName>,

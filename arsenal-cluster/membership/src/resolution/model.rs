@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::{membership::Verdict, name::NodeName};
+use arsenal_core::{answer::Shortfall, membership::Verdict, name::NodeName};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -42,6 +42,7 @@ pub struct Resolution {
     pub adopted: Option<BTreeSet<NodeName>>,
     /// The nodes that have not confirmed yet that they adopted the list; absent in a plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Shortfall::Unanswered)]
     pub pending: Option<BTreeSet<NodeName>>,
     /// True if this node keeps the list across restarts; absent in a plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]

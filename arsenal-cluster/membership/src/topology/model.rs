@@ -3,6 +3,7 @@
 use std::net::SocketAddr;
 
 use arsenal_core::{
+    answer::{Unit, columns},
     membership::NodeStatus,
     name::NodeName,
     process::{ProcessCounts, SandboxId},
@@ -28,6 +29,10 @@ pub struct Topology {
 
 /// A node. Unknown values are absent.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "name", "status", "role", "Processes=processes.total", "Age=started_at", "version",
+    "Address=http_address", "reason",
+]))]
 pub struct NodeInfo {
     /// The name of the node.
     pub name: NodeName,
@@ -37,6 +42,7 @@ pub struct NodeInfo {
     /// The status of the node, as the node that answered sees it.
     pub status: NodeStatus,
     /// The time since which the status holds (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub since: String,
     /// The reason for the status, as text.
     pub reason: String,
@@ -92,6 +98,7 @@ pub struct RegistryInfo {
 
 /// A path between two members.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["from", "to", "round_trip_ms", "missed"]))]
 pub struct Connection {
     /// One end. If the node that answered is an end of the path, it is this one.
     pub from: NodeName,

@@ -3,7 +3,12 @@
 use std::collections::BTreeMap;
 
 use arsenal_actors::process::AnyJson;
-use arsenal_core::{Parameters, name::NodeName, process::SandboxId};
+use arsenal_core::{
+    Parameters,
+    answer::{Shortfall, Unit},
+    name::NodeName,
+    process::SandboxId,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -146,6 +151,7 @@ pub struct RunReport {
     pub runs: Vec<String>,
     /// The nodes whose part is missing, because they do not answer or have restarted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(transform = Shortfall::Unanswered)]
     pub missing: Vec<NodeName>,
     /// The comparison with another run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -229,6 +235,7 @@ pub struct AppliedFault {
     /// The node.
     pub node: NodeName,
     /// The time at which it began (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub at: String,
     /// Number of actors that it concerns.
     pub actors: u32,

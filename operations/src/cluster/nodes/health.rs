@@ -1,6 +1,6 @@
 //! `GET /api/v1/cluster/nodes/{node}/health`
 
-use arsenal_core::prelude::*;
+use arsenal_core::{answer::Unit, prelude::*};
 use arsenal_node::{
     findings::{Finding, HealthVerdict},
     health::NodeMeasurements,
@@ -23,6 +23,7 @@ pub struct NodeHealth {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub measurements: Option<NodeMeasurements>,
     /// Time of the check (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub at: String,
 }
 

@@ -7,6 +7,7 @@ use arsenal_cluster::{
     topology::NodeInfo,
 };
 use arsenal_core::{
+    answer::Unit,
     error::Code,
     membership::{NodeStatus, Quorum, Verdict},
     prelude::*,
@@ -52,6 +53,7 @@ pub struct SeenNode {
     /// The status that the other node sees.
     pub status: NodeStatus,
     /// Start of this status (RFC 3339).
+    #[schemars(transform = Unit::Time)]
     pub since: String,
     /// The reason for the status, as text.
     pub reason: String,
@@ -63,6 +65,7 @@ pub struct LastSaid {
     /// The verdict.
     pub verdict: Verdict,
     /// Start of the verdict (RFC 3339), by the clock of that node.
+    #[schemars(transform = Unit::Time)]
     pub since: String,
     /// The voter list that the verdict is based on.
     pub voters: VoterList,

@@ -6,6 +6,7 @@ mod picture;
 #[cfg(test)]
 mod tests;
 
+use arsenal_core::answer::columns;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -53,6 +54,9 @@ pub struct SupervisionTrees {
 
 /// A process with all that it supervises. Unknown values are absent.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "pid", "name", "type", "kind", "health.status", "restarts", "status",
+]))]
 pub struct SupervisedProcess {
     /// The id of the process in the cluster.
     pub pid: ProcessId,

@@ -1,6 +1,6 @@
 //! The part of the Trace Event Format that Arsenal uses.
 
-use arsenal_core::error::Failure;
+use arsenal_core::{answer::Shortfall, error::Failure};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -30,6 +30,7 @@ pub struct ChromeMetadata {
     /// Number of events that are missing from the file, on the nodes that answered.
     pub omitted: u64,
     /// The nodes that did not answer, or not completely. Their events are missing.
+    #[schemars(transform = Shortfall::Unanswered)]
     pub failures: Vec<Failure>,
 }
 
