@@ -4,36 +4,43 @@ use arsenal_core::{registry::Registry, spec::OperationSpec};
 
 /// The documented operations of the current API version.
 #[derive(Clone, Debug)]
-pub(crate) struct Catalogue(Registry);
+pub(crate) struct Catalogue {
+    registry: Registry,
+    /// False in a program that only serves its own operations.
+    pub(crate) has_cluster: bool,
+}
 
 impl Catalogue {
     pub(crate) fn new(registry: &Registry) -> Self {
-        Self(registry.documented().in_api_version())
+        Self {
+            registry: registry.documented().in_api_version(),
+            has_cluster: !registry.is_standalone(),
+        }
     }
 
     /// Returns the operation with this name, as Arsenal spells it or as tools are named.
     pub(crate) fn get(&self, name: &str) -> Option<&'static OperationSpec> {
         let by_tool = || self.operations().iter().find(|spec| tool_name(spec) == name).copied();
-        self.0.get(name).or_else(by_tool)
+        self.registry.get(name).or_else(by_tool)
     }
 
     pub(crate) fn operations(&self) -> &[&'static OperationSpec] {
-        self.0.operations()
+        self.registry.operations()
     }
 
     pub(crate) fn nearest(&self, name: &str) -> Vec<&'static str> {
-        self.0.nearest(name)
+        self.registry.nearest(name)
     }
 
     /// Returns the operations that match a text, best match first. If no operation contains all
     /// words, returns those that contain the most.
     pub(crate) fn search(&self, text: &str) -> Vec<&'static OperationSpec> {
-        let found = self.0.search(text);
+        let found = self.registry.search(text);
         if !found.is_empty() {
             return found;
         }
         let words = text.split_whitespace().filter(|word| word.len() >= WORD_LENGTH_MIN);
-        let of_words: Vec<Vec<_>> = words.map(|word| self.0.search(word)).collect();
+        let of_words: Vec<Vec<_>> = words.map(|word| self.registry.search(word)).collect();
         let matches = |spec: &OperationSpec| {
             of_words.iter().filter(|found| found.iter().any(|one| one.name == spec.name)).count()
         };
@@ -51,9 +58,4 @@ const WORD_LENGTH_MIN: usize = 4;
 /// underscores.
 pub(crate) fn tool_name(spec: &OperationSpec) -> String {
     spec.name.replace(['.', '-'], "_")
-}
-
-/// Returns true if the operation belongs to the program of the user.
-pub(crate) fn is_of_program(spec: &OperationSpec) -> bool {
-    !spec.is_built_in()
 }

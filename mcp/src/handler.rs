@@ -18,13 +18,18 @@ use rmcp::{
 };
 
 use crate::{
-    calls::Caller, catalogue::Catalogue, profile::CheckedProfile, prompts, resources, tools,
+    calls::{Caller, Waiter},
+    cancellations::Cancellations,
+    catalogue::Catalogue,
+    echo::echoed,
+    profile::CheckedProfile,
+    prompts, resources,
+    tools::{self, Toolbox},
 };
 
-/// What clients tell the model about this server.
-const INSTRUCTIONS: &str = "This server runs operations on a cluster of actors. Begin with \
-    `diagnose`. For anything else, find an operation with `search_operations`, read its arguments \
-    with `describe_operation`, and run it with `read_operation` or `call_operation`.";
+/// What clients tell the model about the general tools.
+const SEARCHING: &str = "find an operation with `search_operations`, read its arguments with \
+    `describe_operation`, and run it with `read_operation` or `call_operation`";
 
 /// Serves the requests of all clients of a node.
 #[derive(Clone, Debug)]
@@ -32,18 +37,56 @@ pub(crate) struct Handler {
     node: Arc<NodeParts>,
     catalogue: Arc<Catalogue>,
     operations: Router,
+    cancellations: Cancellations,
 }
 
 type Context = RequestContext<RoleServer>;
 
 impl Handler {
-    pub(crate) fn new(node: Arc<NodeParts>, operations: Router) -> Self {
+    pub(crate) fn new(
+        node: Arc<NodeParts>,
+        operations: Router,
+        cancellations: Cancellations,
+    ) -> Self {
         let catalogue = Arc::new(Catalogue::new(&node.registry));
-        Self { node, catalogue, operations }
+        Self { node, catalogue, operations, cancellations }
     }
 
     fn caller(&self, context: &Context) -> Result<Caller, ErrorData> {
-        Ok(Caller::new(self.operations.clone(), request(context)?))
+        let request = request(context)?;
+        let disconnected = context.ct.clone();
+        let cancellation = self.cancellations.watch(request, &serde_json::json!(context.id));
+        let cancelled = async move {
+            tokio::select! {
+                () = disconnected.cancelled() => {}
+                () = cancellation.notified() => {}
+            }
+        };
+        let progress = context.meta.get_progress_token().map(|token| (context.peer.clone(), token));
+        let mut caller = Caller::new(self.operations.clone(), request);
+        caller.waiter = Waiter::new(cancelled, progress);
+        Ok(caller)
+    }
+
+    /// Returns what clients tell the model about this server.
+    fn instructions(&self, profile: &CheckedProfile) -> String {
+        let program = self.program().0;
+        if self.catalogue.has_cluster {
+            format!(
+                "This server runs operations on a cluster of actors. Begin with `diagnose`. For \
+                 anything else, {SEARCHING}."
+            )
+        } else if (Toolbox { catalogue: &self.catalogue, profile }).has_general() {
+            format!("This server runs the operations of `{program}`. If no tool fits, {SEARCHING}.")
+        } else {
+            format!("This server runs the operations of `{program}`. Each of them is a tool.")
+        }
+    }
+
+    /// Returns the name and the version of the server.
+    fn program(&self) -> (&'static str, &'static str) {
+        let own = self.node.registry.program().filter(|_| !self.catalogue.has_cluster);
+        own.unwrap_or(("arsenal", env!("CARGO_PKG_VERSION")))
     }
 
     fn profile(&self, context: &Context) -> Result<CheckedProfile, ErrorData> {
@@ -61,17 +104,20 @@ fn request(context: &Context) -> Result<&Parts, ErrorData> {
 
 impl ServerHandler for Handler {
     fn get_info(&self) -> ServerConfig {
-        let capabilities = ServerCapabilities::builder()
+        let mut capabilities = ServerCapabilities::builder()
             .enable_tools()
             .enable_resources()
             .enable_prompts()
             .build();
-        let version = env!("CARGO_PKG_VERSION");
-        let server = Implementation::new("arsenal", version)
-            .with_title(format!("Arsenal, node {}", self.node.name));
+        let (name, version) = self.program();
+        let mut server = Implementation::new(name, version);
+        if self.catalogue.has_cluster {
+            server = server.with_title(format!("Arsenal, node {}", self.node.name));
+        } else {
+            capabilities.prompts = None;
+        }
         let mut info = ServerConfig::new(capabilities);
         info.server_info = server;
-        info.instructions = Some(INSTRUCTIONS.to_owned());
         info
     }
 
@@ -80,15 +126,18 @@ impl ServerHandler for Handler {
         request: InitializeRequestParams,
         context: Context,
     ) -> Result<InitializeResult, ErrorData> {
-        self.profile(&context)?;
+        let profile = self.profile(&context)?;
         context.peer.set_peer_info(request.clone());
-        self.negotiate_initialize(&request)
+        let mut result = self.negotiate_initialize(&request)?;
+        result.instructions = Some(self.instructions(&profile));
+        Ok(result)
     }
 
     async fn discover(&self, context: Context) -> Result<DiscoverResult, ErrorData> {
-        self.profile(&context)?;
+        let mut info = self.get_info();
+        info.instructions = Some(self.instructions(&self.profile(&context)?));
         let versions = self.supported_protocol_versions().into_owned();
-        Ok(DiscoverResult::from_server_info(versions, self.get_info()))
+        Ok(DiscoverResult::from_server_info(versions, info))
     }
 
     async fn list_tools(
@@ -97,7 +146,8 @@ impl ServerHandler for Handler {
         context: Context,
     ) -> Result<ListToolsResult, ErrorData> {
         let profile = self.profile(&context)?;
-        Ok(ListToolsResult::with_all_items(tools::tools(&self.catalogue, &profile)))
+        let toolbox = Toolbox { catalogue: &self.catalogue, profile: &profile };
+        Ok(ListToolsResult::with_all_items(toolbox.list()))
     }
 
     async fn call_tool(
@@ -107,15 +157,10 @@ impl ServerHandler for Handler {
     ) -> Result<CallToolResponse, ErrorData> {
         let (profile, caller) = (self.profile(&context)?, self.caller(&context)?);
         let arguments = request.arguments.unwrap_or_default();
-        let running = tools::call(&self.catalogue, &profile, &caller, &request.name, arguments);
-        // The operation ends if its client cancels the call or disconnects.
-        let result = tokio::select! {
-            result = running => result,
-            () = context.ct.cancelled() => {
-                return Err(ErrorData::internal_error("the call was cancelled", None));
-            }
-        };
-        let unknown = || ErrorData::invalid_params(format!("no tool `{}`", request.name), None);
+        let toolbox = Toolbox { catalogue: &self.catalogue, profile: &profile };
+        let result = tools::call(toolbox, &caller, &request.name, arguments).await;
+        let name = echoed(&request.name);
+        let unknown = || ErrorData::invalid_params(format!("no tool `{name}`"), None);
         result.map(CallToolResponse::from).ok_or_else(unknown)
     }
 
@@ -124,7 +169,7 @@ impl ServerHandler for Handler {
         _: Option<PaginatedRequestParams>,
         _: Context,
     ) -> Result<ListResourcesResult, ErrorData> {
-        Ok(ListResourcesResult::with_all_items(resources::list()))
+        Ok(ListResourcesResult::with_all_items(resources::list(&self.catalogue)))
     }
 
     async fn list_resource_templates(
@@ -150,7 +195,7 @@ impl ServerHandler for Handler {
         _: Option<PaginatedRequestParams>,
         _: Context,
     ) -> Result<ListPromptsResult, ErrorData> {
-        Ok(ListPromptsResult::with_all_items(prompts::list()))
+        Ok(ListPromptsResult::with_all_items(prompts::list(&self.catalogue)))
     }
 
     async fn get_prompt(
@@ -159,6 +204,6 @@ impl ServerHandler for Handler {
         _: Context,
     ) -> Result<GetPromptResponse, ErrorData> {
         let arguments = request.arguments.unwrap_or_default();
-        prompts::get(&request.name, &arguments).map(GetPromptResponse::from)
+        prompts::get(&self.catalogue, &request.name, &arguments).map(GetPromptResponse::from)
     }
 }

@@ -1,4 +1,4 @@
-//! The operations of a cluster as tools, resources and prompts of the Model Context Protocol (MCP).
+//! The operations of a program or a cluster as tools, resources and prompts of the Model Context Protocol (MCP).
 //!
 //! [`router`] adds the endpoint `/mcp` to a node. [`serve_stdio`] passes the requests of a client
 //! that speaks over standard input and output to that endpoint.
@@ -7,7 +7,10 @@
 //! description and runs it. Each operation of the user's own program is a tool of its own.
 
 mod calls;
+mod cancellations;
 mod catalogue;
+mod echo;
+mod entrance;
 mod handler;
 mod profile;
 mod prompts;

@@ -7,7 +7,7 @@ use arsenal_core::{
     spec::{Access, OperationSpec},
 };
 
-use crate::catalogue::{Catalogue, is_of_program};
+use crate::{catalogue::Catalogue, echo::echoed};
 
 /// The operations that a client may run, and those that are tools of their own.
 ///
@@ -45,12 +45,14 @@ impl Profile {
 pub(crate) struct CheckedProfile {
     tags: Vec<&'static str>,
     access: Option<Access>,
+    /// True in a program without a cluster, whose only built-in operations follow its long ones.
+    has_built_in_tools: bool,
 }
 
 impl CheckedProfile {
     /// Reads a query.
     pub(crate) fn read(query: &str, catalogue: &Catalogue) -> Result<Self, InvalidProfile> {
-        let mut profile = Self::default();
+        let mut profile = Self { has_built_in_tools: !catalogue.has_cluster, ..Self::default() };
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             match &*name {
                 "tags" => {
@@ -59,9 +61,12 @@ impl CheckedProfile {
                         profile.tags.push(known_tag(tag, catalogue)?);
                     }
                 }
-                "access" => profile.access = Some(access(&value)?),
+                // The lowest role counts, so that a second parameter cannot lift the first one.
+                "access" => {
+                    profile.access = profile.access.into_iter().chain([access(&value)?]).min()
+                }
                 _ => {
-                    let known = "`tags` and `access` are known";
+                    let (name, known) = (echoed(&name), "`tags` and `access` are known");
                     return Err(InvalidProfile(format!("unknown parameter `{name}`: {known}")));
                 }
             }
@@ -76,8 +81,11 @@ impl CheckedProfile {
 
     /// Returns true if the operation is a tool of its own.
     pub(crate) fn has_tool_for(&self, spec: &OperationSpec) -> bool {
-        let is_chosen =
-            if self.tags.is_empty() { is_of_program(spec) } else { self.tags.contains(&spec.tag) };
+        let is_chosen = if self.tags.is_empty() {
+            self.has_built_in_tools || !spec.is_built_in()
+        } else {
+            self.tags.contains(&spec.tag)
+        };
         is_chosen && self.admits(spec)
     }
 
@@ -94,15 +102,15 @@ fn known_tag(tag: &str, catalogue: &Catalogue) -> Result<&'static str, InvalidPr
     }
     let hint = match meant(tag, tags.iter().copied()) {
         Some(near) => format!("did you mean `{near}`?"),
-        None => format!("this node has {}", Vec::from_iter(tags).join(", ")),
+        None => format!("there are {}", Vec::from_iter(tags).join(", ")),
     };
-    Err(InvalidProfile(format!("unknown tag `{tag}`: {hint}")))
+    Err(InvalidProfile(format!("unknown tag `{}`: {hint}", echoed(tag))))
 }
 
 fn access(text: &str) -> Result<Access, InvalidProfile> {
     let mut roles = [Access::Read, Access::Operate, Access::Admin].into_iter();
     roles.find(|role| role.as_str() == text).ok_or_else(|| {
-        InvalidProfile(format!("`access={text}` is not `read`, `operate` or `admin`"))
+        InvalidProfile(format!("`access={}` is not `read`, `operate` or `admin`", echoed(text)))
     })
 }
 

@@ -3,10 +3,14 @@
 use rmcp::model::{ErrorData, GetPromptResult, Prompt, PromptArgument, PromptMessage, Role};
 use serde_json::{Map, Value};
 
+use crate::{catalogue::Catalogue, echo::echoed};
+
 /// An investigation.
 struct Investigation {
     name: &'static str,
     description: &'static str,
+    /// The operation without which a program does not offer it.
+    needs: &'static str,
     /// The name and the description of the only argument, and true if it is required.
     argument: Option<(&'static str, &'static str, bool)>,
     /// The text; `{}` is replaced by the argument.
@@ -19,6 +23,7 @@ const INVESTIGATIONS: [Investigation; 3] = [
     Investigation {
         name: "find_stuck_process",
         description: "Finds out which process does not make progress, and why.",
+        needs: "process.inspect",
         argument: Some(("process", "Name or id of a process, if one is suspected.", false)),
         text: "Find out which process of the cluster is stuck, and why. Suspected: {}.\n\
                1. Call `diagnose` and look for `stuck_handler`, `deadlock` and `mailbox_growth`.\n\
@@ -32,6 +37,7 @@ const INVESTIGATIONS: [Investigation; 3] = [
     Investigation {
         name: "find_partition",
         description: "Finds out which nodes do not reach each other, and which side may decide.",
+        needs: "cluster.partitions",
         argument: None,
         text: "Find out whether the cluster is partitioned.\n\
                1. Call `diagnose` and look at the verdict, and at `partition`, `link_cut`, \
@@ -46,6 +52,7 @@ const INVESTIGATIONS: [Investigation; 3] = [
     Investigation {
         name: "move_work_off_node",
         description: "Moves the work of a node to other nodes, before maintenance.",
+        needs: "supervisor.drain",
         argument: Some(("node", "Name of the node.", true)),
         text: "Move the work off node {}, so that it can be stopped.\n\
                1. Call `diagnose`. If the cluster has no majority or another node is missing, stop and \
@@ -59,30 +66,41 @@ const INVESTIGATIONS: [Investigation; 3] = [
 ];
 
 /// Returns all prompts.
-pub(crate) fn list() -> Vec<Prompt> {
+pub(crate) fn list(catalogue: &Catalogue) -> Vec<Prompt> {
     let prompt = |investigation: &Investigation| {
         let argument = investigation.argument.map(|(name, description, is_required)| {
             vec![PromptArgument::new(name).with_description(description).with_required(is_required)]
         });
         Prompt::new(investigation.name, Some(investigation.description), argument)
     };
-    INVESTIGATIONS.iter().map(prompt).collect()
+    offered(catalogue).map(prompt).collect()
+}
+
+fn offered(catalogue: &Catalogue) -> impl Iterator<Item = &'static Investigation> {
+    INVESTIGATIONS.iter().filter(|one| catalogue.get(one.needs).is_some_and(|it| it.is_built_in()))
 }
 
 /// Returns the text of a prompt.
 pub(crate) fn get(
+    catalogue: &Catalogue,
     name: &str,
     arguments: &Map<String, Value>,
 ) -> Result<GetPromptResult, ErrorData> {
-    let found = INVESTIGATIONS.iter().find(|investigation| investigation.name == name);
-    let found =
-        found.ok_or_else(|| ErrorData::invalid_params(format!("no prompt `{name}`"), None))?;
+    let unknown = || ErrorData::invalid_params(format!("no prompt `{}`", echoed(name)), None);
+    filled(offered(catalogue).find(|one| one.name == name).ok_or_else(unknown)?, arguments)
+}
+
+fn filled(
+    found: &Investigation,
+    arguments: &Map<String, Value>,
+) -> Result<GetPromptResult, ErrorData> {
     let given = found.argument.and_then(|(name, ..)| arguments.get(name)?.as_str());
     let given = given.map(str::trim).filter(|given| !given.is_empty());
     if let (None, Some((argument, _, true))) = (given, found.argument) {
         return Err(ErrorData::invalid_params(format!("`{argument}` is required"), None));
     }
-    let given = given.map_or_else(|| found.otherwise.to_owned(), |given| format!("`{given}`"));
+    let given =
+        given.map_or_else(|| found.otherwise.to_owned(), |given| format!("`{}`", echoed(given)));
     let message = PromptMessage::new_text(Role::User, found.text.replace("{}", &given));
     Ok(GetPromptResult::new(vec![message]).with_description(found.description))
 }
@@ -92,7 +110,8 @@ mod tests {
     use super::*;
 
     fn text(name: &str, arguments: &Value) -> Result<String, ErrorData> {
-        let result = get(name, arguments.as_object().unwrap())?;
+        let found = INVESTIGATIONS.iter().find(|one| one.name == name).unwrap();
+        let result = filled(found, arguments.as_object().unwrap())?;
         Ok(serde_json::to_string(&result).unwrap())
     }
 
@@ -103,6 +122,9 @@ mod tests {
         let none = serde_json::json!({ "process": " " });
         assert!(text("find_stuck_process", &none).unwrap().contains("no process in particular"));
         assert!(text("move_work_off_node", &none).unwrap_err().message.contains("`node`"));
-        assert!(text("find_bugs", &none).is_err());
+        let catalogue = Catalogue::new(&arsenal_core::registry::Registry::from_linked().unwrap());
+        for name in ["find_bugs", "find_partition"] {
+            assert!(get(&catalogue, name, &Map::new()).is_err(), "{name}");
+        }
     }
 }

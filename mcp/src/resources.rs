@@ -7,6 +7,7 @@ use serde_json::{Map, Value, json};
 use crate::{
     calls::{Answer, Call, Caller},
     catalogue::Catalogue,
+    echo::echoed,
     tools::{described, operation_of, shortened, text_of},
 };
 
@@ -15,19 +16,21 @@ const FINDINGS: &str = "arsenal://findings";
 const OPERATIONS: &str = "arsenal://operations";
 
 /// Returns all resources.
-pub(crate) fn list() -> Vec<Resource> {
+pub(crate) fn list(catalogue: &Catalogue) -> Vec<Resource> {
     let resource = |uri, name, description| {
         Resource::new(uri, name).with_description(description).with_mime_type("application/json")
     };
-    vec![
+    let mut all = vec![
         resource(
             TOPOLOGY,
             "topology",
             "The nodes of the cluster and the connections between them.",
         ),
         resource(FINDINGS, "findings", "The problems of the cluster, the worst first."),
-        resource(OPERATIONS, "operations", "All operations of the cluster, with a sentence each."),
-    ]
+        resource(OPERATIONS, "operations", "All operations, with a sentence each."),
+    ];
+    all.retain(|resource| catalogue.has_cluster || resource.uri == OPERATIONS);
+    all
 }
 
 /// Returns the templates of resources.
@@ -48,13 +51,16 @@ pub(crate) async fn read(
         caller.run(Call::new(spec, Map::new())).await
     };
     let answer = match uri {
-        TOPOLOGY => run("cluster.topology").await,
-        FINDINGS => run("cluster.findings").await,
+        TOPOLOGY if catalogue.has_cluster => run("cluster.topology").await,
+        FINDINGS if catalogue.has_cluster => run("cluster.findings").await,
         OPERATIONS => Ok(summaries(catalogue).into()),
         _ => match uri.strip_prefix(OPERATIONS).and_then(|rest| rest.strip_prefix('/')) {
             Some(name) => operation_of(catalogue, name).map(|spec| described(spec).into()),
             None => {
-                return Err(ErrorData::resource_not_found(format!("no resource `{uri}`"), None));
+                return Err(ErrorData::resource_not_found(
+                    format!("no resource `{}`", echoed(uri)),
+                    None,
+                ));
             }
         },
     };

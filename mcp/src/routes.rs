@@ -3,18 +3,15 @@
 use std::sync::Arc;
 
 use arsenal_core::{context::NodeParts, registry::Registry};
-use axum::Router;
+use axum::{Router, middleware::from_fn_with_state};
 use rmcp::transport::streamable_http_server::{
     StreamableHttpServerConfig, StreamableHttpService, session::never::NeverSessionManager,
 };
 
-use crate::handler::Handler;
+use crate::{cancellations::Cancellations, entrance::admit, handler::Handler};
 
 /// The path of the endpoint.
 pub const PATH: &str = "/mcp";
-
-/// Room for the parts of a message around the arguments of an operation.
-const AROUND_ARGUMENTS_BYTES: usize = 64 << 10;
 
 /// Returns true if the node has the endpoint. An operation of the program may have the same path;
 /// then the path belongs to the program.
@@ -32,16 +29,18 @@ pub fn router(node: Arc<NodeParts>, operations: Router) -> Router {
     if !is_served(&node.registry) {
         return Router::new();
     }
-    let largest = node.registry.operations().iter().map(|spec| spec.limits.body_bytes_max).max();
     // Without sessions, a client does not notice that a node was restarted.
     let config = StreamableHttpServerConfig::default()
         .with_legacy_session_mode(false)
         .with_json_response(true)
-        .with_max_request_body_bytes(largest.unwrap_or(0) + AROUND_ARGUMENTS_BYTES)
+        // `admit` has the limit, which depends on the caller.
+        .with_max_request_body_bytes(usize::MAX)
         .disable_allowed_hosts()
         .disable_allowed_origins();
-    let handler = Handler::new(node, operations);
+    let cancellations = Cancellations::default();
+    let entrance = from_fn_with_state((Arc::clone(&node), cancellations.clone()), admit);
+    let handler = Handler::new(node, operations, cancellations);
     let sessions = Arc::new(NeverSessionManager::default());
     let service = StreamableHttpService::new(move || Ok(handler.clone()), sessions, config);
-    Router::new().route_service(PATH, service)
+    Router::new().route_service(PATH, service).route_layer(entrance)
 }

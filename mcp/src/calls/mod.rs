@@ -3,6 +3,7 @@
 
 mod events;
 mod shorten;
+mod waiter;
 
 use std::convert::Infallible;
 
@@ -26,10 +27,17 @@ use http::{
 use serde_json::{Map, Value};
 use tower_service::Service as _;
 
-pub(crate) use self::shorten::{SHOWN_BYTES_MAX, shorten};
+pub(crate) use self::{
+    shorten::{SHOWN_BYTES_MAX, shorten},
+    waiter::Waiter,
+};
 
 /// Maximum size of an answer that is read. Of a longer one, not even a part is shown.
 const ANSWER_BYTES_MAX: usize = 8 << 20;
+
+/// Maximum size of the values that HTTP clients send in the head of a request, which has this limit.
+/// Operations rely on it for texts without a rule of their own.
+const HEAD_BYTES_MAX: usize = 16 << 10;
 
 /// The headers of a request to `/mcp` that apply to the operation, too.
 const PASSED_ON: [HeaderName; 4] =
@@ -87,6 +95,37 @@ impl Call {
         }
         self
     }
+
+    pub(crate) fn is_dry_run(&self) -> bool {
+        self.option(&DRY_RUN).is_some()
+    }
+
+    pub(crate) fn has_key(&self) -> bool {
+        self.option(&IDEMPOTENCY_KEY).is_some()
+    }
+
+    pub(crate) fn mode(&self) -> Option<String> {
+        self.option(&MODE).cloned()
+    }
+
+    fn option(&self, name: &HeaderName) -> Option<&String> {
+        self.options.iter().find(|(own, _)| own == name).map(|(_, value)| value)
+    }
+
+    /// Refuses values that would not fit into the head of an HTTP request.
+    fn check_head(&self) -> Result<(), OperationError> {
+        let in_head = self.spec.parameters.iter().filter(|it| !it.location.is_in_body());
+        let values =
+            in_head.filter_map(|it| self.arguments.get(it.name)).map(|it| it.to_string().len());
+        let bytes: usize = values.chain(self.options.iter().map(|(_, value)| value.len())).sum();
+        if bytes <= HEAD_BYTES_MAX {
+            return Ok(());
+        }
+        let detail = format!(
+            "names, filters and options have more than {HEAD_BYTES_MAX} bytes; the operation did not run"
+        );
+        Err(OperationError::new(Code::TooLarge, detail))
+    }
 }
 
 /// Runs operations for the sender of a request.
@@ -95,6 +134,7 @@ pub(crate) struct Caller {
     operations: Router,
     principal: Principal,
     headers: HeaderMap,
+    pub(crate) waiter: Waiter,
 }
 
 impl Caller {
@@ -105,11 +145,20 @@ impl Caller {
             operations,
             principal: principal.cloned().unwrap_or_else(Principal::nobody),
             headers: PASSED_ON.iter().filter_map(given).collect(),
+            waiter: Waiter::default(),
         }
     }
 
-    /// Runs an operation.
+    /// Runs an operation. It ends if the client cancels the call or disconnects.
     pub(crate) async fn run(&self, call: Call) -> Result<Answer, Box<Problem>> {
+        self.waiter.waits_for(self.run_to_end(call)).await.unwrap_or_else(|| {
+            Err(OperationError::conflict("the call was cancelled").to_problem("").into())
+        })
+    }
+
+    /// Runs an operation, whatever the client does.
+    pub(crate) async fn run_to_end(&self, call: Call) -> Result<Answer, Box<Problem>> {
+        call.check_head().map_err(|error| error.to_problem(""))?;
         let arguments = Value::Object(call.arguments).to_string();
         let mut request = json_request(call.spec, arguments.into());
         *request.headers_mut() = self.headers.clone();
@@ -163,7 +212,7 @@ fn problem(body: &[u8], retry_after: Option<&HeaderValue>) -> Problem {
 fn notes(headers: &HeaderMap, is_dry_run: bool) -> Vec<String> {
     let is_set = |name: HeaderName| headers.get(name).is_some_and(|value| value == "true");
     let notes = [
-        (is_dry_run, "dry run: nothing was changed; the answer says where the operation would run"),
+        (is_dry_run, "dry run: nothing was changed; the answer says how the operation would run"),
         (is_set(PARTIAL), "partial: some nodes did not answer, so their data is missing"),
         (is_set(STALE), "stale: this node is cut off from the majority of the cluster"),
         (is_set(IDEMPOTENCY_REPLAYED), "repeated: the answer to an earlier call with the same key"),

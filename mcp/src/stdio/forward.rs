@@ -8,14 +8,19 @@ use std::{
 };
 
 use arsenal_client::transport::{client, reason};
-use arsenal_core::{error::Problem, headers::MODE, locks::IgnorePoison as _};
+use arsenal_core::{
+    answer::EVENTS_MEDIA_TYPE, error::Problem, headers::MODE, locks::IgnorePoison as _,
+};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
+use futures_util::StreamExt as _;
 use http::{
     HeaderMap, HeaderValue,
     header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE},
 };
 use reqwest::{Client, RequestBuilder, Response, Url};
-use serde_json::Value;
+use serde_json::{Value, json};
+use sse_stream::SseStream;
+use tokio::sync::mpsc::Sender;
 
 use super::{StdioServer, message::error};
 use crate::{PATH, tools::text_of};
@@ -62,14 +67,15 @@ impl Forwarder {
         Ok(Self { client, headers, url, version: Arc::default() })
     }
 
-    /// Sends a request. The future returns the answer of the node, or an error on its behalf.
+    /// Sends a request. The future passes the notifications and the answer of the node to `lines`, or an
+    /// error on its behalf.
     pub(super) fn request(
         &self,
         line: &str,
         id: &Value,
-        method: &str,
-        params: &Value,
-    ) -> impl Future<Output = String> + Send + use<> {
+        (method, params): (&str, &Value),
+        lines: Sender<String>,
+    ) -> impl Future<Output = ()> + Send + use<> {
         let request = self.client.post(self.url.clone()).body(line.to_owned());
         let request = request.headers(self.headers.clone()).timeout(ANSWER_MAX);
         let request = request.header(CONTENT_TYPE, "application/json");
@@ -78,10 +84,13 @@ impl Forwarder {
         let (this, id) = (self.clone(), id.clone());
         let is_first = method == "initialize";
         async move {
-            match request.send().await {
+            let answer = match request.send().await {
+                Ok(response) if is_stream(&response) => this.relay(response, &id, &lines).await,
                 Ok(response) => this.answer(response, &id, is_first).await,
                 Err(failure) => this.unanswered(&id, &failure),
-            }
+            };
+            // The receiver ends only with the program.
+            drop(lines.send(answer).await);
         }
     }
 
@@ -110,6 +119,21 @@ impl Forwarder {
         }
     }
 
+    /// Passes on the notifications of a stream, and returns the answer at its end.
+    async fn relay(&self, response: Response, id: &Value, lines: &Sender<String>) -> String {
+        let mut events = SseStream::from_bytes_stream(response.bytes_stream());
+        while let Some(Ok(event)) = events.next().await {
+            let Ok(message) = serde_json::from_str::<Value>(&event.data.unwrap_or_default()) else {
+                continue;
+            };
+            if message.get("method").is_none() {
+                return message.to_string();
+            }
+            drop(lines.send(message.to_string()).await);
+        }
+        self.unknown(id, "the connection ended")
+    }
+
     async fn answer(&self, response: Response, id: &Value, is_first: bool) -> String {
         let status = response.status();
         let body = match response.bytes().await {
@@ -136,16 +160,27 @@ impl Forwarder {
 
     fn unanswered(&self, id: &Value, failure: &reqwest::Error) -> String {
         let (url, reason) = (&self.url, reason(failure));
-        let text = if failure.is_connect() {
-            format!(
-                "cannot reach the node at {url}: {reason}. Start the node, or check the address; then \
-                 try again"
-            )
-        } else {
-            format!("no answer from {url}: {reason}. It is unknown whether the operation ran")
-        };
-        error(id, &text, None)
+        if !failure.is_connect() {
+            return self.unknown(id, &reason);
+        }
+        let text = format!(
+            "cannot reach the server at {url}: {reason}. Start it, or check the address; then try again"
+        );
+        error(id, &text, Some(&json!({ "ran": "no" })))
     }
+
+    fn unknown(&self, id: &Value, reason: &str) -> String {
+        let text = format!(
+            "no answer from {}: {reason}. It is unknown whether the operation ran",
+            self.url
+        );
+        error(id, &text, Some(&json!({ "ran": "unknown" })))
+    }
+}
+
+fn is_stream(response: &Response) -> bool {
+    let media_type = response.headers().get(CONTENT_TYPE);
+    media_type.is_some_and(|it| it.as_bytes().starts_with(EVENTS_MEDIA_TYPE.as_bytes()))
 }
 
 /// Maximum number of characters of an unknown answer that an error repeats.

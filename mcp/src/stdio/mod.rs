@@ -10,6 +10,7 @@ use std::{collections::BTreeMap, io};
 
 use tokio::{
     io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader, Stdout},
+    sync::mpsc::{Receiver, Sender, channel},
     task::{AbortHandle, JoinSet},
 };
 
@@ -49,7 +50,7 @@ pub async fn serve_stdio(settings: StdioServer) -> io::Result<()> {
     let forwarder = Forwarder::new(&settings)?;
     let mut lines = BufReader::new(tokio::io::stdin()).lines();
     let mut output = tokio::io::stdout();
-    let mut waiting = Waiting::default();
+    let mut waiting = Waiting::new();
     loop {
         tokio::select! {
             line = lines.next_line() => match line? {
@@ -76,30 +77,41 @@ async fn write(output: &mut Stdout, mut line: String) -> io::Result<()> {
 }
 
 /// The requests that wait for the node.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 struct Waiting {
-    tasks: JoinSet<(String, String)>,
+    /// Each task returns the id of its request.
+    tasks: JoinSet<String>,
+    /// The notifications and answers of the tasks, in their order.
+    lines: (Sender<String>, Receiver<String>),
     /// The tasks by the id of the request, so that the client can cancel them.
     by_id: BTreeMap<String, AbortHandle>,
 }
 
 impl Waiting {
+    fn new() -> Self {
+        Self { tasks: JoinSet::new(), lines: channel(WAITING_MAX), by_id: BTreeMap::new() }
+    }
+
     /// Takes a message of the client. Returns the answer if the message is refused.
     fn take(&mut self, line: &str, forwarder: &Forwarder) -> Option<String> {
         match Message::read(line) {
             Ok(Message::Request { id, .. }) if self.tasks.len() >= WAITING_MAX => {
-                let text = format!("{WAITING_MAX} requests are already waiting for the node");
+                let text = format!("{WAITING_MAX} requests are already waiting for the server");
                 Some(message::error(&id, &text, None))
             }
             Ok(Message::Request { id, method, params }) => {
-                let sending = forwarder.request(line, &id, &method, &params);
+                let sending =
+                    forwarder.request(line, &id, (&method, &params), self.lines.0.clone());
                 let key = id.to_string();
                 let answered = key.clone();
-                let task = self.tasks.spawn(async move { (answered, sending.await) });
+                let task = self.tasks.spawn(async move {
+                    sending.await;
+                    answered
+                });
                 self.by_id.insert(key, task);
                 None
             }
-            // The node ends an operation when its request is dropped.
+            // The node ends an operation, or cancels its run, when its request is dropped.
             Ok(Message::Cancelled { id }) => {
                 if let Some(task) = self.by_id.remove(&id.to_string()) {
                     task.abort();
@@ -111,14 +123,19 @@ impl Waiting {
         }
     }
 
-    /// Returns the next answer; `None` if no request waits.
+    /// Returns the next line for the client; `None` if no request waits.
     async fn next(&mut self) -> Option<String> {
-        while let Some(ended) = self.tasks.join_next().await {
-            if let Ok((id, answer)) = ended {
-                self.by_id.remove(&id);
-                return Some(answer);
+        loop {
+            tokio::select! {
+                // Requests that have ended do not count against the limit.
+                biased;
+                ended = self.tasks.join_next() => match ended {
+                    Some(Ok(id)) => drop(self.by_id.remove(&id)),
+                    Some(Err(_cancelled)) => {}
+                    None => return self.lines.1.try_recv().ok(),
+                },
+                line = self.lines.1.recv() => return line,
             }
         }
-        None
     }
 }

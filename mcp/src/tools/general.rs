@@ -5,8 +5,11 @@ use std::sync::Arc;
 use rmcp::model::{Tool, ToolAnnotations};
 use serde_json::{Map, Value, json};
 
-use super::results::output_schema;
-use crate::profile::CheckedProfile;
+use super::{
+    Toolbox,
+    results::{output_schema, with_run},
+};
+use crate::{catalogue::Catalogue, echo::NAME_CHARS_MAX};
 
 pub(super) const DIAGNOSE: &str = "diagnose";
 pub(super) const SEARCH: &str = "search_operations";
@@ -20,12 +23,17 @@ pub(super) fn is_name(name: &str) -> bool {
 }
 
 /// Returns the general tools, in the order in which clients need them.
-pub(super) fn tools(profile: &CheckedProfile) -> Vec<Tool> {
-    let mut tools = vec![diagnose(), search(), describe(), read()];
-    if !profile.is_read_only() {
-        tools.push(call());
-    }
+pub(super) fn tools(Toolbox { catalogue, profile }: Toolbox<'_>) -> Vec<Tool> {
+    let mut tools = all(catalogue);
+    tools.retain(|tool| tool.name != CALL || !profile.is_read_only());
     tools
+}
+
+/// Returns the general tools of a program, whatever the profile.
+pub(super) fn all(catalogue: &Catalogue) -> Vec<Tool> {
+    let has_cluster = catalogue.has_cluster;
+    let others = [search(has_cluster), describe(), read(has_cluster), call(has_cluster)];
+    has_cluster.then(diagnose).into_iter().chain(others).collect()
 }
 
 fn diagnose() -> Tool {
@@ -49,16 +57,22 @@ fn diagnose() -> Tool {
     )
 }
 
-fn search() -> Tool {
+fn search(has_cluster: bool) -> Tool {
+    let description = if has_cluster {
+        "Finds operations of the cluster by words, such as `restart process`. There are operations for \
+         nodes, processes, supervisors, health, alerts, traces, sandboxes and simulations, and those of \
+         the program itself."
+    } else {
+        "Finds operations of the program by words."
+    };
+    let text = |about: &str| json!({ "type": "string", "maxLength": NAME_CHARS_MAX, "description": about });
     reading(
         SEARCH,
         "Search operations",
-        "Finds operations of the cluster by words, such as `restart process`. There are operations \
-         for nodes, processes, supervisors, health, alerts, traces, sandboxes and simulations, and \
-         those of the program itself.",
+        description,
         json!({
-            "text": { "type": "string", "description": "Words to search for; empty for all operations." },
-            "tag": { "type": "string", "description": "Only operations with this tag, such as `process`." },
+            "text": text("Words to search for; empty for all operations."),
+            "tag": text("Only operations whose names have this part before the dot."),
         }),
         &json!({ "type": "array", "items": { "type": "object" } }),
     )
@@ -74,70 +88,60 @@ fn describe() -> Tool {
     )
 }
 
-fn read() -> Tool {
+fn read(has_cluster: bool) -> Tool {
+    let mut properties = invocation(has_cluster);
+    let after_event = json!({
+        "type": "string",
+        "description": "For a stream: the id of the event after which to continue.",
+    });
+    properties.insert(String::from("after_event"), after_event);
     reading(
         READ,
         "Run an operation that only reads",
-        "Runs an operation that changes nothing, such as `process.list`. Of a stream, it returns the \
-         events of a few seconds.",
-        json!({
-            "operation": name(),
-            "arguments": arguments(),
-            "mode": mode(),
-            "after_event": {
-                "type": "string",
-                "description": "For a stream: the id of the event after which to continue.",
-            },
-        }),
+        "Runs an operation that changes nothing. Of a stream, it returns the events of a few seconds.",
+        properties.into(),
         &json!({}),
     )
 }
 
-fn call() -> Tool {
-    let properties = json!({
-        "operation": name(),
-        "arguments": arguments(),
-        "mode": mode(),
-        "dry_run": {
-            "type": "boolean",
-            "description": "Only check the call and show where it would run.",
-        },
-        "idempotency_key": {
-            "type": "string",
-            "description": "Any text. If a call with the same key is repeated, it runs only once. \
-                            Only for operations that are `idempotent` with a key.",
-        },
+fn call(has_cluster: bool) -> Tool {
+    let mut properties = invocation(has_cluster);
+    let dry_run =
+        json!({ "type": "boolean", "description": "Only check the call, and run nothing." });
+    properties.insert(String::from("dry_run"), dry_run);
+    let key = json!({
+        "type": "string",
+        "description": "Any text. If a call with the same key is repeated, it runs only once. \
+                        Only for operations that are `idempotent` with a key.",
     });
-    let description = "Runs any operation, also one that changes or removes something, such as \
-                       `process.restart`. Use `read_operation` for operations that only read.";
-    tool(CALL, description, properties, &json!({}))
+    properties.insert(String::from("idempotency_key"), key);
+    let description = "Runs any operation, also one that changes or removes something. Use \
+                       `read_operation` for operations that only read.";
+    let hints = ToolAnnotations::new().read_only(false).destructive(true).idempotent(false);
+    tool(CALL, description, properties.into(), &json!({}))
+        .with_raw_output_schema(with_run(output_schema(&Map::new())))
         .with_title("Run any operation")
-        .with_annotations(
-            ToolAnnotations::new()
-                .read_only(false)
-                .destructive(true)
-                .idempotent(false)
-                .open_world(false),
-        )
+        .with_annotations(hints.open_world(false))
 }
 
 fn name() -> Value {
-    json!({ "type": "string", "description": "The name of the operation, such as `process.list`." })
+    json!({ "type": "string", "description": "The name of the operation, as `search_operations` shows it." })
 }
 
-fn arguments() -> Value {
-    json!({
+/// Returns the parameters of both tools that run operations.
+fn invocation(has_cluster: bool) -> Map<String, Value> {
+    let arguments = json!({
         "type": "object",
         "description": "The arguments by name, as `describe_operation` shows them.",
-    })
-}
-
-fn mode() -> Value {
-    json!({
+    });
+    let mode = json!({
         "type": "string",
         "description": "The cluster that runs the operation: `cluster`, `simulated`, or `simulated; \
                         node=NAME`. By default, the one that the node currently addresses.",
-    })
+    });
+    let parameters = [("operation", name()), ("arguments", arguments)].into_iter();
+    let parameters = parameters.chain(has_cluster.then_some(("mode", mode)));
+    parameters.map(|(name, schema)| (name.to_owned(), schema)).collect()
 }
 
 fn reading(

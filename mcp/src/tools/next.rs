@@ -4,6 +4,7 @@ use arsenal_core::{openapi, spec::OperationSpec};
 use percent_encoding::percent_decode_str;
 use serde_json::{Map, Value, json};
 
+use super::convert::convert;
 use crate::catalogue::Catalogue;
 
 /// Returns `{"label": …, "operation": …, "arguments": {…}}` for `{"label": …, "operation": …,
@@ -21,37 +22,18 @@ fn arguments(spec: &'static OperationSpec, path: &str, body: Option<&Value>) -> 
         Some((name.to_owned(), percent_decode_str(segment).decode_utf8_lossy().into_owned()))
     });
     let query = form_urlencoded::parse(query.as_bytes()).into_owned();
-    let schema = openapi::input_schema(spec);
     let mut arguments = Map::new();
     for (name, text) in captures.chain(query) {
-        let schema = schema.get("properties").and_then(|all| all.get(&name));
-        if !has_type(schema, "array") {
-            arguments.insert(name, typed(schema, &text));
-            continue;
-        }
-        // The query repeats the name for each item.
-        let item = typed(schema.and_then(|schema| schema.get("items")), &text);
-        if let Value::Array(items) = arguments.entry(name).or_insert_with(|| json!([])) {
-            items.push(item);
+        // The query repeats the name for each item of a list.
+        match arguments.get_mut(&name) {
+            Some(Value::Array(items)) => items.push(text.into()),
+            Some(first) => *first = json!([first, text]),
+            None => drop(arguments.insert(name, text.into())),
         }
     }
+    convert(&mut arguments, openapi::input_schema(spec));
     arguments.extend(body.and_then(Value::as_object).cloned().unwrap_or_default());
     arguments
-}
-
-/// Returns the value that a text in an address stands for.
-fn typed(schema: Option<&Value>, text: &str) -> Value {
-    let is_other = ["integer", "number", "boolean"].iter().any(|kind| has_type(schema, kind));
-    let value = if is_other { serde_json::from_str(text).ok() } else { None };
-    value.unwrap_or_else(|| Value::from(text))
-}
-
-/// Returns true if a schema allows values of a type, alone or among others.
-fn has_type(schema: Option<&Value>, name: &str) -> bool {
-    match schema.and_then(|schema| schema.get("type")) {
-        Some(Value::Array(names)) => names.iter().any(|one| one == name),
-        one => one.is_some_and(|one| one == name),
-    }
 }
 
 #[cfg(test)]

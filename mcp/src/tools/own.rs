@@ -10,7 +10,10 @@ use arsenal_core::{
 use rmcp::model::{Tool, ToolAnnotations};
 use serde_json::{Map, Value, json};
 
-use super::results::output_schema;
+use super::{
+    results::{answer_schema, output_schema, with_run},
+    shown::allow_columns,
+};
 use crate::catalogue::tool_name;
 
 /// Maximum length of a name. Clients put the name of the server before it, and accept 64 characters.
@@ -32,7 +35,10 @@ pub(super) fn tool(spec: &'static OperationSpec) -> Option<Tool> {
     if spec.is_stream() {
         return Some(tool.with_raw_output_schema(output_schema(&Map::new())));
     }
-    Some(tool.with_raw_output_schema(output_schema(&openapi::output_schema(spec))))
+    let mut answer = answer_schema(spec);
+    allow_columns(&mut answer);
+    let result = output_schema(answer.as_object()?);
+    Some(tool.with_raw_output_schema(if spec.is_long() { with_run(result) } else { result }))
 }
 
 /// Returns the hints by which clients decide whether to ask before a call.

@@ -2,11 +2,34 @@
 
 use std::{fmt::Write as _, sync::Arc};
 
-use arsenal_core::error::{Code, OperationError, Problem};
+use arsenal_core::{
+    answer::Shown,
+    error::{Code, OperationError, Problem},
+    openapi,
+    spec::OperationSpec,
+};
 use rmcp::model::{CallToolResult, ContentBlock};
+use serde::Deserialize as _;
 use serde_json::{Map, Value, json};
 
-use crate::calls::{Answer, SHOWN_BYTES_MAX, shorten};
+use super::shown::{keep_columns, units};
+use crate::{
+    calls::{Answer, SHOWN_BYTES_MAX, shorten},
+    echo::cut,
+};
+
+/// Maximum length of each text in a problem that is too long as a whole, because it repeats the request.
+const PROBLEM_TEXT_CHARS_MAX: usize = 300;
+
+/// Returns the schema of an operation's answer. That of a long operation is its result, not its run.
+pub(super) fn answer_schema(spec: &'static OperationSpec) -> Value {
+    let schema = if spec.is_long() {
+        openapi::written_schema(spec.output)
+    } else {
+        openapi::output_schema(spec)
+    };
+    schema.into()
+}
 
 /// Returns the schema of results that have an answer with this schema.
 ///
@@ -26,6 +49,36 @@ pub(super) fn output_schema(answer: &Map<String, Value>) -> Arc<Map<String, Valu
     Arc::new(schema)
 }
 
+/// Adds the member that a result has in place of the answer if a long operation has not ended yet.
+pub(super) fn with_run(mut schema: Arc<Map<String, Value>>) -> Arc<Map<String, Value>> {
+    let run = json!({
+        "type": "object",
+        "description": "In place of `answer`, if the operation still runs. `notes` says how to continue.",
+    });
+    if let Some(Value::Object(members)) = Arc::make_mut(&mut schema).get_mut("properties") {
+        members.insert(String::from("run"), run);
+    }
+    schema
+}
+
+/// Returns the result of a tool that has run an operation. If the answer is too long, its lists lose
+/// fields before they lose items.
+pub(super) fn answered(
+    spec: &'static OperationSpec,
+    outcome: Result<Answer, Box<Problem>>,
+) -> CallToolResult {
+    tool_result(outcome.and_then(|mut answer| {
+        let schema = answer_schema(spec);
+        let schema = Shown::new(&schema, &schema);
+        if answer.value.to_string().len() > SHOWN_BYTES_MAX {
+            answer.notes.extend(keep_columns(&mut answer.value, &schema));
+        }
+        let mut answer = shortened(answer)?;
+        answer.notes.extend(units(&answer.value, &schema));
+        Ok(answer)
+    }))
+}
+
 /// Returns the result of a tool.
 pub(super) fn tool_result(outcome: Result<Answer, Box<Problem>>) -> CallToolResult {
     match outcome.and_then(shortened) {
@@ -35,7 +88,7 @@ pub(super) fn tool_result(outcome: Result<Answer, Box<Problem>>) -> CallToolResu
         Ok(Answer { value, notes }) => {
             CallToolResult::structured(json!({ "notes": notes, "answer": value }))
         }
-        Err(problem) => of_problem(&problem),
+        Err(problem) => of_problem(json!(problem)),
     }
 }
 
@@ -47,19 +100,37 @@ pub(crate) fn shortened(mut answer: Answer) -> Result<Answer, Box<Problem>> {
              be shown"
         );
         let error = OperationError::new(Code::NotAcceptable, detail);
-        error.suggest("ask for less, for instance for one node").to_problem("")
+        error.suggest("ask for less, for instance with a filter").to_problem("")
     })?;
     answer.notes.extend(remarks);
     Ok(answer)
 }
 
 /// Returns the result of a tool that failed: the problem for programs, and a text for people.
-fn of_problem(problem: &Problem) -> CallToolResult {
-    let text = ContentBlock::text(text_of(problem));
-    let value = serde_json::to_value(problem).unwrap_or_default();
-    let mut result = CallToolResult::structured_error(value);
-    result.content = vec![text];
+pub(super) fn of_problem(mut problem: Value) -> CallToolResult {
+    // The result has the problem twice.
+    let bytes_max = SHOWN_BYTES_MAX / 2;
+    if problem.to_string().len() > bytes_max {
+        cut_texts(&mut problem);
+        drop(shorten(&mut problem, bytes_max));
+    }
+    let mut text =
+        Problem::deserialize(&problem).map_or_else(|_| problem.to_string(), |it| text_of(&it));
+    if let Some(ran) = problem.get("ran").and_then(Value::as_str) {
+        write!(text, "\nran: {ran}").ok();
+    }
+    let mut result = CallToolResult::structured_error(problem);
+    result.content = vec![ContentBlock::text(text)];
     result
+}
+
+fn cut_texts(value: &mut Value) {
+    match value {
+        Value::String(text) => *text = cut(text, PROBLEM_TEXT_CHARS_MAX),
+        Value::Array(items) => items.iter_mut().for_each(cut_texts),
+        Value::Object(fields) => fields.values_mut().for_each(cut_texts),
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
 }
 
 /// Returns a problem as text, with the values that were wrong, the failed nodes and the next step.

@@ -11,14 +11,17 @@ use serde::{Deserialize, de::DeserializeOwned};
 use serde_json::{Map, Value, json};
 
 use super::{
+    Toolbox,
+    convert::convert,
     diagnose::diagnose,
-    general::{CALL, DESCRIBE, DIAGNOSE, READ, SEARCH},
-    results::tool_result,
+    general::{self, CALL, DESCRIBE, DIAGNOSE, READ, SEARCH},
+    long,
+    results::{answer_schema, answered, tool_result},
 };
 use crate::{
     calls::{Answer, Call, Caller},
     catalogue::Catalogue,
-    profile::CheckedProfile,
+    echo::{NAME_CHARS_MAX, echoed},
 };
 
 /// Maximum number of operations in the result of a search.
@@ -26,43 +29,47 @@ const FOUND_MAX: usize = 25;
 
 /// Runs a tool. Returns `None` if there is no tool with this name.
 pub(crate) async fn call(
-    catalogue: &Catalogue,
-    profile: &CheckedProfile,
+    toolbox: Toolbox<'_>,
     caller: &Caller,
     name: &str,
-    arguments: Map<String, Value>,
+    mut arguments: Map<String, Value>,
 ) -> Option<CallToolResult> {
+    let catalogue = toolbox.catalogue;
+    let Some(tool) = general::all(catalogue).into_iter().find(|tool| tool.name == name) else {
+        return Some(run(toolbox, caller, Call::new(catalogue.get(name)?, arguments)).await);
+    };
+    convert(&mut arguments, Map::clone(&tool.input_schema));
     let outcome = match name {
         DIAGNOSE => diagnose(catalogue, caller).await,
-        SEARCH => read(arguments).map(|search| found(catalogue, profile, &search)),
+        SEARCH => read(arguments).and_then(|search| found(toolbox, &search)),
         DESCRIBE => read(arguments).and_then(|Named { operation }| {
             Ok(described(operation_of(catalogue, &operation)?).into())
         }),
-        READ | CALL => {
-            match read(arguments).and_then(|run: Invocation| run.call(catalogue, name)) {
-                Ok(call) => run(profile, caller, call).await,
-                Err(problem) => Err(problem),
-            }
-        }
-        _ => run(profile, caller, Call::new(catalogue.get(name)?, arguments)).await,
+        _ => match read(arguments).and_then(|run: Invocation| run.call(catalogue, name)) {
+            Ok(call) => return Some(run(toolbox, caller, call).await),
+            Err(problem) => Err(problem),
+        },
     };
     Some(tool_result(outcome))
 }
 
-async fn run(
-    profile: &CheckedProfile,
-    caller: &Caller,
-    call: Call,
-) -> Result<Answer, Box<Problem>> {
-    if !profile.admits(call.spec) {
+async fn run(toolbox: Toolbox<'_>, caller: &Caller, mut call: Call) -> CallToolResult {
+    if !toolbox.profile.admits(call.spec) {
         let detail = format!(
             "`{}` needs the role `{}`, which the address of this server (`access=…`) rules out",
             call.spec.name,
             call.spec.access.as_str()
         );
-        return Err(OperationError::forbidden(detail).to_problem("").into());
+        return tool_result(Err(OperationError::forbidden(detail).to_problem("").into()));
     }
-    caller.run(call).await
+    convert(&mut call.arguments, openapi::input_schema(call.spec));
+    if call.is_dry_run() || call.spec.is_stream() {
+        tool_result(caller.run(call).await)
+    } else if call.spec.is_long() {
+        long::run(toolbox, caller, call).await
+    } else {
+        answered(call.spec, caller.run(call).await)
+    }
 }
 
 /// The arguments of `search_operations`.
@@ -101,13 +108,15 @@ impl Invocation {
             let message = format!("`{}` does not only read; use `{CALL}`", spec.name);
             return Err(invalid("operation", message));
         }
-        let call = Call::new(spec, object(self.arguments)?).in_mode(self.mode);
-        let call = call.after_event(self.after_event).with_key(self.idempotency_key);
+        // Some clients send an empty text for each option that they do not use.
+        let given = |option: Option<String>| option.filter(|text| !text.is_empty());
+        let call = Call::new(spec, object(self.arguments)?).in_mode(given(self.mode));
+        let call = call.after_event(given(self.after_event)).with_key(given(self.idempotency_key));
         Ok(call.only_checked(self.dry_run))
     }
 }
 
-/// Reads the arguments of an operation. Some models send the object as a text.
+/// Reads the arguments of an operation. If they are a text, it says why that is no object.
 fn object(arguments: Value) -> Result<Map<String, Value>, Box<Problem>> {
     match arguments {
         Value::Null => Ok(Map::new()),
@@ -134,7 +143,10 @@ pub(crate) fn operation_of(
     name: &str,
 ) -> Result<&'static OperationSpec, Box<Problem>> {
     catalogue.get(name).ok_or_else(|| {
-        let error = OperationError::new(Code::NotFound, format!("there is no operation `{name}`"));
+        let error = OperationError::new(
+            Code::NotFound,
+            format!("there is no operation `{}`", echoed(name)),
+        );
         let error = match catalogue.nearest(name) {
             near if near.is_empty() => error.suggest(format!("find operations with `{SEARCH}`")),
             near => error.suggest(format!("did you mean {}?", near.join(" or "))),
@@ -143,10 +155,20 @@ pub(crate) fn operation_of(
     })
 }
 
-fn found(catalogue: &Catalogue, profile: &CheckedProfile, search: &Search) -> Answer {
+fn found(
+    Toolbox { catalogue, profile }: Toolbox<'_>,
+    search: &Search,
+) -> Result<Answer, Box<Problem>> {
+    for (name, text) in
+        [("text", &*search.text), ("tag", search.tag.as_deref().unwrap_or_default())]
+    {
+        if text.chars().nth(NAME_CHARS_MAX).is_some() {
+            return Err(invalid(name, format!("must have at most {NAME_CHARS_MAX} characters")));
+        }
+    }
     let mut found = catalogue.search(&search.text);
     found.retain(|spec| profile.admits(spec));
-    found.retain(|spec| search.tag.as_deref().is_none_or(|tag| spec.tag == tag));
+    found.retain(|spec| search.tag.as_deref().is_none_or(|tag| tag.is_empty() || spec.tag == tag));
     let mut notes = Vec::new();
     if found.len() > FOUND_MAX {
         let count = found.len();
@@ -155,7 +177,7 @@ fn found(catalogue: &Catalogue, profile: &CheckedProfile, search: &Search) -> An
         notes.push(String::from("no operation was found; try other words, or none for all"));
     }
     found.truncate(FOUND_MAX);
-    Answer { value: found.into_iter().map(row).collect(), notes }
+    Ok(Answer { value: found.into_iter().map(row).collect(), notes })
 }
 
 fn row(spec: &'static OperationSpec) -> Value {
@@ -179,8 +201,9 @@ pub(crate) fn described(spec: &'static OperationSpec) -> Value {
         "path": spec.path,
         "idempotent": spec.is_idempotent,
         "stream": spec.is_stream(),
+        "long": spec.is_long(),
         "arguments": openapi::input_schema(spec),
-        "answer": openapi::output_schema(spec),
+        "answer": answer_schema(spec),
     })
 }
 

@@ -1,5 +1,8 @@
 //! Tests tools with a program of its own, on a node without a cluster.
 
+mod alone;
+mod limits;
+
 use std::sync::Arc;
 
 use arsenal_core::{
@@ -20,7 +23,7 @@ use crate::{
     calls::Caller,
     catalogue::Catalogue,
     profile::{CheckedProfile, Profile},
-    tools,
+    tools::{self, Toolbox},
 };
 
 /// Greets somebody.
@@ -67,8 +70,13 @@ async fn numbers(
 }
 
 fn node() -> Arc<NodeParts> {
+    node_with(&["greeting", "number"])
+}
+
+fn node_with(tags: &[&str]) -> Arc<NodeParts> {
     let name: NodeName = "a".parse().unwrap();
-    let registry = Arc::new(Registry::from_linked().unwrap());
+    let specs = Registry::linked().filter(|spec| tags.contains(&spec.tag)).collect();
+    let registry = Arc::new(Registry::from_specs(specs).unwrap());
     let cluster = Arc::new(Alone::new(name.clone()));
     Arc::new(NodeParts::new(name, cluster, registry, Services::default(), Mode::Cluster))
 }
@@ -85,7 +93,9 @@ async fn call_as(role: Role, query: &str, tool: &str, arguments: Value) -> CallT
     let profile = CheckedProfile::read(query, &catalogue).unwrap();
     let caller = Caller::new(router(node), &head(role));
     let arguments = arguments.as_object().unwrap().clone();
-    tools::call(&catalogue, &profile, &caller, tool, arguments).await.unwrap()
+    tools::call(Toolbox { catalogue: &catalogue, profile: &profile }, &caller, tool, arguments)
+        .await
+        .unwrap()
 }
 
 async fn call(tool: &str, arguments: Value) -> Value {
@@ -95,7 +105,11 @@ async fn call(tool: &str, arguments: Value) -> Value {
 fn names(query: &str) -> Vec<String> {
     let catalogue = Catalogue::new(&node().registry);
     let profile = CheckedProfile::read(query, &catalogue).unwrap();
-    tools::tools(&catalogue, &profile).into_iter().map(|tool| tool.name.into_owned()).collect()
+    Toolbox { catalogue: &catalogue, profile: &profile }
+        .list()
+        .into_iter()
+        .map(|tool| tool.name.into_owned())
+        .collect()
 }
 
 #[test]
@@ -120,7 +134,7 @@ fn a_profile_chooses_tools_by_tag_and_role() {
 #[test]
 fn hints_follow_the_effect() {
     let catalogue = Catalogue::new(&node().registry);
-    let tools = tools::tools(&catalogue, &CheckedProfile::default());
+    let tools = Toolbox { catalogue: &catalogue, profile: &CheckedProfile::default() }.list();
     let hints = |name: &str| {
         let tool = tools.iter().find(|tool| tool.name == name).unwrap();
         let hints = tool.annotations.clone().unwrap();

@@ -1,0 +1,18 @@
+//! Bounds the text of a request that an error repeats. Pure.
+
+/// Maximum number of characters of a name that are repeated, and the longest text of a search, as in
+/// `operation.list`.
+pub(crate) const NAME_CHARS_MAX: usize = 200;
+
+/// Returns a name that a client has sent, for a message.
+pub(crate) fn echoed(name: &str) -> String {
+    cut(name, NAME_CHARS_MAX)
+}
+
+/// Returns the beginning of a text, with a mark if there was more.
+pub(crate) fn cut(text: &str, chars_max: usize) -> String {
+    match text.char_indices().nth(chars_max).and_then(|(end, _)| text.get(..end)) {
+        Some(beginning) => format!("{beginning}…"),
+        None => text.to_owned(),
+    }
+}

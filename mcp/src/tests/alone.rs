@@ -1,0 +1,135 @@
+//! Tests a program without a cluster, with a long operation and a type that names its columns.
+
+use std::time::Duration;
+
+use arsenal_core::answer::{Unit, columns};
+use schemars::JsonSchema;
+use serde::Serialize;
+use tokio::time::sleep;
+
+use super::*;
+use crate::{calls::Waiter, prompts, resources};
+
+/// A file.
+#[derive(Serialize, JsonSchema)]
+#[schemars(transform = columns(["name", "Bytes=size"]))]
+struct File {
+    /// The name.
+    name: String,
+    /// The size.
+    #[schemars(transform = Unit::Bytes)]
+    size: u32,
+    /// The time that reading takes.
+    read_ms: u32,
+    /// The content.
+    content: String,
+}
+
+/// Lists files.
+#[operation(get, "/api/v1/files", name = "file.list")]
+async fn files(count: u32) -> Result<Vec<File>, OperationError> {
+    let file =
+        |size: u32| File { name: size.to_string(), size, read_ms: 1, content: "x".repeat(1000) };
+    Ok((0..count).map(file).collect())
+}
+
+/// Copies files for some time.
+#[operation(post, "/api/v1/copies", name = "file.copy", long, idempotent)]
+async fn copy(seconds: u64) -> Result<u64, OperationError> {
+    sleep(Duration::from_secs(seconds)).await;
+    if seconds == 0 { Err(OperationError::conflict("the disk is full")) } else { Ok(seconds) }
+}
+
+struct Program {
+    catalogue: Catalogue,
+    profile: CheckedProfile,
+    caller: Caller,
+}
+
+impl Program {
+    fn with(tags: &[&str]) -> Self {
+        let node = node_with(tags);
+        let mut catalogue = Catalogue::new(&node.registry);
+        catalogue.has_cluster = false;
+        let profile = CheckedProfile::read("", &catalogue).unwrap();
+        Self { catalogue, profile, caller: Caller::new(router(node), &head(Role::Admin)) }
+    }
+
+    fn toolbox(&self) -> Toolbox<'_> {
+        Toolbox { catalogue: &self.catalogue, profile: &self.profile }
+    }
+
+    async fn call(&self, tool: &str, arguments: Value) -> Value {
+        let arguments = arguments.as_object().unwrap().clone();
+        let result = tools::call(self.toolbox(), &self.caller, tool, arguments).await;
+        result.unwrap().structured_content.unwrap()
+    }
+}
+
+#[test]
+fn nothing_of_a_cluster_is_offered() {
+    let names = |program: &Program| -> Vec<String> {
+        program.toolbox().list().into_iter().map(|tool| tool.name.into_owned()).collect()
+    };
+    let runs = ["operation_cancel_run", "operation_inspect_run", "operation_list_runs"];
+    assert_eq!(names(&Program::with(&["file"])), [&["file_copy", "file_list"][..], &runs].concat());
+
+    let with_stream = Program::with(&["greeting", "number"]);
+    assert_eq!(names(&with_stream)[0], "search_operations");
+    let catalogue = &with_stream.catalogue;
+    let all =
+        json!([with_stream.toolbox().list(), resources::list(catalogue), prompts::list(catalogue)]);
+    let all = all.to_string();
+    for word in ["cluster", "node", "process", "diagnose"] {
+        assert!(!all.contains(word), "{word}: {all}");
+    }
+}
+
+#[tokio::test]
+async fn a_long_list_loses_fields_before_it_loses_items() {
+    let program = Program::with(&["file"]);
+    let short = program.call("file_list", json!({ "count": 2 })).await;
+    assert_eq!(short["answer"][1]["read_ms"], 1);
+    assert_eq!(short["notes"], json!(["units: `size` in bytes"]));
+
+    let long = program.call("file_list", json!({ "count": 500 })).await;
+    assert_eq!(long["answer"][499], json!({ "name": "499", "size": 499 }));
+    assert!(
+        long["notes"][0].as_str().unwrap().contains("lack `content`, `read_ms`"),
+        "{}",
+        long["notes"]
+    );
+    let schema = json!(program.toolbox().list()[1].output_schema).to_string();
+    assert!(schema.contains("read_ms") && !schema.contains("required"), "{schema}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_run_is_followed_for_as_long_as_clients_wait() {
+    let program = Program::with(&["file"]);
+    assert_eq!(program.call("file_copy", json!({ "seconds": 45 })).await, json!({ "answer": 45 }));
+    let failed = program.call("file_copy", json!({ "seconds": 0 })).await;
+    assert_eq!((&failed["detail"], &failed["ran"]), (&json!("the disk is full"), &json!("yes")));
+
+    let unfinished = program.call("file_copy", json!({ "seconds": 70 })).await;
+    assert_eq!(unfinished["run"]["state"], "running", "{unfinished}");
+    let note = unfinished["notes"][0].as_str().unwrap();
+    assert!(note.contains("Call `operation_inspect_run` with {"), "{note}");
+    let arguments = &note[note.find('{').unwrap()..=note.find('}').unwrap()];
+    let run = program.call("operation_inspect_run", arguments.parse().unwrap()).await;
+    assert_eq!(run["answer"]["result"], 70, "{run}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_client_that_leaves_cancels_its_run_unless_it_has_a_key() {
+    for (key, state) in [(None, "cancelled"), (Some("once"), "running")] {
+        let mut program = Program::with(&["file"]);
+        program.caller.waiter = Waiter::new(sleep(Duration::from_secs(2)), None);
+        let arguments = json!({ "seconds": 40 });
+        let call =
+            json!({ "operation": "file.copy", "arguments": arguments, "idempotency_key": key });
+        program.call("call_operation", call).await;
+        program.caller.waiter = Waiter::default();
+        let runs = program.call("operation_list_runs", json!({})).await;
+        assert_eq!(runs["answer"]["items"][0]["state"], state, "{runs}");
+    }
+}
