@@ -3,6 +3,7 @@
 use std::{fmt, io, sync::Arc};
 
 use arsenal_core::{
+    address::address,
     error::{Code, OperationError},
     name::NodeName,
 };
@@ -136,7 +137,7 @@ fn way_out(node: &NodeName, state: SimulatedState) -> String {
         SimulatedState::Frozen => "thaw",
         SimulatedState::Failed => "recover",
     };
-    format!("`POST /api/v1/simulation/nodes/{node}/{action}`")
+    address("`POST /api/v1/simulation/nodes/{}/{}`", &[node, &action])
 }
 
 impl From<SimulationError> for OperationError {

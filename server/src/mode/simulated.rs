@@ -10,6 +10,7 @@ use arsenal_cluster::{
     simulation::live::{Obstacle, Simulation},
 };
 use arsenal_core::{
+    address::address,
     context::NodeParts,
     error::{Code, Failure, OperationError},
     headers::{MODE, NODE},
@@ -142,7 +143,7 @@ impl Waiting {
             ),
             Obstacle::Frozen => (
                 "was frozen before it answered",
-                format!("continue it with `POST /api/v1/simulation/nodes/{node}/thaw`"),
+                address("continue it with `POST /api/v1/simulation/nodes/{}/thaw`", &[&node]),
             ),
         };
         let detail = format!("the simulated node `{node}` {why}");
