@@ -17,6 +17,7 @@ use super::{
     document,
     operation::{Details, Operation},
 };
+use crate::settings::program_name;
 
 /// For this time, a server on another machine is not asked whether its operations have changed. One on
 /// this machine answers at once, and its operations may change every minute while they are written.
@@ -48,7 +49,11 @@ impl Cache {
     /// nothing is remembered.
     pub(crate) fn of(server: &str) -> Self {
         let strategy = etcetera::choose_base_strategy().ok();
-        let name = format!("{:016x}", Fnv::new().with(server.as_bytes()).get());
+        // Several programs serve at the same address, one after the other.
+        let name = format!(
+            "{:016x}",
+            Fnv::new().with(program_name().as_bytes()).with(server.as_bytes()).get()
+        );
         let file = strategy.map(|strategy| {
             strategy.cache_dir().join("arsenal").join("operations").join(format!("{name}.json"))
         });
@@ -76,7 +81,7 @@ impl Cache {
         };
         let stored = match (stored, serde_json::from_slice::<Value>(&answer.value)) {
             (Some(stored), _) if answer.about.status == 304 => stored,
-            (_, Ok(document)) => Stored::new(answer.about.etag, &document::operations(&document)),
+            (_, Ok(document)) => Stored::new(answer.about.etag, &document::operations(document)),
             (stored, Err(_)) => return stored.map(Stored::into_operations).unwrap_or_default(),
         };
         self.write(&stored);
@@ -111,8 +116,9 @@ impl Cache {
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "the age of a file is measured by the wall clock")]
-fn now() -> SystemTime {
+/// Returns the time of this machine.
+#[expect(clippy::disallowed_methods, reason = "ages are measured by the wall clock")]
+pub(crate) fn now() -> SystemTime {
     SystemTime::now()
 }
 

@@ -3,14 +3,17 @@
 use serde_json::{Map, Value};
 
 use super::{
+    answer::AnswerSchema,
     operation::{Details, Operation, Parameter, Place, with_flags},
     schema,
 };
+use crate::harmless::{is_harmful, plain, plain_lines};
 
 const METHODS: [&str; 5] = ["get", "post", "put", "patch", "delete"];
 
 /// Returns the operations of a document. What cannot be understood is left out.
-pub(super) fn operations(document: &Value) -> Vec<Operation> {
+pub(super) fn operations(mut document: Value) -> Vec<Operation> {
+    clean(&mut document);
     let none = Map::new();
     let components = document.pointer("/components/schemas").and_then(Value::as_object);
     let definitions = components.unwrap_or(&none);
@@ -19,6 +22,22 @@ pub(super) fn operations(document: &Value) -> Vec<Operation> {
         METHODS.iter().filter_map(move |method| Some((path, *method, item.get(*method)?)))
     });
     all.filter_map(|(path, method, object)| operation(path, method, object, definitions)).collect()
+}
+
+/// Cleans all texts, because help, completions and the manual page show them.
+fn clean(value: &mut Value) {
+    match value {
+        Value::String(text) if text.contains(is_harmful) => *text = plain_lines(text),
+        Value::Array(items) => items.iter_mut().for_each(clean),
+        Value::Object(members) => {
+            if members.keys().any(|key| key.contains(is_harmful)) {
+                let all = std::mem::take(members).into_iter();
+                *members = all.map(|(key, value)| (plain(&key), value)).collect();
+            }
+            members.values_mut().for_each(clean);
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+    }
 }
 
 fn operation(
@@ -36,8 +55,8 @@ fn operation(
         given.filter_map(|given| parameter(given, definitions)).collect();
     parameters.extend(body(object.get("requestBody"), definitions));
     let responses = object.get("responses").and_then(Value::as_object).into_iter().flatten();
-    let mut answers =
-        responses.filter_map(|(_, it)| it.pointer("/content/application~1json/schema"));
+    let mut successes = responses.filter(|(status, _)| status.starts_with('2'));
+    let answer = successes.find_map(|(_, it)| it.pointer("/content/application~1json/schema"));
     let details = Details {
         description: text("description"),
         method: method.to_ascii_uppercase(),
@@ -47,7 +66,9 @@ fn operation(
         is_stream: is("x-arsenal-stream"),
         is_idempotent: is("x-arsenal-idempotent"),
         is_deprecated: is("deprecated"),
-        is_document: answers.any(|answer| schema::is_document(answer, definitions)),
+        is_long: is("x-arsenal-long"),
+        has_cluster: object.get("x-arsenal-target").is_some(),
+        answer: answer.map(|answer| AnswerSchema::new(answer, definitions)).unwrap_or_default(),
         parameters: with_flags(parameters),
     };
     Some(Operation::served(name, text("summary"), details))

@@ -3,11 +3,13 @@
 use arsenal_core::{
     duration::milliseconds,
     openapi::{input_schema, output_schema},
+    registry::Registry,
     spec::{Location, OperationSpec},
 };
 use serde_json::{Map, Value};
 
 use super::{
+    answer::AnswerSchema,
     operation::{Details, Parameter, Place, with_flags},
     schema,
 };
@@ -47,13 +49,15 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
         is_stream: spec.is_stream(),
         is_idempotent: spec.is_idempotent,
         is_deprecated: spec.is_deprecated,
-        is_document: is_document(spec),
+        is_long: spec.is_long(),
+        has_cluster: Registry::linked().any(|spec| spec.name == "cluster.status"),
+        answer: answer(spec),
         parameters: with_flags(parameters.collect()),
     }
 }
 
-/// Returns true if the answer of the operation is a document.
-pub(super) fn is_document(spec: &'static OperationSpec) -> bool {
+/// Returns the schema of the operation's answer.
+pub(super) fn answer(spec: &'static OperationSpec) -> AnswerSchema {
     let (output, none) = (Value::Object(output_schema(spec)), Map::new());
-    schema::is_document(&output, output.get("$defs").and_then(Value::as_object).unwrap_or(&none))
+    AnswerSchema::new(&output, output.get("$defs").and_then(Value::as_object).unwrap_or(&none))
 }

@@ -1,6 +1,7 @@
 //! The operations that can be called: those that are linked into this program, and those of the
 //! server.
 
+mod answer;
 mod cache;
 mod document;
 mod kind;
@@ -12,7 +13,8 @@ use std::collections::BTreeMap;
 
 use arsenal_core::registry::Registry;
 
-pub(crate) use cache::Cache;
+pub(crate) use answer::is_document;
+pub(crate) use cache::{Cache, now};
 pub(crate) use kind::Kind;
 pub(crate) use operation::{Details, Operation, Parameter, Place};
 
@@ -28,6 +30,14 @@ impl Catalogue {
         let shown = Registry::linked().filter(|spec| !spec.is_internal);
         let named = shown.map(|spec| (spec.name.to_owned(), Operation::linked(spec)));
         Self { operations: named.collect() }
+    }
+
+    /// Returns the operations of the committed OpenAPI document.
+    #[cfg(test)]
+    pub(crate) fn built_in() -> Self {
+        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../openapi/arsenal.json");
+        let document = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
+        Self::default().overlaid(document::operations(document))
     }
 
     /// Adds what a server said. Its description of an operation counts, because it runs it.

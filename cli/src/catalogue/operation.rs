@@ -4,8 +4,9 @@ use std::borrow::Cow;
 
 use arsenal_core::{effect::Effect, registry::Registry, spec::OperationSpec};
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
-use super::{kind::Kind, linked};
+use super::{answer::AnswerSchema, kind::Kind, linked};
 
 /// An operation that can be called.
 #[derive(Clone, Debug)]
@@ -47,9 +48,12 @@ pub(crate) struct Details {
     pub is_idempotent: bool,
     /// True if clients should stop using the operation.
     pub is_deprecated: bool,
-    /// True if the answer is a document, which is saved and read back.
-    #[serde(default)]
-    pub is_document: bool,
+    /// True if the operation answers with a run, and continues.
+    pub is_long: bool,
+    /// True if the server is a node of a cluster.
+    pub has_cluster: bool,
+    /// The schema of the answer.
+    pub answer: AnswerSchema,
     /// The parameters.
     pub parameters: Vec<Parameter>,
 }
@@ -140,11 +144,13 @@ impl Operation {
         }
     }
 
-    /// Returns true if the answer is a document. A server of an earlier release does not say so, but this program
-    /// may have the same operation.
-    pub(crate) fn answers_with_document(&self) -> bool {
+    /// Returns the schema of the answer. A server of an earlier release does not say how its answers are
+    /// shown, but this program may have the same built-in operation.
+    pub(crate) fn answer_schema(&self, details: &Details) -> Value {
+        let is_silent = matches!(self.details, Source::Served(_)) && !details.answer.is_annotated();
         let mut same = Registry::linked().filter(|spec| spec.name == self.name);
-        self.details().is_document || same.any(linked::is_document)
+        let own = same.find(|spec| is_silent && spec.is_built_in()).map(linked::answer);
+        own.as_ref().unwrap_or(&details.answer).parsed()
     }
 
     /// Returns the part of the name before the dot.
@@ -162,6 +168,11 @@ impl Details {
     /// Returns the effect of the operation.
     pub(crate) fn effect(&self) -> Effect {
         Effect::of(&self.method, &self.access)
+    }
+
+    /// Returns true if the operation only reads, and answers at once.
+    pub(crate) fn is_repeatable(&self) -> bool {
+        self.effect() == Effect::Reads && !self.is_stream && !self.is_long
     }
 
     /// Returns true if a request has a body.

@@ -11,9 +11,6 @@ use super::{
 /// The extension that names the operation which lists the values.
 const VALUES: &str = "x-arsenal-values";
 
-/// The extension of a type whose values are saved as files.
-const DOCUMENT: &str = "x-arsenal-document";
-
 /// The extension of a type whose lists may be sent in batches. It names the fields that identify an item.
 const BATCH_KEY: &str = "x-arsenal-batch-key";
 
@@ -61,11 +58,6 @@ pub(super) fn of_body(
             ..parameter(name, schema, definitions)
         })
         .collect()
-}
-
-/// Returns true if the schema of an answer declares a document.
-pub(super) fn is_document(schema: &Value, definitions: &Map<String, Value>) -> bool {
-    resolved(schema, definitions).and_then(|keywords| keywords.get(DOCUMENT)) == Some(&true.into())
 }
 
 /// Returns a default as it would be typed.

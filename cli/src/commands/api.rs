@@ -13,7 +13,7 @@ use crate::{catalogue::Kind, error::Failure, output::write_bytes, settings::Serv
 pub(crate) struct ApiFlags {
     /// The method, such as GET
     method: String,
-    /// The path, such as /api/v1/cluster/topology
+    /// The path, such as /openapi.json
     path: String,
     /// A value: part of the query for GET and DELETE, of the JSON body otherwise
     #[arg(short, long, value_name = "NAME=VALUE")]

@@ -8,10 +8,7 @@ use arsenal_client::{About, Problem, Request, Violation};
 use serde_json::{Map, Value};
 use tokio::time::Instant;
 
-use super::{
-    blame,
-    run::{Body, Call},
-};
+use super::{blame, run::Call};
 use crate::{
     catalogue::{Details, Parameter},
     error::{Exit, Failure},
@@ -56,7 +53,10 @@ impl<'a> Batches<'a> {
     /// # Errors
     ///
     /// The violations of all items, or the failure of a request.
-    pub(super) async fn check(&mut self, call: &Call<'_>) -> Result<(Body, About), Failure> {
+    pub(super) async fn check(
+        &mut self,
+        call: &Call<'_>,
+    ) -> Result<(Option<Tree>, About), Failure> {
         let skips = call.flags.request.skip_invalid;
         let mut violations = self.remove_repeated();
         let (mut refusal, mut plan) = (Problem::default(), None);
@@ -106,15 +106,15 @@ impl<'a> Batches<'a> {
     /// # Errors
     ///
     /// The failure of a request, with the number of items that are done.
-    pub(super) async fn run(&self, call: &Call<'_>) -> Result<(Body, About), Failure> {
+    pub(super) async fn run(&self, call: &Call<'_>) -> Result<(Option<Tree>, About), Failure> {
         let mut progress = Progress::new("sent", self);
-        let mut whole: Option<(Body, About)> = None;
+        let mut whole: Option<(Option<Tree>, About)> = None;
         for batch in &self.parts {
             let answer = call.send(&self.request(call, batch)).await;
             let answer = answer.map_err(|failure| progress.stopped(failure))?;
             progress.advance(batch.len());
             match (&mut whole, answer) {
-                (Some((Body::Json(sum), _)), (Body::Json(more), _)) => add(sum, more),
+                (Some((Some(sum), _)), (Some(more), _)) => add(sum, more),
                 (_, answer) => whole = Some(answer),
             }
         }

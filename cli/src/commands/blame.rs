@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use arsenal_client::Violation;
 
 use super::tree;
-use crate::{catalogue::Details, error::Failure, output::plain};
+use crate::{catalogue::Details, error::Failure, harmless::plain};
 
 /// Returns the message for people. `details` is the operation that was requested.
 pub(crate) fn message(failure: &Failure, details: Option<&Details>) -> String {
@@ -39,5 +39,5 @@ fn row(violation: &Violation, details: Option<&Details>) -> (String, String) {
     let own = format!("/{}", violation.name);
     let inner = violation.pointer.strip_prefix(&own).unwrap_or(&violation.pointer);
     let inner = if inner.is_empty() { String::new() } else { format!(" ({inner})") };
-    (format!("{flag}{inner}"), violation.message.clone())
+    (plain(&format!("{flag}{inner}")), violation.message.clone())
 }

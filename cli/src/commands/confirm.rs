@@ -5,7 +5,7 @@ use std::io::{self, IsTerminal as _, Write as _};
 use super::run::Call;
 use crate::{
     error::Failure,
-    output::{Tree, say},
+    output::{Tree, cell, say},
 };
 
 /// Asks unless `--yes` is given. The dry run finds mistakes first, and names the nodes; `plan` is its
@@ -20,7 +20,8 @@ pub(super) async fn confirm(call: &Call<'_>, plan: Option<Tree>) -> Result<(), F
     }
     let name = &call.operation.name;
     if !io::stdin().is_terminal() {
-        let hint = "it removes something or changes the cluster; confirm it with --yes";
+        let what = if call.details.has_cluster { "cluster" } else { "server" };
+        let hint = format!("it removes something or changes the {what}; confirm it with --yes");
         return Err(Failure::usage(format!("`{name}` was not run: {hint}")));
     }
     let plan = match plan {
@@ -28,7 +29,8 @@ pub(super) async fn confirm(call: &Call<'_>, plan: Option<Tree>) -> Result<(), F
         None => call.client.call::<Tree>(&call.request.clone().dry_run()).await?.value,
     };
     let nodes = plan.get("nodes").and_then(Tree::items).unwrap_or_default();
-    let nodes: Vec<&str> = nodes.iter().filter_map(Tree::text).collect();
+    let nodes = nodes.iter().filter_map(|one| one.get("node")).filter(|_| call.details.has_cluster);
+    let nodes: Vec<String> = nodes.map(cell).collect();
     let place = if nodes.is_empty() { String::new() } else { format!(" on {}", nodes.join(", ")) };
     let (method, path) = (&call.details.method, call.request.path_and_query());
     say(format_args!("{}", call.operation.summary));

@@ -28,7 +28,7 @@ pub(crate) struct RequestFlags {
     /// Stops waiting after this time, such as 500ms or 10s
     #[arg(long, value_name = "TIME", value_parser = humantime::parse_duration)]
     pub(crate) timeout: Option<Duration>,
-    /// Checks the request and shows where it would run, without running it
+    /// Checks the request, without running it
     #[arg(long)]
     pub(crate) dry_run: bool,
     /// Runs operations that remove something without asking
@@ -43,10 +43,13 @@ pub(crate) struct RequestFlags {
     /// Asks for all pages of a list
     #[arg(long)]
     pub(crate) all: bool,
+    /// Prints the run of a long operation at once, and does not wait for its result
+    #[arg(long)]
+    pub(crate) no_wait: bool,
     /// Repeats the request, every two seconds or as often as given
     #[arg(short, long, value_name = "TIME", num_args = 0..=1, require_equals = true, default_missing_value = "2s", value_parser = humantime::parse_duration)]
     pub(crate) watch: Option<Duration>,
-    /// Repeats a change safely: the cluster runs a request with the same key once
+    /// Repeats a change safely: a request with the same key runs once
     #[arg(long, value_name = "KEY")]
     pub(crate) idempotency_key: Option<String>,
 }

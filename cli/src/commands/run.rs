@@ -1,18 +1,25 @@
 //! Runs one operation and prints its result.
 
-use std::time::Duration;
+use std::{
+    env,
+    time::{Duration, UNIX_EPOCH},
+};
 
 use arsenal_client::{About, Client, Request};
-use arsenal_core::effect::Effect;
-use clap::{ArgMatches, FromArgMatches as _, parser::ValueSource};
+use arsenal_core::{answer::Shown, effect::Effect};
+use clap::{ArgMatches, Command, FromArgMatches as _, parser::ValueSource};
+use serde_json::Value;
 use tokio::time::{sleep, timeout};
 
-use super::{arguments, batches::Batches, confirm::confirm, flags::CommonFlags, pages, stream};
+use super::{
+    arguments, batches::Batches, confirm::confirm, flags::CommonFlags, long, pages, paste::Paste,
+    report::report, stream,
+};
 use crate::{
-    catalogue::{Details, Operation},
+    catalogue::{Catalogue, Details, Operation, is_document, now},
     error::{Exit, Failure},
-    output::{Format, Screen, Tree, is_empty, plain, say, write, write_bytes},
-    waiting,
+    output::{Format, Reading, Screen, Tree, any, say, write},
+    waiting::{self, unless_interrupted},
 };
 
 /// The shortest time between two requests of `--watch`.
@@ -21,6 +28,12 @@ const WATCH_MIN: Duration = Duration::from_millis(200);
 /// The time that an answer may take beyond the time limit of its operation.
 const PATIENCE: Duration = Duration::from_secs(3);
 
+/// The status of an answer without a body.
+const NO_CONTENT: u16 = 204;
+
+/// The mode of the cluster whose clock is not that of this machine.
+const SIMULATED: &str = "simulated";
+
 /// Clears a terminal.
 const CLEAR: &str = "\u{1b}[H\u{1b}[2J";
 
@@ -28,6 +41,9 @@ const CLEAR: &str = "\u{1b}[H\u{1b}[2J";
 pub(super) struct Call<'a> {
     pub(super) operation: &'a Operation,
     pub(super) details: &'a Details,
+    /// The schema of the answer.
+    pub(super) schema: Shown<'a>,
+    pub(super) paste: Paste<'a>,
     pub(super) client: Client,
     pub(super) flags: CommonFlags,
     pub(super) request: Request,
@@ -38,16 +54,24 @@ pub(super) struct Call<'a> {
 /// # Errors
 ///
 /// The reason for which there is no complete result.
-pub(crate) async fn run(operation: &Operation, matches: &ArgMatches) -> Result<(), Failure> {
+pub(crate) async fn run(
+    program: &Command,
+    catalogue: &Catalogue,
+    operation: &Operation,
+    matches: &ArgMatches,
+) -> Result<(), Failure> {
+    let details = operation.details();
+    let schema = operation.answer_schema(&details);
+    let schema = Shown::new(&schema, &schema);
     let flags = CommonFlags::from_arg_matches(matches);
     let mut flags = flags.map_err(|error| Failure::usage(error.to_string()))?;
+    let waits = details.is_long && !flags.request.no_wait && !flags.request.dry_run;
     if matches.value_source("output") != Some(ValueSource::CommandLine)
         && flags.output.drops_data()
-        && operation.answers_with_document()
+        && is_document(&if waits { schema.field("result") } else { schema.clone() })
     {
         flags.output.output = Format::Json;
     }
-    let details = operation.details();
     if operation.is_missing_there {
         let message = format!("this server has no operation `{}`", operation.name);
         return Err(Failure::new(Exit::NotFound, message));
@@ -58,29 +82,25 @@ pub(crate) async fn run(operation: &Operation, matches: &ArgMatches) -> Result<(
         body.as_ref().and_then(|it| Batches::of(&details, it, flags.request.skip_invalid));
     // Each batch gets a body of its own.
     let request = body.filter(|_| batches.is_none()).into_iter().fold(request, Request::json);
-    let place = flags.server.place()?;
-    if place.is_one_of_several {
-        let server = &place.server;
-        say(format_args!("several clusters run on this machine; this is {server} (--server)"));
-    }
-    let client = flags.server.client_at(&place)?;
-    let client = match &flags.request.node {
-        Some(node) => client_of_node(client, node).await?,
-        None => client,
-    };
-    let call = Call { operation, details: &details, client, flags, request };
+    let client = unless_interrupted(client(&flags)).await?;
+    let name = env::args_os().next().map(|typed| typed.to_string_lossy().into_owned());
+    let name = name.unwrap_or_else(|| program.get_name().to_owned());
+    let paste = Paste { name, program, catalogue, server: flags.server.clone() };
+    let schema = if flags.request.dry_run { any() } else { schema };
+    let call = Call { operation, details: &details, schema, paste, client, flags, request };
     if call.details.is_stream {
-        return stream::print(&call).await;
+        return unless_interrupted(stream::print(&call)).await;
     }
     if let Some(batches) = batches {
-        return call.in_batches(batches).await;
+        return unless_interrupted(call.in_batches(batches)).await;
     }
     if call.details.effect() == Effect::Destroys && !call.flags.request.dry_run {
-        confirm(&call, None).await?;
+        unless_interrupted(confirm(&call, None)).await?;
     }
     match call.flags.request.watch {
-        Some(interval) => call.watch(interval.max(WATCH_MIN)).await,
-        None => call.once().await,
+        Some(interval) => unless_interrupted(call.watch(interval.max(WATCH_MIN))).await,
+        None if waits => long::follow(&call).await,
+        None => unless_interrupted(call.once()).await,
     }
 }
 
@@ -91,8 +111,14 @@ fn refuse_useless(
     flags: &CommonFlags,
 ) -> Result<(), Failure> {
     let name = &operation.name;
-    let is_repeatable = details.effect() == Effect::Reads && !details.is_stream;
-    if flags.request.watch.is_some() && !is_repeatable {
+    if flags.request.no_wait && !details.is_long {
+        return Err(Failure::usage(format!("`{name}` is not a long operation, and always waits")));
+    }
+    let chooses_node = flags.request.node.is_some() || flags.server.simulated == Some(true);
+    if chooses_node && !details.has_cluster {
+        return Err(Failure::usage("this server runs alone; choose another one with --server"));
+    }
+    if flags.request.watch.is_some() && !details.is_repeatable() {
         return Err(Failure::usage(format!("`{name}` cannot be repeated with --watch")));
     }
     if flags.request.file.is_some() && !details.has_body() {
@@ -104,10 +130,22 @@ fn refuse_useless(
     Ok(())
 }
 
-/// Returns a client of a certain node, whose address another node knows.
-async fn client_of_node(client: Client, node: &str) -> Result<Client, Failure> {
+/// Returns a client of the server, or of the node that `--node` names, whose address the server knows.
+async fn client(flags: &CommonFlags) -> Result<Client, Failure> {
+    let place = flags.server.place()?;
+    if place.is_one_of_several {
+        let server = &place.server;
+        say(format_args!("several servers run on this machine; this is {server} (--server)"));
+    }
+    let client = flags.server.client_at(&place)?;
+    let Some(node) = &flags.request.node else { return Ok(client) };
     let request = Request::get("/api/v1/cluster/nodes/{node}").path("node", node);
-    let answer = client.call::<Tree>(&request).await?.value;
+    let answer = client.call::<Tree>(&request).await?;
+    // A simulated node has no address: the real node passes requests on to it.
+    if answer.about.mode == SIMULATED {
+        return Ok(client.with_mode(&format!("{SIMULATED}; node={node}"))?);
+    }
+    let answer = answer.value;
     let address = answer.get("http_address").or_else(|| answer.get("node")?.get("http_address"));
     let address = address.and_then(Tree::text).ok_or_else(|| {
         Failure::new(Exit::Unreachable, format!("node {node} publishes no HTTP address"))
@@ -118,39 +156,53 @@ async fn client_of_node(client: Client, node: &str) -> Result<Client, Failure> {
     Ok(client.with_server(&url)?)
 }
 
-/// An answer as it is printed.
-#[derive(PartialEq)]
-pub(super) enum Body {
-    Empty,
-    Json(Tree),
-    Other(Vec<u8>),
-}
-
 impl Call<'_> {
     async fn once(&self) -> Result<(), Failure> {
         let (answer, about) = self.send(&self.request).await?;
-        self.finish(&answer, &about)
+        self.finish(answer.as_ref(), &self.schema, &about)
     }
 
     async fn in_batches(&self, mut batches: Batches<'_>) -> Result<(), Failure> {
         let (plan, about) = batches.check(self).await?;
         if self.flags.request.dry_run {
-            return self.finish(&plan, &about);
+            return self.finish(plan.as_ref(), &self.schema, &about);
         }
         if self.details.effect() == Effect::Destroys {
-            confirm(self, Some(if let Body::Json(plan) = plan { plan } else { Tree::Null }))
-                .await?;
+            confirm(self, Some(plan.unwrap_or(Tree::Null))).await?;
         }
         let (answer, about) = batches.run(self).await?;
-        self.finish(&answer, &about)
+        self.finish(answer.as_ref(), &self.schema, &about)
     }
 
-    fn finish(&self, answer: &Body, about: &About) -> Result<(), Failure> {
-        if *answer == Body::Empty {
-            say(format_args!("{}: done", self.operation.name));
+    /// Prints an answer, and reports what it lacks.
+    pub(super) fn finish(
+        &self,
+        answer: Option<&Tree>,
+        schema: &Shown<'_>,
+        about: &About,
+    ) -> Result<(), Failure> {
+        let (name, flags) = (&self.operation.name, &self.flags);
+        let is_for_people = flags.output.drops_data();
+        if flags.request.dry_run && is_for_people && !self.details.has_cluster {
+            say(format_args!("{name}: the request is valid; nothing ran"));
+            return Ok(());
         }
-        self.print(answer, "", &Screen::of(&self.flags.output))?;
-        report(about, answer, self.details.parameter("cursor").is_some())
+        let Some(answer) = answer.filter(|answer| **answer != Tree::Null || !is_for_people) else {
+            say(format_args!("{name}: done"));
+            return Ok(());
+        };
+        let screen = Screen::of(&flags.output);
+        let printed = self.text(answer, schema, about, &screen).and_then(|it| write(&it, &screen));
+        let has_changed = self.details.effect() != Effect::Reads && !flags.request.dry_run;
+        match printed {
+            Err(failure) if has_changed && failure.exit != Exit::Enough => Err(Failure::failed(
+                format!("`{name}` ran, but its answer cannot be printed: {failure}"),
+            )),
+            // A reader that needs no more must not hide that a change has failed.
+            Err(failure) if has_changed => report(self, answer, schema, about).and(Err(failure)),
+            Err(failure) => Err(failure),
+            Ok(()) => report(self, answer, schema, about),
+        }
     }
 
     /// Repeats the request. In a terminal, the new result replaces the old one; elsewhere, only
@@ -162,12 +214,16 @@ impl Call<'_> {
         let mut last = None;
         loop {
             match self.send(&self.request).await {
-                Ok((answer, _)) if last.as_ref() != Some(&answer) => {
-                    self.print(&answer, clear, &screen)?;
+                // Ages change, even if the answer does not.
+                Ok((Some(answer), about))
+                    if screen.width.is_some() || last.as_ref() != Some(&answer) =>
+                {
+                    let text = self.text(&answer, &self.schema, &about, &screen)?;
+                    write(&format!("{clear}{text}"), &screen)?;
                     last = Some(answer);
                 }
                 Ok(_) => {}
-                // The node may be back at the next time.
+                // The server may be back at the next time.
                 Err(failure) if failure.exit == Exit::Unreachable && last.is_some() => {
                     say(format_args!("{failure}"));
                 }
@@ -177,18 +233,22 @@ impl Call<'_> {
         }
     }
 
-    fn print(&self, answer: &Body, before: &str, screen: &Screen) -> Result<(), Failure> {
-        match answer {
-            Body::Empty => Ok(()),
-            Body::Json(tree) => {
-                write(&format!("{before}{}", self.flags.output.text(tree, screen)?), screen)
-            }
-            Body::Other(bytes) => write_bytes(bytes),
-        }
+    fn text(
+        &self,
+        answer: &Tree,
+        schema: &Shown<'_>,
+        about: &About,
+        screen: &Screen,
+    ) -> Result<String, Failure> {
+        let now = now().duration_since(UNIX_EPOCH).ok().filter(|_| about.mode != SIMULATED);
+        let now_ms = now.and_then(|now| i64::try_from(now.as_millis()).ok());
+        let command = |next: &Tree| self.paste.suggested(next);
+        let reading = Reading { schema: schema.clone(), now_ms, command: &command };
+        self.flags.output.text(answer, &reading, screen)
     }
 
-    /// Sends a request of this operation.
-    pub(super) async fn send(&self, request: &Request) -> Result<(Body, About), Failure> {
+    /// Sends a request of this operation. Returns its answer, unless that has no body.
+    pub(super) async fn send(&self, request: &Request) -> Result<(Option<Tree>, About), Failure> {
         let usual = Duration::from_millis(self.details.timeout_ms);
         let limit = self.flags.request.timeout.unwrap_or(usual);
         let sent = waiting::shown(&self.operation.name, limit, self.client.bytes(request));
@@ -199,54 +259,49 @@ impl Call<'_> {
             let message = format!("{server} did not answer within {} s", most.as_secs());
             Failure::new(Exit::Unreachable, message)
         })??;
-        if answer.value.is_empty() {
-            return Ok((Body::Empty, answer.about));
+        let (body, about) = (answer.value, answer.about);
+        // Arsenal sends this header with every answer. A proxy may remove it.
+        let is_arsenal = !about.request_id.is_empty();
+        if about.status == NO_CONTENT && (is_arsenal || self.schema.keyword("type").is_none()) {
+            return Ok((None, about));
         }
-        let media_type = answer.about.media_type.split(';').next().unwrap_or_default().trim();
+        let media_type = about.media_type.split(';').next().unwrap_or_default().trim();
         if !media_type.ends_with("json") {
-            // A page of a proxy or of the dashboard must not be saved as a backup.
-            if self.operation.answers_with_document() {
-                let server = self.client.server();
-                return Err(Failure::failed(format!(
-                    "{server} answered with {media_type}, not JSON"
-                )));
-            }
-            return Ok((Body::Other(answer.value.to_vec()), answer.about));
+            return Err(self.foreign(&about));
         }
-        let tree = serde_json::from_slice(&answer.value)
+        let tree = serde_json::from_slice(&body)
             .map_err(|error| Failure::failed(format!("cannot read the answer: {error}")))?;
-        let (tree, about) = if self.flags.request.all {
-            pages::all(&self.client, request, tree, answer.about).await?
-        } else {
-            (tree, answer.about)
-        };
-        Ok((Body::Json(tree), about))
+        if !is_arsenal && !fits(&tree, &self.schema) {
+            return Err(self.foreign(&about));
+        }
+        if !self.flags.request.all {
+            return Ok((Some(tree), about));
+        }
+        let (tree, about) = pages::all(&self.client, request, tree, about).await?;
+        Ok((Some(tree), about))
+    }
+
+    /// Returns the failure for an answer that is not the operation's, such as a page of a proxy.
+    pub(super) fn foreign(&self, about: &About) -> Failure {
+        let (server, name) = (self.client.server(), &self.operation.name);
+        let what = Some(about.media_type.as_str()).filter(|it| !it.is_empty()).unwrap_or("nothing");
+        Failure::failed(format!(
+            "{server} answered with {what}, which is not the answer of `{name}`; check the address"
+        ))
     }
 }
 
-/// Prints what the result does not contain on standard error.
-fn report(about: &About, answer: &Body, has_pages: bool) -> Result<(), Failure> {
-    if about.is_stale {
-        let node = &about.node;
-        say(format_args!("node {node} is cut off from the majority; this may be out of date"));
+/// Returns true if an answer is the kind of value that its schema describes, with the required fields.
+fn fits(answer: &Tree, schema: &Shown<'_>) -> bool {
+    let required = schema.keyword("required").and_then(Value::as_array).into_iter().flatten();
+    let is_plain = schema.keyword("anyOf").or_else(|| schema.keyword("oneOf")).is_none();
+    match schema.keyword("type").and_then(Value::as_str).filter(|_| is_plain) {
+        Some("array") => answer.items().is_some(),
+        Some("object") => {
+            matches!(answer, Tree::Object(_))
+                && required.filter_map(Value::as_str).all(|name| answer.get(name).is_some())
+        }
+        Some(_) => !matches!(answer, Tree::Object(_) | Tree::List(_)),
+        None => true,
     }
-    let Body::Json(tree) = answer else { return Ok(()) };
-    if let Some((shown, total)) = pages::cut(tree) {
-        let of = total.map(|total| format!(" of {total}")).unwrap_or_default();
-        let hint = if has_pages { "; `--all` shows the rest" } else { "" };
-        say(format_args!("{shown}{of} shown{hint}"));
-    }
-    if is_empty(tree) {
-        say(format_args!("nothing found"));
-    }
-    if !about.is_partial {
-        return Ok(());
-    }
-    let failures = tree.get("failures").and_then(Tree::items).unwrap_or_default();
-    let lines = failures.iter().map(|failure| {
-        let text = |name: &str| plain(failure.get(name).and_then(Tree::text).unwrap_or_default());
-        format!("  node {}  {}", text("node"), text("detail"))
-    });
-    let lines = std::iter::once(String::from("some nodes did not answer")).chain(lines);
-    Err(Failure::new(Exit::Partial, lines.collect::<Vec<_>>().join("\n")))
 }

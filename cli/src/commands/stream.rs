@@ -2,13 +2,15 @@
 
 use std::{cell::Cell, time::Duration};
 
+use arsenal_core::answer::EVENTS_MEDIA_TYPE;
 use futures_util::StreamExt as _;
 use tokio::time::{sleep, timeout};
 
 use super::run::Call;
 use crate::{
     error::{Exit, Failure},
-    output::{Screen, Tree, plain, say, write},
+    harmless::plain,
+    output::{Screen, Tree, say, write},
 };
 
 /// Times to wait before a broken stream is opened again, as long as it does not continue.
@@ -50,6 +52,9 @@ async fn print_all(call: &Call<'_>, is_open: &Cell<bool>) -> Result<(), Failure>
             id => call.request.clone().header("Last-Event-ID", id),
         };
         let failure = match call.client.events(&request).await {
+            Ok(events) if !events.about.media_type.starts_with(EVENTS_MEDIA_TYPE) => {
+                return Err(call.foreign(&events.about));
+            }
             Ok(mut events) => loop {
                 is_open.set(true);
                 match events.value.next().await {
@@ -79,7 +84,7 @@ async fn print_all(call: &Call<'_>, is_open: &Cell<bool>) -> Result<(), Failure>
 
 fn print_event(call: &Call<'_>, kind: &str, data: &Tree, screen: &Screen) -> Result<(), Failure> {
     if kind != "failure" {
-        return write(&call.flags.output.event(data), screen);
+        return write(&call.flags.output.event(data, screen)?, screen);
     }
     let text = |name: &str| plain(data.get(name).and_then(Tree::text).unwrap_or_default());
     say(format_args!("node {}: {}", text("node"), text("detail")));

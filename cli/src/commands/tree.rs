@@ -86,7 +86,7 @@ fn with_flags(command: Command, details: &Details) -> Command {
 
 /// True for flags that `-h` leaves out, so that the parameters remain in sight.
 fn is_rare(long: &str) -> bool {
-    !["output", "dry-run", "yes", "file", "watch", "all", "server"].contains(&long)
+    !["output", "dry-run", "yes", "file", "watch", "all", "no-wait", "server"].contains(&long)
 }
 
 /// Returns the common flags that make no difference for an operation, so that its help leaves them
@@ -99,7 +99,8 @@ fn useless(details: &Details) -> Vec<&'static str> {
         ("skip-invalid", details.batched().is_none()),
         ("dry-run", is_read),
         ("yes", details.effect() != Effect::Destroys),
-        ("watch", !is_read || details.is_stream),
+        ("watch", !details.is_repeatable()),
+        ("no-wait", !details.is_long),
         ("idempotency-key", !details.is_idempotent),
     ];
     rules.into_iter().filter(|(_, is_useless)| *is_useless).map(|(flag, _)| flag).collect()

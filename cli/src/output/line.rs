@@ -1,16 +1,18 @@
 //! A value, or an event, as one line of text.
 
-use super::{
-    rows::{is_table, walk},
-    tree::Tree,
-};
-use crate::harmless::is_harmful;
+use arsenal_core::answer::Unit;
+
+use super::{rows::is_table, tree::Tree, units::amount};
+use crate::harmless::plain;
+
+/// Fields of an object inside of a row that stand for the whole object.
+const MAIN_FIELDS: [&str; 4] = ["status", "state", "value", "name"];
 
 /// The longest series of numbers that is shown in a cell.
 const SERIES_MAX: usize = 20;
 
-/// Returns a value as one line of text.
-pub(super) fn cell(value: &Tree) -> String {
+/// Returns an exact value as one line of text.
+pub(crate) fn cell(value: &Tree) -> String {
     match value {
         Tree::Null => String::new(),
         Tree::Boolean(value) => value.to_string(),
@@ -25,7 +27,8 @@ pub(super) fn cell(value: &Tree) -> String {
         }
         Tree::List(items) => items.iter().map(cell).collect::<Vec<_>>().join(","),
         Tree::Object(fields) => {
-            let pairs: Vec<_> = fields.iter().map(|(n, v)| format!("{n}={}", cell(v))).collect();
+            let pairs: Vec<_> =
+                fields.iter().map(|(n, v)| format!("{}={}", plain(n), cell(v))).collect();
             pairs.join(",")
         }
     }
@@ -38,7 +41,9 @@ pub(super) fn event(event: &Tree) -> String {
         let name = path.rsplit('.').next().unwrap_or(path);
         let is_known = leaves.iter().any(|(known, _)| known == name);
         if !value.is_empty() {
-            leaves.push(((if is_known { path } else { name }).to_owned(), cell(value)));
+            let fraction = value.number().filter(|number| number.fract() != 0.0);
+            let text = fraction.map_or_else(|| cell(value), |it| amount(it, Unit::None));
+            leaves.push((plain(if is_known { path } else { name }), text));
         }
     });
     let mut words: Vec<String> = Vec::new();
@@ -57,14 +62,22 @@ pub(super) fn event(event: &Tree) -> String {
     words.join("  ")
 }
 
-/// Replaces characters that would control the terminal.
-pub(crate) fn plain(text: &str) -> String {
-    let shown = |one: char| match one {
-        '\n' | '\r' | '\t' => ' ',
-        one if is_harmful(one) => '\u{fffd}',
-        one => one,
-    };
-    text.chars().map(shown).collect()
+/// Visits all values of a row that have a column.
+pub(super) fn walk(
+    path: &str,
+    value: &Tree,
+    depth: usize,
+    is_wide: bool,
+    visit: &mut impl FnMut(&str, bool, &Tree),
+) {
+    let Tree::Object(fields) = value else { return visit(path, is_wide, value) };
+    for (name, value) in fields {
+        let is_main = depth == 0 || (depth == 1 && MAIN_FIELDS.contains(&name.as_str()));
+        let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
+        // The number of rows inside of a row says little.
+        let is_wide = is_wide || !is_main || is_table(value);
+        walk(&path, value, depth + 1, is_wide, visit);
+    }
 }
 
 #[cfg(test)]
@@ -85,13 +98,8 @@ mod tests {
     #[test]
     fn an_event_is_one_line() {
         let found = event(&tree(
-            r#"{"id":"7","at":"T","seen_by":"a","change":{"kind":"node","node":"b","before":null}}"#,
+            r#"{"id":"7","at":"T","seen_by":"a","change":{"kind":"node","node":"b","before":null,"\u001b":0.30000000000000004}}"#,
         ));
-        assert_eq!(found, "T  node  seen_by=a  node=b");
-    }
-
-    #[test]
-    fn text_of_users_cannot_control_the_terminal() {
-        assert_eq!(plain("a\u{1b}[31mb\n\u{202e}c"), "a\u{fffd}[31mb \u{fffd}c");
+        assert_eq!(found, "T  node  seen_by=a  node=b  \u{fffd}=0.3");
     }
 }

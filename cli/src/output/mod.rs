@@ -1,23 +1,32 @@
 //! Results on standard output, in the format that the user wants. Everything else that people should
 //! know goes to standard error.
 
+mod columns;
+mod findings;
+mod formats;
 mod line;
 mod rows;
 mod screen;
+mod sections;
 mod table;
+#[cfg(test)]
+mod tests;
 mod tree;
+pub(crate) mod units;
 
-use std::{cell::Cell, collections::BTreeMap};
+use std::cell::Cell;
 
+use anstyle::Style;
+use arsenal_core::answer::Shown;
 use clap::{Args, ValueEnum};
 
-pub(crate) use line::plain;
-pub(crate) use rows::{is_empty, listed};
+pub(crate) use line::cell;
+pub(crate) use rows::{any, is_empty, listed};
 pub(crate) use screen::{Screen, say, write, write_bytes};
 pub(crate) use tree::Tree;
 
-use self::rows::Section;
-use crate::error::{Exit, Failure};
+use self::rows::Rows;
+use crate::{error::Failure, harmless::plain_lines};
 
 /// The format, the columns and the colours of a result.
 #[derive(Clone, Debug, Default, Args)]
@@ -34,7 +43,7 @@ pub(crate) struct OutputFlags {
         default_value_t
     )]
     pub output: Format,
-    /// Only these columns, by the names of their fields
+    /// Only these columns, by the names of their fields, with exact values
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     pub columns: Vec<String>,
     /// Leaves out the names of the columns
@@ -80,27 +89,37 @@ pub(crate) enum Color {
     Never,
 }
 
-/// The look of tables.
-#[derive(Debug, Default)]
-pub(crate) struct Look {
-    /// The width of the terminal, if the output is one.
-    pub(crate) width: Option<usize>,
-    pub(crate) is_wide: bool,
-    pub(crate) has_headers: bool,
-    pub(crate) has_colors: bool,
-    pub(crate) columns: Vec<String>,
-    /// The number of columns that did not fit into the terminal.
-    pub(crate) hidden_columns: Cell<usize>,
+/// The knowledge about an answer that tables need.
+pub(crate) struct Reading<'a> {
+    pub(crate) schema: Shown<'a>,
+    /// The present in ms since 1970; `None` if the times of the answer are those of another clock.
+    pub(crate) now_ms: Option<i64>,
+    /// Returns the command for a suggested request.
+    pub(crate) command: &'a dyn Fn(&Tree) -> Option<String>,
 }
 
-impl Look {
+/// The look of tables.
+struct Look<'a> {
+    /// The width of the terminal, if the output is one.
+    width: Option<usize>,
+    is_wide: bool,
+    has_headers: bool,
+    has_colors: bool,
+    columns: &'a [String],
+    now_ms: Option<i64>,
+    command: &'a dyn Fn(&Tree) -> Option<String>,
+    /// The number of columns that did not fit into the terminal.
+    hidden_columns: Cell<usize>,
+}
+
+impl Look<'_> {
     /// Returns a text in the style of a heading.
     fn heading(&self, text: &str) -> String {
-        if !self.has_colors {
-            return text.to_owned();
-        }
-        let style = anstyle::Style::new().bold();
-        format!("{style}{text}{style:#}")
+        self.styled(text, Style::new().bold())
+    }
+
+    fn styled(&self, text: &str, style: Style) -> String {
+        if self.has_colors { format!("{style}{text}{style:#}") } else { text.to_owned() }
     }
 }
 
@@ -115,39 +134,43 @@ impl OutputFlags {
     ///
     /// # Errors
     ///
-    /// A column does not exist.
-    pub(crate) fn text(&self, answer: &Tree, screen: &Screen) -> Result<String, Failure> {
+    /// A column does not exist, or the format cannot express the answer.
+    pub(crate) fn text(
+        &self,
+        answer: &Tree,
+        reading: &Reading<'_>,
+        screen: &Screen,
+    ) -> Result<String, Failure> {
+        let lines = || Rows::lines(answer, &reading.schema);
         match self.output {
-            Format::Json => Ok(lines(&serde_json::to_string_pretty(answer))),
-            Format::Yaml => {
-                let text = serde_saphyr::to_string(answer);
-                Ok(lines(&text))
-            }
-            Format::Toml => as_toml(answer),
+            Format::Json => Ok(formats::json(answer, true)),
+            Format::Yaml => Ok(harmless(formats::yaml(answer)?, screen)),
+            Format::Toml => Ok(harmless(formats::toml(answer, "items")?, screen)),
             Format::Jsonl => {
-                let rows = rows::lines(answer);
-                Ok(rows.iter().map(|row| lines(&serde_json::to_string(row))).collect())
+                Ok(lines().items.iter().map(|row| formats::json(row, false)).collect())
             }
-            Format::Name => {
-                let rows = rows::lines(answer);
-                Ok(rows.iter().filter_map(rows::id).map(|id| id + "\n").collect())
-            }
-            Format::Table | Format::Wide => self.tables(answer, screen),
+            Format::Name => Ok(lines().ids().map(|id| id + "\n").collect()),
+            Format::Table | Format::Wide => self.tables(answer, reading, screen),
         }
     }
 
-    fn tables(&self, answer: &Tree, screen: &Screen) -> Result<String, Failure> {
-        let sections = rows::sections(answer);
-        let sections = if self.columns.is_empty() { sections } else { self.named(sections)? };
+    fn tables(
+        &self,
+        answer: &Tree,
+        reading: &Reading<'_>,
+        screen: &Screen,
+    ) -> Result<String, Failure> {
         let look = Look {
             width: screen.width,
             is_wide: self.output == Format::Wide,
             has_headers: !self.no_headers,
             has_colors: screen.has_colors,
-            columns: self.columns.clone(),
+            columns: &self.columns,
+            now_ms: reading.now_ms,
+            command: reading.command,
             hidden_columns: Cell::default(),
         };
-        let text = table::draw(&sections, &look);
+        let text = table::draw(&sections::sections(answer, &reading.schema, &look)?, &look);
         if look.hidden_columns.get() > 0 && !screen.is_repeated {
             let count = look.hidden_columns.get();
             say(format_args!("{count} more columns do not fit; `-o wide` shows them"));
@@ -155,56 +178,29 @@ impl OutputFlags {
         Ok(text)
     }
 
-    /// Returns only what the user has named: columns of tables, and fields.
-    fn named(&self, sections: Vec<Section>) -> Result<Vec<Section>, Failure> {
-        let is_unknown = |name: &&String| !sections.iter().any(|section| section.has(name));
-        let known: Vec<&str> = sections.iter().flat_map(Section::names).collect();
-        // The columns of an empty list are unknown.
-        let has_empty = known.is_empty() || sections.iter().any(Section::has_empty_list);
-        match self.columns.iter().find(is_unknown) {
-            Some(name) if !has_empty => {
-                Err(Failure::usage(format!("no column `{name}`; there are {}", known.join(", "))))
-            }
-            _ => Ok(sections.into_iter().filter_map(|it| it.only(&self.columns)).collect()),
-        }
-    }
-
     /// Returns an event of a stream as one line; as a document in YAML.
-    pub(crate) fn event(&self, event: &Tree) -> String {
-        match self.output {
-            Format::Json | Format::Jsonl => lines(&serde_json::to_string(event)),
-            Format::Yaml => format!("---\n{}", lines(&serde_saphyr::to_string(event))),
+    ///
+    /// # Errors
+    ///
+    /// The format cannot express the event.
+    pub(crate) fn event(&self, event: &Tree, screen: &Screen) -> Result<String, Failure> {
+        Ok(match self.output {
+            Format::Json | Format::Jsonl => formats::json(event, false),
+            Format::Yaml => harmless(format!("---\n{}", formats::yaml(event)?), screen),
             // Together, they are one document with a list.
             Format::Toml => {
-                let events = [("events", [event])];
-                lines(&toml::to_string(&BTreeMap::from(events))) + "\n"
+                harmless(formats::toml(&Tree::List(vec![event.clone()]), "events")? + "\n", screen)
             }
-            Format::Name => rows::id(event).unwrap_or_default() + "\n",
+            Format::Name => {
+                let row = Rows::new(std::slice::from_ref(event), any());
+                row.ids().collect::<String>() + "\n"
+            }
             Format::Table | Format::Wide => line::event(event) + "\n",
-        }
+        })
     }
 }
 
-/// Returns an answer as TOML, in which everything has a name.
-///
-/// # Errors
-///
-/// The answer is neither an object nor a list.
-fn as_toml(answer: &Tree) -> Result<String, Failure> {
-    let text = match answer {
-        Tree::Object(_) => toml::to_string_pretty(answer),
-        Tree::List(_) => toml::to_string_pretty(&BTreeMap::from([("items", answer)])),
-        Tree::Null | Tree::Boolean(_) | Tree::Number(_) | Tree::Text(_) => {
-            return Err(Failure::new(Exit::Failed, "TOML has no single values; use `-o json`"));
-        }
-    };
-    text.map(|text| lines::<()>(&Ok(text))).map_err(|error| {
-        Failure::new(Exit::Failed, format!("this answer does not fit into TOML: {error}"))
-    })
-}
-
-/// Returns a text that ends with one line break. Everything that came as JSON can be written.
-fn lines<E>(text: &Result<String, E>) -> String {
-    let text = text.as_deref().unwrap_or_default();
-    format!("{}\n", text.trim_end_matches('\n'))
+/// Cleans a document for a terminal. A file gets it unchanged, so that it can be read back.
+fn harmless(document: String, screen: &Screen) -> String {
+    if screen.width.is_some() { plain_lines(&document) } else { document }
 }

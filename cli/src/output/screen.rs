@@ -9,7 +9,10 @@ use std::{
 use anstream::{AutoStream, ColorChoice};
 
 use super::{Color, OutputFlags};
-use crate::error::{Exit, Failure};
+use crate::{
+    error::{Exit, Failure},
+    harmless::plain_lines,
+};
 
 /// The width of terminals that do not tell it.
 const USUAL_WIDTH: u16 = 80;
@@ -31,8 +34,9 @@ impl Screen {
     pub(crate) fn of(flags: &OutputFlags) -> Self {
         let stdout = io::stdout();
         let size = stdout.is_terminal().then(|| {
-            crossterm::terminal::size()
-                .ok()
+            console::Term::stdout()
+                .size_checked()
+                .map(|(height, width)| (width, height))
                 .filter(|(width, _)| *width > 0)
                 .unwrap_or((USUAL_WIDTH, 24))
         });
@@ -102,7 +106,7 @@ fn page(text: &str) -> io::Result<()> {
     if ended.code() == Some(127) { Err(io::ErrorKind::NotFound.into()) } else { Ok(()) }
 }
 
-/// Prints a message for people on standard error.
+/// Prints a message for people on standard error. It may quote any text.
 pub(crate) fn say(message: fmt::Arguments<'_>) {
-    drop(writeln!(io::stderr().lock(), "{message}"));
+    drop(writeln!(io::stderr().lock(), "{}", plain_lines(&message.to_string())));
 }

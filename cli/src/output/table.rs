@@ -1,155 +1,130 @@
 //! Draws tables: columns with spaces between them, as wide as their cells.
 
-use std::fmt::Write as _;
-
 use unicode_width::UnicodeWidthStr as _;
 
+use super::{Look, columns::Column, findings, rows::Rows, sections::Section};
 use crate::help::wrapped;
-
-use super::{
-    Look,
-    rows::{Column, Section, Table},
-};
 
 const GAP: usize = 2;
 
-/// The least room in which a text is broken into lines.
+/// The least room in which a text is broken into lines, or to which it is cut.
 const ROOM_MIN: usize = 20;
 
-/// The widest cell in a terminal. Longer ones are cut, so that one long text does not hide the other
-/// columns.
-const CELL_MAX: usize = 48;
+/// The width from which a text with spaces counts as a sentence.
+const SENTENCE_MIN: usize = 48;
+
+/// The share of a terminal that a column keeps, even if later columns must be left out for it.
+const KEPT_PERCENT: usize = 40;
+
+/// The cell of a row that has no value, unless the user has named the columns.
+const ABSENT: &str = "-";
+
+/// Columns that stay as long as possible, if their type names none.
+const IMPORTANT: [&str; 12] = [
+    "pid", "id", "name", "node", "type", "code", "summary", "level", "status", "state", "health",
+    "value",
+];
 
 /// Draws all sections.
-pub(super) fn draw(sections: &[Section], look: &Look) -> String {
-    let mut text = String::new();
-    for section in sections {
-        if !text.is_empty() {
-            text.push('\n');
-        }
-        match section {
-            Section::Text(line) => writeln!(text, "{line}").expect("a string takes all text"),
-            Section::Fields(pairs) => fields(&mut text, pairs, look),
-            Section::Table(title, table) => {
-                if !title.is_empty() {
-                    writeln!(text, "{}", look.heading(title)).expect("a string takes all text");
-                }
-                if has_sentences(table, look) {
-                    draw_records(&mut text, table, look);
-                } else {
-                    draw_table(&mut text, table, look);
-                }
-            }
-        }
-    }
-    text
+pub(super) fn draw(sections: &[Section<'_>], look: &Look<'_>) -> String {
+    let drawn = sections.iter().map(|section| match section {
+        Section::Text(line) => format!("{line}\n"),
+        Section::Fields(pairs) => fields(pairs, look),
+        Section::Table(title, rows) => findings::draw(rows, look).unwrap_or_else(|| {
+            let table = table(rows, look);
+            let has_title = !title.is_empty() && !table.is_empty();
+            if has_title { format!("{}\n{table}", look.heading(title)) } else { table }
+        }),
+    });
+    drawn.collect::<Vec<_>>().join("\n")
 }
 
-fn fields(text: &mut String, pairs: &[(String, String)], look: &Look) {
+fn fields(pairs: &[(String, String)], look: &Look<'_>) -> String {
     let width = pairs.iter().map(|(name, _)| name.width()).max().unwrap_or_default() + GAP;
     let room = look.width.map(|all| all.saturating_sub(width)).filter(|room| *room >= ROOM_MIN);
-    for (name, value) in pairs {
+    let lines = pairs.iter().map(|(name, value)| {
         let pad = " ".repeat(width - name.width());
-        let value = match room {
-            Some(room) => wrapped(value, room).join(&format!("\n{:width$}", "")),
-            None => value.clone(),
-        };
-        let line = format!("{}{pad}{value}", look.heading(name));
-        writeln!(text, "{}", line.trim_end()).expect("a string takes all text");
+        let value = wrapped(value, room.unwrap_or(usize::MAX)).join(&format!("\n{:width$}", ""));
+        format!("{}{pad}{value}", look.heading(name)).trim_end().to_owned() + "\n"
+    });
+    lines.collect()
+}
+
+fn table(rows: &Rows<'_>, look: &Look<'_>) -> String {
+    let columns = rows.columns(look);
+    let is_declared = !rows.schema.columns().is_empty();
+    let room = look.width.filter(|_| !look.is_wide && look.columns.is_empty());
+    let is_sentence = |cell: &String| cell.width() > SENTENCE_MIN && cell.contains(' ');
+    if room.is_some() && !is_declared && columns.iter().flat_map(|it| &it.cells).any(is_sentence) {
+        return records(&columns, rows.items.len(), look);
     }
+    let width = |column: &Column| {
+        let heading = Some(&column.heading).filter(|_| look.has_headers);
+        column.cells.iter().chain(heading).map(|cell| cell.width()).max().unwrap_or_default()
+    };
+    let absent = if look.columns.is_empty() { ABSENT } else { "" };
+    let mut sized: Vec<_> = columns.iter().map(|it| (it, width(it).max(absent.len()))).collect();
+    if let Some(room) = room {
+        fit(&mut sized, room, is_declared);
+    }
+    // A type that names its columns has put those last that may be missing.
+    if !is_declared {
+        look.hidden_columns.set(look.hidden_columns.get().max(columns.len() - sized.len()));
+    }
+    let line = |row: Option<usize>| {
+        let cells = sized.iter().map(|(column, width)| {
+            let text = row.map_or(Some(&column.heading), |row| column.cells.get(row));
+            let text = text.map(String::as_str).filter(|text| !text.is_empty());
+            pad(&cut(text.unwrap_or(absent), *width), *width, column.is_number)
+        });
+        cells.collect::<Vec<_>>().join(&" ".repeat(GAP)).trim_end().to_owned()
+    };
+    // A list of plain values has no headings.
+    let has_headings = look.has_headers && columns.iter().any(|it| !it.heading.is_empty());
+    let headings = has_headings.then(|| look.heading(&line(None)));
+    let lines = headings.into_iter().chain((0..rows.items.len()).map(|row| line(Some(row))));
+    lines.map(|line| line + "\n").collect()
 }
 
 /// Draws each row as a block of its own, because its sentences do not fit into columns.
-fn draw_records(text: &mut String, table: &Table, look: &Look) {
-    for (number, row) in table.rows.iter().enumerate() {
-        if number > 0 {
-            text.push('\n');
-        }
-        let shown =
-            table.columns.iter().zip(row).filter(|(it, cell)| !it.is_wide && !cell.is_empty());
-        let pairs: Vec<_> = shown.map(|(it, cell)| (it.path.clone(), cell.clone())).collect();
-        fields(text, &pairs, look);
-    }
+fn records(columns: &[Column], count: usize, look: &Look<'_>) -> String {
+    let records = (0..count).map(|row| {
+        let pair = |column: &Column| {
+            let cell = column.cells.get(row).filter(|cell| !cell.is_empty())?;
+            Some((column.heading.to_lowercase(), cell.clone()))
+        };
+        fields(&columns.iter().filter_map(pair).collect::<Vec<_>>(), look)
+    });
+    records.collect::<Vec<_>>().join("\n")
 }
 
-/// True if a terminal has no room for the sentences of a table.
-fn has_sentences(table: &Table, look: &Look) -> bool {
-    let is_plain = look.width.is_some() && !look.is_wide && look.columns.is_empty();
-    let main = table.columns.iter().enumerate().filter(|(_, column)| !column.is_wide);
-    let mut cells =
-        main.flat_map(|(index, _)| table.rows.iter().filter_map(move |row| row.get(index)));
-    is_plain && cells.any(|cell| cell.width() > CELL_MAX && cell.contains(' '))
-}
-
-fn draw_table(text: &mut String, table: &Table, look: &Look) {
-    let chosen = chosen(table, look);
-    let cell = |row: &Vec<String>, index: usize| -> String {
-        let cell = row.get(index).map(String::as_str).unwrap_or_default();
-        if look.width.is_some() && !look.is_wide { cut(cell, CELL_MAX) } else { cell.to_owned() }
+/// Removes the last columns and narrows the widest ones, until the table fits into a terminal. The first
+/// column is not narrowed: it is what people copy.
+fn fit(columns: &mut Vec<(&Column, usize)>, room: usize, is_declared: bool) {
+    let kept = |index: usize, width: usize| {
+        width.min(if index == 0 { room } else { ROOM_MIN.max(room * KEPT_PERCENT / 100) })
     };
-    let mut columns: Vec<(usize, &Column, usize)> = chosen
-        .into_iter()
-        .map(|(index, column)| {
-            let header = if look.has_headers { column.title().width() } else { 0 };
-            let cells = table.rows.iter().map(|row| cell(row, index).width()).max();
-            (index, column, cells.unwrap_or_default().max(header))
-        })
-        .collect();
-    let hidden = fit(&mut columns, look);
-    if look.has_headers {
-        let names = columns.iter().map(|(_, column, width)| pad(&column.title(), *width, column));
-        let line = names.collect::<Vec<_>>().join(&" ".repeat(GAP));
-        writeln!(text, "{}", look.heading(line.trim_end())).expect("a string takes all text");
-    }
-    for row in &table.rows {
-        let cells =
-            columns.iter().map(|(index, column, width)| pad(&cell(row, *index), *width, column));
-        let line = cells.collect::<Vec<_>>().join(&" ".repeat(GAP));
-        writeln!(text, "{}", line.trim_end()).expect("a string takes all text");
-    }
-    look.hidden_columns.set(look.hidden_columns.get().max(hidden));
-}
-
-/// Returns the columns that the user has named, or those that have anything to show.
-fn chosen<'a>(table: &'a Table, look: &Look) -> Vec<(usize, &'a Column)> {
-    let all = table.columns.iter().enumerate();
-    if !look.columns.is_empty() {
-        return look.columns.iter().filter_map(|name| table.column(name)).collect();
-    }
-    let has_text = |index: usize| {
-        table.rows.iter().any(|row| row.get(index).is_some_and(|cell| !cell.is_empty()))
+    let needed = |columns: &[(&Column, usize)]| -> usize {
+        columns.iter().enumerate().map(|(index, (_, width))| kept(index, *width) + GAP).sum()
     };
-    all.filter(|(index, column)| (look.is_wide || !column.is_wide) && has_text(*index)).collect()
-}
-
-/// Columns that stay as long as possible if a terminal is narrow.
-const IMPORTANT: [&str; 13] = [
-    "pid", "id", "name", "node", "type", "code", "summary", "level", "status", "state", "health",
-    "rank", "value",
-];
-
-/// Removes columns until the rest fits into the terminal: the last ones first, but important ones at
-/// the end. Returns the number of columns that were removed.
-fn fit(columns: &mut Vec<(usize, &Column, usize)>, look: &Look) -> usize {
-    let Some(width) = look.width.filter(|_| !look.is_wide && look.columns.is_empty()) else {
-        return 0;
-    };
-    let before = columns.len();
-    while columns.len() > 1
-        && columns.iter().map(|(_, _, width)| width + GAP).sum::<usize>() > width + GAP
-    {
+    while columns.len() > 1 && needed(columns) > room + GAP {
         let is_important = |column: &Column| {
             column.path.split('.').next().is_some_and(|first| IMPORTANT.contains(&first))
         };
-        let other = columns.iter().rposition(|(_, column, _)| !is_important(column));
+        let other = columns.iter().rposition(|(it, _)| is_declared || !is_important(it));
         columns.remove(other.unwrap_or(columns.len() - 1));
     }
-    before - columns.len()
+    let mut spare = (room + GAP).saturating_sub(needed(columns));
+    for (index, (_, width)) in columns.iter_mut().enumerate() {
+        let more = spare.min(*width - kept(index, *width));
+        *width = kept(index, *width) + more;
+        spare -= more;
+    }
 }
 
-fn pad(text: &str, width: usize, column: &Column) -> String {
+fn pad(text: &str, width: usize, is_number: bool) -> String {
     let space = " ".repeat(width.saturating_sub(text.width()));
-    if column.is_number { format!("{space}{text}") } else { format!("{text}{space}") }
+    if is_number { format!("{space}{text}") } else { format!("{text}{space}") }
 }
 
 /// Cuts a text to a width.
@@ -171,42 +146,7 @@ fn cut(text: &str, width: usize) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{super::rows::table, *};
-
-    fn drawn(look: &Look) -> String {
-        let rows = r#"[{"name":"größe","health":{"status":"ok"},"n":7,"x":{"y":1}},{"name":"b","health":{"status":"failing"},"n":12}]"#;
-        let rows: Vec<super::super::Tree> = serde_json::from_str(rows).unwrap();
-        draw(&[Section::Table(String::new(), table(&rows))], look)
-    }
-
-    #[test]
-    fn a_table_is_as_wide_as_its_cells() {
-        let look = Look { has_headers: true, ..Look::default() };
-        let expected = "NAME   HEALTH    N\ngröße  ok        7\nb      failing  12\n";
-        assert_eq!(drawn(&look), expected);
-    }
-
-    #[test]
-    fn it_fits_into_the_terminal_or_shows_what_is_asked_for() {
-        let look = Look { width: Some(15), has_headers: true, ..Look::default() };
-        assert_eq!(drawn(&look), "NAME   HEALTH\ngröße  ok\nb      failing\n");
-        assert_eq!(look.hidden_columns.get(), 1);
-        let wide = Look { is_wide: true, ..Look::default() };
-        assert_eq!(drawn(&wide), "größe  ok        7  1\nb      failing  12\n");
-        let columns = vec![String::from("n"), String::from("Health")];
-        assert_eq!(drawn(&Look { columns, ..Look::default() }), " 7  ok\n12  failing\n");
-    }
-
-    #[test]
-    fn sentences_are_read_row_by_row() {
-        let advice = "Restart the process that hangs, or wait until its handler ends by itself.";
-        let rows = format!(r#"[{{"code":"stuck","advice":"{advice}"}},{{"code":"down"}}]"#);
-        let rows: Vec<super::super::Tree> = serde_json::from_str(&rows).unwrap();
-        let look = Look { width: Some(50), ..Look::default() };
-        let text = draw(&[Section::Table(String::new(), table(&rows))], &look);
-        let expected = "code    stuck\nadvice  Restart the process that hangs, or wait\n        until its handler ends by itself.\n\ncode  down\n";
-        assert_eq!(text, expected);
-    }
+    use super::*;
 
     #[test]
     fn long_cells_are_cut() {

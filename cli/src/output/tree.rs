@@ -40,6 +40,27 @@ impl Tree {
         fields.iter_mut().find(|(own, _)| own == name).map(|(_, value)| value)
     }
 
+    /// Returns the value at a path with dots; this value for the empty path. Keys may contain dots, too.
+    pub(crate) fn at(&self, path: &str) -> Option<&Self> {
+        if path.is_empty() && !matches!(self, Self::Object(_)) {
+            return Some(self);
+        }
+        self.fields().iter().find_map(|(name, value)| match path.strip_prefix(name.as_str())? {
+            "" => Some(value),
+            rest => value.at(rest.strip_prefix('.')?),
+        })
+    }
+
+    /// Returns the fields of an object; none for other values.
+    pub(crate) fn fields(&self) -> &[(String, Self)] {
+        if let Self::Object(fields) = self { fields } else { &[] }
+    }
+
+    /// Returns a number, perhaps rounded.
+    pub(crate) fn number(&self) -> Option<f64> {
+        if let Self::Number(number) = self { number.as_f64() } else { None }
+    }
+
     /// Returns the items of a list.
     pub(crate) fn items(&self) -> Option<&[Self]> {
         if let Self::List(items) = self { Some(items) } else { None }

@@ -2,9 +2,9 @@
 //! never zero.
 
 use serde_json::Value;
-use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
 use super::answers::{Counts, Finding, Node, Process, Quorum};
+pub(super) use crate::output::units::{bytes, span, time_of};
 
 /// Stands for an unknown value.
 pub(super) const UNKNOWN: &str = "–";
@@ -32,23 +32,6 @@ impl Level {
             "ok" | "up" | "whole" | "solo" => Self::Ok,
             _ => Self::Plain,
         }
-    }
-}
-
-/// A duration in a single unit.
-#[expect(clippy::cast_precision_loss, reason = "one decimal is shown")]
-pub(super) fn span(ms: u64) -> String {
-    match ms {
-        0 => String::from("0 s"),
-        1..1_000 => format!("{ms} ms"),
-        1_000..9_950 => {
-            let text = format!("{:.1}", ms as f64 / 1000.0);
-            format!("{} s", text.trim_end_matches(".0"))
-        }
-        9_950..90_000 => format!("{} s", (ms + 500) / 1_000),
-        90_000..5_400_000 => format!("{} min", (ms + 30_000) / 60_000),
-        5_400_000..129_600_000 => format!("{} h", (ms + 1_800_000) / 3_600_000),
-        _ => format!("{} d", (ms + 43_200_000) / 86_400_000),
     }
 }
 
@@ -86,10 +69,6 @@ pub(super) fn percent(share: f64) -> String {
     format!("{:.*} %", decimals, share * 100.0)
 }
 
-pub(super) fn bytes(number: f64) -> String {
-    if number < 1e9 { format!("{:.0} MB", number / 1e6) } else { format!("{:.1} GB", number / 1e9) }
-}
-
 /// "1 actor", "3 actors"
 pub(super) fn many(number: u64, one: &str) -> String {
     format!("{} {one}{}", count(number), if number == 1 { "" } else { "s" })
@@ -104,12 +83,6 @@ pub(super) fn list(names: &[String]) -> String {
         [a, b, c, rest @ ..] => format!("{a}, {b}, {c} and {} more", rest.len()),
         [..] => names.join(", "),
     }
-}
-
-/// Reads a time as ms since 1970.
-pub(super) fn time_of(text: &str) -> Option<i64> {
-    let at = OffsetDateTime::parse(text, &Rfc3339).ok()?;
-    i64::try_from(at.unix_timestamp_nanos() / 1_000_000).ok()
 }
 
 /// The time of day of a time in UTC, as in the logs of the nodes.

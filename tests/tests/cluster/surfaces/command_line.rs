@@ -19,21 +19,30 @@ pub(super) struct CommandLine {
 
 impl CommandLine {
     pub(super) fn new(node: &Client, home: &Path) -> Self {
-        let server = format!("http://{}", node.address());
-        Self { server, token: node.token().to_owned(), home: home.to_owned() }
+        Self::at(&format!("http://{}", node.address()), node.token(), home)
     }
 
-    /// Calls an operation, and returns the JSON that it prints. A stream prints until it is ended.
-    pub(super) fn run(&self, input: &Input) -> Outcome {
+    pub(super) fn at(server: &str, token: &str, home: &Path) -> Self {
+        Self { server: server.to_owned(), token: token.to_owned(), home: home.to_owned() }
+    }
+
+    /// Returns the program without arguments.
+    pub(super) fn command(&self) -> Command {
         let mut command = Command::new(PROGRAM);
-        let (group, verb) = input.name.split_once('.').unwrap();
         command
-            .args([group, verb, "--output", "json"])
             .env("ARSENAL_SERVER", &self.server)
             .env("ARSENAL_TOKEN", &self.token)
             .env("HOME", &self.home)
             .env_remove("XDG_CACHE_HOME")
             .env_remove("XDG_CONFIG_HOME");
+        command
+    }
+
+    /// Calls an operation, and returns the JSON that it prints. A stream prints until it is ended.
+    pub(super) fn run(&self, input: &Input) -> Outcome {
+        let mut command = self.command();
+        let (group, verb) = input.name.split_once('.').unwrap();
+        command.args([group, verb, "--output", "json"]);
         if input.is_change() {
             command.arg("--dry-run");
         }

@@ -4,6 +4,7 @@
 //! The forms of the dashboard are tested in `dashboard/tests/browser/forms.test.mjs`.
 
 mod command_line;
+mod commands;
 mod input;
 mod same;
 mod tools;
