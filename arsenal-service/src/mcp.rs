@@ -9,7 +9,7 @@ use crate::{StartError, exit::on_runtime, settings::ConfigError};
 /// The server and the tools that an agent gets.
 #[derive(Clone, Debug, Args)]
 pub struct McpFlags {
-    /// Groups of operations that become tools of their own, such as process,node
+    /// Groups of operations that become tools of their own, with commas between them
     #[arg(long, value_name = "GROUPS", value_delimiter = ',')]
     tags: Vec<String>,
     /// Offers only operations that need at most this role
@@ -19,9 +19,10 @@ pub struct McpFlags {
     server: ServerFlags,
 }
 
-/// Describes the command.
+/// Describes the command of a program without a cluster.
 pub(crate) fn command() -> Command {
     McpFlags::augment_args(Command::new("mcp"))
+        .mut_arg("simulated", |flag| flag.hide(true))
         .about("Offers the operations to agents (MCP) over standard input and output")
 }
 

@@ -5,12 +5,24 @@ use std::fmt::Write as _;
 use clap::Command;
 use unicode_width::UnicodeWidthStr as _;
 
-/// The exit codes of commands for a cluster.
-pub(crate) const EXIT_CODES: &str = "1 failed, 2 wrong usage, 3 not found, 4 refused by the state of the \
-                                     cluster,\n5 not allowed, 6 no answer, 7 some nodes did not answer";
-
 /// The width of the text.
 const WIDTH: usize = 100;
+
+/// Returns true if the program can run a cluster. The help of other programs does not speak of one.
+pub(crate) fn has_cluster(program: &Command) -> bool {
+    program.find_subcommand("dev").is_some()
+}
+
+/// Returns the exit codes of a program's commands.
+pub(crate) fn exit_codes(program: &Command) -> &'static str {
+    if has_cluster(program) {
+        "1 failed, 2 wrong usage, 3 not found, 4 refused by the state of the cluster,\n\
+         5 not allowed, 6 no answer, 7 some nodes did not answer"
+    } else {
+        "1 failed, 2 wrong usage, 3 not found, 4 refused by the state of the server,\n\
+         5 not allowed, 6 no answer"
+    }
+}
 
 /// Returns the text of `--help`. `groups` are the names of the groups of operations.
 pub(crate) fn overview(command: &Command, groups: &[String], has_colors: bool) -> String {
@@ -38,16 +50,25 @@ pub(crate) fn overview(command: &Command, groups: &[String], has_colors: bool) -
             text
         })
     };
+    let otherwise = if has_cluster(command) {
+        format!(
+            " Without a command, `{name} dev` runs: three\nnodes on this machine, with demo actors."
+        )
+    } else if command.find_subcommand("serve").is_some() {
+        format!(" Without a command, `{name} serve` runs.")
+    } else {
+        String::new()
+    };
+    let exit_codes = exit_codes(command);
     format!(
         "{about}\n\n{} {name} [COMMAND]\n\n{}\n{}\n{}\n{}\n\
          {}\n  -h, --help     Prints help\n  -V, --version  Prints the version\n\n\
-         `{name} <GROUP> <OPERATION> --help` describes an operation. Without a command, `{name} dev` runs: three\n\
-         nodes on this machine, with demo actors.\n\n\
-         Exit codes: {EXIT_CODES}\n",
+         `{name} <GROUP> <OPERATION> --help` describes an operation.{otherwise}\n\n\
+         Exit codes: {exit_codes}\n",
         heading("Usage:"),
         heading("Commands:"),
         rows(&own),
-        heading("Operations of the cluster:"),
+        heading(if has_cluster(command) { "Operations of the cluster:" } else { "Operations:" }),
         rows(&operations),
         heading("Options:"),
     )

@@ -1,7 +1,9 @@
-//! **The command line of a cluster.**
+//! **The command line of a program with operations.**
 //!
 //! [`run`] adds a command for each operation to the commands of a program. Operations come from the
-//! program itself and from the server that it asks, so one program works with every cluster.
+//! program itself and from the server that it asks, so one program works with every server.
+//!
+//! The commands `top` and `new` need the feature `cluster`, and a program that has the command `dev`.
 
 mod catalogue;
 mod commands;
@@ -9,11 +11,14 @@ mod error;
 mod harmless;
 mod help;
 mod manual;
+#[cfg(feature = "cluster")]
 pub mod new;
 mod output;
 mod program;
+mod saved;
 pub mod settings;
 mod shell;
+#[cfg(feature = "cluster")]
 pub mod top;
 mod waiting;
 

@@ -6,13 +6,13 @@ use roff::{Roff, bold, italic, roman};
 use crate::{
     catalogue::{Catalogue, Operation, Place},
     commands::{flag, kebab},
-    help::EXIT_CODES,
+    help::exit_codes,
 };
 
-/// The variables that commands for a cluster read.
+/// The variables that commands read.
 const VARIABLES: [(&str, &str); 7] = [
-    ("ARSENAL_SERVER", "The address of a node or of a proxy"),
-    ("ARSENAL_CONTEXT", "The name of a saved cluster"),
+    ("ARSENAL_SERVER", "The address of a server or of a proxy"),
+    ("ARSENAL_CONTEXT", "The name of a saved server"),
     ("ARSENAL_TOKEN", "The token"),
     ("ARSENAL_TOKEN_FILE", "A file with the token"),
     ("ARSENAL_CA_FILE", "A file with certificates of authorities that are trusted, too"),
@@ -52,7 +52,7 @@ pub(crate) fn page(program: &Command, catalogue: &Catalogue) -> String {
         roff.text([roman(meaning)]);
     }
     roff.control("SH", ["EXIT STATUS"]);
-    roff.text([roman(EXIT_CODES)]);
+    roff.text([roman(exit_codes(program))]);
     roff.render()
 }
 

@@ -1,21 +1,25 @@
 //! Parses a command line, and runs what it asks for.
 
-use std::{ffi::OsString, io, path::Path, process::ExitCode};
+use std::{ffi::OsString, process::ExitCode};
 
 use arsenal_client::Client;
-use clap::{ArgMatches, Command, FromArgMatches as _, Subcommand as _, error::ErrorKind};
+use clap::{ArgMatches, Command, FromArgMatches as _, error::ErrorKind};
 
 use crate::{
     catalogue::{Cache, Catalogue, Operation},
-    commands::{self, OwnCommand, chosen, kebab, reordered, server_flags, whole, with_own},
-    error::{Exit, Failure},
-    manual, new,
+    commands::{self, OwnCommand, chosen, is_own, kebab, reordered, server_flags, whole, with_own},
+    error::Failure,
+    harmless::escaped_json,
+    manual,
     output::{Format, Screen, say, write},
-    shell, top,
+    settings, shell,
+    waiting::unless_interrupted,
 };
 
-/// Returns true if these arguments are for [`run`], and not for a command of the program itself.
+/// Returns true if these arguments are for [`run`], and not for a command of the program itself. From then
+/// on, commands of both kinds prefer a server on this machine that has the name of the program.
 pub fn is_ours(program: &Command, arguments: &[OsString]) -> bool {
+    settings::name_program(program.get_name());
     let first = arguments.get(1).map(|first| first.to_string_lossy());
     let is_own = first.is_none_or(|first| {
         ["-V", "--version"].contains(&&*first) || program.find_subcommand(&*first).is_some()
@@ -23,9 +27,10 @@ pub fn is_ours(program: &Command, arguments: &[OsString]) -> bool {
     !is_own || shell::is_asking(arguments)
 }
 
-/// Runs a command that works with a cluster, and returns the exit code of the program. `program` is
+/// Runs a command that works with a server, and returns the exit code of the program. `program` is
 /// the command line of the program with its own commands.
 pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
+    settings::name_program(program.get_name());
     let runtime = match tokio::runtime::Builder::new_current_thread().enable_all().build() {
         Ok(runtime) => runtime,
         Err(error) => return fail(program, &Failure::failed(error.to_string()), None, false),
@@ -47,10 +52,10 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
             return ExitCode::from(u8::try_from(refusal.exit_code()).unwrap_or(2));
         }
     };
-    let code = match chosen(&catalogue, &matches) {
+    let code = match chosen(program, &catalogue, &matches) {
         Some((operation, matches)) => {
-            let running = commands::run_operation(operation, matches);
-            let done = runtime.block_on(unless_interrupted(running));
+            let running = commands::run_operation(program, &catalogue, operation, matches);
+            let done = runtime.block_on(running);
             let format = matches.try_get_one::<Format>("output").ok().flatten();
             let is_json = matches!(format, Some(Format::Json | Format::Jsonl));
             ended(program, &done, Some(operation), is_json)
@@ -71,7 +76,7 @@ async fn parsed(
         arguments.iter().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
     let client = server_flags(&words).client().ok();
     let is_help = words.iter().any(|word| ["-h", "--help", "help"].contains(&word.as_str()));
-    let is_own = OwnCommand::has_subcommand(words.first().map_or("", String::as_str));
+    let is_own = is_own(program, words.first().map_or("", String::as_str));
     let served = match &client {
         Some(client) if is_help || is_own => Cache::of(client.server()).known(),
         Some(client) => Cache::of(client.server()).refreshed(client, false).await,
@@ -84,7 +89,9 @@ async fn parsed(
     };
     let (catalogue, parsed) = parse(served);
     match client {
-        Some(client) if is_outdated(&catalogue, &parsed) => parse(asked_again(&client).await),
+        Some(client) if is_outdated(program, &catalogue, &parsed) => {
+            parse(asked_again(&client).await)
+        }
         _ => (catalogue, parsed),
     }
 }
@@ -110,9 +117,15 @@ async fn asked_again(client: &Client) -> Vec<Operation> {
 }
 
 /// Returns true if the server may have other operations than those that are remembered.
-fn is_outdated(catalogue: &Catalogue, parsed: &Result<ArgMatches, clap::Error>) -> bool {
+fn is_outdated(
+    program: &Command,
+    catalogue: &Catalogue,
+    parsed: &Result<ArgMatches, clap::Error>,
+) -> bool {
     match parsed {
-        Ok(matches) => chosen(catalogue, matches).is_some_and(|(one, _)| one.is_missing_there),
+        Ok(matches) => {
+            chosen(program, catalogue, matches).is_some_and(|(one, _)| one.is_missing_there)
+        }
         Err(error) => {
             [ErrorKind::InvalidSubcommand, ErrorKind::UnknownArgument].contains(&error.kind())
         }
@@ -126,45 +139,20 @@ fn own(
     matches: &ArgMatches,
     runtime: &tokio::runtime::Runtime,
 ) -> Result<(), Failure> {
+    #[cfg(feature = "cluster")]
+    if let Some(done) = commands::cluster::run(matches, runtime) {
+        return done;
+    }
     let command = OwnCommand::from_arg_matches(matches);
     let text = match command.map_err(|error| Failure::usage(error.to_string()))? {
         OwnCommand::Context(command) => commands::run_context(command)?,
         OwnCommand::Api(flags) => {
             return runtime.block_on(unless_interrupted(commands::run_api(flags)));
         }
-        OwnCommand::Top { options, server } => {
-            let shown = async { top::run(server.client()?, options).await.map_err(of_top) };
-            return runtime.block_on(shown);
-        }
-        OwnCommand::New(command) => {
-            let done = new::run(&command, Path::new("."), &mut io::stdout());
-            return done.map_err(|error| {
-                let exit = if error.exit_code() == 2 { Exit::Usage } else { Exit::Failed };
-                Failure::new(exit, error.to_string())
-            });
-        }
         OwnCommand::Completions { shell } => shell::script(program, &shell)?,
         OwnCommand::Man => manual::page(&with_own(program), catalogue),
     };
     write(&text, &Screen::default())
-}
-
-fn of_top(error: anyhow::Error) -> Failure {
-    match error.downcast::<arsenal_client::Error>() {
-        Ok(error) => error.into(),
-        Err(error) => Failure::failed(format!("{error:#}")),
-    }
-}
-
-async fn unless_interrupted(
-    work: impl Future<Output = Result<(), Failure>>,
-) -> Result<(), Failure> {
-    tokio::select! {
-        // Until the work waits for something, Ctrl-C ends the program by itself.
-        biased;
-        done = work => done,
-        _ = tokio::signal::ctrl_c() => Err(Failure::new(Exit::Interrupted, "")),
-    }
 }
 
 fn ended(
@@ -188,7 +176,10 @@ fn fail(
 ) -> ExitCode {
     match &failure.problem {
         Some(problem) if is_json => {
-            say(format_args!("{}", serde_json::to_string(problem).unwrap_or_default()));
+            say(format_args!(
+                "{}",
+                escaped_json(&serde_json::to_string(problem).unwrap_or_default())
+            ));
         }
         _ => {
             let details = operation.map(Operation::details);

@@ -9,7 +9,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use arsenal_cli::new::{AppFlags, NewCommand, NewError, OperationFlags, run};
+use arsenal_cli::new::{AppFlags, NewCommand, NewError, OperationFlags, run, run_with_features};
 
 /// The environment variable that makes the test overwrite the example.
 const OVERWRITE: &str = "ARSENAL_OVERWRITE";
@@ -62,14 +62,16 @@ fn the_example_is_what_the_commands_write() {
     fs::copy(repository().join("rustfmt.toml"), folder.path().join("rustfmt.toml")).unwrap();
     let report = new_app("greeter", folder.path()).unwrap();
     assert!(report.starts_with("created greeter/Cargo.toml\n"), "{report}");
-    assert!(report.contains("\nNext:\n  cd greeter\n  cargo run -- dev\n"), "{report}");
+    assert!(report.contains("\nNext:\n  cd greeter\n  cargo run  "), "{report}");
+    assert!(report.contains("/docs") && report.contains("  curl "), "{report}");
 
     let written = folder.path().join("greeter");
     let manifest = fs::read_to_string(written.join("Cargo.toml")).unwrap();
     let ours: Vec<&str> = manifest.lines().filter(|line| line.starts_with("arsenal")).collect();
     let [dependency] = ours.as_slice() else { panic!("{manifest}") };
     assert!(dependency.starts_with("arsenal = { path = "), "{manifest}");
-    assert!(dependency.ends_with("/arsenal\", features = [\"cluster\"] }"), "{manifest}");
+    assert!(dependency.ends_with("/arsenal\" }"), "{manifest}");
+    assert!(manifest.contains("\n[profile.dev.package.\"*\"]\ndebug = false\n"), "{manifest}");
     new_operation(operation("list_greetings"), &written).unwrap();
     new_operation(operation("greeting.create"), &written.join("src")).unwrap();
     let path = Some("/api/v1/people/{person}/greetings/{name}".to_owned());
@@ -91,20 +93,44 @@ fn the_example_is_what_the_commands_write() {
 }
 
 #[test]
+fn a_new_program_has_the_features_that_were_asked_for() {
+    let folder = tempfile::tempdir().unwrap();
+    let arsenal = Some(repository().display().to_string());
+    let app = NewCommand::App(AppFlags { name: "shop".to_owned(), arsenal, path: None });
+    let new = |features| run_with_features(&app, features, folder.path(), &mut Vec::new());
+    let unknown = new(&["clu"]).unwrap_err().to_string();
+    assert!(!folder.path().join("shop").exists());
+    // The message lists exactly the features that the crate has.
+    let mut offered: Vec<&str> = unknown.split_once("there are ").unwrap().1.split(", ").collect();
+    offered.push("default");
+    offered.sort_unstable();
+    let front = fs::read_to_string(repository().join("arsenal/Cargo.toml")).unwrap();
+    let front: toml::Table = front.parse().unwrap();
+    let mut features: Vec<_> = front["features"].as_table().unwrap().keys().collect();
+    features.sort_unstable();
+    assert_eq!(offered, features);
+
+    new(&["mcp", "cli"]).unwrap();
+    let manifest = fs::read_to_string(folder.path().join("shop/Cargo.toml")).unwrap();
+    assert!(manifest.contains("/arsenal\", features = [\"cli\", \"mcp\"] }"), "{manifest}");
+}
+
+#[test]
 fn a_new_crate_becomes_a_member_of_the_workspace_around_it() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("Cargo.toml");
-    fs::write(
-        &root,
-        "[workspace]\nresolver = \"3\"\nmembers = []\n\n[workspace.dependencies]\nserde = \"1\"\n",
-    )
-    .unwrap();
+    let saved = |members: &str| {
+        format!(
+            "\u{feff}[workspace]\r\nmembers = {members}\r\n\r\n[workspace.dependencies]\r\nserde = \"1\"\r\n"
+        )
+    };
+    fs::write(&root, saved("[]")).unwrap();
     let report = new_app("MyShop", folder.path()).unwrap();
     assert!(report.contains("the crate is a member"), "{report}");
-    assert!(fs::read_to_string(root).unwrap().contains("members = [\"my-shop\"]"));
+    assert_eq!(fs::read_to_string(root).unwrap(), saved("[\"my-shop\"]"));
     let manifest = fs::read_to_string(folder.path().join("my-shop/Cargo.toml")).unwrap();
     let expected = "\nserde = { workspace = true, features = [\"derive\"] }\n";
-    assert!(manifest.contains(expected), "{manifest}");
+    assert!(manifest.contains(expected) && !manifest.contains("[profile"), "{manifest}");
     let again = new_app("MyShop", folder.path()).unwrap_err();
     assert_eq!(
         (again.exit_code(), &*again.to_string()),

@@ -1,4 +1,4 @@
-//! `context`: the clusters that a user has named.
+//! `context`: the servers that a user has named.
 
 use std::{ffi::OsStr, path::PathBuf};
 
@@ -9,22 +9,22 @@ use clap_complete::{ArgValueCompleter, CompletionCandidate};
 use crate::{
     error::Failure,
     output::say,
-    settings::{Context, Contexts, ServerFlags, contexts_file},
+    settings::{Context, Contexts, ServerFlags, contexts_file, expanded},
 };
 
-/// Names clusters, and chooses the one that commands use
+/// Names servers, and chooses the one that commands use
 #[derive(Clone, Debug, Subcommand)]
 pub(crate) enum ContextCommand {
-    /// Lists the clusters; a star marks the current one
+    /// Lists the servers; a star marks the current one
     #[command(visible_alias = "ls")]
     List,
     /// Shows which server commands ask now, and with which credentials
     Show(ServerFlags),
-    /// Names a cluster, or changes its settings
+    /// Names a server, or changes its settings
     Set {
         /// The name
         name: String,
-        /// The address of a node or of a proxy, such as shop.example:443
+        /// The address of a server or of a proxy, such as shop.example:443
         #[arg(long, value_name = "URL")]
         server: Option<String>,
         /// A file with the token
@@ -34,13 +34,13 @@ pub(crate) enum ContextCommand {
         #[arg(long, value_name = "FILE")]
         ca_file: Option<PathBuf>,
     },
-    /// Uses a cluster for all commands without `--context` or `--server`
+    /// Uses a server for all commands without `--context` or `--server`
     Use {
-        /// The name; without it, commands ask a node on this machine again
+        /// The name; without it, commands ask a server on this machine again
         #[arg(add = ArgValueCompleter::new(names))]
         name: Option<String>,
     },
-    /// Forgets a cluster
+    /// Forgets a server
     #[command(visible_alias = "rm")]
     Remove {
         /// The name
@@ -131,6 +131,6 @@ fn shown(flags: &ServerFlags) -> Result<String, Failure> {
 
 /// Makes a path independent of the folder in which a command runs.
 fn absolute(file: Option<PathBuf>) -> Result<Option<PathBuf>, Failure> {
-    let absolute = file.map(std::path::absolute).transpose();
+    let absolute = file.map(|file| std::path::absolute(expanded(&file))).transpose();
     absolute.map_err(|error| Failure::failed(error.to_string()))
 }

@@ -1,14 +1,21 @@
-//! The commands of the program that work with a cluster.
+//! The commands of the program that work with a server.
 
 mod api;
 mod arguments;
 mod batches;
 mod blame;
+#[cfg(feature = "cluster")]
+pub(crate) mod cluster;
 mod completion;
 mod confirm;
 mod contexts;
+mod exact;
+mod file;
 mod flags;
+mod long;
 mod pages;
+mod paste;
+mod report;
 mod run;
 mod stream;
 mod tree;
@@ -21,24 +28,12 @@ use clap::Subcommand;
 pub(crate) use contexts::{ContextCommand, run as run_context};
 pub(crate) use run::run as run_operation;
 pub(crate) use tree::{flag, groups, kebab};
-pub(crate) use whole::{chosen, reordered, server_flags, whole, with_own};
-
-use crate::{new::NewCommand, settings::ServerFlags, top::TopOptions};
+pub(crate) use whole::{chosen, is_own, reordered, server_flags, whole, with_own};
 
 /// The commands that are not operations.
 #[derive(Debug, Subcommand)]
 pub(crate) enum OwnCommand {
-    /// Shows the cluster live in the terminal: problems, nodes, busy and stuck processes
-    Top {
-        #[command(flatten)]
-        options: TopOptions,
-        #[command(flatten)]
-        server: ServerFlags,
-    },
-    /// Writes a new program, or a new operation with its test
-    #[command(subcommand)]
-    New(NewCommand),
-    /// Names clusters, and chooses the one that commands use
+    /// Names servers, and chooses the one that commands use
     #[command(subcommand)]
     Context(ContextCommand),
     /// Sends any request, with the credentials of the command line

@@ -3,7 +3,7 @@
 use std::{collections::VecDeque, ffi::OsString};
 
 use arsenal_core::registry::Registry;
-use clap::{ArgMatches, Command, Subcommand as _};
+use clap::{Arg, ArgMatches, Command, Subcommand as _};
 
 use super::{OwnCommand, groups, kebab};
 use crate::{
@@ -20,16 +20,20 @@ const CALL: &str = "call";
 /// Flags that may also be typed before the command.
 const SERVER_FLAGS: [&str; 4] = ["--server", "--context", "--token-file", "--ca-file"];
 
+/// The ids of the flags that choose a part of a cluster.
+const CLUSTER_FLAGS: [&str; 2] = ["node", "simulated"];
+
 /// Names that groups cannot have at the top, besides those of commands.
 const TAKEN: [&str; 2] = [CALL, "help"];
 
 /// Returns the whole command line. Only the group that the words name has flags.
 pub(crate) fn whole(program: &Command, catalogue: &Catalogue, words: &[String]) -> Command {
     let groups = groups(catalogue, named(words).map(|(group, _)| group));
+    let has_cluster = help::has_cluster(program);
+    let groups: Vec<Command> =
+        if has_cluster { groups } else { groups.into_iter().map(without_cluster).collect() };
     let program = with_own(program);
-    let is_taken = |group: &&Command| {
-        TAKEN.contains(&group.get_name()) || program.find_subcommand(group.get_name()).is_some()
-    };
+    let is_taken = |group: &&Command| is_taken(&program, group.get_name());
     let free: Vec<Command> = groups.iter().filter(|group| !is_taken(group)).cloned().collect();
     let names: Vec<String> = free.iter().map(|group| group.get_name().to_owned()).collect();
     let call = Command::new(CALL)
@@ -43,21 +47,54 @@ pub(crate) fn whole(program: &Command, catalogue: &Catalogue, words: &[String]) 
     program.override_help(overview)
 }
 
+/// Returns true if a group cannot have this name at the top. `program` has all its other commands.
+fn is_taken(program: &Command, name: &str) -> bool {
+    TAKEN.contains(&name) || program.find_subcommand(name).is_some()
+}
+
+/// Returns the words that name an operation on the command line.
+pub(super) fn words_of(program: &Command, operation: &Operation) -> Vec<String> {
+    let (group, verb) = (kebab(operation.tag()), kebab(operation.verb()));
+    let call = is_taken(&with_own(program), &group).then(|| CALL.to_owned());
+    call.into_iter().chain([group, verb]).collect()
+}
+
 /// Returns the program with the commands that are not operations.
 pub(crate) fn with_own(program: &Command) -> Command {
     let about = program.get_about().cloned().unwrap_or_default();
-    OwnCommand::augment_subcommands(program.clone()).about(about)
+    let mut program = program.clone();
+    #[cfg(feature = "cluster")]
+    if help::has_cluster(&program) {
+        program = super::cluster::ClusterCommand::augment_subcommands(program);
+    }
+    program = OwnCommand::augment_subcommands(program).about(about);
+    if help::has_cluster(&program) { program } else { without_cluster(program) }
+}
+
+/// Hides the flags that only a cluster understands. They still work, since the server may have one.
+fn without_cluster(command: Command) -> Command {
+    let hidden = |arg: Arg| {
+        if CLUSTER_FLAGS.contains(&arg.get_id().as_str()) { arg.hide(true) } else { arg }
+    };
+    command.mut_args(hidden).mut_subcommands(without_cluster)
+}
+
+/// Returns true if this is the name of a command that is not an operation.
+pub(crate) fn is_own(program: &Command, name: &str) -> bool {
+    let is_of_cluster = cfg!(feature = "cluster") && ["top", "new"].contains(&name);
+    OwnCommand::has_subcommand(name) || (is_of_cluster && help::has_cluster(program))
 }
 
 /// Returns the operation that was chosen, with its arguments.
 pub(crate) fn chosen<'a>(
+    program: &Command,
     catalogue: &'a Catalogue,
     matches: &'a ArgMatches,
 ) -> Option<(&'a Operation, &'a ArgMatches)> {
     let (mut group, mut matches) = matches.subcommand()?;
     if group == CALL {
         (group, matches) = matches.subcommand()?;
-    } else if OwnCommand::has_subcommand(group) {
+    } else if is_own(program, group) {
         return None;
     }
     let (verb, matches) = matches.subcommand()?;

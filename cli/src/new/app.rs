@@ -1,4 +1,4 @@
-//! `arsenal new app`: a crate whose program has all commands of `arsenal`, and an operation.
+//! `arsenal new app`: a crate with a program that serves an operation.
 
 use std::{fs, path::Path};
 
@@ -9,15 +9,36 @@ use super::{
     command::{AppFlags, OperationFlags},
     error::NewError,
     library::Library,
+    manifest::Needed,
     operation, package_name,
     source::Source,
     template::Operation,
     workspace::{Package, Workspace, cargo},
 };
+use crate::saved;
+
+/// The features of the crate `arsenal` that a new program can have.
+pub(super) const FEATURES: [&str; 11] = [
+    "cli",
+    "mcp",
+    "tls",
+    "swagger",
+    "actors",
+    "cluster",
+    "node",
+    "supervisor",
+    "sandboxes",
+    "simulation",
+    "otel",
+];
 
 /// Creates the crate with `cargo init`, which knows workspaces and version control, and returns the
 /// text for the user.
-pub(super) fn create(flags: &AppFlags, folder: &Path) -> Result<Vec<String>, NewError> {
+pub(super) fn create(
+    flags: &AppFlags,
+    features: &[&str],
+    folder: &Path,
+) -> Result<Vec<String>, NewError> {
     let name = package_name::parse(&flags.name)?;
     let crate_folder = folder.join(flags.path.as_deref().unwrap_or_else(|| Path::new(&name)));
     if fs::read_dir(&crate_folder).is_ok_and(|mut files| files.next().is_some()) {
@@ -33,8 +54,8 @@ pub(super) fn create(flags: &AppFlags, folder: &Path) -> Result<Vec<String>, New
     let inherited =
         workspace.as_ref().map(Workspace::dependencies).transpose()?.unwrap_or_default();
     let library = Library::of(&Table::new(), &inherited);
-    let needed = library.for_program().iter();
-    let folders: Vec<&str> = needed.filter_map(|needed| needed.folder(&inherited)).collect();
+    let needed = library.for_program(known(features)?);
+    let folders: Vec<&str> = needed.iter().filter_map(|needed| needed.folder(&inherited)).collect();
     // Before anything is written.
     let source = match source {
         Err(error) if flags.arsenal.is_some() || !folders.is_empty() => return Err(error),
@@ -51,13 +72,15 @@ pub(super) fn create(flags: &AppFlags, folder: &Path) -> Result<Vec<String>, New
         drop(fs::remove_dir(&crate_folder));
         return Err(error);
     }
-    fill(&crate_folder, &name, library, source.as_ref())?;
+    fill(&crate_folder, &name, (library, &needed), source.as_ref())?;
 
     let shown = shown(&crate_folder, folder);
     let mut report: Vec<_> = FILES.iter().map(|file| format!("created {shown}/{file}")).collect();
     if let Some(Workspace { path, text }) = workspace
-        && fs::read_to_string(&path).is_ok_and(|now| now != text)
+        && let Ok(now) = fs::read_to_string(&path)
+        && now != text
     {
+        fs::write(&path, saved::like(&text, &now)).map_err(NewError::at(&path))?;
         report.push(format!("changed {}: the crate is a member", path.display()));
     }
     report.extend(["", "Next:"].map(str::to_owned));
@@ -66,9 +89,17 @@ pub(super) fn create(flags: &AppFlags, folder: &Path) -> Result<Vec<String>, New
     } else if shown != "." {
         report.push(format!("  cd {shown}"));
     }
-    let call = "  curl -s 127.0.0.1:4000/api/v1/greetings/Ada    # in another terminal";
-    report.extend(["  cargo run -- dev", call].map(str::to_owned));
+    report.extend(STEPS.lines().map(|step| format!("  {step}")));
     Ok(report)
+}
+
+/// Returns the features in the order of [`FEATURES`], for as long as the command runs.
+fn known(features: &[&str]) -> Result<&'static [&'static str], NewError> {
+    if let Some(unknown) = features.iter().find(|name| !FEATURES.contains(name)) {
+        let all = FEATURES.join(", ");
+        return Err(NewError::usage(format!("there is no feature `{unknown}`; there are {all}")));
+    }
+    Ok(FEATURES.into_iter().filter(|name| features.contains(name)).collect::<Vec<_>>().leak())
 }
 
 const FILES: [&str; 5] = [
@@ -83,7 +114,7 @@ const FILES: [&str; 5] = [
 fn fill(
     crate_folder: &Path,
     name: &str,
-    library: Library,
+    (library, needed): (Library, &[Needed]),
     source: Option<&Source>,
 ) -> Result<(), NewError> {
     let arsenal = library.of_program();
@@ -93,7 +124,7 @@ fn fill(
          fn main() -> std::process::ExitCode {{\n    {arsenal}::run()\n}}\n"
     );
     let modules = "//! The operations of this program.\n".to_owned();
-    let readme = README.replace("NAME", name);
+    let readme = README.replace("STEPS", STEPS).replace("NAME", name);
     fs::create_dir_all(crate_folder.join("src/operations")).map_err(NewError::at(crate_folder))?;
     let package = Package::around(crate_folder)?;
     let mut files =
@@ -107,26 +138,49 @@ fn fill(
     }
     let flags = OperationFlags { name: "show_greeting".to_owned(), ..OperationFlags::default() };
     let found = || source.cloned().ok_or_else(|| NewError::failed("no copy of Arsenal"));
-    let prepared = operation::prepare(
-        &Operation::new(&flags)?,
-        &package,
-        library,
-        library.for_program(),
-        found,
-    )?;
+    let prepared = operation::prepare(&Operation::new(&flags)?, &package, library, needed, found)?;
     prepared.changes.write(crate_folder)?;
-    Ok(())
+    complete_manifest(&package, library)
 }
+
+/// Adds the comment on features, and the profile, which only the root of a workspace can have.
+fn complete_manifest(package: &Package, library: Library) -> Result<(), NewError> {
+    let path = package.folder.join("Cargo.toml");
+    let mut manifest = fs::read_to_string(&path).map_err(NewError::at(&path))?;
+    if library == Library::Front {
+        manifest = manifest.replacen("\narsenal", &format!("\n{ABOUT_FEATURES}\narsenal"), 1);
+    }
+    if package.is_alone {
+        manifest += PROFILE;
+    }
+    fs::write(&path, manifest).map_err(NewError::at(&path))
+}
+
+const ABOUT_FEATURES: &str = "\
+# Add `features = [\"cli\"]` for a command for each operation, `mcp` for tools for agents, `tls` for HTTPS
+# (it needs a C compiler), or `cluster` for actors on several nodes.";
+
+const PROFILE: &str = r#"
+# Dependencies do not change, and are seldom debugged. Without this data, they compile and link faster.
+[profile.dev.package."*"]
+debug = false
+incremental = false
+"#;
+
+/// The first steps, which are the same in every size.
+const STEPS: &str = "\
+cargo run                                      # 1. serves the operations
+# 2. open http://127.0.0.1:4000/docs in a browser
+curl -s 127.0.0.1:4000/api/v1/greetings/Ada    # 3. calls one, in another terminal";
 
 const README: &str = "\
 # NAME
 
-A program with all commands of `arsenal`. Its own operations are in `src/operations/`.
+Serves the operations in `src/operations/` over HTTP, with their documentation.
 
 ```sh
-cargo run -- dev                                  # three nodes on this machine
-curl -s 127.0.0.1:4000/api/v1/greetings/Ada       # calls `show_greeting`
-cargo test
-cargo run -- new operation list_greetings         # writes another operation
+STEPS
 ```
+
+`cargo test` runs their tests, and `arsenal new operation list_greetings` writes another operation.
 ";

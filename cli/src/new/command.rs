@@ -6,7 +6,7 @@ use std::{
 };
 
 use arsenal_core::spec::Method;
-use clap::{Args, Subcommand, ValueEnum};
+use clap::{Arg, ArgAction, ArgMatches, Args, Command, Subcommand, ValueEnum};
 
 use super::{app, error::NewError, operation};
 
@@ -22,8 +22,8 @@ pub enum NewCommand {
 
     /// Writes a new program with an operation and its test
     ///
-    /// The program has all commands of `arsenal`. Inside a Cargo workspace, the new crate becomes a
-    /// member.
+    /// The program serves its operations over HTTP, with their documentation; `--features` adds more.
+    /// Inside a Cargo workspace, the new crate becomes a member.
     App(AppFlags),
 }
 
@@ -69,6 +69,25 @@ pub struct AppFlags {
     pub arsenal: Option<String>,
 }
 
+/// The id of `--features`. It is no field of [`AppFlags`], which programs create with all its fields.
+const FEATURES: &str = "features";
+
+/// Adds `--features` to `arsenal new app`.
+pub(crate) fn with_features(app: Command) -> Command {
+    let names = app::FEATURES.join(", ");
+    let flag =
+        Arg::new(FEATURES).long(FEATURES).short('F').value_name("LIST").action(ArgAction::Append);
+    app.arg(flag.help(format!("Features of `arsenal`, with commas between them: {names}")))
+}
+
+/// Returns the values of `--features`, from the arguments of `arsenal new`.
+pub(crate) fn features(new: &ArgMatches) -> Vec<&str> {
+    let given = new.subcommand_matches("app").and_then(|app| app.get_many::<String>(FEATURES));
+    // Cargo takes spaces, too.
+    let names = given.into_iter().flatten().flat_map(|list| list.split([',', ' ']));
+    names.filter(|name| !name.is_empty()).collect()
+}
+
 /// The method of a new operation.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 #[expect(missing_docs, reason = "the names are enough")]
@@ -97,10 +116,23 @@ impl From<HttpMethod> for Method {
 /// # Errors
 /// [`NewError::exit_code`] is 2 if the command line is wrong. Then nothing was written.
 pub fn run(command: &NewCommand, folder: &Path, output: &mut dyn Write) -> Result<(), NewError> {
+    run_with_features(command, &[], folder, output)
+}
+
+/// As [`run`]. A new program gets these features of the crate `arsenal`, such as `cli` or `cluster`.
+///
+/// # Errors
+/// As for [`run`].
+pub fn run_with_features(
+    command: &NewCommand,
+    features: &[&str],
+    folder: &Path,
+    output: &mut dyn Write,
+) -> Result<(), NewError> {
     let folder = folder.canonicalize().map_err(NewError::at(folder))?;
     let report = match command {
         NewCommand::Operation(flags) => operation::create(flags, &folder)?,
-        NewCommand::App(flags) => app::create(flags, &folder)?,
+        NewCommand::App(flags) => app::create(flags, features, &folder)?,
     };
     let report = report.join("\n") + "\n";
     match output.write_all(report.as_bytes()).and_then(|()| output.flush()) {

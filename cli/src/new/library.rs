@@ -2,7 +2,7 @@
 
 use toml::Table;
 
-use super::manifest::{ARSENAL, CLUSTER, CORE, Needed, SERVER};
+use super::manifest::{ARSENAL, CORE, Needed, SERVER};
 
 /// The way in which a crate depends on Arsenal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,11 +37,11 @@ impl Library {
         }
     }
 
-    /// Returns the dependencies of a whole program on Arsenal.
-    pub(super) const fn for_program(self) -> &'static [Needed] {
+    /// Returns the dependencies of a whole program on Arsenal. The parts have all features.
+    pub(super) fn for_program(self, features: &'static [&'static str]) -> Vec<Needed> {
         match self {
-            Self::Front => &[CLUSTER],
-            Self::Parts => &[SERVER, CORE],
+            Self::Front => vec![Needed { features, ..ARSENAL }],
+            Self::Parts => vec![SERVER, CORE],
         }
     }
 

@@ -3,7 +3,7 @@
 use toml::{Table, Value};
 use toml_edit::DocumentMut;
 
-use super::module::line_ending;
+use crate::saved;
 
 /// A dependency that written code needs.
 #[derive(Clone, Copy, Debug)]
@@ -25,9 +25,6 @@ pub(super) enum Origin {
 
 /// The library for operations.
 pub(super) const ARSENAL: Needed = Needed::normal("arsenal", Origin::Arsenal("arsenal"), &[]);
-
-/// The same library, able to run a program.
-pub(super) const CLUSTER: Needed = Needed { features: &["cluster"], ..ARSENAL };
 
 /// The part of that library for operations.
 pub(super) const CORE: Needed =
@@ -145,9 +142,7 @@ pub(super) fn add(manifest: &str, table: &str, line: &str) -> Option<String> {
     for (key, item) in added.remove_entry(&name).into_iter().chain(later) {
         table.insert_formatted(&key, item);
     }
-    // toml_edit keeps neither the line endings nor a byte order mark.
-    let text = document.to_string().replace("\r\n", "\n").replace('\n', line_ending(manifest));
-    Some(if manifest.starts_with('\u{feff}') { format!("\u{feff}{text}") } else { text })
+    Some(saved::like(manifest, &document.to_string()))
 }
 
 #[cfg(test)]

@@ -15,5 +15,6 @@ mod source;
 mod template;
 mod workspace;
 
-pub use command::{AppFlags, HttpMethod, NewCommand, OperationFlags, run};
+pub use command::{AppFlags, HttpMethod, NewCommand, OperationFlags, run, run_with_features};
+pub(crate) use command::{features, with_features};
 pub use error::NewError;

@@ -1,5 +1,7 @@
 //! Adds a `mod` line to a file, where rustfmt expects it.
 
+use crate::saved::line_ending;
+
 /// Adds `mod NAME;` unless it is there.
 pub(super) fn declare(text: &str, name: &str) -> String {
     let ending = line_ending(text);
@@ -15,12 +17,6 @@ pub(super) fn declare(text: &str, name: &str) -> String {
     let is_in_group = lines.get(group.clone()).into_iter().flatten();
     let at = group.start + is_in_group.take_while(|line| before(line)).count();
     insert(&lines, at, &declaration, ending)
-}
-
-/// Returns the line ending of a text: that of its first line.
-pub(super) fn line_ending(text: &str) -> &'static str {
-    let first = text.split_inclusive('\n').next().unwrap_or_default();
-    if first.ends_with("\r\n") { "\r\n" } else { "\n" }
 }
 
 /// Returns the module that a line declares.

@@ -20,6 +20,7 @@ use super::{
     template::Operation,
     workspace::Package,
 };
+use crate::saved::line_ending;
 
 /// Writes the operation, and returns the text for the user.
 pub(super) fn create(flags: &OperationFlags, folder: &Path) -> Result<Vec<String>, NewError> {
@@ -70,7 +71,7 @@ pub(super) fn prepare(
     let function = operation.function();
     let file = folder_of_modules(&declaring).join(format!("{function}.rs"));
     let text = formatted(operation.text(library), &package.folder);
-    changes.create(file, text.replace('\n', module::line_ending(&before)))?;
+    changes.create(file, text.replace('\n', line_ending(&before)))?;
     let is_library = declaring.ends_with("src/lib.rs");
     let after = module::declare(&before, &function);
     changes.change(declaring, before, after);

@@ -10,10 +10,11 @@ pub mod local {
 use std::{
     env, fs,
     path::{Path, PathBuf},
+    sync::OnceLock,
 };
 
 use arsenal_client::{Client, address};
-use arsenal_core::plain_text::plain_text;
+use arsenal_core::{name::NodeName, plain_text::plain_text};
 use clap::Args;
 
 pub(crate) use contexts::{Context, Contexts, file as contexts_file};
@@ -24,6 +25,9 @@ use crate::error::Failure;
 /// The address of the first node of a cluster on this machine.
 const USUAL: &str = "http://127.0.0.1:4000";
 
+/// The name of the program. A process has one, and flags are read in many places that do not know it.
+static PROGRAM: OnceLock<String> = OnceLock::new();
+
 /// The server that a command asks, and the credentials for it.
 ///
 /// Variables are not read by `clap`: a flag for another server must outweigh them all, not only its
@@ -31,10 +35,10 @@ const USUAL: &str = "http://127.0.0.1:4000";
 #[derive(Clone, Debug, Default, PartialEq, Eq, Args)]
 #[command(next_help_heading = "Server")]
 pub struct ServerFlags {
-    /// The address of a node or of a proxy, or `ARSENAL_SERVER` [default: the current context, or a node on this machine]
+    /// The address of a server or of a proxy, or `ARSENAL_SERVER` [default: the current context, or a server on this machine]
     #[arg(long, value_name = "URL")]
     pub server: Option<String>,
-    /// The cluster that `context set` has given this name, or `ARSENAL_CONTEXT`
+    /// The server that `context set` has given this name, or `ARSENAL_CONTEXT`
     #[arg(long, value_name = "NAME")]
     pub context: Option<String>,
     /// A file with the token, or `ARSENAL_TOKEN_FILE`; `ARSENAL_TOKEN` contains the token itself
@@ -73,6 +77,8 @@ struct Surroundings {
     ca_file: Option<PathBuf>,
     contexts: Contexts,
     nodes: Vec<LocalNode>,
+    /// The name under which this program announces itself if it serves without a cluster.
+    own_name: String,
 }
 
 /// The origin of the token of a server.
@@ -142,7 +148,7 @@ impl ServerFlags {
             self.context_of(around).map(|name| around.contexts.named(name)).transpose()?;
         let of_context = context.map(|context| &context.server);
         let server = self.server.as_ref().or(of_context).or(around.server.as_ref()).cloned();
-        let local = || around.nodes.first().map(LocalNode::url);
+        let local = || around.preferred().next().map(LocalNode::url);
         let server = server.or_else(local).unwrap_or_else(|| USUAL.to_owned());
         let server = address(&server)?;
         let on_loopback = |url: &str| url.replace("://localhost", "://127.0.0.1");
@@ -182,18 +188,21 @@ impl ServerFlags {
     fn is_one_of_several(&self, around: &Surroundings) -> bool {
         let is_chosen = self.server.is_some() || around.server.is_some();
         // The nodes of one cluster have the same token.
-        let mut tokens: Vec<_> = around.nodes.iter().map(|node| &node.token_file).collect();
+        let mut tokens: Vec<_> = around.preferred().map(|node| &node.token_file).collect();
         tokens.dedup();
         !is_chosen && self.context_of(around).is_none() && tokens.len() > 1
     }
 
     fn source(&self, around: &Surroundings) -> String {
-        match (&self.server, self.context_of(around), &around.server, around.nodes.first()) {
+        match (&self.server, self.context_of(around), &around.server, around.preferred().next()) {
             (Some(_), ..) => String::from("--server"),
             (None, Some(context), ..) => format!("the context `{context}`"),
             (None, None, Some(_), _) => String::from("ARSENAL_SERVER"),
+            (None, None, None, Some(node)) if node.name == around.own_name => {
+                format!("{} on this machine", node.name)
+            }
             (None, None, None, Some(node)) => format!("node {} on this machine", node.name),
-            (None, None, None, None) => String::from("the usual address; no node was found"),
+            (None, None, None, None) => String::from("the usual address; no server was found"),
         }
     }
 }
@@ -209,12 +218,36 @@ impl Surroundings {
             ca_file: variable("ARSENAL_CA_FILE").map(PathBuf::from),
             contexts: Contexts::read()?,
             nodes: local::nodes(),
+            own_name: NodeName::like(program_name()).to_string(),
         })
+    }
+
+    /// Returns the servers of this program on this machine; if none runs, all others.
+    fn preferred(&self) -> impl Iterator<Item = &LocalNode> {
+        let has_own = self.nodes.iter().any(|node| node.name == self.own_name);
+        self.nodes.iter().filter(move |node| !has_own || node.name == self.own_name)
+    }
+}
+
+/// Sets the name of the program, once.
+pub(crate) fn name_program(name: &str) {
+    PROGRAM.get_or_init(|| name.to_owned());
+}
+
+pub(crate) fn program_name() -> &'static str {
+    PROGRAM.get().map_or("arsenal", String::as_str)
+}
+
+/// Replaces `~` at the beginning of a path. No shell does so in a file, or after `--flag=`.
+pub(crate) fn expanded(path: &Path) -> PathBuf {
+    match (path.strip_prefix("~"), etcetera::home_dir()) {
+        (Ok(rest), Ok(home)) => home.join(rest),
+        _ => path.to_owned(),
     }
 }
 
 fn read(file: &Path) -> Result<Vec<u8>, Failure> {
-    fs::read(file)
+    fs::read(expanded(file))
         .map_err(|error| Failure::usage(format!("cannot read {}: {error}", file.display())))
 }
 
@@ -251,6 +284,32 @@ mod tests {
     fn chosen(flags: &ServerFlags, around: &Surroundings) -> (String, Credential) {
         let (server, credential, _) = flags.chosen(around).unwrap();
         (server, credential)
+    }
+
+    #[test]
+    fn a_program_prefers_the_server_that_has_its_name() {
+        let (flags, mut around) = (ServerFlags::default(), around());
+        let (http, name) = ("127.0.0.1:4100".parse().unwrap(), String::from("shop"));
+        around.nodes.push(LocalNode {
+            http,
+            name,
+            token_file: "/shop".into(),
+            is_encrypted: false,
+        });
+        assert_eq!(chosen(&flags, &around).0, "http://127.0.0.1:4000");
+        assert!(flags.is_one_of_several(&around));
+        around.own_name = String::from("shop");
+        let own = (String::from("http://127.0.0.1:4100"), Credential::FileIfAny("/shop".into()));
+        assert_eq!(chosen(&flags, &around), own);
+        assert!(!flags.is_one_of_several(&around));
+    }
+
+    #[test]
+    fn only_a_leading_tilde_is_the_home_folder() {
+        assert_eq!(expanded(Path::new("~/t")), etcetera::home_dir().unwrap().join("t"));
+        for path in ["~t", "a/~/t"] {
+            assert_eq!(expanded(Path::new(path)), Path::new(path));
+        }
     }
 
     #[test]

@@ -2,11 +2,11 @@
 
 use std::{
     env,
-    io::{IsTerminal as _, Write as _},
+    io::{ErrorKind, IsTerminal as _, Write as _},
     time::Duration,
 };
 
-use arsenal_client::{Answer, Client, Events, Request};
+use arsenal_client::{Answer, Client, Error, Events, Request};
 use crossterm::event::{Event as Input, EventStream};
 use futures_util::StreamExt as _;
 use ratatui::{Terminal, backend::TestBackend};
@@ -209,6 +209,23 @@ pub(super) async fn once(client: Client, mut model: Model) -> anyhow::Result<()>
     let height = u16::try_from(rows.clamp(60, 3_000)).unwrap_or(60);
     let mut terminal = Terminal::new(TestBackend::new(width, height))?;
     terminal.draw(|frame| draw::draw(frame, &model, Theme::default()))?;
-    std::io::stdout().write_all(draw::plain(terminal.backend(), false).as_bytes())?;
-    Ok(())
+    match std::io::stdout().write_all(draw::plain(terminal.backend(), false).as_bytes()) {
+        // The reader needed no more, as in `arsenal top | head`.
+        Err(error) if error.kind() == ErrorKind::BrokenPipe => {}
+        written => written?,
+    }
+    ensure_whole(&model)
+}
+
+/// Fails if the page shows an error in place of some data.
+fn ensure_whole(model: &Model) -> anyhow::Result<()> {
+    if model.link.lost.is_some() {
+        let server = model.link.servers.first().cloned().unwrap_or_default();
+        let reason = String::from("the page is incomplete");
+        return Err(Error::Unanswered { server, reason }.into());
+    }
+    match model.problems.values().next() {
+        Some(problem) => anyhow::bail!("the page is incomplete: {problem}"),
+        None => Ok(()),
+    }
 }

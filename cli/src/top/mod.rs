@@ -62,10 +62,12 @@ fn interval(text: &str) -> Result<Duration, String> {
 ///
 /// # Errors
 ///
-/// The server does not answer at the start, or the terminal cannot be used.
+/// The server does not answer at the start, or the terminal cannot be used. A page that is printed once
+/// is an error, too, if a part of it is missing.
 pub async fn run(client: Client, options: TopOptions) -> anyhow::Result<()> {
     // A wrong address or a missing token is an error of the command, not a picture without data.
-    client.bytes(&Request::get("/api/v1/cluster/status").timeout(Duration::from_secs(5))).await?;
+    let status = Request::get("/api/v1/cluster/status").timeout(Duration::from_secs(5));
+    client.call::<serde_json::Value>(&status).await?;
     let node = options.node.map(|node| format!("@{node} ")).unwrap_or_default();
     let mut model = Model {
         interval: options.interval,

@@ -1,9 +1,9 @@
 //! The terminal: it is handed back as it was, however the view ends.
 
-use std::io;
+use std::{io, mem::ManuallyDrop};
 
 use crossterm::{
-    cursor::Hide,
+    cursor::{Hide, Show},
     execute,
     terminal::{Clear, ClearType, EnterAlternateScreen, enable_raw_mode, size},
 };
@@ -12,12 +12,13 @@ use ratatui::{DefaultTerminal, Terminal, backend::CrosstermBackend};
 /// The terminal while it shows the view. Dropping it hands it back; a panic does so, too.
 #[derive(Debug)]
 pub(super) struct Screen {
-    pub(super) terminal: DefaultTerminal,
+    /// Its own drop panics if the terminal was closed, because it prints an error there.
+    pub(super) terminal: ManuallyDrop<DefaultTerminal>,
 }
 
 impl Screen {
     pub(super) fn enter() -> io::Result<Self> {
-        Ok(Self { terminal: ratatui::try_init()? })
+        Ok(Self { terminal: ManuallyDrop::new(ratatui::try_init()?) })
     }
 
     /// Takes the terminal again after another program had it.
@@ -26,7 +27,7 @@ impl Screen {
         execute!(io::stdout(), EnterAlternateScreen, Clear(ClearType::All), Hide)?;
         // A new one draws everything. `Terminal::clear` would ask the terminal for its cursor, and
         // the answer would go to the reader of the keys.
-        self.terminal = Terminal::new(CrosstermBackend::new(io::stdout()))?;
+        *self.terminal = Terminal::new(CrosstermBackend::new(io::stdout()))?;
         Ok(())
     }
 
@@ -37,14 +38,20 @@ impl Screen {
 
 impl Drop for Screen {
     fn drop(&mut self) {
-        ratatui::restore();
+        restore();
     }
+}
+
+/// Hands the terminal back, if it still exists.
+fn restore() {
+    drop(ratatui::try_restore());
+    drop(execute!(io::stdout(), Show));
 }
 
 /// Stops this program and those that it is piped with, until the shell continues them.
 #[cfg(unix)]
 pub(super) fn stop() {
-    ratatui::restore();
+    restore();
     // Nothing stops if no shell could continue it. Then the view comes back at once.
     _ = rustix::process::kill_current_process_group(rustix::process::Signal::TSTP);
 }

@@ -1,10 +1,10 @@
 //! `arsenal top` in a real terminal, over real nodes.
 
-use std::process::{Command, Output};
+use std::process::{Command, Output, Stdio};
 
 use arsenal_test_support::skip;
 
-use crate::harness::{Dev, PROGRAM, send, until};
+use crate::harness::{Cluster, Dev, PROGRAM, send, until};
 
 #[test]
 fn the_view_outlives_its_node_and_hands_the_terminal_back() {
@@ -15,7 +15,7 @@ fn the_view_outlives_its_node_and_hands_the_terminal_back() {
     let dev = Dev::start(&["--trouble"]);
     let address = last_word(&dev.until_printed("node b is ready"));
     let token = last_word(&dev.until_printed("token "));
-    let terminal = Terminal::open();
+    let terminal = Terminal::open("view");
     terminal.types(&format!("{PROGRAM} top --server {address} --token-file {token}"));
     terminal.presses("Enter");
     terminal.shows("A Stuck actor does not finish `hang`");
@@ -45,6 +45,45 @@ fn the_view_outlives_its_node_and_hands_the_terminal_back() {
     terminal.shows("lines: 1");
 }
 
+#[test]
+fn one_page_is_printed_for_the_address_of_the_dashboard_and_its_reader_may_leave() {
+    let cluster = Cluster::start(1);
+    let top = |path: &str| {
+        let mut command = Command::new(PROGRAM);
+        let server = format!("http://{}{path}", cluster.node("a").address());
+        command.args(["top", "--once", "--server", &server]).stderr(Stdio::piped());
+        command
+    };
+    let mut unread = top("/#/now").stdout(Stdio::piped()).spawn().unwrap();
+    drop(unread.stdout.take());
+    let ended = unread.wait_with_output().unwrap();
+    assert!(ended.status.success() && ended.stderr.is_empty(), "{ended:?}");
+    let wrong = top("/docs").output().unwrap();
+    assert!(!wrong.status.success() && wrong.stdout.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn the_view_ends_by_itself_if_its_terminal_is_closed() {
+    if ["tmux", "setsid"].iter().any(|name| Command::new(name).arg("-V").output().is_err()) {
+        skip("`arsenal top` in a closed terminal", "tmux and setsid");
+        return;
+    }
+    let cluster = Cluster::start(1);
+    let (address, code) = (cluster.node("a").address(), cluster.folder().join("code"));
+    let terminal = Terminal::open("closed");
+    // In a session of its own, the view gets no SIGHUP.
+    let view = format!("{PROGRAM} top --server {address}; echo $? > {}", code.display());
+    terminal.types(&format!("setsid -w sh -c '{view}'"));
+    terminal.presses("Enter");
+    terminal.shows("Nodes");
+    drop(terminal);
+    let code = until("the view has ended", || {
+        let code = std::fs::read_to_string(&code).unwrap_or_default();
+        code.trim().parse::<u8>().map_err(|error| error.to_string())
+    });
+    assert!(code <= 1, "ended with {code}");
+}
+
 fn last_word(line: &str) -> String {
     line.split_whitespace().last().unwrap().to_owned()
 }
@@ -55,8 +94,8 @@ struct Terminal {
 }
 
 impl Terminal {
-    fn open() -> Self {
-        let terminal = Self { server: format!("arsenal-test-{}", std::process::id()) };
+    fn open(label: &str) -> Self {
+        let terminal = Self { server: format!("arsenal-test-{label}-{}", std::process::id()) };
         terminal.run(&["-f", "/dev/null", "new-session", "-d", "-x", "100", "-y", "30", "sh"]);
         terminal
     }
