@@ -114,8 +114,8 @@ impl<T> Run<T> {
     ///
     /// # Errors
     ///
-    /// The run has not succeeded. The problem has the members `run`, which is the id, and `ran`, which
-    /// is `unknown` for a lost run. A cancelled run has the code `cancelled`.
+    /// The run has not succeeded. The problem has the members `run_id` and `ran`, which is `unknown`
+    /// for a lost run. A cancelled run has the code `cancelled`.
     pub fn into_result(self) -> Result<T, Error>
     where
         T: DeserializeOwned,
@@ -143,7 +143,7 @@ impl<T> Run<T> {
         };
         let ran = self.ran.unwrap_or_else(|| String::from("unknown"));
         problem.other.insert(String::from("ran"), Value::String(ran));
-        problem.other.insert(String::from("run"), Value::String(self.id));
+        problem.other.insert(String::from("run_id"), Value::String(self.id));
         Err(Error::Problem(Box::new(problem)))
     }
 }

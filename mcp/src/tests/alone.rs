@@ -74,7 +74,7 @@ fn nothing_of_a_cluster_is_offered() {
     let runs = ["operation_cancel_run", "operation_inspect_run", "operation_list_runs"];
     assert_eq!(names(&Program::with(&["file"])), [&["file_copy", "file_list"][..], &runs].concat());
 
-    let with_stream = Program::with(&["greeting", "number"]);
+    let with_stream = Program::with(&["file", "greeting", "number"]);
     assert_eq!(names(&with_stream)[0], "search_operations");
     let catalogue = &with_stream.catalogue;
     let all =
@@ -109,6 +109,11 @@ async fn a_run_is_followed_for_as_long_as_clients_wait() {
     assert_eq!(program.call("file_copy", json!({ "seconds": 45 })).await, json!({ "answer": 45 }));
     let failed = program.call("file_copy", json!({ "seconds": 0 })).await;
     assert_eq!((&failed["detail"], &failed["ran"]), (&json!("the disk is full"), &json!("yes")));
+    // Some clients check errors against the schema of results, too.
+    let schema = json!(program.toolbox().list()[0].output_schema);
+    assert!(
+        schema["properties"].as_object().unwrap().keys().all(|name| failed.get(name).is_none())
+    );
 
     let unfinished = program.call("file_copy", json!({ "seconds": 70 })).await;
     assert_eq!(unfinished["run"]["state"], "running", "{unfinished}");

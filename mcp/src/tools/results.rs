@@ -3,7 +3,7 @@
 use std::{fmt::Write as _, sync::Arc};
 
 use arsenal_core::{
-    answer::Shown,
+    answer::{RUNS_PATH, Shown},
     error::{Code, OperationError, Problem},
     openapi,
     spec::OperationSpec,
@@ -23,6 +23,10 @@ const PROBLEM_TEXT_CHARS_MAX: usize = 300;
 
 /// Returns the schema of an operation's answer. That of a long operation is its result, not its run.
 pub(super) fn answer_schema(spec: &'static OperationSpec) -> Value {
+    // The schema of a run contains that of all problems, which is long and speaks of a cluster.
+    if spec.is_built_in() && spec.path.starts_with(RUNS_PATH) {
+        return json!({ "type": "object" });
+    }
     let schema = if spec.is_long() {
         openapi::written_schema(spec.output)
     } else {
