@@ -8,7 +8,9 @@ use std::{
 
 use serde_json::json;
 
-use crate::harness::{Answer, Client, Cluster, Request, SANDBOXES, counters, measured, violations};
+use crate::harness::{
+    Answer, Client, Cluster, Request, SANDBOXES, Tab, counters, measured, violations,
+};
 
 const ECHO: &str = "/api/v1/test/echo/7";
 const TEN_MEGABYTES: usize = 10 << 20;
@@ -178,6 +180,34 @@ fn assert_routes(node: &Client) {
     let bad = node.get("/api/v1/test/place/NO_NAME").problem(422, "invalid_input");
     assert_eq!(violations(&bad), ["path node"]);
     node.get("/docs/nothing.js").problem(404, "not_found");
+}
+
+#[test]
+fn what_is_too_large_for_a_connection_is_refused_with_the_limit() {
+    let cluster = Cluster::start(1);
+    let node = cluster.node("a");
+    for bytes in [20_000, 2 << 20] {
+        let refused =
+            node.request("GET", "/healthz").header("cookie", &"x".repeat(bytes.min(60_000))).send();
+        let problem = refused.problem(431, "too_large");
+        assert!(problem["detail"].to_string().contains("16384 bytes"), "{problem}");
+        let mut tab = Tab::open(node.address(), &[]).unwrap();
+        tab.say(&json!({ "watch": 1, "path": "x".repeat(bytes) }));
+        assert!(tab.goodbye().expect("a close frame").contains("16384"));
+    }
+}
+
+#[test]
+fn values_that_cannot_be_meant_are_refused() {
+    let cluster = Cluster::start(1);
+    let node = cluster.node("a");
+    for alert in ["", "nosuch", "nosuch:a"] {
+        let refused = node.post("/api/v1/health/silences", &json!({ "alert": alert }));
+        assert_eq!(violations(&refused.problem(422, "invalid_input")), ["body alert /alert"]);
+    }
+    let set = node.request("PUT", "/api/v1/health/thresholds/mailbox_depth").with_token();
+    let refused = set.json(&json!({ "warning": 1, "critical": 1_u64 << 63 })).send();
+    assert_eq!(violations(&refused.problem(422, "invalid_input")), ["body critical /critical"]);
 }
 
 #[test]

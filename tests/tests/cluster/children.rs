@@ -204,3 +204,16 @@ fn a_rolling_restart_loses_no_child() {
         if is_so { Ok(()) } else { Err(format!("{state}, wanted {wanted}")) }
     });
 }
+
+#[test]
+fn a_child_that_was_stopped_reports_the_reason() {
+    let cluster = Cluster::start(1);
+    let node = cluster.node("a");
+    node.post(CHILDREN, &json!({ "name": "job", "blueprint": "counter" })).ok(201);
+    node.delete("/api/v1/processes/job?reason=too%20slow").ok(200);
+    until("the child has the reason", || {
+        let row = node.get(&format!("{CHILDREN}/job")).ok(200);
+        let has_it = row["report"]["last_error"] == "it was stopped: too slow";
+        has_it.then_some(()).ok_or_else(|| row.to_string())
+    });
+}

@@ -24,9 +24,16 @@ fn what_is_printed_works_as_pasted() {
     let (_, post) = post.split_once("curl ").unwrap();
     let trouble: Value = serde_json::from_str(&pasted(&format!("curl {post}"))).unwrap();
     assert!(trouble["sandbox"].is_string(), "{trouble}");
+    let cut = json!({ "between": ["a", "b"], "duration_ms": 600_000 });
+    let own =
+        format!("curl {} --json '{cut}'", post.trim_end().replace("trouble", "cluster/faults"));
+    assert!(pasted(&own).contains("ends_at"));
     let ended = pasted(&format!("curl {}", post.replace("-X POST", "-X DELETE")));
     let ended: Value = serde_json::from_str(&ended).unwrap();
     assert_eq!(ended["sandboxes"], json!([trouble["sandbox"]]), "{ended}");
+    let faults = nodes[2].get("/api/v1/cluster/faults").ok(200)["data"]["faults"].take();
+    let cuts: Vec<&Value> = faults.as_array().unwrap().iter().map(|it| &it["between"]).collect();
+    assert_eq!(cuts, [&cut["between"]], "only the user's cut stays");
 
     let token = dev.until_printed("token ");
     let token = token.split_whitespace().last().unwrap();

@@ -58,10 +58,13 @@ mod live;
 mod log;
 #[cfg(test)]
 mod mcp;
+mod mcp_runs;
 #[cfg(test)]
 mod metrics;
 #[cfg(test)]
 mod moved;
+#[cfg(test)]
+mod odd_names;
 #[cfg(test)]
 mod openapi;
 #[cfg(test)]
