@@ -92,7 +92,10 @@ pub(super) const PLACES: [Place; 11] = [
         inputs: &["sandbox.create labels", "sandbox.create node_labels"],
         create: |node, key| {
             let labels = json!({ key: "v" });
-            node.post(SANDBOXES, &json!({ "name": "s", "children": [], "labels": labels, "node_labels": labels, "best_effort": true }))
+            let sandbox = json!({
+                "name": "s", "children": [], "labels": labels, "node_labels": labels, "best_effort": true,
+            });
+            node.post(SANDBOXES, &sandbox)
         },
         list: Some(|node| keys(&rows(node, &format!("{SANDBOXES}?limit=1000")), "/labels")),
         read_and_remove: |node, key, sandbox| {
