@@ -47,7 +47,7 @@ pub(super) const PLACES: [Place; 11] = [
             )
         }),
         read_and_remove: |node, _, child| {
-            drop(node.delete(&at(CHILDREN, text(&child["name"]))).ok(200))
+            drop(node.delete(&at(CHILDREN, text(&child["name"]))).ok(200));
         },
     },
     Place {
@@ -77,7 +77,7 @@ pub(super) const PLACES: [Place; 11] = [
         create: create_group,
         list: Some(|node| texts(&node.get(GROUPS).json(), "name")),
         read_and_remove: |node, name, _| {
-            assert_eq!(node.delete(&at(GROUPS, name)).ok(200)["name"], name)
+            assert_eq!(node.delete(&at(GROUPS, name)).ok(200)["name"], name);
         },
     },
     Place {
@@ -85,7 +85,7 @@ pub(super) const PLACES: [Place; 11] = [
         create: create_clone,
         list: Some(|node| texts(&rows(node, &format!("{SANDBOXES}?limit=1000")), "name")),
         read_and_remove: |node, name, sandbox| {
-            remove_sandbox(node, &format!("name={}", encoded(name)), sandbox)
+            remove_sandbox(node, &format!("name={}", encoded(name)), sandbox);
         },
     },
     Place {
@@ -99,7 +99,7 @@ pub(super) const PLACES: [Place; 11] = [
         },
         list: Some(|node| keys(&rows(node, &format!("{SANDBOXES}?limit=1000")), "/labels")),
         read_and_remove: |node, key, sandbox| {
-            remove_sandbox(node, &format!("label={}%3Dv", encoded(key)), sandbox)
+            remove_sandbox(node, &format!("label={}%3Dv", encoded(key)), sandbox);
         },
     },
     Place {
@@ -122,7 +122,7 @@ pub(super) const PLACES: [Place; 11] = [
             alerts.iter().map(|alert| alert.replacen("child_missing:", "", 1)).collect()
         }),
         read_and_remove: |node, _, silence| {
-            drop(node.delete(&at(SILENCES, text(&silence["id"]))).ok(200))
+            drop(node.delete(&at(SILENCES, text(&silence["id"]))).ok(200));
         },
     },
 ];
