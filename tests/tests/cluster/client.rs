@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, fs};
 
 use arsenal_client::{
-    Call, Client, Error,
+    Call, Client, Error, Method, Request, Run, RunStatus,
     types::{
         Change, ChildRequestInput, ClusterEvent, ClusterEventsQuery, ProcessListQuery, Sandbox,
         SandboxCreateBody, SandboxLoadBody, SandboxReportQuery, SimulationCreateBody,
@@ -242,4 +242,50 @@ async fn start_kept(client: &Client) {
         ..SupervisorStartChildBody::default()
     };
     client.supervisor_start_child(&child).await.unwrap();
+}
+
+#[tokio::test]
+async fn a_run_on_another_node_is_followed_cancelled_and_lost() {
+    let mut cluster = Cluster::start(2);
+    let node = cluster.node("a");
+    let client = Client::new(node.address()).unwrap().with_token(node.token()).unwrap();
+    let start = async |body: Value| {
+        let request = Request::new(Method::POST, "/api/v1/test/nodes/b/slow-counts").json(body);
+        client.call::<Run>(&request).await.unwrap().value
+    };
+    let failure = |run: Run| json!(run.into_result().unwrap_err().problem());
+
+    let mut has_counted = false;
+    let run = start(json!({ "steps": 60 })).await;
+    let run = client.follow(run, |run| has_counted |= run.progress.done > Some(0)).await.unwrap();
+    assert_eq!((run.into_result().unwrap(), has_counted), (json!({ "steps": 60 }), true));
+
+    let run = start(json!({ "steps": 5, "fails_at": 2 })).await;
+    let failed = failure(client.follow(run, |_| {}).await.unwrap());
+    assert_eq!((&failed["detail"], &failed["ran"]), (&json!("lost count at 2"), &json!("yes")));
+
+    let run = start(json!({ "steps": 10_000 })).await;
+    assert_eq!(failure(client.cancel(&run.id).await.unwrap())["code"], "cancelled");
+    assert_eq!(client.follow(run, |_| {}).await.unwrap().state, RunStatus::Cancelled);
+
+    let run = start(json!({ "steps": 10_000 })).await;
+    let mut victim = Some("b");
+    let kill = |_: &Run| victim.take().into_iter().for_each(|name| cluster.kill(name));
+    assert_eq!(failure(client.follow(run.clone(), kill).await.unwrap())["ran"], "unknown");
+
+    // The client outlasts a restart of its own server, but does not wait for ever.
+    cluster.kill("a");
+    let mut attempts = 0;
+    let restart = |_: &Run| {
+        attempts += 1;
+        if attempts == 3 {
+            cluster.start_node("b");
+            cluster.start_node("a");
+            cluster.until_whole();
+        }
+    };
+    assert_eq!(client.follow(run.clone(), restart).await.unwrap().state, RunStatus::Lost);
+    cluster.kill("a");
+    let gone = client.follow(run, |_| {}).await.unwrap_err();
+    assert!(matches!(gone, Error::Unanswered { .. }), "{gone}");
 }

@@ -33,11 +33,11 @@ async fn connect(node: &Client, query: &str, token: Option<&str>) -> Connected {
     ().serve(transport).await.unwrap()
 }
 
-fn over_http(
+pub(crate) fn over_http(
     node: &Client,
     query: &str,
     token: Option<&str>,
-) -> StreamableHttpClientTransport<impl StreamableHttpClient> {
+) -> StreamableHttpClientTransport<impl StreamableHttpClient + use<>> {
     let url = format!("http://{}/mcp{query}", node.address());
     let mut config = StreamableHttpClientTransportConfig::with_uri(url);
     config.auth_header = token.map(str::to_owned);
@@ -149,6 +149,11 @@ async fn operations_run_with_the_role_of_the_caller() {
     let operator = connect(node, "", Some(node.token())).await;
     let start = json!({ "blueprint": "counter", "name": "made-by-a-tool" });
     let started = answer(&operator, "call_operation", run("process.start", start)).await;
+    // Some clients send every value as a text.
+    let one = answer(&reader, "read_operation", run("process.list", json!({ "limit": "1" }))).await;
+    assert_eq!(one["data"]["items"].as_array().unwrap().len(), 1, "{one}");
+    let add = json!({ "pid": started["pid"], "message": r#"{"add":1}"# });
+    answer(&operator, "call_operation", run("process.message", add)).await;
     let stop = run("process.stop", json!({ "pid": started["pid"] }));
     answer(&operator, "call_operation", stop).await;
     let path = format!("/api/v1/processes/{}", started["pid"].as_str().unwrap());
@@ -229,7 +234,7 @@ async fn a_program_on_standard_input_and_output_serves_the_same() {
     cluster.kill("a");
     let request = || CallToolRequestParams::new("diagnose");
     let failed = client.call_tool(request()).await.unwrap_err();
-    assert!(failed.to_string().contains("cannot reach the node"), "{failed}");
+    assert!(failed.to_string().contains("cannot reach the server"), "{failed}");
     cluster.start_node("a");
     cluster.until_whole();
     assert_eq!(answer(&client, "diagnose", json!({})).await["node"], "a");
