@@ -22,6 +22,7 @@ pages! {
     GuideOperations: "docs/guide/operations.md",
     GuideActors: "docs/guide/actors.md",
     Actors: "docs/actors.md",
+    CommandLine: "docs/command-line.md",
     Embedding: "docs/embedding.md",
     Health: "docs/health.md",
     NamesAndSupervision: "docs/names-and-supervision.md",

@@ -25,7 +25,8 @@ impl<'a> Rows<'a> {
     /// Returns the rows of an answer that is a list; `None` if it is something else.
     pub(super) fn of(answer: &Tree, schema: &Shown<'a>) -> Option<Self> {
         let (data, schema) = data(answer, schema);
-        if let Some(items) = data.get("items") {
+        // An order has items, too, but a page has no name.
+        if let Some(items) = data.get("items").filter(|_| !has_name(data)) {
             return Some(Self::new(items.items()?, schema.field("items").items()));
         }
         if let Some(items) = data.items() {
@@ -46,8 +47,8 @@ impl<'a> Rows<'a> {
     /// Returns what commands see as the lines of an answer: its rows, or itself if it has a name.
     pub(super) fn lines(answer: &Tree, schema: &Shown<'a>) -> Self {
         let (own, own_schema) = data(answer, schema);
-        let has_name = IDS.iter().any(|name| own.get(name).is_some());
-        let inner = if has_name { Self::of(answer, schema) } else { Self::within(answer, schema) };
+        let inner =
+            if has_name(own) { Self::of(answer, schema) } else { Self::within(answer, schema) };
         inner.unwrap_or_else(|| Self::new(std::slice::from_ref(own), own_schema))
     }
 
@@ -111,6 +112,10 @@ pub(super) fn is_table(value: &Tree) -> bool {
     })
 }
 
+fn has_name(value: &Tree) -> bool {
+    IDS.iter().any(|name| value.get(name).is_some())
+}
+
 fn with_node(node: &str, answer: &Tree) -> Vec<Tree> {
     let named = |row: &Tree| {
         let own = (String::from(NODE), Tree::Text(node.to_owned()));
@@ -134,6 +139,7 @@ mod tests {
         assert_eq!(rows_of(r#"{"items":[],"next_cursor":null}"#).unwrap(), "[]");
         assert_eq!(rows_of(r#"{"data":{"items":[{}]},"nodes":{},"failures":[]}"#).unwrap(), "[{}]");
         assert_eq!(rows_of(r#"{"nodes":[{"name":"a"}],"connections":[]}"#), None);
+        assert_eq!(rows_of(r#"{"id":7,"items":[{"a":1}]}"#), None);
         let by_node = r#"{"data":{"a":{"x":1},"b":{"x":2}},"nodes":{},"failures":[]}"#;
         assert_eq!(rows_of(by_node).unwrap(), r#"[{"node":"a","x":1},{"node":"b","x":2}]"#);
     }
