@@ -212,7 +212,7 @@ fn problem(body: &[u8], retry_after: Option<&HeaderValue>) -> Problem {
 fn notes(headers: &HeaderMap, is_dry_run: bool) -> Vec<String> {
     let is_set = |name: HeaderName| headers.get(name).is_some_and(|value| value == "true");
     let notes = [
-        (is_dry_run, "dry run: nothing was changed; the answer says how the operation would run"),
+        (is_dry_run, "dry run: nothing was changed; the answer is the plan of the call"),
         (is_set(PARTIAL), "partial: some nodes did not answer, so their data is missing"),
         (is_set(STALE), "stale: this node is cut off from the majority of the cluster"),
         (is_set(IDEMPOTENCY_REPLAYED), "repeated: the answer to an earlier call with the same key"),

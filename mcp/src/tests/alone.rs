@@ -66,8 +66,8 @@ impl Program {
     }
 }
 
-#[test]
-fn nothing_of_a_cluster_is_offered() {
+#[tokio::test]
+async fn nothing_of_a_cluster_is_offered() {
     let names = |program: &Program| -> Vec<String> {
         program.toolbox().list().into_iter().map(|tool| tool.name.into_owned()).collect()
     };
@@ -76,6 +76,9 @@ fn nothing_of_a_cluster_is_offered() {
 
     let with_stream = Program::with(&["file", "greeting", "number"]);
     assert_eq!(names(&with_stream)[0], "search_operations");
+    let dry = json!({ "operation": "file.copy", "arguments": { "seconds": 1 }, "dry_run": true });
+    let plan = with_stream.call("call_operation", dry).await;
+    assert_eq!(plan["answer"], json!({ "operation": "file.copy" }));
     let catalogue = &with_stream.catalogue;
     let all =
         json!([with_stream.toolbox().list(), resources::list(catalogue), prompts::list(catalogue)]);

@@ -63,7 +63,11 @@ async fn run(toolbox: Toolbox<'_>, caller: &Caller, mut call: Call) -> CallToolR
         return tool_result(Err(OperationError::forbidden(detail).to_problem("").into()));
     }
     convert(&mut call.arguments, openapi::input_schema(call.spec));
-    if call.is_dry_run() || call.spec.is_stream() {
+    if call.is_dry_run() && !toolbox.catalogue.has_cluster {
+        // The rest of the plan is about nodes.
+        let value = json!({ "operation": call.spec.name });
+        tool_result(caller.run(call).await.map(|plan| Answer { value, ..plan }))
+    } else if call.is_dry_run() || call.spec.is_stream() {
         tool_result(caller.run(call).await)
     } else if call.spec.is_long() {
         long::run(toolbox, caller, call).await
