@@ -280,6 +280,16 @@ mod tests {
     use super::*;
 
     #[test]
+    fn https_needs_the_feature_tls() {
+        let plain = Client::new("http://127.0.0.1:4000").unwrap();
+        for client in [Client::new("shop.example"), plain.with_server("https://shop.example")] {
+            let refusal = client.err().map(|error| error.to_string());
+            assert_eq!(refusal.is_none(), cfg!(feature = "tls"));
+            assert!(refusal.is_none_or(|text| text.contains("the feature `tls`")));
+        }
+    }
+
+    #[test]
     fn addresses_are_read_as_people_write_them() {
         for (given, expected) in [
             ("127.0.0.1:4000", "http://127.0.0.1:4000"),
