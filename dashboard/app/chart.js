@@ -7,7 +7,7 @@ import { cell, computed, each, html } from "./view.js";
 
 /**
  * @typedef {import("./measurements.js").Line} Line
- * @typedef {import("./theme.js").Colours} Colours
+ * @typedef {import("./colours.js").Colours} Colours
  * @typedef {{ warning: number, critical: number }} Limits
  * @typedef {object} Shown what all charts of a page have in common
  * @property {() => import("./measurements.js").History | undefined} history

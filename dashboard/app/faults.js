@@ -4,11 +4,12 @@
  * links can only be cut, for a duration that is set in advance.
  */
 import { mode, poll } from "./api.js";
+import { operations } from "./description.js";
 import { silentIn } from "./findings.js";
 import { list, many } from "./format.js";
 import { outcomeOf, pairsOf, withCuts } from "./impact.js";
 import { changedLinks } from "./link-quality.js";
-import { operations, sandboxes, simulation, status, topology } from "./live.js";
+import { sandboxes, simulation, status, topology } from "./live.js";
 import { choose, place } from "./place.js";
 import { isOrdinary } from "./sandbox/nodes.js";
 import { cell, computed } from "./view.js";

@@ -9,7 +9,7 @@ import { cell, computed, each, effect, html, onEnd } from "./view.js";
  * @typedef {import("./sequence.js").Row} Row
  * @typedef {import("./sequence.js").By} By
  * @typedef {import("./labels.js").Pen} Pen
- * @typedef {import("./theme.js").Colours} Colours
+ * @typedef {import("./colours.js").Colours} Colours
  */
 
 const ROW = 24;

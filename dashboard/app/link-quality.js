@@ -1,5 +1,5 @@
 /** The quality of simulated links (delay, loss and the like), as text and as a form. */
-import { description, operations } from "./live.js";
+import { description, operations } from "./description.js";
 import { fields } from "./schema.js";
 import { resolve } from "./shapes.js";
 import { html } from "./view.js";

@@ -97,6 +97,24 @@ export function extended(known, next, from_ms) {
   return { ...next, from_ms: known.from_ms + dropped * step, series };
 }
 
+const SHOWN_STEPS_MIN = 30;
+
+/**
+ * The history from its first value on: nodes that have just started would fill only the end of a chart.
+ * @param {History} history @returns {History}
+ */
+export function withoutEmptyStart(history) {
+  const firsts = history.series.map(({ all }) => all.findIndex((value) => value !== null)).filter((at) => at >= 0);
+  const dropped = Math.min(...firsts, (history.series[0]?.all.length ?? 0) - SHOWN_STEPS_MIN);
+  if (dropped <= 0) return history;
+  const series = history.series.map((each) => ({
+    ...each,
+    all: each.all.slice(dropped),
+    nodes: Object.fromEntries(Object.entries(each.nodes).map(([name, line]) => [name, line.slice(dropped)])),
+  }));
+  return { ...history, from_ms: history.from_ms + dropped * history.step_s * 1000, series };
+}
+
 /** True if at least one value is known. @param {Line} line */
 export const hasValues = (line) => line.some((value) => value !== null);
 

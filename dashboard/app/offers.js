@@ -4,7 +4,7 @@
  * operation.
  */
 import { call, lookedAt, withQuery } from "./api.js";
-import { operations } from "./live.js";
+import { catalogue } from "./catalogue.js";
 import { isOrdinary } from "./sandbox/nodes.js";
 import { cell } from "./view.js";
 
@@ -29,7 +29,7 @@ export function sourceOf(schema, name) {
   return { blueprint: "blueprint.list", pid: "process.list", supervisor: "supervisor.list" }[name];
 }
 
-/** The paths of these operations, for use until the OpenAPI document is loaded. @type {Record<string, string>} */
+/** The paths of these operations, for use until the list of operations is loaded. @type {Record<string, string>} */
 const PATHS = {
   "cluster.topology": "/api/v1/cluster/topology",
   "sandbox.list": "/api/v1/cluster/sandboxes",
@@ -69,7 +69,7 @@ export function offersOf(source) {
   const key = `${lookedAt()} ${source}`;
   const it = known.get(key) ?? { at: 0, offers: cell(/** @type {Offer[]} */ ([])) };
   known.set(key, it);
-  const path = operations.peek().find(({ id }) => id === source)?.path ?? PATHS[source];
+  const path = catalogue.index.peek()?.operations.find(({ name }) => name === source)?.path ?? PATHS[source];
   if (path && !path.includes("{") && Date.now() - it.at > FRESH_MS) {
     it.at = Date.now();
     call({ method: "GET", path }).then(

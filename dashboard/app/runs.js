@@ -9,7 +9,6 @@ import { cell, computed } from "./view.js";
  * @property {string} cluster the cluster that ran it @property {number} at @property {boolean} isDry
  * @property {"ok" | "partial" | "failed" | "stopped"} state
  * @property {string} says the status, or the code of the problem
- * @property {number=} took in ms
  * @property {(() => unknown)=} view renders its answer; absent after a reload
  */
 

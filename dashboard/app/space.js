@@ -160,7 +160,7 @@ export function spacePicture({ nodes, links, selected, select, troubled = () => 
 }
 
 /**
- * @param {Pen} pen @param {number} width @param {number} height @param {import("./theme.js").Colours} colours @param {Turn} view
+ * @param {Pen} pen @param {number} width @param {number} height @param {import("./colours.js").Colours} colours @param {Turn} view
  * @param {{ ground: import("./layout.js").Layout, nodes: readonly NodeInfo[], cut: readonly import("./topology.js").Link[], selected: ReadonlySet<string>, troubled: ReadonlyMap<string, string> }} shown
  */
 function paint(pen, width, height, colours, { yaw, pitch, zoom }, { ground, nodes, cut, selected, troubled }) {
@@ -315,7 +315,7 @@ function paint(pen, width, height, colours, { yaw, pitch, zoom }, { ground, node
   return { columns, size: radius * scale };
 }
 
-/** A plate for each zone. @param {Pen} pen @param {import("./layout.js").Layout} ground @param {(x: number, y: number) => Point} project @param {import("./theme.js").Colours} colours */
+/** A plate for each zone. @param {Pen} pen @param {import("./layout.js").Layout} ground @param {(x: number, y: number) => Point} project @param {import("./colours.js").Colours} colours */
 function paintGround(pen, { zones, places, radius }, project, colours) {
   for (const { members } of zones) {
     const all = members.flatMap((name) => places.get(name) ?? []);
@@ -344,7 +344,7 @@ function paintGround(pen, { zones, places, radius }, project, colours) {
   }
 }
 
-/** The names of the zones, above their middles. @param {Pen} pen @param {import("./layout.js").Layout} ground @param {(x: number, y: number, up: number) => Point} project @param {import("./theme.js").Colours} colours */
+/** The names of the zones, above their middles. @param {Pen} pen @param {import("./layout.js").Layout} ground @param {(x: number, y: number, up: number) => Point} project @param {import("./colours.js").Colours} colours */
 function paintTitles(pen, { zones, places }, project, colours) {
   for (const { zone, members } of zones) {
     const all = members.flatMap((name) => places.get(name) ?? []);
@@ -358,7 +358,7 @@ function paintTitles(pen, { zones, places }, project, colours) {
   }
 }
 
-/** A problem as a shape, lying on its column or upright. @param {Pen} pen @param {Point} place @param {number} size @param {number} flat @param {string} level @param {import("./theme.js").Colours} colours */
+/** A problem as a shape, lying on its column or upright. @param {Pen} pen @param {Point} place @param {number} size @param {number} flat @param {string} level @param {import("./colours.js").Colours} colours */
 function sign(pen, { x, y }, size, flat, level, colours) {
   if (!level) return;
   pen.beginPath();

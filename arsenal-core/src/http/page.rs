@@ -18,7 +18,45 @@ macro_rules! files {
 }
 
 files! {
+    "address.js",
+    "base.css",
+    "docs.css",
     "docs.html",
+    "docs.js",
+    "fold.js",
+    "format.js",
+    "forms.css",
+    "host.js",
+    "http.js",
+    "icon.svg",
+    "json-view.js",
+    "notes.js",
+    "reference/answer.js",
+    "reference/calls.js",
+    "reference/catalogue.js",
+    "reference/code.js",
+    "reference/columns.js",
+    "reference/describe.js",
+    "reference/facts.js",
+    "reference/form.js",
+    "reference/list.js",
+    "reference/literals.js",
+    "reference/operation.js",
+    "reference/page.js",
+    "reference/reference.css",
+    "reference/run.js",
+    "reference/search.js",
+    "reference/stream.js",
+    "reference/text.js",
+    "reference/tree.js",
+    "reference/type.js",
+    "routes.js",
+    "schema.js",
+    "server.js",
+    "shapes.js",
+    "sign-in.js",
+    "theme.js",
+    "view.js",
 }
 
 /// Returns a file of the page.
@@ -57,4 +95,32 @@ fn row(spec: &OperationSpec) -> Value {
         "is_long": spec.is_long(),
         "is_deprecated": spec.is_deprecated,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{collections::BTreeSet, fs, path::Path};
+
+    use super::*;
+
+    /// Returns the files below a folder, as `reference/page.js`.
+    fn names(folder: &Path) -> BTreeSet<String> {
+        let mut all = BTreeSet::new();
+        for entry in fs::read_dir(folder).unwrap() {
+            let entry = entry.unwrap();
+            let name = entry.file_name().into_string().unwrap();
+            if entry.path().is_dir() {
+                all.extend(names(&entry.path()).iter().map(|inner| format!("{name}/{inner}")));
+            } else {
+                all.insert(name);
+            }
+        }
+        all
+    }
+
+    #[test]
+    fn the_list_has_all_files_of_the_folder() {
+        let listed: BTreeSet<String> = FILES.iter().map(|(name, _)| (*name).to_owned()).collect();
+        assert_eq!(listed, names(&Path::new(env!("CARGO_MANIFEST_DIR")).join("page")));
+    }
 }

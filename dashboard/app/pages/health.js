@@ -5,7 +5,7 @@ import { COLOURS_MAX, chart, colourOf, sharedState } from "../chart.js";
 import { byName, clock, count, list, span } from "../format.js";
 import { watchHistory } from "../history.js";
 import { now, topology } from "../live.js";
-import { hasValues, IMPORTANT, RANGES, seriesIn } from "../measurements.js";
+import { hasValues, IMPORTANT, RANGES, seriesIn, withoutEmptyStart } from "../measurements.js";
 import { mark, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { REMEMBERED_MS } from "../rewind.js";
@@ -79,9 +79,10 @@ function measurements() {
   const thresholds = poll(() => "/api/v1/health/thresholds", 10_000);
   const limits = computed(() => new Map((thresholds.data.value ?? []).map((row) => [String(row.name), row])));
   const shared = sharedState();
+  const measured = computed(() => history.data.value && withoutEmptyStart(history.data.value));
   const shown = {
     ...shared,
-    history: () => history.data.value,
+    history: () => measured.value,
     nodes: () => nodes.value,
     palette: () => palette.value,
     limits: (/** @type {string} */ name) => limits.value.get(name),

@@ -4,10 +4,11 @@
  */
 import { madeUp, mode } from "../api.js";
 import { clockPanel } from "../clock.js";
+import { description, loadOperations } from "../description.js";
 import { faultBoard, howToAllow } from "../fault-board.js";
 import { has, realFaults, refresh, silentNodes } from "../faults.js";
 import { clock, many } from "../format.js";
-import { description, loadOperations, simulation } from "../live.js";
+import { simulation } from "../live.js";
 import { actions, mark, prose, state, trouble } from "../parts.js";
 import { choose, link } from "../place.js";
 import { sandboxPanel } from "../sandbox/panel.js";

@@ -2,7 +2,7 @@
  * A form for an operation on a sandbox, built from the schema of the operation. Errors are shown at
  * the fields that they are about.
  */
-import { description, operations } from "../live.js";
+import { description, operations } from "../description.js";
 import { inputOf, requestOf } from "../routes.js";
 import { fields } from "../schema.js";
 import { resolve, steps } from "../shapes.js";

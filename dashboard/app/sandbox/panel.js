@@ -1,7 +1,8 @@
 /** The sandboxes of the cluster: a filtered list, of which one sandbox can be open with its details. */
 import { poll, withQuery } from "../api.js";
+import { description } from "../description.js";
 import { many } from "../format.js";
-import { description, statuses } from "../live.js";
+import { statuses } from "../live.js";
 import { named, state } from "../parts.js";
 import { choose, place } from "../place.js";
 import { cell, computed, each, html, untracked } from "../view.js";

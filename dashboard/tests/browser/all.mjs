@@ -8,3 +8,4 @@ import "./children.test.mjs";
 import "./sandboxes.test.mjs";
 import "./health.test.mjs";
 import "./forms.test.mjs";
+import "./docs.test.mjs";

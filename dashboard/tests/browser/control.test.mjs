@@ -87,9 +87,9 @@ scene(
   { at: "#/operations?operation=cluster.connections" },
   async (page) => {
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-    const form = page.locator("main form");
-    await form.getByTitle("Copy").click();
-    await form.getByText("copied").waitFor();
+    const call = page.getByRole("region", { name: "The call" });
+    await call.getByRole("button", { name: "Copy" }).click();
+    await call.getByText("Copied").waitFor();
     assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^curl .*connections/);
     await page.getByRole("button", { name: /^Runs/ }).click();
     await page.getByText("Nothing was run in this tab yet.").waitFor();

@@ -13,6 +13,7 @@ import {
   topOf,
   unitOf,
   valueAt,
+  withoutEmptyStart,
   written,
   writtenOf,
 } from "../../app/measurements.js";
@@ -115,4 +116,17 @@ test("thresholds have a title and a unit", () => {
     ],
     ["5 s", "60 s", "85 %", "1,000"],
   );
+});
+
+test("a chart begins with the first value, but keeps room for some steps", () => {
+  /** @param {number} values at the end of 200 steps */
+  const shown = (values) => {
+    const line = Array.from({ length: 200 }, (_, at) => (at < 200 - values ? null : at));
+    const whole = /** @type {any} */ ({ from_ms: 0, step_s: 2, series: [{ all: line, nodes: { a: line } }] });
+    const { from_ms, series } = withoutEmptyStart(whole);
+    return [from_ms, series[0]?.all.length, series[0]?.nodes.a?.[0]];
+  };
+  assert.deepEqual(shown(60), [280_000, 60, 140]);
+  assert.deepEqual(shown(5), [340_000, 30, null]);
+  assert.deepEqual(shown(200), [0, 200, 0]);
 });

@@ -1,0 +1,46 @@
+/** Small components: icons, states, dialogs, and the texts and problems of the server. */
+import { html, onEnd } from "./view.js";
+
+/** Icons, drawn as lines. */
+const SIGNS = {
+  lock: "M5 9h10v8H5zM7 9V6.5a3 3 0 0 1 6 0V9",
+  unlocked: "M5 9h10v8H5zM7 9V6a3 3 0 0 1 5.8-1",
+  person: "M10 10a3.2 3.2 0 1 0 0-6.4a3.2 3.2 0 0 0 0 6.4M3.8 17a6.2 5 0 0 1 12.4 0",
+  search: "M9 14.5a5.5 5.5 0 1 0 0-11a5.5 5.5 0 0 0 0 11M13.1 13.1L17 17",
+  sun: "M10 13.5a3.5 3.5 0 1 0 0-7a3.5 3.5 0 0 0 0 7M10 2v1.5M10 16.5V18M2 10h1.5M16.5 10H18M4.3 4.3l1.1 1.1M14.6 14.6l1.1 1.1M4.3 15.7l1.1-1.1M14.6 5.4l1.1-1.1",
+  moon: "M16.5 12.2A7 7 0 1 1 8.2 3.5a5.5 5.5 0 0 0 8.3 8.7z",
+  help: "M7.5 7.5a2.5 2.5 0 1 1 3.6 2.2c-.8.4-1.1 1-1.1 1.8v.3M10 14.7h.01",
+};
+
+/** @param {keyof typeof SIGNS} name @param {string=} title text for screen readers; without it, the icon is decoration */
+export const sign = (name, title) =>
+  html`<svg class="sign" viewBox="0 0 20 20" role=${title ? "img" : null} aria-label=${title} aria-hidden=${title ? null : "true"}><title>${title}</title><path d=${SIGNS[name]}></path></svg>`;
+
+/** A state as a shape, with a word for screen readers. @param {string | (() => string)} state @param {(string | (() => string))=} word */
+export const mark = (state, word) =>
+  html`<i class="mark" data-state=${state} title=${word ?? state} role="img" aria-label=${word ?? state}></i>`;
+
+/**
+ * Opens a dialog. It closes with the template that contains it, which returns the focus.
+ * @param {HTMLDialogElement} dialog
+ */
+export function modal(dialog) {
+  queueMicrotask(() => dialog.showModal());
+  onEnd(() => dialog.close());
+}
+
+/** A text of the server, with the parts in backticks as code. @param {string | null | undefined} text */
+export const prose = (text) => (text ?? "").split("`").map((part, i) => (i % 2 ? html`<code>${part}</code>` : part));
+
+/** A problem as the server reports it, with its suggestion. @param {import("./http.js").Problem} problem */
+export function trouble({ document }) {
+  const { title, detail, suggestion, violations = [], failures = [], request_id } = document;
+  return html`
+    <div class="trouble" role="alert">
+      <p>${mark("critical", "failed")}<b>${title ?? "The request failed"}.</b> ${prose(detail)}</p>
+      ${violations.map(({ name, message }) => html`<p class="note"><code>${name}</code> ${prose(message)}</p>`)}
+      ${failures.map(({ node, ran, detail }) => html`<p class="note">${node}: ${prose(detail)}; ${ran === "no" ? "the operation did not run there" : ran === "yes" ? "the operation ran there" : "unknown if the operation ran there"}</p>`)}
+      ${suggestion ? html`<p class="note">${prose(suggestion)}</p>` : null}
+      ${request_id ? html`<p class="note faint">request ${request_id}</p>` : null}
+    </div>`;
+}

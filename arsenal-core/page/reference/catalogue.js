@@ -1,0 +1,57 @@
+/**
+ * The operations and types of a program. The list has no schemas, and each operation has a small
+ * document of its own, so that neither takes longer in a large program.
+ */
+import { operationsOf } from "../routes.js";
+import { cell } from "../view.js";
+
+/**
+ * @typedef {{ name: string, method: string, path: string, summary: string, is_own: boolean, is_stream: boolean,
+ *   is_long: boolean, is_deprecated: boolean }} Row
+ * @typedef {{ title: string, version: string, command: string, has_cluster: boolean, has_swagger: boolean, operations: Row[] }} Index
+ * @typedef {{ operation: import("../routes.js").Operation, root: any }} Described an operation, and the document that its references point into
+ * @typedef {ReturnType<typeof catalogueOf>} Catalogue
+ */
+
+/** @param {(request: import("../http.js").Request) => Promise<{ data: any }>} send */
+export function catalogueOf(send) {
+  const index = cell(/** @type {Index | undefined} */ (undefined));
+  /** The whole OpenAPI document. It may have megabytes, and is loaded only for its types. */
+  const whole = cell(/** @type {any} */ (undefined));
+  /** @type {Map<string, Promise<any>>} */
+  const known = new Map();
+  /** The document of the operation that was opened last. @type {any} */
+  let last;
+
+  /** Requests a document once. After a failure, the next call tries again. @param {string} path */
+  const get = (path) => {
+    const it = known.get(path) ?? send({ method: "GET", path }).then(({ data }) => data);
+    known.set(path, it);
+    it.catch(() => known.delete(path));
+    return it;
+  };
+  const documentOf = (/** @type {string} */ name) => get(`/docs/operations/${encodeURIComponent(name)}`);
+  const loadWhole = async () => (whole.value = await get("/openapi.json"));
+
+  return {
+    index,
+    whole,
+    loadWhole,
+    /** @returns {Promise<Index>} */
+    load: async () => (index.value = await get("/docs/index.json")),
+    /** Loads an operation that is likely to be opened next. @param {string} name */
+    prepare: (name) => void documentOf(name),
+    /** @param {string} name @returns {Promise<Described | undefined>} */
+    async operation(name) {
+      const root = (last = await documentOf(name));
+      const [operation] = operationsOf(root);
+      return operation && { operation, root };
+    },
+    /** A document with this type, if the program has it. @param {string} name */
+    async type(name) {
+      const has = (/** @type {any} */ root) => Object.hasOwn(root?.components?.schemas ?? {}, name);
+      const root = has(last) ? last : await loadWhole();
+      return has(root) ? root : undefined;
+    },
+  };
+}

@@ -1,0 +1,132 @@
+/** The list of the operations and types, with its search. */
+import { count } from "../format.js";
+import { problemOf } from "../http.js";
+import { sign, trouble } from "../notes.js";
+import { brief } from "../shapes.js";
+import { cell, computed, effect, html, untracked } from "../view.js";
+import { found } from "./search.js";
+
+/** @typedef {import("./catalogue.js").Row} Row */
+/** @typedef {import("./page.js").Host} Host */
+/** @typedef {{ name: string, summary: string }} TypeRow */
+
+const FOUND_MAX = 50;
+const TYPES_IN_GROUP = 50; // browsers skip the groups that are out of sight
+
+/** @param {Host} host @param {import("../view.js").Cell<import("./page.js").Place>} chosen */
+export function listView(host, chosen) {
+  const { catalogue, history } = host;
+  const search = cell("");
+  const tab = cell(chosen.peek().type === undefined ? "Operations" : "Types");
+  const problem = cell(/** @type {import("../http.js").Problem | undefined} */ (undefined));
+  const operations = () => catalogue.index.value?.operations ?? [];
+  const types = computed(() =>
+    Object.entries(catalogue.whole.value?.components?.schemas ?? {}).map(([name, { description }]) => {
+      return { name, summary: brief(description) };
+    }),
+  );
+  const shown = computed(() => (search.value && tab.value !== "Runs" ? "Found" : tab.value));
+  effect(() => {
+    if (shown.value !== "Types" && shown.value !== "Found") return;
+    problem.value = undefined;
+    catalogue.loadWhole().catch((error) => (problem.value = problemOf(error)));
+  });
+  const typesState = () =>
+    problem.value
+      ? trouble(problem.value)
+      : !catalogue.whole.value && html`<p class="empty waiting">Loading the types …</p>`;
+
+  // There may be thousands of rows: they are plain elements, and one effect marks the chosen one.
+  /** @param {Row} row @param {string} title */
+  const operationRow = ({ name, method, summary, is_stream, is_deprecated }, title) =>
+    html`<a data-row data-operation=${name} data-deprecated=${is_deprecated} href=${host.link({ operation: name })} title=${summary}><span>${title}</span><i data-method=${method}>${is_stream ? "stream" : method}</i></a>`;
+  /** @param {TypeRow} row */
+  const typeRow = ({ name, summary }) =>
+    html`<a data-row data-type=${name} href=${host.link({ type: name })} title=${summary}><span>${name}</span></a>`;
+  /** @param {string | null} title @param {DocumentFragment[]} rows */
+  const group = (title, rows) =>
+    rows.length > 0 && html`<div class="group" --rows=${rows.length}>${title && html`<h2>${title}</h2>`}${rows}</div>`;
+
+  const allOperations = () => {
+    const groups = [...Map.groupBy(operations(), ({ name, is_own }) => `${is_own} ${name.split(".")[0]}`).values()];
+    return groups.map((rows, i) => [
+      groups[i - 1]?.[0]?.is_own && !rows[0]?.is_own && html`<p class="divider">Built in</p>`,
+      group(
+        rows[0]?.name.split(".")[0] ?? "",
+        rows.map((row) => operationRow(row, row.name.replace(/^.*?\./, ""))),
+      ),
+    ]);
+  };
+  const allTypes = () =>
+    [...Map.groupBy(types.value, (_, i) => Math.floor(i / TYPES_IN_GROUP)).values()].map((rows) =>
+      group(null, rows.map(typeRow)),
+    );
+  const results = () => {
+    const some = found(operations(), ({ method, path, summary }) => `${method} ${path} ${summary}`, search.value);
+    const others = found(types.value, ({ summary }) => summary, search.value);
+    const more = Math.max(0, some.length - FOUND_MAX) + Math.max(0, others.length - FOUND_MAX);
+    const groups = [
+      group(
+        "Operations",
+        some.slice(0, FOUND_MAX).map((row) => operationRow(row, row.name)),
+      ),
+      group("Types", others.slice(0, FOUND_MAX).map(typeRow)),
+    ];
+    const note =
+      more > 0 ? `${count(more)} more. Type another word.` : some.length + others.length === 0 && "Nothing matches.";
+    return [
+      tab.value === "Types" ? groups.reverse() : groups,
+      note && html`<p class="empty" role="status">${note}</p>`,
+      typesState(),
+    ];
+  };
+
+  /** @type {HTMLElement | undefined} */
+  let nav;
+  const rows = () =>
+    /** @type {HTMLElement[]} */ ([...(nav?.querySelectorAll(".entries > :not([hidden]) [data-row]") ?? [])]);
+  effect(() => {
+    const { operation, type } = chosen.value;
+    [shown.value, search.value, types.value]; // the rows change with these
+    queueMicrotask(() => {
+      for (const row of nav?.querySelectorAll("a[aria-current]") ?? []) row.removeAttribute("aria-current");
+      const row = rows().find(({ dataset }) =>
+        type ? dataset.type === type : operation && dataset.operation === operation,
+      );
+      row?.setAttribute("aria-current", "true");
+      if (!search.peek()) row?.scrollIntoView({ block: "nearest" });
+    });
+  });
+
+  /** The arrow keys move from the search through the rows; Enter in the search opens the first. @param {KeyboardEvent} event */
+  const key = (event) => {
+    const isSearch = event.target instanceof HTMLInputElement;
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step) {
+      const all = rows();
+      const next = all.indexOf(/** @type {HTMLElement} */ (event.target)) + step;
+      (next < 0 ? nav?.querySelector("input") : all[next])?.focus();
+    } else if (isSearch && event.key === "Enter" && !event.isComposing) rows()[0]?.click();
+    else return;
+    event.preventDefault();
+  };
+  /** @param {Event} event */
+  const prepare = ({ target }) => {
+    const name = /** @type {HTMLElement | null} */ (/** @type {Element} */ (target).closest("a"))?.dataset.operation;
+    if (name) catalogue.prepare(name);
+  };
+
+  return html`
+    <nav aria-label="Operations and types" ref=${(/** @type {HTMLElement} */ it) => (nav = it)} @keydown=${key} @pointerdown=${prepare}>
+      <label class="find">${sign("search")}<input type="search" data-filter placeholder="Search" aria-label="Find an operation or a type" spellcheck="false" @input=${(/** @type {any} */ event) => (search.value = event.target.value.trim())}><kbd aria-hidden="true">/</kbd></label>
+      <span class="choice" role="group" aria-label="List">${["Operations", "Types", ...(history ? ["Runs"] : [])].map((name) => html`<button aria-pressed=${() => String(tab.value === name)} @click=${() => (tab.value = name)}>${name}</button>`)}</span>
+      <div class="entries">
+        <div hidden=${() => shown.value !== "Operations"}>${allOperations}</div>
+        <div>${() => {
+          if (shown.value === "Found") return results();
+          if (shown.value === "Types") return [typesState(), allTypes()];
+          return shown.value === "Runs" && history && untracked(() => history.view(search));
+        }}</div>
+      </div>
+    </nav>`;
+}

@@ -1,0 +1,55 @@
+/** Writes JSON values as the source text of a programming language. Pure. */
+import { isLong, textOf } from "../shapes.js";
+
+/**
+ * @typedef {object} Language
+ * @property {(text: string) => string} text @property {(digits: string) => string} number
+ * @property {(value: boolean | null) => string} word @property {string} indent
+ */
+
+const LINE_MAX = 48;
+
+/** @type {Language} */
+export const JAVASCRIPT = {
+  text: (text) => JSON.stringify(text),
+  number: (digits) =>
+    /^-?\d+$/.test(digits) && !Number.isSafeInteger(Number(digits)) ? `JSON.rawJSON("${digits}")` : digits,
+  word: String,
+  indent: "  ",
+};
+
+/** @type {Language} */
+export const PYTHON = {
+  text: JAVASCRIPT.text,
+  number: String,
+  word: (value) => (value === null ? "None" : value ? "True" : "False"),
+  indent: "    ",
+};
+
+/** Inside of `serde_json::json!`. @type {Language} */
+export const RUST = {
+  text: (text) =>
+    `"${text.replace(/["\\]/g, "\\$&").replace(/[\p{Cc}\p{Bidi_Control}]/gu, (it) => (it === "\n" ? "\\n" : `\\u{${it.charCodeAt(0).toString(16)}}`))}"`,
+  // Without a suffix, a whole number is an `i32`.
+  number: (digits) =>
+    /^-?\d+$/.test(digits) && Math.abs(Number(digits)) >= 2 ** 31
+      ? `${digits}_${digits[0] === "-" ? "i" : "u"}64`
+      : digits,
+  word: String,
+  indent: "    ",
+};
+
+/** @param {unknown} value @param {Language} language @param {string} margin the indentation of its line @returns {string} */
+export function literal(value, language, margin = "") {
+  if (typeof value === "string") return language.text(value);
+  if (typeof value === "number" || isLong(value)) return language.number(textOf(value));
+  if (typeof value !== "object" || value === null) return language.word(/** @type {boolean | null} */ (value ?? null));
+  const isList = Array.isArray(value);
+  const inner = margin + language.indent;
+  const parts = Object.entries(value).map(
+    ([name, each]) => `${isList ? "" : `${language.text(name)}: `}${literal(each, language, inner)}`,
+  );
+  const line = parts.join(", ");
+  const content = line.length <= LINE_MAX ? line : `\n${parts.map((part) => `${inner}${part},\n`).join("")}${margin}`;
+  return isList ? `[${content}]` : `{${content}}`;
+}

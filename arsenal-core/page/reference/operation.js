@@ -1,0 +1,109 @@
+/** The page of an operation: its description on one side; its call, form and answer on the other. */
+import { many } from "../format.js";
+import { jsonView } from "../json-view.js";
+import { mark, prose } from "../notes.js";
+import { bodyOf, foreignBodyOf, parametersOf } from "../routes.js";
+import { resolve } from "../shapes.js";
+import { cell, html, untracked } from "../view.js";
+import { exampleOf, membersOf } from "./describe.js";
+import { errorsOf, factsOf, resultOf, successOf } from "./facts.js";
+import { tryOut } from "./form.js";
+import { paragraphs } from "./text.js";
+import { rules, tree, typeLabel } from "./tree.js";
+
+/** @typedef {import("./tree.js").Context} Context */
+
+const PLACES = { path: "Path parameters", query: "Query parameters", header: "Headers" };
+
+/** @param {import("./catalogue.js").Described} described @param {import("./page.js").Host} host */
+export function operationView(described, host) {
+  const { operation, root } = described;
+  const { id, method, path, about } = operation;
+  const context = { root, link: host.link };
+  return html`
+    <header>
+      <h1 tabindex="-1">${id}</h1>
+      <p class="lead">${prose(about.summary)}</p>
+      <p class="route"><b data-method=${method}>${method}</b><code>${path.split(/(\{\w+\})/).map((part, i) => (i % 2 ? html`<var>${part}</var>` : part))}</code></p>
+      ${about.deprecated ? deprecation(about, host) : null}
+    </header>
+    <div class="described">
+      <dl class="limits">${factsOf(about).map(([title, value]) => html`<div><dt>${title}</dt><dd>${value}</dd></div>`)}</dl>
+      ${about.description ? html`<div class="prose">${paragraphs(about.description)}</div>` : null}
+      ${input(operation, { ...context, isInput: true })}
+    </div>
+    <div class="beside">${tryOut(described, host)}</div>
+    <div class="described">${result(about, context)}${response(about, context)}${errors(about, context)}</div>`;
+}
+
+/** @param {any} about @param {import("./page.js").Host} host */
+function deprecation({ "x-arsenal-sunset": sunset, "x-arsenal-replaced-by": operation }, host) {
+  const other = operation && html` Use <a href=${() => host.link({ operation })}>${operation}</a>.`;
+  return html`<p class="notice">${mark("warning", "deprecated")}<span>Deprecated${sunset ? `, and may be removed from ${sunset} on` : ""}.${other}</span></p>`;
+}
+
+/** @param {import("../routes.js").Operation} operation @param {Context} context */
+function input(operation, context) {
+  const parameters = Object.entries(PLACES).map(([place, title]) => {
+    const members = parametersOf(operation)
+      .filter((each) => each.in === place)
+      .map(({ name, schema, description, required = false }) => {
+        return { name, isRequired: required, schema: { ...schema, ...(description && { description }) } };
+      });
+    return members.length > 0 && html`<section><h2>${title}</h2>${tree(members, context)}</section>`;
+  });
+  const [body, foreign] = [bodyOf(operation), foreignBodyOf(operation)];
+  return [
+    parameters,
+    foreign && html`<section><h2>Body <span>${foreign}</span></h2></section>`,
+    body && html`<section><h2>Body ${typeLabel(body, context)}</h2>${content(body, context)}</section>`,
+  ];
+}
+
+/** The result of a long operation, which is one field of its run. @param {any} about @param {Context} context */
+function result(about, context) {
+  const schema = resultOf(about, context.root);
+  return (
+    schema &&
+    html`<section aria-label="Result"><h2>Result ${typeLabel(schema, context)}</h2>${content(schema, context)}</section>`
+  );
+}
+
+/** @param {any} about @param {Context} context */
+function response(about, context) {
+  const { status, mediaType, schema, description } = successOf(about, context.root);
+  const isJson = mediaType === "application/json";
+  const isTyped = schema !== undefined && (isJson || about["x-arsenal-stream"]);
+  const isSpecial = about["x-arsenal-stream"] || about["x-arsenal-long"];
+  return html`
+    <section aria-label="Response">
+      <h2>Response <b data-status="ok">${status}</b>${isTyped ? typeLabel(schema, context) : null}${isJson ? null : html`<span>${mediaType ?? "no content"}</span>`}</h2>
+      ${isSpecial ? html`<div class="prose">${paragraphs(description)}</div>` : null}
+      ${isTyped ? content(schema, context) : null}
+    </section>`;
+}
+
+/** The schema of a body, and an example of it. @param {import("../shapes.js").Schema} given @param {Context} context */
+function content(given, context) {
+  const { root } = context;
+  const schema = resolve(given, root);
+  const wasOpened = cell(false);
+  return html`
+    <div class="prose">${paragraphs(schema.description)}</div>${rules(schema, context)}
+    ${tree(membersOf(given, root), context)}
+    <details class="example" @toggle=${() => (wasOpened.value = true)}><summary>Example</summary>${() => wasOpened.value && untracked(() => jsonView(exampleOf(given, root), "Example"))}</details>`;
+}
+
+/** The errors that the operation defines come first; all operations have the others. @param {any} about @param {Context} context */
+function errors(about, context) {
+  const all = errorsOf(about, context.root);
+  const [own, usual] = [all.filter(({ isOwn }) => isOwn), all.filter(({ isOwn }) => !isOwn)];
+  const rows = (/** @type {typeof all} */ some) =>
+    html`<ul class="members codes">${some.map(({ status, code, text }) => html`<li><b data-status="failed">${status}</b><div>${code ? html`<code>${code}</code>` : null}<p class="prose">${prose(text)}</p></div></li>`)}</ul>`;
+  return html`
+    <section aria-label="Errors">
+      <h2>Errors ${typeLabel({ $ref: "#/components/schemas/Problem" }, context)}</h2>
+      ${own.length > 0 ? rows(own) : null}
+      <details><summary>${many(usual.length, "general error")}</summary>${rows(usual)}</details>
+    </section>`;
+}

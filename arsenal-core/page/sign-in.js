@@ -1,0 +1,36 @@
+/** The dialog of `/docs` that asks for the token. */
+import { problemOf } from "./http.js";
+import { modal, trouble } from "./notes.js";
+import { question, signIn } from "./server.js";
+import { cell, html, untracked } from "./view.js";
+
+export const signInDialog = () =>
+  html`${() => {
+    const it = question.value;
+    return it && untracked(() => dialog(it.reason, it.end));
+  }}`;
+
+/** @param {string} reason @param {(isDone: boolean) => void} end */
+function dialog(reason, end) {
+  const problem = cell(/** @type {import("./http.js").Problem | undefined} */ (undefined));
+  /** @param {SubmitEvent} event */
+  const submit = (event) => {
+    event.preventDefault();
+    const token = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get("token")).trim();
+    signIn({ token }).then(
+      () => end(true),
+      (error) => (problem.value = problemOf(error)),
+    );
+  };
+  return html`
+    <dialog class="box" aria-labelledby="sign-in" ref=${modal} @cancel=${() => end(false)}>
+      <form @submit=${submit}>
+        <h1 id="sign-in">Sign in</h1>
+        ${reason ? html`<p>${reason}</p>` : null}
+        <label>Token<input name="token" type="password" autocomplete="current-password" required autofocus></label>
+        <p class="note">The token is in the file <code>token</code> in the data directory of the server, or in the file of <code>--token-file</code>. The server logs the path when it starts.</p>
+        ${() => problem.value && trouble(problem.value)}
+        <p class="buttons"><button class="primary">Sign in</button><button type="button" @click=${() => end(false)}>Cancel</button></p>
+      </form>
+    </dialog>`;
+}
