@@ -1,13 +1,21 @@
 /** Formats numbers, times and names. Unknown values are a dash, never zero. */
 
-const NUMBER = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
-const SHORT = new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 1 });
+// The first use of `Intl` loads its data, which would delay the start of a page.
+/** @template T @param {() => T} make */
+function once(make) {
+  /** @type {T | undefined} */
+  let it;
+  return () => (it ??= make());
+}
+const whole = once(() => new Intl.NumberFormat("en", { maximumFractionDigits: 0 }));
+const short = once(() => new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 1 }));
+const collator = once(() => new Intl.Collator("en", { numeric: true }));
 export const UNKNOWN = "–";
 
 /** @typedef {number | null | undefined} Maybe */
 
 /** @param {Maybe} n */
-export const count = (n) => (n == null ? UNKNOWN : n < 100_000 ? NUMBER.format(n) : SHORT.format(n));
+export const count = (n) => (n == null ? UNKNOWN : n < 100_000 ? whole().format(n) : short().format(n));
 
 /** @param {Maybe} n */
 export const rate = (n) => (n == null ? UNKNOWN : n === 0 ? "0" : n < 0.1 ? "<0.1" : n < 10 ? n.toFixed(1) : count(n));
@@ -60,5 +68,5 @@ export function list(names, most = 4) {
 /** "1 actor", "3 actors" @param {number} n @param {string} one @param {string} many */
 export const many = (n, one, many = `${one}s`) => `${count(n)} ${n === 1 ? one : many}`;
 
-/** Compares names in natural order: n2 comes before n10. */
-export const byName = new Intl.Collator("en", { numeric: true }).compare;
+/** Compares names in natural order: n2 comes before n10. @param {string} one @param {string} other */
+export const byName = (one, other) => collator().compare(one, other);

@@ -2,9 +2,11 @@
 import { fileURLToPath } from "node:url";
 import { launch } from "../tests/browser/chromium.mjs";
 import { startCluster } from "../tests/browser/cluster.mjs";
+import { startService } from "../tests/browser/service.mjs";
 
 const folder = fileURLToPath(new URL("../../docs/images/", import.meta.url));
 const cluster = await startCluster({ http: 4530, listen: 7530 });
+const service = await startService();
 const browser = await launch();
 
 /** @param {string} name @param {"light" | "dark"} colorScheme @param {(page: import("../tests/browser/chromium.mjs").Page) => Promise<void>} prepare */
@@ -18,6 +20,9 @@ async function take(name, colorScheme, prepare) {
 }
 
 try {
+  await take("documentation", "light", async (page) => {
+    await page.goto(`${service.url}/docs/#/operations/item.create?with={"name":"Tea","cents":250}`);
+  });
   await cluster.call("POST", "/api/v1/trouble");
   await new Promise((done) => setTimeout(done, 35_000)); // a mailbox grows, a handler is stuck
   await take("now", "light", async (page) => void (await page.goto(`${cluster.url}/#/now`)));
@@ -38,5 +43,6 @@ try {
   });
 } finally {
   await browser.close();
+  await service.stop();
   await cluster.stop();
 }

@@ -31,7 +31,11 @@ export function catalogueOf(send) {
     return it;
   };
   const documentOf = (/** @type {string} */ name) => get(`/docs/operations/${encodeURIComponent(name)}`);
-  const loadWhole = async () => (whole.value = await get("/openapi.json"));
+  const loadWhole = async () => {
+    const root = await get("/openapi.json");
+    await new Promise((done) => setTimeout(done)); // parsing it was enough work for one task
+    return (whole.value = root);
+  };
 
   return {
     index,

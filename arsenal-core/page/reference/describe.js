@@ -71,15 +71,19 @@ export function membersOf(given, root, depth = 0) {
       return shape.items.map((each, i) => ({ name: `[${i}]`, schema: each }));
     case "choice":
       if (schema.type === "boolean") return [];
-      return shape.options.map(({ value, hint }) => ({
+      return shape.options.map(({ value, hint }, i) => ({
         name: textOf(value),
-        schema: { description: hint },
+        schema: { description: schema["x-enum-descriptions"]?.[i] ?? hint },
         isValue: true,
       }));
     default:
       return [];
   }
 }
+
+/** The description of a value, without the list of its possible values: those are its members. @param {Schema} schema resolved @returns {string} */
+export const descriptionOf = ({ description = "", "x-enum-descriptions": values }) =>
+  values ? description.replace(/(^|\n\n)[*-] `.*/s, "") : description;
 
 /** All constraints on a value, each as a short text. @param {Schema} schema resolved */
 export function rulesOf(schema) {

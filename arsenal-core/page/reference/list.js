@@ -11,7 +11,7 @@ import { found } from "./search.js";
 /** @typedef {{ name: string, summary: string }} TypeRow */
 
 const FOUND_MAX = 50;
-const TYPES_IN_GROUP = 50; // browsers skip the groups that are out of sight
+const TYPES_MAX = 300;
 
 /** @param {Host} host @param {import("../view.js").Cell<import("./page.js").Place>} chosen */
 export function listView(host, chosen) {
@@ -57,10 +57,11 @@ export function listView(host, chosen) {
       ),
     ]);
   };
-  const allTypes = () =>
-    [...Map.groupBy(types.value, (_, i) => Math.floor(i / TYPES_IN_GROUP)).values()].map((rows) =>
-      group(null, rows.map(typeRow)),
-    );
+  const allTypes = () => [
+    group(null, types.value.slice(0, TYPES_MAX).map(typeRow)),
+    types.value.length > TYPES_MAX &&
+      html`<p class="empty">${count(types.value.length - TYPES_MAX)} more. The search finds them.</p>`,
+  ];
   const results = () => {
     const some = found(operations(), ({ method, path, summary }) => `${method} ${path} ${summary}`, search.value);
     const others = found(types.value, ({ summary }) => summary, search.value);

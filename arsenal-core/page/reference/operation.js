@@ -5,7 +5,7 @@ import { mark, prose } from "../notes.js";
 import { bodyOf, foreignBodyOf, parametersOf } from "../routes.js";
 import { resolve } from "../shapes.js";
 import { cell, html, untracked } from "../view.js";
-import { exampleOf, membersOf } from "./describe.js";
+import { descriptionOf, exampleOf, membersOf } from "./describe.js";
 import { errorsOf, factsOf, resultOf, successOf } from "./facts.js";
 import { tryOut } from "./form.js";
 import { paragraphs } from "./text.js";
@@ -89,7 +89,7 @@ function content(given, context) {
   const schema = resolve(given, root);
   const wasOpened = cell(false);
   return html`
-    <div class="prose">${paragraphs(schema.description)}</div>${rules(schema, context)}
+    <div class="prose">${paragraphs(descriptionOf(schema))}</div>${rules(schema, context)}
     ${tree(membersOf(given, root), context)}
     <details class="example" @toggle=${() => (wasOpened.value = true)}><summary>Example</summary>${() => wasOpened.value && untracked(() => jsonView(exampleOf(given, root), "Example"))}</details>`;
 }

@@ -2,7 +2,7 @@
 import { many } from "../format.js";
 import { resolve, shapeOf } from "../shapes.js";
 import { cell, html, untracked } from "../view.js";
-import { membersOf, rulesOf, typeOf } from "./describe.js";
+import { descriptionOf, membersOf, rulesOf, typeOf } from "./describe.js";
 import { paragraphs } from "./text.js";
 
 /** @typedef {import("../shapes.js").Schema} Schema */
@@ -32,7 +32,7 @@ export const tree = (members, context, depth = 0) =>
 /** @param {import("./describe.js").Member} given @param {Context} context @param {number} depth */
 function member({ name, schema: given, isRequired, isValue }, context, depth) {
   const schema = resolve(given, context.root);
-  const about = html`<div class="prose">${paragraphs(schema.description)}</div>`;
+  const about = html`<div class="prose">${paragraphs(descriptionOf(schema))}</div>`;
   if (isValue) return html`<li class="value"><code>${name}</code>${about}</li>`;
   const need = context.isInput ? isRequired && "required" : isRequired === false && "optional";
   const remarks = [need, schema.isNullable && isRequired && "may be null", schema.deprecated && "deprecated"];

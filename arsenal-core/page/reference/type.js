@@ -3,7 +3,7 @@ import { copyButton, jsonView } from "../json-view.js";
 import { operationsOf } from "../routes.js";
 import { resolve } from "../shapes.js";
 import { html } from "../view.js";
-import { exampleOf, membersOf } from "./describe.js";
+import { descriptionOf, exampleOf, membersOf } from "./describe.js";
 import { paragraphs } from "./text.js";
 import { rules, tree, typeLabel } from "./tree.js";
 
@@ -17,7 +17,7 @@ export function typeView(name, root, host) {
   const example = exampleOf(given, root);
   host.catalogue.loadWhole().catch(() => {}); // the type is of use without its uses
   return html`
-    <header><h1 tabindex="-1">${name}</h1><div class="lead prose">${paragraphs(schema.description)}</div></header>
+    <header><h1 tabindex="-1">${name}</h1><div class="lead prose">${paragraphs(descriptionOf(schema))}</div></header>
     <div class="described">
       <section><h2>Type ${typeLabel(given, context)}</h2>${rules(schema, context)}${tree(membersOf(given, root), context)}</section>
       ${() => uses(name, host.catalogue.whole.value, host)}
@@ -26,10 +26,12 @@ export function typeView(name, root, host) {
 }
 
 /** @param {any} part of a document @param {string} reference @returns {boolean} */
-const refers = (part, reference) =>
-  typeof part === "object" &&
-  part !== null &&
-  (part.$ref === reference || Object.values(part).some((each) => refers(each, reference)));
+function refers(part, reference) {
+  if (typeof part !== "object") return part === reference;
+  // This visits megabytes, so it builds no lists.
+  for (const name in part) if (refers(part[name], reference)) return true;
+  return false;
+}
 
 /** @param {string} name @param {any} whole @param {import("./page.js").Host} host */
 function uses(name, whole, { link }) {

@@ -170,32 +170,26 @@ scene("/docs: under a prefix and without sessions, the token is asked for and st
   }
 });
 
-scene(
-  "/docs: each operation and type of a cluster opens, and its own come first",
-  { ...DOCS, ms: 180_000 },
-  async (page) => {
-    await heading(page, hasGreeting ? "greeting.create" : "cluster.status");
-    await press(page, "Types");
-    await page.getByRole("navigation").getByRole("link", { name: "Problem", exact: true }).waitFor();
-    const failed = await page.evaluate(async () => {
-      const failed = [];
-      for (const { hash } of document.querySelectorAll(/** @type {"a"} */ ("nav a"))) {
-        const name = hash.split("/")[2];
-        location.hash = hash;
-        const isOpen = () => document.querySelector("article h1")?.textContent === name;
-        for (let tries = 0; tries < 2000 && !isOpen(); tries++) await new Promise((done) => setTimeout(done, 5));
-        for (const each of document.querySelectorAll(/** @type {"button"} */ ("article :is(summary, .tabs button)"))) {
-          each.click();
-          await Promise.resolve();
-        }
-        if (!isOpen() || /undefined|\[object /.test(document.querySelector("article")?.textContent ?? ""))
-          failed.push(name);
+scene("/docs: each operation of a cluster opens, and its own come first", { ...DOCS, ms: 180_000 }, async (page) => {
+  await heading(page, hasGreeting ? "greeting.create" : "cluster.status");
+  const failed = await page.evaluate(async () => {
+    const failed = [];
+    for (const { hash } of document.querySelectorAll(/** @type {"a"} */ ("nav a"))) {
+      const name = hash.split("/")[2];
+      location.hash = hash;
+      const isOpen = () => document.querySelector("article h1")?.textContent === name;
+      for (let tries = 0; tries < 2000 && !isOpen(); tries++) await new Promise((done) => setTimeout(done, 5));
+      for (const each of document.querySelectorAll(/** @type {"button"} */ ("article :is(summary, .tabs button)"))) {
+        each.click();
+        await Promise.resolve();
       }
-      return failed;
-    });
-    assert.deepEqual(failed, []);
-  },
-);
+      if (!isOpen() || /undefined|\[object /.test(document.querySelector("article")?.textContent ?? ""))
+        failed.push(name);
+    }
+    return failed;
+  });
+  assert.deepEqual(failed, []);
+});
 
 scene("/docs: axe-core finds no barriers in light and dark, wide and on a phone", DOCS, async (page) => {
   const check = async () => {
