@@ -25,8 +25,13 @@ const ENDINGS = [
 
 /** The rows and columns of an answer, if it has a list of objects. @param {any} data @param {Schema | undefined} schema @param {Schema} root */
 export function tableOf(data, schema, root) {
-  const path = LISTS.find((each) => Array.isArray(valueAt(data, each)));
-  const columns = path ? columnsOf(resolve(schemaAt(schema, path, root).items, root), root) : [];
+  const rowAt = (/** @type {string[]} */ path) => resolve(schemaAt(schema, path, root).items, root);
+  // Another list is the content of the answer if its type names columns.
+  const others = [[], ["data"]]
+    .flatMap((path) => fieldsOf(schemaAt(schema, path, root)).map((name) => [...path, name]))
+    .filter((path) => path[0] !== "failures" && rowAt(path)["x-arsenal-columns"]);
+  const path = [...LISTS, ...others].find((each) => Array.isArray(valueAt(data, each)));
+  const columns = path ? columnsOf(rowAt(path), root) : [];
   return path && columns.length > 0 ? { columns, rows: /** @type {any[]} */ (valueAt(data, path)) } : undefined;
 }
 
@@ -35,7 +40,13 @@ export const valueAt = (value, path) => path.reduce((part, name) => part?.[name]
 
 /** @param {Schema | undefined} schema @param {readonly string[]} path @param {Schema} root */
 const schemaAt = (schema, path, root) =>
-  path.reduce((part, name) => resolve(part.properties?.[name], root), resolve(schema, root));
+  path.reduce((part, name) => resolve(fieldOf(part, name, root), root), resolve(schema, root));
+
+/** The schema of a field, also of a variant or of a map. @param {Schema} schema resolved @param {string} name @param {Schema} root */
+const fieldOf = (schema, name, root) =>
+  [schema, ...(schema.oneOf ?? schema.anyOf ?? [])]
+    .map((each) => resolve(each, root).properties?.[name])
+    .find(Boolean) ?? schema.additionalProperties;
 
 /** @param {Schema} row resolved @param {Schema} root @returns {Column[]} */
 function columnsOf(row, root) {
@@ -50,7 +61,7 @@ function columnsOf(row, root) {
     row["x-arsenal-columns"] ??
     [...fieldsOf(row), ...fieldsOf(row).flatMap(inner)].filter(isPlain).slice(0, COLUMNS_MAX);
   return named.map((text) => {
-    const [, heading, dotted = ""] = /^(?:(.*)=)?(.*)$/s.exec(text) ?? [];
+    const [, heading, dotted = ""] = /^(?:(.*?)=)?(.*)$/s.exec(text) ?? [];
     const path = dotted.split(".");
     const schema = schemaAt(row, path, root);
     const unit = unitOf(path.at(-1) ?? "", schema);

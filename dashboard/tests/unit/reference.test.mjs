@@ -102,6 +102,13 @@ test("a table has the columns that the schema names, or else its plain fields", 
   assert.equal(columns(text), undefined);
 });
 
+test("a list beside other fields is a table if its type names columns, also in variants", () => {
+  const items = { oneOf: [{ properties: { wait: { "x-arsenal-unit": "s" } } }], "x-arsenal-columns": ["wait"] };
+  const schema = { properties: { boxes: { items: ref("Box") }, found: { items } } };
+  const table = tableOf({ boxes: [{}], found: [{ wait: 1 }] }, schema, root);
+  assert.deepEqual([table?.rows, table?.columns[0]?.unit], [[{ wait: 1 }], "s"]);
+});
+
 test("the schema decides the unit, or else the name", () => {
   const names = ["seen_at_ms", "a_ms", "a_us", "a_s", "a_per_s", "bytes", "a_bytes", "a_percent", "seen_at", "status"];
   assert.equal(names.map((name) => unitOf(name, {})).join(" "), "epoch_ms ms us s none bytes bytes percent time none");
