@@ -5,6 +5,9 @@ use std::time::Duration;
 /// The time limit of an operation that does not set its own.
 pub const TIMEOUT_DEFAULT: Duration = Duration::from_secs(5);
 
+/// The largest request head. Surfaces without one apply it to the values that HTTP clients send there.
+pub const HEAD_BYTES_MAX: usize = 16 << 10;
+
 /// The largest request body. A larger one is refused before it is read to the end.
 pub const BODY_BYTES_MAX: usize = 1 << 20;
 

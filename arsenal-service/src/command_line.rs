@@ -74,7 +74,7 @@ mod commands {
 
     /// Runs a command other than `serve`; `None` if the command line is not for one.
     pub(super) fn run(title: Title, is_serve: bool) -> Option<ExitCode> {
-        let program = Command::new(title.name)
+        let program = arsenal_cli::standalone(Command::new(title.name))
             .version(title.version)
             .about("Serves its operations, and calls them")
             .subcommand(Command::new(SERVE).about(ABOUT).args(TABLE.arguments()));

@@ -5,7 +5,10 @@
 //! variant a status, a code and an entry in the documentation.
 
 #[doc(inline)]
-pub use arsenal_core::error::{Code, Failure, Violation, ViolationPlace};
+pub use arsenal_core::{
+    address::address,
+    error::{Code, Failure, Violation, ViolationPlace},
+};
 
 #[doc(no_inline)]
 pub use crate::OperationError;

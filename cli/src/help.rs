@@ -2,15 +2,25 @@
 
 use std::fmt::Write as _;
 
-use clap::Command;
+use clap::{ArgGroup, Command};
 use unicode_width::UnicodeWidthStr as _;
 
 /// The width of the text.
 const WIDTH: usize = 100;
 
-/// Returns true if the program can run a cluster. The help of other programs does not speak of one.
+/// The id of an empty group of arguments, which marks a program without a cluster.
+const STANDALONE: &str = "arsenal-standalone";
+
+/// Marks the command line of a program that has no cluster. It has neither `top` nor `new`, and its help
+/// does not speak of nodes.
+#[doc(hidden)]
+pub fn standalone(program: Command) -> Command {
+    program.group(ArgGroup::new(STANDALONE))
+}
+
+/// Returns true unless the program is marked as one without a cluster.
 pub(crate) fn has_cluster(program: &Command) -> bool {
-    program.find_subcommand("dev").is_some()
+    program.get_groups().all(|group| group.get_id() != STANDALONE)
 }
 
 /// Returns the exit codes of a program's commands.

@@ -23,4 +23,6 @@ pub mod top;
 mod waiting;
 
 pub use error::{Exit, Failure};
+#[doc(hidden)]
+pub use help::standalone;
 pub use program::{is_ours, run};

@@ -106,8 +106,7 @@ fn types_named_like_built_in_ones_are_documented_beside_them() {
             assert_eq!(beside["description"], built_in["description"], "{name}");
         }
     }
-    let refused =
-        "/components/responses/OtherProblem/content/application~1problem+json";
+    let refused = "/components/responses/OtherProblem/content/application~1problem+json";
     let refused = document.pointer(refused).unwrap();
     assert_eq!(refused["schema"]["$ref"], "#/components/schemas/ArsenalProblem");
 }

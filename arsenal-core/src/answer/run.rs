@@ -52,6 +52,7 @@ pub struct Run {
 /// The state of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
+#[schemars(rename = "OperationRunState")]
 pub enum RunState {
     /// The function runs.
     Running,
@@ -76,6 +77,7 @@ impl RunState {
 
 /// The progress of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "OperationRunProgress")]
 #[non_exhaustive]
 pub struct Progress {
     /// Number of parts of the work that are done.

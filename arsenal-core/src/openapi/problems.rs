@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 use super::frame;
 use crate::{
     error::PROBLEM_MEDIA_TYPE,
-    headers::shown::RETRY_AFTER,
+    headers::shown::{IDEMPOTENCY_REPLAYED, RETRY_AFTER},
     spec::{ErrorCase, Location, Method, OperationSpec, Target},
 };
 
@@ -104,10 +104,24 @@ const ASKS_TO_WAIT: [&str; 3] = ["429", "503", "default"];
 
 /// Returns the responses of the framework's problems, by name.
 pub(super) fn shared() -> Map<String, Value> {
-    let named = PROBLEMS.iter().map(|(name, status, meaning, _)| {
-        ((*name).to_owned(), response(status, &[meaning], &[], &[]))
+    let named = PROBLEMS.iter().flat_map(|(name, status, meaning, _)| {
+        [&[][..], &[IDEMPOTENCY_REPLAYED]].map(|headers| {
+            (
+                shared_name(name, headers).unwrap_or_default(),
+                response(status, &[meaning], &[], headers),
+            )
+        })
     });
     named.collect()
+}
+
+/// Returns the name of the shared response with these further headers, if there is one.
+fn shared_name(problem: &str, headers: &[&str]) -> Option<String> {
+    match headers {
+        [] => Some(problem.to_owned()),
+        [IDEMPOTENCY_REPLAYED] => Some(format!("{problem}WithKey")),
+        _ => None,
+    }
 }
 
 /// Returns the problems of an operation as responses, by status: those of the framework and its
@@ -122,13 +136,13 @@ pub(super) fn responses(spec: &OperationSpec) -> Map<String, Value> {
     }
     let response = |(status, problems): (&str, Vec<(&str, &str)>)| {
         let cases = own.get(status).map_or(&[][..], Vec::as_slice);
-        let response = match (&problems[..], cases, &headers[..]) {
-            ([(name, _)], [], []) => frame::response_ref(name),
-            _ => {
-                let meanings: Vec<&str> = problems.iter().map(|(_, meaning)| *meaning).collect();
-                response(status, &meanings, cases, &headers)
-            }
+        let shared = match (&problems[..], cases) {
+            ([(name, _)], []) => shared_name(name, &headers),
+            _ => None,
         };
+        let meanings: Vec<&str> = problems.iter().map(|(_, meaning)| *meaning).collect();
+        let whole = || response(status, &meanings, cases, &headers);
+        let response = shared.map_or_else(whole, |name| frame::response_ref(&name));
         (status.to_owned(), response)
     };
     by_status.into_iter().map(response).collect()

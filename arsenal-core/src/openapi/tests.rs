@@ -207,7 +207,8 @@ fn a_version_that_lacks_an_operation_is_a_documented_problem() {
     for (status, words) in [("404", "does not have the operation yet"), ("410", "no longer")] {
         let at = format!("/paths/~1api~1v1~1items/get/responses/{status}");
         assert_eq!(before.pointer(&at), None, "{status}");
-        let description = resolved(&after, after.pointer(&at).unwrap())["description"].as_str().unwrap();
+        let description =
+            resolved(&after, after.pointer(&at).unwrap())["description"].as_str().unwrap();
         assert!(description.contains(words), "{description}");
     }
 }

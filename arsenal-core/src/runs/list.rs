@@ -19,6 +19,7 @@ use crate::{
 
 /// Runs of long operations.
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "OperationRuns")]
 struct Runs {
     /// The runs, the newest first, without their results and errors.
     items: Vec<Run>,

@@ -2,6 +2,7 @@
 
 use std::{convert::Infallible, net::SocketAddr, pin::pin, sync::Arc, time::Duration};
 
+use arsenal_core::limits::HEAD_BYTES_MAX;
 use axum::{body::Body, extract::ConnectInfo, response::Response};
 use http::{HeaderValue, Request, StatusCode, header::CONNECTION};
 use http_body_util::BodyExt as _;
@@ -19,9 +20,6 @@ use tokio::{
 use tower_service::Service;
 
 use super::{slots::Slot, stream::Stream};
-
-/// Maximum size of a request head.
-pub const HEAD_BYTES_MAX: usize = 16 * 1024;
 
 /// Maximum size of the buffer of one connection.
 const BUFFER_BYTES_MAX: usize = 64 * 1024;

@@ -15,8 +15,8 @@ mod server;
 mod slots;
 mod stream;
 
+pub use arsenal_core::limits::HEAD_BYTES_MAX;
 pub use certificate::HttpCertificate;
-pub use connection::HEAD_BYTES_MAX;
 pub(crate) use connection::OnlyProbes;
 pub use encryption::Encryption;
 #[cfg(not(feature = "tls"))]

@@ -158,13 +158,17 @@ async fn wrong_credentials_are_refused_everywhere() {
 
 #[tokio::test]
 async fn health_and_the_page_to_sign_in_are_for_everybody() {
-    for path in ["/healthz", "/readyz", "/", "/-/session", "/-/assets/0/app.js", "/docs/", "/docs/app/x.js"] {
+    for path in
+        ["/healthz", "/readyz", "/", "/-/session", "/-/assets/0/app.js", "/docs/", "/docs/app/x.js"]
+    {
         for host in ["10.0.0.7", "node-a:4000"] {
             let request = Request::get(path).header("host", host);
             assert_eq!(code(ELSEWHERE, request).await, "nobody", "{path}");
         }
     }
-    for path in ["/-/live", "/-/session/codes", "/docs/index.json", "/docs/operations/a.b", "/metrics"] {
+    for path in
+        ["/-/live", "/-/session/codes", "/docs/index.json", "/docs/operations/a.b", "/metrics"]
+    {
         let request = Request::get(path).header("host", "10.0.0.7");
         assert_eq!(code(ELSEWHERE, request).await, "unauthenticated", "{path}");
     }

@@ -80,11 +80,7 @@ pub const SETTINGS: &[Setting] = &[
         "Configuration file (TOML); its keys are the names of these flags",
     ),
     Setting::switch("insecure-bind", "Allow addresses other than loopback without encryption"),
-    Setting::one(
-        "log",
-        "FILTER",
-        "Log filter, such as `info,arsenal_cluster=debug` [default: info]",
-    ),
+    Setting::one("log", "FILTER", "Log filter, such as `info,my_crate=debug` [default: info]"),
     Setting::one("log-format", "FORMAT", "Log format: text or json [default: text]"),
     Setting::one("log-file", "FILE", "Log file; SIGHUP reopens it [default: standard error]"),
 ];

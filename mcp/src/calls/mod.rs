@@ -15,6 +15,7 @@ use arsenal_core::{
         REQUEST_ID, STALE,
     },
     http::json_request,
+    limits::HEAD_BYTES_MAX,
     principal::Principal,
     spec::OperationSpec,
 };
@@ -34,10 +35,6 @@ pub(crate) use self::{
 
 /// Maximum size of an answer that is read. Of a longer one, not even a part is shown.
 const ANSWER_BYTES_MAX: usize = 8 << 20;
-
-/// Maximum size of the values that HTTP clients send in the head of a request, which has this limit.
-/// Operations rely on it for texts without a rule of their own.
-const HEAD_BYTES_MAX: usize = 16 << 10;
 
 /// The headers of a request to `/mcp` that apply to the operation, too.
 const PASSED_ON: [HeaderName; 4] =

@@ -65,7 +65,8 @@ fn assert_operation(document: &Value, operation: &Value) {
     }
     for status in ["401", "403", "422", "500", "503", "504", "default"] {
         let shared = responses[status]["$ref"].as_str().and_then(|at| document.pointer(&at[1..]));
-        let problem = &shared.unwrap_or(&responses[status])["content"]["application/problem+json"]["schema"];
+        let problem =
+            &shared.unwrap_or(&responses[status])["content"]["application/problem+json"]["schema"];
         assert_eq!(problem["$ref"], "#/components/schemas/Problem", "{name}: {status}");
     }
 }
