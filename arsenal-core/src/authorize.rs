@@ -22,7 +22,9 @@ pub fn authorize(spec: &OperationSpec, principal: &Principal) -> Result<(), Oper
         .suggest("send the header `Authorization: Bearer …` with a token of this server"))
 }
 
-const fn role_for(access: Access) -> Role {
+/// Returns the lowest role with this access.
+#[doc(hidden)]
+pub const fn role_for(access: Access) -> Role {
     match access {
         Access::Read => Role::Read,
         Access::Operate => Role::Operate,

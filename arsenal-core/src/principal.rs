@@ -65,6 +65,12 @@ impl Principal {
         Self::new("node", Role::Admin)
     }
 
+    /// Returns the same caller with at most this role.
+    #[must_use]
+    pub fn at_most(self, role: Role) -> Self {
+        Self { role: self.role.min(role), ..self }
+    }
+
     /// Returns the name, for logs.
     pub fn name(&self) -> &str {
         &self.name

@@ -2,8 +2,7 @@
 
 use std::{io::Write as _, process::ExitCode, time::Duration};
 
-use anyhow::anyhow;
-use tokio::runtime::{Builder, Handle};
+use tokio::runtime::Builder;
 
 use crate::StartError;
 
@@ -12,11 +11,6 @@ const FILES_MAX: Duration = Duration::from_secs(1);
 
 /// Runs work on a new runtime.
 pub fn on_runtime(work: impl Future<Output = Result<(), StartError>>) -> Result<(), StartError> {
-    if Handle::try_current().is_ok() {
-        let why = "`run` starts a runtime of its own: call it from a `main` without `#[tokio::main]`, \
-                   and open what is asynchronous with `Program::state_from`";
-        return Err(anyhow!(why).into());
-    }
     let runtime = Builder::new_multi_thread().enable_all().build().map_err(anyhow::Error::new)?;
     let done = runtime.block_on(work);
     // Reading a file from a network file system may never finish.

@@ -10,7 +10,6 @@ use arsenal_core::{
     http::problem,
     limits::{BODY_BYTES_MAX, BODY_READ_MAX},
     principal::Principal,
-    request_id::RequestId,
 };
 use axum::{
     body::{Body, to_bytes},
@@ -72,10 +71,16 @@ pub(crate) async fn admit(
     }
     let mut response = next.run(Request::from_parts(head, bytes.into())).await;
     if envelope.method == "initialize" {
-        let session = HeaderValue::from_str(RequestId::new().as_str());
-        response.headers_mut().extend(session.ok().map(|session| (SESSION, session)));
+        response.headers_mut().extend(new_session().map(|session| (SESSION, session)));
     }
     response
+}
+
+/// Returns an id that nobody can guess: whoever knows it can cancel the calls of its client.
+fn new_session() -> Option<HeaderValue> {
+    let mut bytes = [0; 16];
+    getrandom::fill(&mut bytes).ok()?;
+    HeaderValue::try_from(format!("{:032x}", u128::from_le_bytes(bytes))).ok()
 }
 
 /// Returns the size of the largest message that the caller may need. As on the routes of operations, a
@@ -93,7 +98,9 @@ async fn read(body: Body, bytes_max: usize) -> Result<(Bytes, Envelope), Operati
     let refused = |code, why: &str| OperationError::new(code, format!("{why}; nothing ran"));
     let bytes = match timeout(BODY_READ_MAX, to_bytes(body, bytes_max)).await {
         Ok(Ok(bytes)) => bytes,
-        Ok(Err(error)) if error.source().is_some_and(|cause| cause.is::<LengthLimitError>()) => {
+        Ok(Err(error))
+            if error.source().is_some_and(<dyn std::error::Error>::is::<LengthLimitError>) =>
+        {
             let why = format!("the message is larger than {bytes_max} bytes");
             return Err(refused(Code::TooLarge, &why));
         }

@@ -64,6 +64,10 @@ impl Handler {
         };
         let progress = context.meta.get_progress_token().map(|token| (context.peer.clone(), token));
         let mut caller = Caller::new(self.operations.clone(), request);
+        // Some operations answer by the role of their caller, as those for runs do.
+        if let Some(access) = self.profile(context)?.access {
+            caller.principal = caller.principal.at_most(arsenal_core::authorize::role_for(access));
+        }
         caller.waiter = Waiter::new(cancelled, progress);
         Ok(caller)
     }

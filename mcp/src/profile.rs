@@ -44,7 +44,7 @@ impl Profile {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct CheckedProfile {
     tags: Vec<&'static str>,
-    access: Option<Access>,
+    pub(crate) access: Option<Access>,
     /// True in a program without a cluster, whose only built-in operations follow its long ones.
     has_built_in_tools: bool,
 }
@@ -63,7 +63,7 @@ impl CheckedProfile {
                 }
                 // The lowest role counts, so that a second parameter cannot lift the first one.
                 "access" => {
-                    profile.access = profile.access.into_iter().chain([access(&value)?]).min()
+                    profile.access = profile.access.into_iter().chain([access(&value)?]).min();
                 }
                 _ => {
                     let (name, known) = (echoed(&name), "`tags` and `access` are known");

@@ -77,7 +77,9 @@ pub(crate) fn list(catalogue: &Catalogue) -> Vec<Prompt> {
 }
 
 fn offered(catalogue: &Catalogue) -> impl Iterator<Item = &'static Investigation> {
-    INVESTIGATIONS.iter().filter(|one| catalogue.get(one.needs).is_some_and(|it| it.is_built_in()))
+    INVESTIGATIONS.iter().filter(|one| {
+        catalogue.get(one.needs).is_some_and(arsenal_core::spec::OperationSpec::is_built_in)
+    })
 }
 
 /// Returns the text of a prompt.

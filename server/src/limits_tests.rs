@@ -60,10 +60,12 @@ fn number(count: impl TryInto<u64>) -> String {
     }
 }
 
-/// The rows of the table: subject, limit, and the setting to change it.
-fn rows() -> Vec<[String; 3]> {
-    let row =
-        |what: &str, limit: &str, way: &str| [what.to_owned(), limit.to_owned(), way.to_owned()];
+/// Returns a row of the table: subject, limit, and the setting to change it.
+fn row(what: &str, limit: &str, way: &str) -> [String; 3] {
+    [what.to_owned(), limit.to_owned(), way.to_owned()]
+}
+
+fn rows_of_requests() -> Vec<[String; 3]> {
     vec![
         row(
             "open HTTP connections of a node",
@@ -91,6 +93,11 @@ fn rows() -> Vec<[String; 3]> {
             &format!("{} together, for {}", bytes(RUNS_KEPT_BYTES_MAX), time(RUN_KEPT)),
         ),
         row("duration of a sign-in", &time(SESSION_LASTS), ""),
+    ]
+}
+
+fn rows_of_cluster() -> Vec<[String; 3]> {
+    vec![
         row("members of a cluster", &number(MEMBERS_MAX), ""),
         row("voters", &number(VOTERS_MAX), ""),
         row("round trip to a voter", &format!("{} ms", ROUND_TRIP_MAX.as_millis()), ""),
@@ -142,7 +149,10 @@ fn rows() -> Vec<[String; 3]> {
 
 #[test]
 fn limits_in_the_docs_are_those_that_hold() {
-    let rows = rows().into_iter().map(|row| format!("| {} |\n", row.join(" | ")));
+    let rows = rows_of_requests()
+        .into_iter()
+        .chain(rows_of_cluster())
+        .map(|row| format!("| {} |\n", row.join(" | ")));
     let table: String =
         iter::once(String::from("| Subject | Maximum | |\n|---|---|---|\n")).chain(rows).collect();
     docs_tables::check("deployment.md", "limits", &table);

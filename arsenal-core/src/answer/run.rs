@@ -17,6 +17,7 @@ pub const RUNS_PATH: &str = "/api/v1/operations/runs";
     "id", "operation", "state", "Done=progress.done", "Total=progress.total", "Age=started_at",
     "Step=progress.step",
 ]))]
+#[schemars(rename = "OperationRun")]
 pub struct Run {
     /// The id, for `operation.inspect_run` and `operation.cancel_run`.
     pub id: String,

@@ -32,6 +32,8 @@ pub(super) fn begin(
     if let Some(run) = context.run.clone().filter(|_| spec.is_long()) {
         running = Box::pin(async move {
             run.begin();
+            // The request is answered first, also if the function never waits.
+            tokio::task::yield_now().await;
             running.await
         });
     }

@@ -35,7 +35,7 @@ fn members(object: Option<&mut Value>) -> impl Iterator<Item = &mut Value> {
 }
 
 fn remove(object: Option<&mut Value>, names: &[&str]) {
-    if let Some(Value::Object(members)) = object {
+    if let Some(members) = object.and_then(Value::as_object_mut) {
         members.retain(|name, _| !names.contains(&name.as_str()));
     }
 }

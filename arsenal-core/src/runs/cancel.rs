@@ -13,13 +13,12 @@ use crate::{
 
 /// Cancels a long operation, and waits until it has stopped.
 ///
-/// The caller needs the role of that operation. What the function has done by then stays done. If the
+/// The caller also needs the role of that operation. What the function has done by then stays done. If the
 /// run ends by itself first, the answer is a conflict.
 #[operation(
     post,
     "/api/v1/operations/runs/{id}/cancel",
     name = "operation.cancel_run",
-    access = read,
     timeout = "10s"
 )]
 async fn cancel_run(

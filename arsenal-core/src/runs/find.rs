@@ -48,6 +48,9 @@ pub(super) fn find(context: &NodeContext, text: &str) -> Result<Found, Operation
     }
     match context.node.runs.get(&id) {
         Ok(record) => authorize(record.spec, context.principal()).map(|()| Found::Here(record)),
+        Err(Missing::Lost) if context.registry().is_standalone() => {
+            Ok(Found::Lost(lost("this server was restarted, or another instance has the run")))
+        }
         Err(Missing::Lost) => {
             Ok(Found::Lost(lost(&format!("{} was restarted", context.node.place()))))
         }

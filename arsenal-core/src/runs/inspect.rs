@@ -6,7 +6,9 @@ use serde_json::json;
 use tokio::time::timeout;
 
 use super::find::{Found, ask, find};
-use crate::{answer::Run, context::NodeContext, error::OperationError, operation};
+use crate::{
+    answer::Run, context::NodeContext, duration::milliseconds, error::OperationError, operation,
+};
 
 /// Shows the progress of a long operation, and its result once it has one.
 ///
@@ -22,7 +24,9 @@ async fn inspect_run(
     #[param(default = 0, range(max = 30_000))]
     wait_ms: u64,
 ) -> Result<Run, OperationError> {
-    let wait = Duration::from_millis(wait_ms);
+    // A short deadline gets the run as it is, not a timeout.
+    let wait = Duration::from_millis(wait_ms).min(context.time_left() * 9 / 10);
+    let wait_ms = milliseconds(wait);
     let found = match find(&context, &id)? {
         Found::Here(record) => {
             let _has_ended = timeout(wait, record.ended()).await;

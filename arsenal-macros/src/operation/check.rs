@@ -136,10 +136,7 @@ pub(super) fn check(
         run_timeout_ms: is_long.then(|| attribute.timeout_ms.unwrap_or(RUN_TIMEOUT_MS_DEFAULT)),
         status: attribute.status.map_or(if is_long { 202 } else { 200 }, |(_, status)| status),
         is_deprecated: attribute.deprecated.is_some(),
-        deprecated_from: match attribute.deprecated {
-            Some(Deprecated::From(date)) => Some(date),
-            Some(Deprecated::Undated) | None => None,
-        },
+        deprecated_from: attribute.deprecated.and_then(Deprecated::date),
         sunset: attribute.sunset.map(|(_, date)| date),
         body_limit: attribute.body_limit,
         concurrency: attribute.concurrency,

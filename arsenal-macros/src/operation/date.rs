@@ -21,6 +21,16 @@ pub(super) enum Deprecated {
     From(Date),
 }
 
+impl Deprecated {
+    /// Returns the day since which the operation is deprecated, if it has one.
+    pub(super) fn date(self) -> Option<Date> {
+        match self {
+            Self::From(date) => Some(date),
+            Self::Undated => None,
+        }
+    }
+}
+
 /// Reads nothing, or `= "2026-11-01"`.
 pub(super) fn deprecated(input: ParseStream<'_>) -> syn::Result<Deprecated> {
     if input.peek(Token![=]) { date(input).map(Deprecated::From) } else { Ok(Deprecated::Undated) }

@@ -74,7 +74,9 @@ fn shortfalls(
     if let Some(items) = value.items() {
         let item = schema.items();
         if is_marked(&item, depth) {
-            items.iter().for_each(|one| shortfalls(one, &item, depth, found));
+            for one in items {
+                shortfalls(one, &item, depth, found);
+            }
         }
     }
     for (name, field) in value.fields() {

@@ -94,7 +94,7 @@ fn the_function_is_served_and_documented() {
     assert_eq!(status, 200);
     assert!(module.contains("export default function greetings"), "{module}");
 
-    let (status, page) = node.get("/docs/");
+    let (status, page) = node.get("/docs/swagger");
     assert_eq!(status, 200);
     assert!(page.contains("swagger-ui"), "{page}");
 }

@@ -129,7 +129,7 @@ impl Call {
 #[derive(Debug)]
 pub(crate) struct Caller {
     operations: Router,
-    principal: Principal,
+    pub(crate) principal: Principal,
     headers: HeaderMap,
     pub(crate) waiter: Waiter,
 }

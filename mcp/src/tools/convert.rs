@@ -49,7 +49,9 @@ fn convert_value(value: &mut Value, schema: &Shown<'_>) {
         Value::Object(fields) => convert_fields(fields, schema),
         Value::Array(items) => {
             let schema = schema.items();
-            items.iter_mut().for_each(|item| convert_value(item, &schema));
+            for item in items {
+                convert_value(item, &schema);
+            }
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
     }
@@ -97,8 +99,9 @@ const fn is_single(value: &Value) -> bool {
 
 /// Returns the types that a schema allows; none if it allows any value.
 fn types<'a>(schema: &Shown<'a>) -> Vec<&'a str> {
-    let names =
-        |types: &'a Value| types.as_array().map_or(std::slice::from_ref(types), Vec::as_slice);
+    let names = |types: &'a Value| {
+        types.as_array().map_or_else(|| std::slice::from_ref(types), Vec::as_slice)
+    };
     let types: Vec<&str> =
         schema.keywords("type").flat_map(names).filter_map(Value::as_str).collect();
     // This is how an optional value of any type is written.

@@ -91,7 +91,9 @@ fn find_units<'a>(
             let of_items = schema.items();
             // The attribute of a list of numbers is on the list.
             let inner = |item: &Value| if item.is_number() { schema } else { &of_items };
-            items.iter().for_each(|item| find_units(item, (name, inner(item)), units));
+            for item in items {
+                find_units(item, (name, inner(item)), units);
+            }
         }
         Value::Object(fields) => {
             let names = schema.names();

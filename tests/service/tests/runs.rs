@@ -31,6 +31,11 @@ async fn work(
     match how.as_str() {
         "fail" => return Err(OperationError::conflict("as asked")),
         "panic" => panic!("as asked"),
+        "busy" => {
+            while !context.is_cancelled() {
+                std::hint::spin_loop();
+            }
+        }
         "deaf" => pending().await,
         "listen" => context.cancelled().await,
         _ => {}
@@ -102,7 +107,7 @@ async fn a_cancelled_function_returns_what_it_has_or_is_dropped() {
 #[tokio::test(start_paused = true)]
 async fn a_refused_request_leaves_no_run() {
     let refuse = async |_, _| Err(OperationError::forbidden("not today"));
-    let node = node_with(&Hooks::new().before(Scope::Operation("work.do"), refuse));
+    let node = node_with(&Hooks::new().before(Scope::operation("work.do"), refuse));
     for (how, status) in [("", 422), ("return", 403)] {
         assert_eq!(
             call(&node, "work.do", json!({ "how": how })).await.unwrap_err().status(),
@@ -147,4 +152,15 @@ async fn ended_runs_are_kept_within_bounds() {
         sleep(later).await;
         assert_eq!(look(&node, &id).await.unwrap_err().status(), 410, "{others}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_function_that_never_waits_is_accepted_and_can_be_cancelled() {
+    let node = node();
+    // In a task, as a request is: a task that another one wakes stays on the thread of that one.
+    let requests = tokio::spawn(async move {
+        let id = start(&node, "busy", 0).await;
+        call(&node, "operation.cancel_run", json!({ "id": id })).await.unwrap()
+    });
+    assert_eq!(ending(&requests.await.unwrap()), "cancelled yes null");
 }

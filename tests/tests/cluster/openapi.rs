@@ -136,14 +136,16 @@ fn the_pages_need_no_other_host() {
     let node = cluster.node("a");
     let redirect = node.get("/docs");
     assert_eq!((redirect.status, redirect.header("location")), (307, "docs/"));
-    let page = page(node, "/docs/", "text/html");
-    let mut files = references(&page);
-    assert!(files.iter().any(|file| file.contains("bundle.js")), "{page}");
-    files.retain(|file| !file.is_empty());
-    for file in &files {
-        let answer = node.get(&format!("/docs/{}", file.trim_start_matches("./")));
-        assert_eq!(answer.status, 200, "{file}");
-        assert!(!answer.body.is_empty(), "{file}");
+    for (path, script) in [("/docs/", "docs.js"), ("/docs/swagger", "bundle.js")] {
+        let page = page(node, path, "text/html");
+        let mut files = references(&page);
+        assert!(files.iter().any(|file| file.contains(script)), "{page}");
+        files.retain(|file| !file.is_empty());
+        for file in &files {
+            let answer = node.get(&format!("/docs/{}", file.trim_start_matches("./")));
+            assert_eq!(answer.status, 200, "{file}");
+            assert!(!answer.body.is_empty(), "{file}");
+        }
     }
     let start = page_text(node, "/docs/swagger-initializer.js");
     assert!(start.contains("\"openapi.json\""), "{start}");
