@@ -143,6 +143,6 @@ pub struct Delivery {
     /// The reason for which it did not take the notification; absent if it did.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
-    /// The receiver, without the secret parts of its address.
+    /// The receiver, without the secret parts of its address. Receivers on one host are numbered.
     pub target: String,
 }
