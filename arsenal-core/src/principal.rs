@@ -8,7 +8,7 @@ use std::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::{answer::Unit, clock::wall_clock};
+use crate::clock::wall_clock;
 
 /// A caller whose credentials were checked where the request entered. Sent along with the
 /// invocation.
@@ -109,7 +109,7 @@ pub struct Caller {
     /// True if the caller presented credentials. Local callers may read without credentials.
     pub is_authenticated: bool,
     /// End of the sign-in (RFC 3339), if the caller signed in with a browser.
-    #[schemars(transform = Unit::Time)]
+    #[schemars(extend("x-arsenal-unit" = "time"))]
     pub signed_in_until: Option<String>,
 }
 

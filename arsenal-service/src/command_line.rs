@@ -28,7 +28,9 @@ pub(crate) fn run(title: Title, planned: Planned) -> ExitCode {
     let is_named = words.first().is_some_and(|word| word == SERVE);
     let flags = Flags::parse(TABLE, words.get(usize::from(is_named)..).unwrap_or_default());
     #[cfg(feature = "cli")]
-    if let Some(code) = commands::run(title, is_named || flags.is_ok()) {
+    if let Some(code) =
+        commands::run(title, is_named || flags.is_ok() || commands::begins_with_setting(&words))
+    {
         return code;
     }
     let has = |flags: [&str; 2]| words.iter().any(|word| flags.contains(&word.as_str()));
@@ -71,6 +73,12 @@ mod commands {
     use clap::Command;
 
     use super::{ABOUT, SERVE, TABLE, Title};
+
+    /// Returns true if the first word is a flag that only `serve` has, so that its mistakes are those of `serve`.
+    pub(super) fn begins_with_setting(words: &[String]) -> bool {
+        let key = words.first().and_then(|word| word.strip_prefix("--")?.split('=').next());
+        key.is_some_and(|key| key != "token-file" && TABLE.arguments().any(|it| it.get_id() == key))
+    }
 
     /// Runs a command other than `serve`; `None` if the command line is not for one.
     pub(super) fn run(title: Title, is_serve: bool) -> Option<ExitCode> {

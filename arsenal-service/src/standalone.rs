@@ -22,7 +22,7 @@ use arsenal_http::{
     sessions::{self, Sessions},
 };
 use axum::{Router, response::Redirect, routing::get};
-use tokio::time::timeout;
+use tokio::{runtime::Handle, time::timeout};
 
 use crate::{
     StartError,
@@ -40,6 +40,11 @@ use crate::{
 
 /// Serves until the program is asked to stop.
 pub(crate) fn serve(title: Title, flags: Flags, planned: Planned) -> Result<(), StartError> {
+    if Handle::try_current().is_ok() {
+        let why = "`run` starts a runtime of its own: remove `#[tokio::main]`, and open what is asynchronous \
+                   with `Program::state_from`; or use `Program::router` in a server of your own";
+        return Err(anyhow::anyhow!(why).into());
+    }
     let read = move || {
         let settings = Settings::read(TABLE, flags.clone(), |name| env::var(name).ok())?;
         ServiceConfig::load(settings, title.name)

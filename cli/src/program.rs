@@ -105,10 +105,21 @@ fn hint_at_operations(
 ) {
     let group = arguments.get(1).map(|word| word.to_string_lossy()).unwrap_or_default();
     let operations = catalogue.by_tag().into_iter().find(|(tag, _)| kebab(tag) == group);
-    if let (ErrorKind::InvalidSubcommand, Some((_, operations))) = (refusal.kind(), operations) {
-        let verbs: Vec<String> = operations.iter().map(|one| kebab(one.verb())).collect();
-        let (name, verbs) = (program.get_name(), verbs.join(", "));
-        say(format_args!("\n`{name} {group}` has {verbs}. `{name} --help` lists all operations."));
+    if refusal.kind() != ErrorKind::InvalidSubcommand {
+        return;
+    }
+    let name = program.get_name();
+    match operations {
+        Some((_, operations)) => {
+            let verbs: Vec<String> = operations.iter().map(|one| kebab(one.verb())).collect();
+            let verbs = verbs.join(", ");
+            say(format_args!(
+                "\n`{name} {group}` has {verbs}. `{name} --help` lists all operations."
+            ));
+        }
+        None => say(format_args!(
+            "\nThe operations of another program are known while it runs; see --server."
+        )),
     }
 }
 

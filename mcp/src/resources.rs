@@ -65,7 +65,7 @@ pub(crate) async fn read(
         },
     };
     let answer = answer.and_then(shortened).map_err(|problem| failed(&problem))?;
-    let Answer { value, notes } = answer;
+    let Answer { value, notes, .. } = answer;
     let json = ResourceContents::text(value.to_string(), uri).with_mime_type("application/json");
     let mut contents = vec![json];
     if !notes.is_empty() {

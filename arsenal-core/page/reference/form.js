@@ -1,6 +1,7 @@
 /** The form that sends an operation, with the same call as code, and its answer. */
 import { clock } from "../format.js";
 import { problemOf, silentIn } from "../http.js";
+import { jsonView } from "../json-view.js";
 import { mark, trouble } from "../notes.js";
 import { foreignBodyOf, inputOf, parametersOf, requestOf } from "../routes.js";
 import { fields } from "../schema.js";
@@ -101,7 +102,7 @@ export function tryOut(described, host) {
       if (signal.aborted) end({ state: "stopped", says: "stopped", view: stopped });
       else {
         blame(problem.document.violations);
-        end({ state: "failed", says: problem.document.code ?? "failed", view: () => trouble(problem) });
+        end({ state: "failed", says: problem.document.code ?? "failed", view: () => refusal(problem) });
       }
     }
     isRunning.value = false;
@@ -183,4 +184,11 @@ function keepInAddress(id, form, host) {
     }, 300);
     onEnd(() => clearTimeout(timer));
   });
+}
+
+/** A problem for people, and its document for those who write a client. @param {import("../http.js").Problem} problem */
+function refusal(problem) {
+  const { status, code } = problem.document;
+  if (!status) return trouble(problem);
+  return html`${trouble(problem)}<details class="fold"><summary>${status} <code>${code}</code></summary>${jsonView(problem.document)}</details>`;
 }

@@ -142,9 +142,9 @@ fn limits_keys_and_ends_are_documented_where_they_are() {
     assert_eq!(add["x-arsenal-limits"], limits);
     assert_eq!(show["x-arsenal-limits"], serde_json::json!({ "body_bytes": 1 << 20 }));
     assert!(add["responses"]["429"].is_object() && show["responses"]["429"].is_null());
-    let conflict = add["responses"]["409"]["description"].as_str().unwrap();
+    let conflict = resolved(&document, &add["responses"]["409"])["description"].as_str().unwrap();
     assert!(conflict.contains("Idempotency-Key"), "{conflict}");
-    assert!(add["responses"]["429"]["headers"]["Retry-After"].is_object());
+    assert!(resolved(&document, &add["responses"]["429"])["headers"]["Retry-After"].is_object());
     assert!(add["responses"]["201"]["headers"]["Idempotency-Replayed"].is_object());
     assert_eq!(
         (&show["deprecated"], &show["x-arsenal-sunset"]),
@@ -182,7 +182,9 @@ fn problems_have_the_headers_that_are_sent_with_them() {
         let (add, show) = (&document["paths"]["/api/v1/items/{id}/parts"]["post"], &item["get"]);
         let others = if document["openapi"] == "3.0.3" { "5XX" } else { "default" };
         for status in ["401", "404", "422", "503", others] {
-            let headers = |operation: &Value| operation["responses"][status]["headers"].clone();
+            let headers = |operation: &Value| {
+                resolved(&document, &operation["responses"][status])["headers"].clone()
+            };
             let (add, show) = (headers(add), headers(show));
             assert!(show["Deprecation"].is_object() && show["Sunset"].is_object(), "{status}");
             assert!(add["Deprecation"].is_null() && add["Sunset"].is_null(), "{status}");

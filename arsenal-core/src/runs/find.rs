@@ -56,7 +56,9 @@ pub(super) fn find(context: &NodeContext, text: &str) -> Result<Found, Operation
         }
         Err(Missing::Forgotten) => {
             let kept = humantime::format_duration(RUN_KEPT);
-            let detail = format!("run `{text}` has ended, and runs are kept for at most {kept}");
+            let detail = format!(
+                "run `{text}` has ended and is no longer kept: only the latest runs are, for at most {kept}"
+            );
             Err(OperationError::new(Code::Gone, detail))
         }
         Err(Missing::Unknown) => Err(unknown()),

@@ -28,9 +28,11 @@ pub fn metrics(node: &NodeParts, format: MetricsFormat) -> String {
 fn of_node(text: &mut Exposition, node: &NodeParts) {
     text.family("arsenal_build", Kind::Info, "The version of Arsenal that the node runs.")
         .sample(&[("version", env!("CARGO_PKG_VERSION"))], 1);
-    let labels = [("node", node.name.as_str()), ("mode", node.mode.as_str())];
-    text.family("arsenal_node", Kind::Info, "The name of the node, and its kind of cluster.")
-        .sample(&labels, 1);
+    if !node.registry.is_standalone() {
+        let labels = [("node", node.name.as_str()), ("mode", node.mode.as_str())];
+        text.family("arsenal_node", Kind::Info, "The name of the node, and its kind of cluster.")
+            .sample(&labels, 1);
+    }
     let uptime = Instant::now().saturating_duration_since(node.started_at).as_secs_f64();
     text.family("arsenal_node_uptime_seconds", Kind::Gauge, "Seconds since the node started.")
         .sample(&[], uptime);
@@ -84,6 +86,9 @@ fn of_operations(text: &mut Exposition, node: &NodeParts) {
         endings(&mut family, name, replays);
     }
 
+    if node.registry.is_standalone() {
+        return;
+    }
     let dispatched =
         operations.iter().filter_map(|(name, metrics)| Some((*name, metrics.dispatches.as_ref()?)));
     let help = "Requests received here and sent to other nodes, by the code of their outcome.";

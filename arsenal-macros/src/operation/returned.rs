@@ -8,8 +8,7 @@ use syn::{
 
 use crate::{errors::Errors, parameter::is_last_segment};
 
-const ANSWER: &str =
-    "an operation returns `Result<T, OperationError>` or `anyhow::Result<T>`, written in full";
+const ANSWER: &str = "an operation returns `Result<T, E>`, written in full, where `E` is or derives `OperationError`; or `anyhow::Result<T>`";
 
 const STREAM: &str = "a `stream` operation returns `impl Stream<Item = Result<T, OperationError>>`, \
      or, if it can refuse to start, `Result<impl Stream<…>, OperationError>`";

@@ -113,6 +113,8 @@ impl ClusterNode {
         // Nodes that leave together do not pass their children to each other.
         self.directory().begin_to_leave();
         self.exchange().await;
+        // Before the others forget this node, so that the clients of runs see their end.
+        let _in_time = tokio::time::timeout(left() / 2, parts.cancel_runs()).await;
         let mut drained = Drained { node: self.me.id.name.clone(), sandboxes: 0, cut_off: 0 };
         for tool in self.tools() {
             tool.leave(parts, until, &mut drained).await;

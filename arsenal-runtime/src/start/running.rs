@@ -51,10 +51,7 @@ impl Running {
     pub fn leave_within(&self, grace: Duration) -> impl Future<Output = ()> + Send + use<> {
         let (node, parts) = (Arc::clone(&self.node), Arc::clone(&self.parts));
         async move {
-            // Before the others forget this node, so that the clients of runs see their end.
-            let began = tokio::time::Instant::now();
-            let _in_time = timeout(grace / 2, parts.cancel_runs()).await;
-            if let Err(error) = node.drain(&parts, grace.saturating_sub(began.elapsed())).await {
+            if let Err(error) = node.drain(&parts, grace).await {
                 tracing::warn!(%error, "this node did not leave the cluster gracefully");
             }
             parts.close_streams();

@@ -65,7 +65,12 @@ impl ServiceConfig {
     /// Returns the HTTP address if other machines reach it without encryption.
     pub fn exposure(&self) -> Option<Exposure> {
         let is_encrypted = self.http_rules.certificate.is_some();
-        Exposure::of("http", self.http, is_encrypted, "--http-cert and --http-key")
+        let remedy = if cfg!(feature = "tls") {
+            "--http-cert and --http-key"
+        } else {
+            "--http-cert and --http-key (feature `tls`)"
+        };
+        Exposure::of("http", self.http, is_encrypted, remedy)
     }
 
     /// Returns `http` or `https`.

@@ -26,7 +26,7 @@ pub(crate) fn message(failure: &Failure, details: Option<&Details>) -> String {
         line(&format!("suggestion: {}", plain(suggestion)));
     }
     if problem.status >= 500 && !problem.request_id.is_empty() {
-        line(&format!("request {} in the logs of the nodes", plain(&problem.request_id)));
+        line(&format!("request {} in the log", plain(&problem.request_id)));
     }
     text
 }

@@ -31,8 +31,11 @@ pub(super) async fn follow(call: &Call<'_>) -> Result<(), Failure> {
     let run = serde_json::to_string(&answer).and_then(|it| serde_json::from_str::<Run<Tree>>(&it));
     let run = run.map_err(|error| Failure::failed(format!("cannot read the run: {error}")))?;
     let id = run.id.clone();
+    // The run stays in its cluster, also if the node is switched to the other one meanwhile.
+    let client = call.client.clone();
+    let client = if about.mode.is_empty() { client } else { client.with_mode(&about.mode)? };
     if is_interrupted {
-        return Err(cancel(call, &id).await);
+        return Err(cancel(call, &client, &id).await);
     }
     let bar = Bar::new(&call.operation.name);
     let expired = async {
@@ -43,10 +46,10 @@ pub(super) async fn follow(call: &Call<'_>) -> Result<(), Failure> {
     };
     let ended = tokio::select! {
         biased;
-        ended = call.client.follow(run, |run| bar.show(&run.progress)) => ended.map_err(Failure::from),
+        ended = client.follow(run, |run| bar.show(&run.progress)) => ended.map_err(Failure::from),
         _ = ctrl_c() => {
             drop(bar);
-            return Err(cancel(call, &id).await);
+            return Err(cancel(call, &client, &id).await);
         }
         () = expired => {
             let limit = span(limit.map_or(0, milliseconds));
@@ -81,9 +84,9 @@ fn result(run: Run<Tree>) -> Result<Tree, Failure> {
 }
 
 /// Cancels a run, and returns how it has ended. Another Ctrl-C stops the waiting.
-async fn cancel(call: &Call<'_>, id: &str) -> Failure {
+async fn cancel(call: &Call<'_>, client: &arsenal_client::Client, id: &str) -> Failure {
     let _bar = Bar::new("cancelling");
-    let cancelling = async { Ok(call.client.cancel::<Tree>(id).await?) };
+    let cancelling = async { Ok(client.cancel::<Tree>(id).await?) };
     let reason = match unless_interrupted(cancelling).await {
         Ok(run) => {
             let place = run.progress.done.zip(run.progress.total);

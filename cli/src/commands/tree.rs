@@ -27,6 +27,7 @@ pub(crate) fn groups(catalogue: &Catalogue, wanted: Option<&str>) -> Vec<Command
         });
         named(Command::new(kebab(tag)), tag)
             .about(verbs.join(", "))
+            .hide(operations.iter().all(|operation| operation.is_missing_there))
             .subcommand_required(true)
             .arg_required_else_help(true)
             .subcommands(commands)

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::{Map, Value};
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep};
 
 use crate::{Client, Error, Method, Problem, Request};
 
@@ -12,13 +12,13 @@ use crate::{Client, Error, Method, Problem, Request};
 const POLL: Duration = Duration::from_millis(500);
 
 /// The time limit of that request. The server may need four seconds to give up another node.
-const POLL_MAX: Duration = Duration::from_secs(8);
+const POLL_MAX: Duration = Duration::from_secs(6);
 
-/// Number of requests in a row that may fail, with a pause after each, before a run is given up.
-const FAILURES_MAX: u32 = 20;
+/// The time without an answer after which a run is given up.
+const OUTAGE_MAX: Duration = Duration::from_secs(10);
 
-/// Number of failures that a request counts as if it was not answered, which takes longer.
-const SILENCE_WEIGHT: u32 = 5;
+/// The time limit of a cancellation, as the server has it.
+const CANCEL_MAX: Duration = Duration::from_secs(10);
 
 /// One run of a long operation, whose function returns a `T`.
 ///
@@ -163,19 +163,18 @@ impl Client {
     ) -> Result<Run<T>, Error> {
         let request = Request::get("/api/v1/operations/runs/{id}").path("id", &run.id);
         let request = request.query("wait_ms", POLL.as_millis()).timeout(POLL_MAX);
-        let mut failures = 0;
+        let mut answered_at = Instant::now();
         while !run.has_ended() {
             on_progress(&run);
             let error = match self.call(&request).await {
                 Ok(answer) => {
-                    (run, failures) = (answer.value, 0);
+                    (run, answered_at) = (answer.value, Instant::now());
                     continue;
                 }
                 Err(error) => error,
             };
-            let (weight, reason) = outage(error)?;
-            failures += weight;
-            if failures > FAILURES_MAX {
+            let reason = outage(error)?;
+            if answered_at.elapsed() >= OUTAGE_MAX {
                 let reason = format!("{reason}; the outcome of run `{}` is unknown", run.id);
                 return Err(Error::Unanswered { server: self.server().to_owned(), reason });
             }
@@ -191,21 +190,19 @@ impl Client {
     /// See [`Error`]. If the run has ended by itself first, the problem has the code `conflict`.
     pub async fn cancel<T: DeserializeOwned>(&self, id: &str) -> Result<Run<T>, Error> {
         let request = Request::new(Method::POST, "/api/v1/operations/runs/{id}/cancel");
-        Ok(self.call(&request.path("id", id)).await?.value)
+        Ok(self.call(&request.path("id", id).timeout(CANCEL_MAX)).await?.value)
     }
 }
 
-/// Returns the weight and the reason of an error that may pass. Any other error is returned unchanged.
-fn outage(error: Error) -> Result<(u32, String), Error> {
+/// Returns the reason of an error that may pass. Any other error is returned unchanged.
+fn outage(error: Error) -> Result<String, Error> {
     match error {
-        Error::Unreachable { reason, .. } | Error::Unanswered { reason, .. } => {
-            Ok((if reason == crate::transport::TIMED_OUT { SILENCE_WEIGHT } else { 1 }, reason))
-        }
+        Error::Unreachable { reason, .. } | Error::Unanswered { reason, .. } => Ok(reason),
         Error::Problem(problem) if matches!(problem.status, 429 | 502..=504) => {
-            Ok((1, problem.to_string()))
+            Ok(problem.to_string())
         }
         // A proxy answers in its own way while the server behind it restarts.
-        Error::Unexpected(reason) if reason.contains("answers with status 50") => Ok((1, reason)),
+        Error::Unexpected(reason) if reason.contains("answers with status 50") => Ok(reason),
         Error::Unusable(_) | Error::Problem(_) | Error::Unexpected(_) => Err(error),
     }
 }

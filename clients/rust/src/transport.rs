@@ -9,9 +9,6 @@ use crate::Error;
 /// The time after which an address that does not answer is given up.
 const CONNECT_MAX: Duration = Duration::from_secs(5);
 
-/// The reason of a request that has reached its time limit.
-pub(crate) const TIMED_OUT: &str = "timed out";
-
 /// Returns a client for one server. It trusts the authorities of the system and these (PEM), takes proxies from the
 /// environment, and follows no redirects.
 pub fn client(server: &str, authorities: &[u8]) -> Result<Client, Error> {
@@ -62,7 +59,7 @@ fn builder(server: &str) -> ClientBuilder {
 /// Returns the innermost reason of an error: the outer ones repeat the address, which may hold a secret.
 pub fn reason(error: &reqwest::Error) -> String {
     if error.is_timeout() {
-        return String::from(TIMED_OUT);
+        return String::from("timed out");
     }
     let causes = std::iter::successors(error.source(), |&cause| cause.source());
     causes.last().map_or_else(|| String::from("the request failed"), ToString::to_string)

@@ -51,7 +51,7 @@ pub(super) async fn collect(body: Body) -> Result<Answer, Box<Problem>> {
         notes.push(format!("to continue, pass `after_event`: {id}"));
     }
     let answer = Map::from_iter([(String::from("events"), Value::Array(events))]);
-    Ok(Answer { value: answer.into(), notes })
+    Ok(Answer { value: answer.into(), notes, mode: None })
 }
 
 /// Returns an event as `{"id": …, "data": …}`; `None` for a comment.

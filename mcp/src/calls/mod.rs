@@ -46,11 +46,13 @@ pub(crate) struct Answer {
     pub(crate) value: Value,
     /// Remarks on the answer, for instance that a part is missing.
     pub(crate) notes: Vec<String>,
+    /// The kind of cluster that answered, if the response says so.
+    pub(crate) mode: Option<String>,
 }
 
 impl From<Value> for Answer {
     fn from(value: Value) -> Self {
-        Self { value, notes: Vec::new() }
+        Self { value, notes: Vec::new(), mode: None }
     }
 }
 
@@ -192,7 +194,8 @@ async fn read(response: Response) -> Result<Answer, Box<Problem>> {
     }
     let value = if bytes.is_empty() { Ok(Value::Null) } else { serde_json::from_slice(&bytes) };
     let value = value.map_err(|error| OperationError::internal().because(error).to_problem(""))?;
-    Ok(Answer { value, notes: notes(&head.headers, is_dry_run) })
+    let mode = head.headers.get(MODE).and_then(|mode| mode.to_str().ok()).map(str::to_owned);
+    Ok(Answer { value, notes: notes(&head.headers, is_dry_run), mode })
 }
 
 fn problem(body: &[u8], retry_after: Option<&HeaderValue>) -> Problem {

@@ -46,5 +46,5 @@ pub(super) async fn diagnose(
     }
     findings.notes.extend(status.notes);
     findings.notes.dedup();
-    Ok(Answer { value: answer.into(), notes: findings.notes })
+    Ok(Answer { value: answer.into(), ..findings })
 }

@@ -35,7 +35,10 @@ const CANCEL: &str = "operation.cancel_run";
 pub(super) async fn run(toolbox: Toolbox<'_>, caller: &Caller, call: Call) -> CallToolResult {
     let (spec, mode, has_key) = (call.spec, call.mode(), call.has_key());
     // The start is not interrupted: without its answer, the run could not be cancelled.
-    let (mut run, mut notes) = match caller.run_to_end(call).await.and_then(read) {
+    let started = caller.run_to_end(call).await;
+    // The run stays in its cluster, also if the node is switched to the other one meanwhile.
+    let mode = mode.or_else(|| started.as_ref().ok()?.mode.clone());
+    let (mut run, mut notes) = match started.and_then(read) {
         Ok(started) => started,
         Err(problem) => return tool_result(Err(problem)),
     };
@@ -62,7 +65,7 @@ pub(super) async fn run(toolbox: Toolbox<'_>, caller: &Caller, call: Call) -> Ca
         return CallToolResult::structured(json!({ "notes": notes, "run": run }));
     }
     match run.into_result() {
-        Ok(value) => answered(spec, Ok(Answer { value, notes })),
+        Ok(value) => answered(spec, Ok(Answer { value, notes, mode })),
         Err(error) => of_problem(json!(error.problem())),
     }
 }
@@ -88,7 +91,7 @@ async fn follow(
     Ok(())
 }
 
-fn read(Answer { value, notes }: Answer) -> Result<(Run, Vec<String>), Box<Problem>> {
+fn read(Answer { value, notes, .. }: Answer) -> Result<(Run, Vec<String>), Box<Problem>> {
     let run = serde_json::from_value(value);
     Ok((run.map_err(|error| OperationError::internal().because(error).to_problem(""))?, notes))
 }

@@ -86,10 +86,10 @@ pub(super) fn answered(
 /// Returns the result of a tool.
 pub(super) fn tool_result(outcome: Result<Answer, Box<Problem>>) -> CallToolResult {
     match outcome.and_then(shortened) {
-        Ok(Answer { value, notes }) if notes.is_empty() => {
+        Ok(Answer { value, notes, .. }) if notes.is_empty() => {
             CallToolResult::structured(json!({ "answer": value }))
         }
-        Ok(Answer { value, notes }) => {
+        Ok(Answer { value, notes, .. }) => {
             CallToolResult::structured(json!({ "notes": notes, "answer": value }))
         }
         Err(problem) => of_problem(json!(problem)),

@@ -181,7 +181,7 @@ fn found(
         notes.push(String::from("no operation was found; try other words, or none for all"));
     }
     found.truncate(FOUND_MAX);
-    Ok(Answer { value: found.into_iter().map(row).collect(), notes })
+    Ok(Answer { value: found.into_iter().map(row).collect(), notes, mode: None })
 }
 
 fn row(spec: &'static OperationSpec) -> Value {

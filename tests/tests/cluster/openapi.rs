@@ -142,7 +142,8 @@ fn the_pages_need_no_other_host() {
         assert!(files.iter().any(|file| file.contains(script)), "{page}");
         files.retain(|file| !file.is_empty());
         for file in &files {
-            let answer = node.get(&format!("/docs/{}", file.trim_start_matches("./")));
+            let answer = node
+                .get(&format!("/docs/{}", file.trim_start_matches("./")).replace("/docs/../", "/"));
             assert_eq!(answer.status, 200, "{file}");
             assert!(!answer.body.is_empty(), "{file}");
         }

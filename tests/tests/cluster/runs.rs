@@ -50,4 +50,11 @@ fn any_node_follows_and_cancels_a_run_and_a_killed_node_leaves_it_unknown() {
     cluster.start_node("b");
     cluster.until_whole();
     assert_is_lost(&look(&cluster, "a", &doomed), "node `b` was restarted");
+
+    cluster.node("c").post("/api/v1/cluster/nodes/c/drain", &json!({})).ok(200);
+    assert_eq!(
+        look(&cluster, "c", &survivor)["state"],
+        "cancelled",
+        "a node that leaves ends its runs"
+    );
 }

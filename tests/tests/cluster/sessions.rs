@@ -66,7 +66,7 @@ fn from_elsewhere_there_is_only_the_page_until_somebody_signs_in() {
     let node = cluster.node("a");
     let far = |path: &str| node.request("GET", path).header("x-forwarded-for", "10.0.0.1");
     far(CALLER).send().problem(401, "unauthenticated");
-    far("/docs/").send().problem(401, "unauthenticated");
+    far("/docs/index.json").send().problem(401, "unauthenticated");
     let page = far("/").send();
     assert_eq!(page.status, 200);
     let text = page.text();

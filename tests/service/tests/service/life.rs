@@ -75,6 +75,8 @@ fn mistakes_in_the_settings_are_named_together() {
     let said = String::from_utf8(refused.stderr).unwrap();
     assert_eq!((refused.status.code(), said.lines().count()), (Some(2), 2), "{said}");
     assert!(said.contains("shop: `http-idle` in ") && said.contains("--insecure-bind"), "{said}");
+    let mistyped = run(home.path(), &["--http", "127.0.0.1:0", "--log-formt", "json"]).stderr;
+    assert!(String::from_utf8(mistyped).unwrap().contains("did you mean --log-format?"));
     let version = run(home.path(), &["--version"]).stdout;
     assert_eq!(version, format!("shop {}\n", env!("CARGO_PKG_VERSION")).as_bytes());
 }
