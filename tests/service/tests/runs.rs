@@ -158,9 +158,10 @@ async fn ended_runs_are_kept_within_bounds() {
 async fn a_function_that_never_waits_is_accepted_and_can_be_cancelled() {
     let node = node();
     // In a task, as a request is: a task that another one wakes stays on the thread of that one.
-    let requests = tokio::spawn(async move {
+    let mut requests = tokio::task::JoinSet::new();
+    requests.spawn(async move {
         let id = start(&node, "busy", 0).await;
         call(&node, "operation.cancel_run", json!({ "id": id })).await.unwrap()
     });
-    assert_eq!(ending(&requests.await.unwrap()), "cancelled yes null");
+    assert_eq!(ending(&requests.join_next().await.unwrap().unwrap()), "cancelled yes null");
 }

@@ -58,6 +58,7 @@ mod live;
 mod log;
 #[cfg(test)]
 mod mcp;
+#[cfg(test)]
 mod mcp_runs;
 #[cfg(test)]
 mod metrics;

@@ -65,8 +65,8 @@ fn assert_operation(document: &Value, operation: &Value) {
     }
     for status in ["401", "403", "422", "500", "503", "504", "default"] {
         let shared = responses[status]["$ref"].as_str().and_then(|at| document.pointer(&at[1..]));
-        let problem =
-            &shared.unwrap_or(&responses[status])["content"]["application/problem+json"]["schema"];
+        let problem = &shared.unwrap_or_else(|| &responses[status])["content"]["application/problem+json"]
+            ["schema"];
         assert_eq!(problem["$ref"], "#/components/schemas/Problem", "{name}: {status}");
     }
 }
@@ -152,7 +152,7 @@ fn the_pages_need_no_other_host() {
     assert!(start.contains("\"openapi.json\""), "{start}");
     assert!(!start.contains("http://") && !start.contains("https://"), "{start}");
 
-    let home = self::page(node, "/", "text/html");
+    let home = page(node, "/", "text/html");
     for path in references(&home) {
         let answer = node.get(&format!("/{path}"));
         assert_eq!(answer.status, 200, "{path}");

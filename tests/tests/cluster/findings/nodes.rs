@@ -135,7 +135,9 @@ fn the_node_with_all_the_work_is_found() {
     assert_eq!(found["nodes"], json!(["b"]), "{found}");
 
     // Once the actor is a finding, it explains the difference.
-    thresholds.iter().for_each(|path| drop(cluster.node("a").delete(path).ok(200)));
+    for path in &thresholds {
+        cluster.node("a").delete(path).ok(200);
+    }
     let answer = until("the actor is found", || {
         let answer = cluster.node("a").get(FINDINGS).ok(200).to_string();
         if answer.contains("mailbox_growth:Leaky") { Ok(answer) } else { Err(answer) }
