@@ -281,7 +281,7 @@ fn with_launcher(
     _: &DataDir,
 ) -> anyhow::Result<NodeBuilder> {
     anyhow::ensure!(
-        config.sandbox_programs.is_empty() && std::env::var_os("ARSENAL_SANDBOX").is_none(),
+        config.sandbox_programs.is_empty() && env::var_os("ARSENAL_SANDBOX").is_none(),
         "a program needs the feature `sandboxes` to use --sandbox-program, or to be one"
     );
     Ok(builder)
