@@ -42,7 +42,7 @@ impl Title {
     }
 }
 
-/// What a program knows when it creates a state: see `Program::state_from`.
+/// The settings for the creation of a state: see `Program::state_from`.
 #[derive(Clone, Debug)]
 pub struct Setup {
     data_dir: PathBuf,
@@ -61,7 +61,7 @@ pub type AddState = Arc<dyn Fn(Services) -> Services + Send + Sync>;
 
 type OpenState = Box<dyn FnOnce(Setup) -> BoxFuture<'static, anyhow::Result<AddState>> + Send>;
 
-/// What a program gives to each of its nodes.
+/// The values that a program gives to each of its nodes.
 #[derive(Clone, Default)]
 pub struct Equipment {
     /// The values for `#[state]` arguments.

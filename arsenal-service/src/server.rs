@@ -61,7 +61,7 @@ pub struct Server<'a> {
     expiries: Arc<Expiries>,
 }
 
-/// What a server answers with, and what it reloads.
+/// The routes of a server, and the parts that it reloads.
 pub struct Served<S> {
     /// The node whose metrics the address for probes serves.
     pub node: Arc<NodeParts>,

@@ -27,7 +27,7 @@ use crate::{
     tools::{self, Toolbox},
 };
 
-/// What clients tell the model about the general tools.
+/// The instructions for the model about the general tools.
 const SEARCHING: &str = "find an operation with `search_operations`, read its arguments with \
     `describe_operation`, and run it with `read_operation` or `call_operation`";
 

@@ -38,7 +38,7 @@ pub struct Run {
     /// The time from the start until now, or until the end; absent if the run is lost.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub elapsed_ms: Option<u64>,
-    /// What the function has last reported.
+    /// The last report of the function.
     #[serde(default)]
     pub progress: Progress,
     /// The answer of the function, once it has returned one. A cancelled run may have one, too.
@@ -87,7 +87,7 @@ pub struct Progress {
     /// Number of all parts, if it is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub total: Option<u64>,
-    /// What the function is doing, for people.
+    /// The current step, for people.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub step: Option<String>,
 }

@@ -10,7 +10,7 @@ use super::Settings;
 
 const ADDRESS: &str = "an address with a port, such as 127.0.0.1:4000, localhost:4000 or :4000";
 
-/// What [`path`] expects.
+/// The description of a value that [`path`] accepts.
 pub const PATH: &str = "a path";
 
 /// Returns true if a switch is on.
