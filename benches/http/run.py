@@ -80,7 +80,7 @@ def compare(options, observation):
                     found.append(one_round(servers, method, script, number, options.seconds))
                 print(f"\rround {number + 1}/{options.rounds}", end="", file=sys.stderr)
         print(file=sys.stderr)
-        memory = {server.name: server.resident_mib() for server in servers}
+        memory = [{server.name: server.resident_mib(part) for server in servers} for part in ("VmRSS", "RssAnon")]
         for server in servers:
             check(server)
         report(options, servers, rounds, memory)
@@ -152,9 +152,9 @@ class Server:
             total += int((task / "schedstat").read_text().split()[0])
         return total / 1e9
 
-    def resident_mib(self):
+    def resident_mib(self, part="VmRSS"):
         status = pathlib.Path(f"/proc/{self.process.pid}/status").read_text()
-        return int(re.search(r"VmRSS:\s+(\d+) kB", status)[1]) / 1024
+        return int(re.search(rf"{part}:\s+(\d+) kB", status)[1]) / 1024
 
     def ask(self, method, path, body=None):
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=5)
@@ -247,13 +247,13 @@ def report(options, servers, rounds, memory):
     print(f"{options.rounds} rounds × {max(1, round(options.seconds))} s, {CONNECTIONS} connections, "
           f"{os.cpu_count()} cores; ratios to {BASE}, mean and 95 % interval over the rounds\n")
     print(f"| {'server':15} | GET CPU/request   | POST CPU/request  | GET requests/s    "
-          f"| POST requests/s   | memory         |")
-    print("|---|---|---|---|---|---|")
+          f"| POST requests/s   | memory         | without files  |")
+    print("|---" * 7 + "|")
     for server in servers:
         cells = [ratio(rounds[method], server.name, what)
                  for what in ("cpu", "rate") for method in ("GET", "POST")]
-        held = f"{memory[server.name]:.1f} MiB ({memory[server.name] / memory[BASE]:.2f})"
-        print(f"| {server.name:15} | " + " | ".join(cells) + f" | {held:14} |")
+        cells += [f"{held[server.name]:4.1f} MiB ({held[server.name] / held[BASE]:.2f})" for held in memory]
+        print(f"| {server.name:15} | " + " | ".join(cells) + " |")
     for method in rounds:
         cpu = statistics.median(found[BASE]["cpu"] for found in rounds[method])
         rate = statistics.median(found[BASE]["rate"] for found in rounds[method])

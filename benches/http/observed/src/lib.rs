@@ -1,6 +1,9 @@
 //! The layers that a careful author adds to hand-written axum handlers: an id and a span per
 //! request, and per route the same counters that Arsenal has per operation.
 
+#[cfg(feature = "axum")]
+mod traced;
+
 use std::{
     pin::Pin,
     sync::{
@@ -11,35 +14,14 @@ use std::{
     time::{Duration, Instant},
 };
 
-use axum::Router;
 use http::{Method, Request, Response, StatusCode, Uri};
 use pin_project_lite::pin_project;
-use tower::ServiceBuilder;
-use tower_http::{
-    request_id::{MakeRequestUuid, PropagateRequestIdLayer, RequestId, SetRequestIdLayer},
-    trace::TraceLayer,
-};
 use tower_layer::Layer;
 use tower_service::Service;
 use tracing::Instrument as _;
 
-/// Adds the layers of tower-http, if requests are observed: each request has an id, which is in its span and in its answer.
-/// The span has the level that the program logs.
-pub fn traced(routes: Router) -> Router {
-    if !contract::is_observed() {
-        return routes;
-    }
-    let span = |request: &Request<axum::body::Body>| {
-        let id = request.extensions().get::<RequestId>();
-        let id = id.and_then(|id| id.header_value().to_str().ok()).unwrap_or_default();
-        tracing::info_span!("request", method = %request.method(), uri = %request.uri(), id = %id)
-    };
-    let layers = ServiceBuilder::new()
-        .layer(SetRequestIdLayer::x_request_id(MakeRequestUuid))
-        .layer(TraceLayer::new_for_http().make_span_with(span))
-        .layer(PropagateRequestIdLayer::x_request_id());
-    routes.layer(layers)
-}
+#[cfg(feature = "axum")]
+pub use self::traced::traced;
 
 /// Upper limits of the duration buckets, in microseconds. One more bucket has no limit.
 const BUCKETS: [u64; 11] =
