@@ -30,3 +30,16 @@ pub fn address(template: &str, values: &[&dyn Display]) -> String {
     }
     address
 }
+
+/// Percent-encodes the first byte of an encoded segment. Fixed segments are compared undecoded, so a
+/// value such as `all` then cannot select the operation of `/notes/all`.
+///
+/// ```
+/// assert_eq!(arsenal_core::address::past_fixed_route("all"), "%61ll");
+/// ```
+pub fn past_fixed_route(segment: &str) -> String {
+    match (segment.bytes().next(), segment.get(1..)) {
+        (Some(first), Some(rest)) if first != b'%' => format!("%{first:02X}{rest}"),
+        _ => segment.to_owned(),
+    }
+}

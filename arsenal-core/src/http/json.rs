@@ -7,6 +7,7 @@ use http::{Method as HttpMethod, Request, Uri};
 
 use super::body::too_large;
 use crate::{
+    address::past_fixed_route,
     arguments::Arguments,
     error::OperationError,
     spec::{Method, OperationSpec},
@@ -36,16 +37,10 @@ pub fn json_request(spec: &OperationSpec, arguments: Bytes) -> Request<Body> {
     request
 }
 
-/// Percent-encodes the first byte of each value in a path. Fixed segments are compared undecoded, so
-/// that a value such as `all` then cannot select the operation of `/notes/all`.
+/// Encodes each value in a path so that it is no fixed segment of another route.
 fn past_fixed_routes(template: &str, path: &str) -> String {
     let segments = template.split('/').zip(path.split('/')).map(|(pattern, segment)| {
-        match (segment.bytes().next(), segment.get(1..)) {
-            (Some(first), Some(rest)) if pattern.starts_with('{') && first != b'%' => {
-                format!("%{first:02X}{rest}")
-            }
-            _ => segment.to_owned(),
-        }
+        if pattern.starts_with('{') { past_fixed_route(segment) } else { segment.to_owned() }
     });
     segments.collect::<Vec<_>>().join("/")
 }

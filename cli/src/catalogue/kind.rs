@@ -55,7 +55,9 @@ impl Kind {
         }
         match kind_of_type(keywords) {
             Some("boolean") => Self::Boolean,
-            Some("integer" | "number") => Self::Number { range: range(keywords) },
+            Some("integer" | "number") => {
+                Self::Number { range: range(keywords, "minimum", "maximum") }
+            }
             Some("string") if forbids_commas(keywords) => Self::Word,
             Some("string") => Self::Text,
             Some("array") => Self::List(Box::new(keywords.get("items").map_or(Self::Any, inner))),
@@ -132,9 +134,21 @@ fn forbids_commas(keywords: &Map<String, Value>) -> bool {
     pattern.is_some_and(|pattern| !pattern.is_match("a,b") && !pattern.is_match("a, b"))
 }
 
-fn range(keywords: &Map<String, Value>) -> String {
+/// Returns the limits of a text or a list in words; empty if it has none.
+pub(super) fn length(keywords: &Map<String, Value>) -> String {
+    let limits = [("minLength", "maxLength", "character"), ("minItems", "maxItems", "item")];
+    let words = limits.into_iter().map(|(low, high, noun)| match range(keywords, low, high) {
+        range if range.is_empty() => range,
+        range if range.ends_with(" 1") => format!("{range} {noun}"),
+        range => format!("{range} {noun}s"),
+    });
+    words.collect()
+}
+
+fn range(keywords: &Map<String, Value>, low: &str, high: &str) -> String {
     let bound = |name: &str| keywords.get(name).filter(|bound| !is_technical(bound));
-    match (bound("minimum"), bound("maximum")) {
+    match (bound(low), bound(high)) {
+        (Some(low), Some(high)) if low == high => format!("exactly {low}"),
         (Some(low), Some(high)) => format!("{low} to {high}"),
         (Some(low), None) => format!("at least {low}"),
         (None, Some(high)) => format!("at most {high}"),

@@ -64,6 +64,20 @@ impl Catalogue {
         tags
     }
 
+    /// Returns true if another route has the value of a capture as a fixed segment in its place, and
+    /// would take the request.
+    pub(crate) fn hides(&self, details: &Details, capture: &str, value: &str) -> bool {
+        let own = || details.path.split('/');
+        let place = own().position(|segment| segment == capture);
+        let all = self.operations.values().flat_map(|other| other.templates(&details.method));
+        let mut alike = all.filter(|other| {
+            let fits = |(a, b): (&str, &str)| a == b || a.starts_with('{') || b.starts_with('{');
+            other.split('/').count() == own().count() && own().zip(other.split('/')).all(fits)
+        });
+        !value.starts_with('{')
+            && alike.any(|other| place.and_then(|at| other.split('/').nth(at)) == Some(value))
+    }
+
     /// Returns the operation with this name.
     pub(crate) fn get(&self, name: &str) -> Option<&Operation> {
         self.operations.get(name)

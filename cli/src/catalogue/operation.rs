@@ -71,6 +71,9 @@ pub(crate) struct Parameter {
     pub description: String,
     /// The kind of its values.
     pub kind: Kind,
+    /// The length of a text or a list, such as `1 to 40 characters`; empty if it has no limit.
+    #[serde(default)]
+    pub length: String,
     /// True if a request without it is refused.
     pub is_required: bool,
     /// The value if it is not given.
@@ -141,6 +144,17 @@ impl Operation {
         match &self.details {
             Source::Linked(spec) => Cow::Owned(linked::details(spec)),
             Source::Served(details) => Cow::Borrowed(details),
+        }
+    }
+
+    /// Returns the path templates that have this method.
+    pub(super) fn templates(&self, method: &str) -> Vec<&str> {
+        match &self.details {
+            Source::Linked(spec) if spec.method.as_str() == method => {
+                spec.aliases.iter().copied().chain([spec.path]).collect()
+            }
+            Source::Served(details) if details.method == method => vec![&details.path],
+            Source::Linked(_) | Source::Served(_) => Vec::new(),
         }
     }
 

@@ -4,7 +4,7 @@ use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
 use super::{
-    kind::{Kind, resolved},
+    kind::{Kind, length, resolved},
     operation::{Parameter, Place},
 };
 
@@ -29,6 +29,7 @@ pub(super) fn parameter(name: &str, schema: &Value, definitions: &Map<String, Va
         batch_key: batch_key.unwrap_or_default(),
         description: text(schema, "description").unwrap_or_default(),
         kind: Kind::of(schema, definitions),
+        length: resolved(schema, definitions).map(length).unwrap_or_default(),
         default: schema.get("default").filter(|default| !default.is_null()).map(plain),
         values: text(schema, VALUES).or(values),
         ..Parameter::default()

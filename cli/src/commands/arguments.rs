@@ -1,6 +1,7 @@
 //! What was typed → the request for an operation.
 
 use arsenal_client::{Method, Request};
+use arsenal_core::address::past_fixed_route;
 use clap::ArgMatches;
 use serde_json::{Map, Value};
 
@@ -11,7 +12,7 @@ use super::{
     tree, values,
 };
 use crate::{
-    catalogue::{Details, Kind, Parameter, Place},
+    catalogue::{Catalogue, Details, Kind, Parameter, Place},
     error::Failure,
 };
 
@@ -24,13 +25,14 @@ const BYTES: &str = "application/octet-stream";
 ///
 /// The file of `--file` cannot be read.
 pub(super) fn request(
+    catalogue: &Catalogue,
     details: &Details,
     matches: &ArgMatches,
     flags: &RequestFlags,
 ) -> Result<(Request, Option<Value>), Failure> {
     let method = Method::from_bytes(details.method.as_bytes())
         .map_err(|error| Failure::failed(format!("{}: {error}", details.method)))?;
-    let mut request = Request::new(method, &details.path);
+    let mut request = Request::new(method, template(catalogue, details, matches));
     let mut fields = Map::new();
     let mut whole = None;
     for parameter in &details.parameters {
@@ -41,8 +43,12 @@ pub(super) fn request(
         refuse_broken_json(parameter, &texts)?;
         request = match parameter.place {
             Place::Path => request.path(&parameter.name, last),
-            Place::Header => request.header(&parameter.name, last),
-            Place::Query => query(request, &parameter.name, &texts, &parameter.kind),
+            Place::Header => {
+                request.header(&parameter.name, items(&texts, &parameter.kind).join(","))
+            }
+            Place::Query => items(&texts, &parameter.kind)
+                .iter()
+                .fold(request, |request, item| request.query(&parameter.name, item)),
             Place::Field | Place::Body => {
                 let kind = &parameter.kind;
                 let is_list = matches!(kind, Kind::List(_));
@@ -67,6 +73,20 @@ pub(super) fn request(
     Ok((flags.timeout.into_iter().fold(request, Request::timeout), body))
 }
 
+/// Returns the path template, with those values filled in that would otherwise select another operation.
+fn template(catalogue: &Catalogue, details: &Details, matches: &ArgMatches) -> String {
+    let captures = details.parameters.iter().filter(|parameter| parameter.place == Place::Path);
+    captures.fold(details.path.clone(), |template, parameter| {
+        let capture = format!("{{{}}}", parameter.name);
+        match matches.try_get_one::<String>(&tree::id(parameter)) {
+            Ok(Some(value)) if catalogue.hides(details, &capture, value) => {
+                template.replace(&capture, &past_fixed_route(value))
+            }
+            Ok(_) | Err(_) => template,
+        }
+    })
+}
+
 /// Refuses a text that begins like an object or a list, but is none.
 fn refuse_broken_json(parameter: &Parameter, texts: &[&str]) -> Result<(), Failure> {
     let is_structured = matches!(parameter.kind, Kind::Any | Kind::Object(..) | Kind::List(_));
@@ -80,16 +100,13 @@ fn refuse_broken_json(parameter: &Parameter, texts: &[&str]) -> Result<(), Failu
     }
 }
 
-/// Adds the values of a list one by one, as the server reads them.
-fn query(request: Request, name: &str, texts: &[&str], kind: &Kind) -> Request {
+/// Returns the values of a list one by one, as the server reads them; of another kind, the last one.
+fn items(texts: &[&str], kind: &Kind) -> Vec<String> {
     let Kind::List(_) = kind else {
-        return texts.last().into_iter().fold(request, |request, text| request.query(name, text));
+        return texts.last().into_iter().map(|text| (*text).to_owned()).collect();
     };
-    let Value::Array(items) = values::list(texts, kind) else { return request };
-    items.iter().fold(request, |request, item| match item.as_str() {
-        Some(text) => request.query(name, text),
-        None => request.query(name, item),
-    })
+    let Value::Array(items) = values::list(texts, kind) else { return Vec::new() };
+    items.iter().map(|item| item.as_str().map_or_else(|| item.to_string(), str::to_owned)).collect()
 }
 
 fn with_body(

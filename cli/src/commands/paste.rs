@@ -171,7 +171,7 @@ mod tests {
         let (operation, matches) = chosen(&Command::new("arsenal"), catalogue, &matches).unwrap();
         let flags = CommonFlags::from_arg_matches(matches).unwrap();
         let (request, body) =
-            arguments::request(&operation.details(), matches, &flags.request).unwrap();
+            arguments::request(catalogue, &operation.details(), matches, &flags.request).unwrap();
         (request.path_and_query(), body, flags.server)
     }
 

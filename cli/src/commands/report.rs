@@ -1,7 +1,10 @@
 //! Reports what a printed answer lacks, and fails if the operation did not do its whole job.
 
 use arsenal_client::About;
-use arsenal_core::answer::{Shortfall, Shown};
+use arsenal_core::{
+    answer::{Shortfall, Shown},
+    effect::Effect,
+};
 
 use super::{pages, run::Call};
 use crate::{
@@ -37,7 +40,12 @@ pub(super) fn report(
         say(format_args!("{shown}{of} shown{hint}"));
     }
     if is_empty(answer) {
-        say(format_args!("nothing found"));
+        match call.details.effect() {
+            Effect::Reads => say(format_args!("nothing found")),
+            Effect::Changes | Effect::Destroys => {
+                say(format_args!("{}: done, with an empty list", call.operation.name));
+            }
+        }
     }
     let mut found = Vec::new();
     shortfalls(answer, schema, DEPTH_MAX, &mut found);

@@ -77,7 +77,7 @@ pub(crate) async fn run(
         return Err(Failure::new(Exit::NotFound, message));
     }
     refuse_useless(operation, &details, &flags)?;
-    let (request, body) = arguments::request(&details, matches, &flags.request)?;
+    let (request, body) = arguments::request(catalogue, &details, matches, &flags.request)?;
     let batches =
         body.as_ref().and_then(|it| Batches::of(&details, it, flags.request.skip_invalid));
     // Each batch gets a body of its own.
@@ -88,7 +88,7 @@ pub(crate) async fn run(
     let paste = Paste { name, program, catalogue, server: flags.server.clone() };
     let schema = if flags.request.dry_run { any() } else { schema };
     let call = Call { operation, details: &details, schema, paste, client, flags, request };
-    if call.details.is_stream {
+    if call.details.is_stream && !call.flags.request.dry_run {
         return unless_interrupted(stream::print(&call)).await;
     }
     if let Some(batches) = batches {

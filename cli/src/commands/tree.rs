@@ -187,7 +187,11 @@ fn help(parameter: &Parameter, is_short: bool) -> String {
     {
         remarks.push(range.clone());
     }
+    if matches!(parameter.kind, Kind::List(_)) {
+        remarks.push(String::from("repeatable"));
+    }
     if !is_short {
+        remarks.extend(Some(parameter.length.clone()).filter(|length| !length.is_empty()));
         remarks.extend(fields(&parameter.kind));
     }
     if let Some(default) = &parameter.default {
@@ -273,6 +277,15 @@ mod tests {
     fn paragraphs_flow_and_lists_do_not() {
         let text = "One\ntwo.\n\nThree:\n\n* a\n* b\nc";
         assert_eq!(flowing(text), "One two.\n\nThree:\n\n* a\n* b c");
+    }
+
+    #[test]
+    fn the_help_of_a_flag_has_its_rules() {
+        let list = Kind::List(Box::new(Kind::Text));
+        let (description, length) = (String::from("The tags."), String::from("1 to 8 items"));
+        let tags = Parameter { kind: list, description, length, ..Parameter::default() };
+        assert_eq!(help(&tags, true), "The tags [repeatable]");
+        assert_eq!(help(&tags, false), "The tags [repeatable] [1 to 8 items]");
     }
 
     #[test]

@@ -126,6 +126,12 @@ impl<'a> Parts<'a, '_> {
                 (if is_changed { without_unit(path, schema.unit(name)) } else { path }, text)
             }
         };
+        // `ends_at` is shown as "in 5 s", so `ends_in_ms` behind it adds nothing.
+        let is_time_left =
+            |(before, _): &(String, String)| label.strip_suffix("_in") == Some(before);
+        if label != path && self.pairs.last().is_some_and(is_time_left) {
+            return;
+        }
         // Without its unit, a name may be that of the field before it, which may have the same value.
         match self.pairs.last().filter(|(before, _)| before == label && label != path) {
             Some((_, before)) if *before == text => {}

@@ -16,9 +16,6 @@ const SENTENCE_MIN: usize = 48;
 /// The share of a terminal that a column keeps, even if later columns must be left out for it.
 const KEPT_PERCENT: usize = 40;
 
-/// The cell of a row that has no value, unless the user has named the columns.
-const ABSENT: &str = "-";
-
 /// Columns that stay as long as possible, if their type names none.
 const IMPORTANT: [&str; 12] = [
     "pid", "id", "name", "node", "type", "code", "summary", "level", "status", "state", "health",
@@ -39,11 +36,17 @@ pub(super) fn draw(sections: &[Section<'_>], look: &Look<'_>) -> String {
     drawn.collect::<Vec<_>>().join("\n")
 }
 
+/// Returns the text for a missing value. Columns that the user has named are exact, for scripts.
+const fn absent(look: &Look<'_>) -> &'static str {
+    if look.columns.is_empty() { "-" } else { "" }
+}
+
 fn fields(pairs: &[(String, String)], look: &Look<'_>) -> String {
     let width = pairs.iter().map(|(name, _)| name.width()).max().unwrap_or_default() + GAP;
     let room = look.width.map(|all| all.saturating_sub(width)).filter(|room| *room >= ROOM_MIN);
     let lines = pairs.iter().map(|(name, value)| {
         let pad = " ".repeat(width - name.width());
+        let value = if value.is_empty() { absent(look) } else { value };
         let value = wrapped(value, room.unwrap_or(usize::MAX)).join(&format!("\n{:width$}", ""));
         format!("{}{pad}{value}", look.heading(name)).trim_end().to_owned() + "\n"
     });
@@ -62,7 +65,7 @@ fn table(rows: &Rows<'_>, look: &Look<'_>) -> String {
         let heading = Some(&column.heading).filter(|_| look.has_headers);
         column.cells.iter().chain(heading).map(|cell| cell.width()).max().unwrap_or_default()
     };
-    let absent = if look.columns.is_empty() { ABSENT } else { "" };
+    let absent = absent(look);
     let mut sized: Vec<_> = columns.iter().map(|it| (it, width(it).max(absent.len()))).collect();
     if let Some(room) = room {
         fit(&mut sized, room, is_declared);

@@ -181,3 +181,13 @@ fn a_value_that_toml_lacks_is_named() {
         shown(&Value::Null, r#"{"b":null,"value":{"a":[1,null]}}"#, "toml", None).unwrap_err();
     assert!(failure.message.contains("`value.a[1]` is null"), "{failure}");
 }
+
+#[test]
+fn an_object_marks_missing_values_and_has_its_end_once() {
+    let fault = r#"{"by":null,"ends_at":"2026-12-27T09:43:08.210Z","ends_in_ms":5000}"#;
+    assert_eq!(piped("fault.create", fault, "table").unwrap(), "by    -\nends  in 5 s\n");
+    assert_eq!(
+        piped("fault.create", fault, "table by ends_in_ms").unwrap(),
+        "by\nends_in_ms  5000\n"
+    );
+}

@@ -78,6 +78,12 @@ async fn inspect_item(
     item.ok_or(ItemError::NoSuchItem(name))
 }
 
+/// Counts the items. Its path is also that of an item with the name `total`.
+#[operation(get, "/api/v1/items/total", name = "item.total")]
+async fn count_items(#[state] shelf: Shelf) -> Result<usize, OperationError> {
+    Ok(shelf.0.lock().ignore_poison().len())
+}
+
 /// Puts an item on the shelf.
 #[operation(post, "/api/v1/items", name = "item.create", status = 201, idempotent)]
 async fn create_item(

@@ -1,4 +1,4 @@
-//! Operations that take their time: a long one, a stream, and one that never answers.
+//! Operations that take their time: a long one, streams, and one that never answers.
 
 use std::time::Duration;
 
@@ -50,6 +50,16 @@ async fn watch() -> impl Stream<Item = Result<u64, OperationError>> {
         sleep(Duration::from_millis(100)).await;
         Ok(number)
     })
+}
+
+/// Takes pieces from the stock, and sends their numbers.
+#[operation(post, "/api/v1/stock/takings", name = "stock.take", stream)]
+async fn take(
+    /// The numbers of the pieces.
+    #[param(header, name = "x-pieces")]
+    pieces: Vec<String>,
+) -> impl Stream<Item = Result<String, OperationError>> {
+    stream::iter(pieces.into_iter().map(Ok))
 }
 
 /// Never answers, and starts once a minute.
