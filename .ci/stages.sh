@@ -151,7 +151,7 @@ stage_pages() {
     has_node && has_chromium || { skip "the pages of the dashboard" "Node.js 20 with npm, and Chromium"; return; }
     install_node_modules
     build_programs
-    # That example is the program `arsenal` with one operation of a user. The tests of `/docs` find `shop` beside it.
+    # That example is the program `arsenal` with one operation of a user. The tests of `/docs` find their programs beside it.
     ARSENAL_PROGRAM="$target/heavy/custom-operation" npm run --silent --prefix dashboard/tests browser
 }
 

@@ -3,7 +3,7 @@ import { hashOf, placeOf } from "./address.js";
 import { sign } from "./notes.js";
 import { catalogueOf } from "./reference/catalogue.js";
 import { referencePage } from "./reference/page.js";
-import { askForToken, follow, isSignedIn, ROOT, send, signIn, signOut } from "./server.js";
+import { askForToken, isSignedIn, open, ROOT, send, signIn, signOut } from "./server.js";
 import { signInDialog } from "./sign-in.js";
 import { isDark, switchTheme } from "./theme.js";
 import { cell, effect, html, mount } from "./view.js";
@@ -60,7 +60,7 @@ const page = () => html`
     <button class="plain" aria-label="Dark colours" aria-pressed=${() => String(isDark.value)} @click=${switchTheme}>${() => sign(isDark.value ? "moon" : "sun")}</button>
     <button @click=${account}>${() => (isSignedIn.value ? "Sign out" : "Sign in")}</button>
   </header>
-  <main>${referencePage({ catalogue, address: ROOT.href, place, link: hashOf, choose, send, follow })}</main>
+  <main>${referencePage({ catalogue, address: ROOT.href, place, link: hashOf, choose, send, open, isSignedIn: () => isSignedIn.value })}</main>
   ${signInDialog()}`;
 
 mount(document.body, page);

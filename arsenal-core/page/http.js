@@ -32,9 +32,13 @@ const ANSWERS = new Set(["not_found", "gone"]);
  */
 export const silentIn = (failures) => (failures ?? []).filter(({ code }) => !ANSWERS.has(code));
 
+/** A text as its bytes in UTF-8: `fetch` sends each character of a header as one byte. @param {string} text */
+export const inBytes = (text) => String.fromCharCode(...new TextEncoder().encode(text));
+
 /** Sends a request, and returns the response unread. Throws a `Problem` unless it is a success. @param {URL} url @param {Request} request @param {Options} options */
 export async function open(url, { method, body, headers: own }, options) {
-  const headers = new Headers({ ...own, ...options.headers });
+  const all = Object.entries({ ...own, ...options.headers });
+  const headers = new Headers(all.map(([name, value]) => /** @type {[string, string]} */ ([name, inBytes(value)])));
   if (body !== undefined) headers.set("Content-Type", "application/json");
   if (method !== "GET") headers.set("Arsenal-Csrf", "1");
   if (options.dryRun) headers.set("Arsenal-Dry-Run", "true");
@@ -86,7 +90,7 @@ export function curlOf(root, { method, path, body, headers = {} }, hasToken) {
   const verb = method !== "GET" && (method !== "POST" || body === undefined) ? `-X ${method} ` : "";
   return [
     `curl -s ${verb}${quoted(root + path.slice(1).replaceAll("'", "%27"))}`,
-    ...(hasToken ? ["--oauth2-bearer $TOKEN"] : []),
+    ...(hasToken ? ['--oauth2-bearer "$TOKEN"'] : []),
     ...Object.entries(headers).map(([name, value]) => `-H ${quoted(`${name}: ${value}`)}`),
     ...(body === undefined ? [] : [`--json ${quoted(JSON.stringify(body))}`]),
   ];

@@ -1,7 +1,8 @@
 /** Builds a request from an operation and its values. Pure functions. */
 import { textOf } from "./shapes.js";
 
-/** @typedef {{ id: string, method: string, path: string, tag: string, about: any }} Operation `about` is its part of the OpenAPI document */
+/** @typedef {{ id: string, method: string, path: string, tag: string, about: any, others?: string[] }} Operation
+ *   `about` is its part of the OpenAPI document, `others` are all paths with its method */
 /** @typedef {Record<string, any>} Schema */
 /** @typedef {{ in: string, name: string, required?: boolean, description?: string, schema: Schema }} Parameter */
 
@@ -76,14 +77,34 @@ function withValues(path, query) {
   return text.size > 0 ? `${path}?${text}` : path;
 }
 
+/**
+ * Fills in the captures. A value that another route has as a fixed segment would select that route,
+ * so its first letter is percent-encoded.
+ * @param {Operation} operation @param {Record<string, unknown>} values
+ */
+function pathOf({ path, others = [] }, values) {
+  const own = path.split("/");
+  const filled = own.map((segment) =>
+    segment.replace(/\{(\w+)\}/g, (all, name) => {
+      const value = values[name];
+      return value === undefined || value === "" ? all : encodeURIComponent(textOf(value));
+    }),
+  );
+  const rivals = others
+    .map((other) => other.split("/"))
+    .filter((other) => other.length === own.length && other.every((it, at) => it === filled[at] || it[0] === "{"));
+  const isHidden = (/** @type {number} */ at) =>
+    filled[at] !== own[at] && rivals.some((rival) => rival[at] === filled[at]);
+  return filled
+    .map((it, at) => (isHidden(at) ? `%${it.charCodeAt(0).toString(16).toUpperCase()}${it.slice(1)}` : it))
+    .join("/");
+}
+
 /** @param {Operation} operation @param {Record<string, unknown>} values @param {boolean} hasFields @returns {import("./http.js").Request} */
 export function requestOf(operation, values, hasFields) {
   const parameters = parametersOf(operation);
-  const { method, path } = operation;
-  const filled = path.replace(/\{(\w+)\}/g, (all, name) => {
-    const value = values[name];
-    return value === undefined || value === "" ? all : encodeURIComponent(textOf(value));
-  });
+  const { method } = operation;
+  const filled = pathOf(operation, values);
   const query = parameters
     .filter((each) => each.in === "query")
     .map(({ name }) => /** @type {[string, unknown]} */ ([name, values[name]]));
@@ -99,7 +120,7 @@ export function requestOf(operation, values, hasFields) {
         : undefined;
   const headers = parameters
     .filter((each) => each.in === "header" && values[each.name] !== undefined)
-    .map(({ name }) => [name, textOf(values[name])]);
+    .map(({ name }) => [name, [values[name]].flat().map(textOf).join(",")]);
   return {
     method,
     path: withValues(filled, query),

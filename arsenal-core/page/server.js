@@ -1,7 +1,6 @@
 /** Requests of `/docs` to the server that served it. If the server wants a token, they ask the reader for it. */
-import { eventsOf, open, Problem, problemOf, send as sendTo } from "./http.js";
-import { parseExactly } from "./shapes.js";
-import { cell, onEnd } from "./view.js";
+import { open as openAt, Problem, problemOf, send as sendTo } from "./http.js";
+import { cell } from "./view.js";
 
 /** @typedef {import("./http.js").Request} Request */
 /** @typedef {import("./http.js").Options} Options */
@@ -26,8 +25,8 @@ const withToken = (options, token) => (token ? { ...options, headers: { Authoriz
 
 /** Asks for the token. Returns true once the reader has signed in. @param {string} reason */
 export function askForToken(reason = "") {
-  const open = question.peek();
-  if (open) return open.answered;
+  const asked = question.peek();
+  if (asked) return asked.answered;
   /** @type {PromiseWithResolvers<boolean>} */
   const { promise, resolve } = Promise.withResolvers();
   const end = (/** @type {boolean} */ isDone) => {
@@ -54,21 +53,8 @@ async function signedIn(attempt) {
 export const send = (request, options = {}) =>
   signedIn(() => sendTo(urlOf(request), request, withToken(options, bearer)));
 
-/** @type {import("./reference/page.js").Host["follow"]} */
-export function follow(request, onEvent, onOver) {
-  const stop = new AbortController();
-  onEnd(() => stop.abort());
-  const read = async () => {
-    const response = await signedIn(() => open(urlOf(request), request, withToken({ signal: stop.signal }, bearer)));
-    for await (const { event, data } of eventsOf(response)) {
-      if (event === "end") return onOver();
-      if (event === "problem") throw new Problem(JSON.parse(data || "{}"));
-      if (data) onEvent(parseExactly(data));
-    }
-    throw new Problem({ title: "Connection lost", detail: "The server closed the stream before its end." });
-  };
-  read().catch((error) => stop.signal.aborted || onOver(problemOf(error)));
-}
+/** @param {Request} request @param {Options} options */
+export const open = (request, options) => signedIn(() => openAt(urlOf(request), request, withToken(options, bearer)));
 
 /** @param {{ token: string } | { code: string }} secret */
 export async function signIn(secret) {

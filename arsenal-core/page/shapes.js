@@ -20,13 +20,12 @@ const REFERENCES_MAX = 32; // limit for a schema that only refers to itself
 /** Follows a JSON pointer. @param {any} root @param {string} pointer */
 export const at = (root, pointer) => steps(pointer).reduce((/** @type {any} */ value, step) => value?.[step], root);
 
-/** The steps of a JSON pointer, with or without `#`. @param {string} pointer @returns {string[]} */
+/** The steps of a JSON pointer, which is percent-encoded if it begins with `#`. @param {string} pointer @returns {string[]} */
 export const steps = (pointer) =>
   pointer
-    .replace(/^#/, "")
     .split("/")
     .slice(1)
-    .map((step) => decodeURIComponent(step).replaceAll("~1", "/").replaceAll("~0", "~"));
+    .map((step) => (pointer[0] === "#" ? decodeURIComponent(step) : step).replaceAll("~1", "/").replaceAll("~0", "~"));
 
 /**
  * Resolves a schema: follows references, merges the parts of `allOf`, and turns "this or null" into

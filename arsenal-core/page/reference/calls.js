@@ -1,5 +1,5 @@
 /** Writes the call of an operation for a shell and for programs. Pure. */
-import { curlOf, quoted } from "../http.js";
+import { curlOf, inBytes, quoted } from "../http.js";
 import { foreignBodyOf, inputOf, parametersOf, requestOf } from "../routes.js";
 import { resolve, shapeOf, textOf } from "../shapes.js";
 import { exampleOf } from "./describe.js";
@@ -11,6 +11,7 @@ import { JAVASCRIPT, literal, PYTHON, RUST } from "./literals.js";
  * @property {string} address ends with a slash
  * @property {string} command the name of its command line
  * @property {string=} mode the header `Arsenal-Mode`, for a simulated cluster
+ * @property {boolean=} isSignedIn true if the reader needed a token, so that a call may need one, too
  */
 /** @typedef {ReturnType<typeof callOf>} Call */
 
@@ -40,6 +41,8 @@ export function callOf({ operation, root }, given, server) {
     upload,
     hasFields,
     url: server.address + request.path.slice(1),
+    /** True if the path has a needless percent-encoding, without which it is that of another operation. */
+    isHidden: request.path !== requestOf({ ...operation, others: [] }, values, hasFields).path,
     names: Object.keys(schema.properties),
     kindOf: (/** @type {string} */ name) => shapeOf(resolve(schema.properties[name], root), root).kind,
     /** @type {Record<string, string>} */
@@ -48,7 +51,7 @@ export function callOf({ operation, root }, given, server) {
       ...(server.mode && { "Arsenal-Mode": server.mode }),
       ...(upload && { "Content-Type": upload }),
     },
-    hasToken: !(isOpen && isLocal), // only callers on the machine of the server read without one
+    hasToken: server.isSignedIn || !(isOpen && isLocal), // only callers on the machine of the server read without one
     isStream: Boolean(about["x-arsenal-stream"]),
     isRun: Boolean(about["x-arsenal-long"]),
     isJson: mediaType === "application/json",
@@ -76,6 +79,8 @@ function command({ command, address, mode, operation, values, request, hasFields
   const parameters = parametersOf(operation);
   const inPath = parameters.filter((each) => each.in === "path").map(({ name }) => name);
   const isPiped = !hasFields && request.body !== undefined && "body" in values;
+  const isDestructive =
+    request.method === "DELETE" || (request.method !== "GET" && operation.about["x-arsenal-access"] === "admin");
   /** @param {string} name @param {unknown} value @returns {string[]} */
   const flags = (name, value) => {
     const plain = kebab(name).toLowerCase();
@@ -110,6 +115,7 @@ function command({ command, address, mode, operation, values, request, hasFields
       .filter(([name, value]) => !inPath.includes(name) && value !== null && !(isPiped && name === "body"))
       .flatMap(([name, value]) => flags(name, value)),
     ...(isPiped || upload ? [`${common("file")} ${upload ? FILE : "-"}`] : []),
+    ...(isPiped && isDestructive ? [common("yes")] : []), // a pipe cannot answer the question
     ...(mode ? [common("simulated")] : []),
     `${common("server")} ${quoted(address.slice(0, -1))}`,
     ...(isDashed ? [`-- ${words.join(" ")}`] : []),
@@ -118,13 +124,13 @@ function command({ command, address, mode, operation, values, request, hasFields
 }
 
 /** @param {Call} call */
-function rust({ address, operation, values, request, headers, upload, hasToken, isStream, isRun, isJson }) {
+function rust({ address, operation, values, request, headers, upload, hasToken, isHidden, isStream, isRun, isJson }) {
   const text = RUST.text;
   const isGet = request.method === "GET";
-  const start = `Request::${isGet ? "get(" : `new(Method::${request.method}, `}${text(operation.path)})`;
+  const start = `Request::${isGet ? "get(" : `new(Method::${request.method}, `}${text(isHidden ? request.path : operation.path)})`;
   const steps = [
     ...parametersOf(operation)
-      .filter((each) => each.in !== "header")
+      .filter((each) => each.in !== "header" && !isHidden)
       .flatMap(({ in: place, name }) =>
         [values[name] ?? []].flat().map((value) => `.${place}(${text(name)}, ${text(textOf(value))})`),
       ),
@@ -154,33 +160,52 @@ function rust({ address, operation, values, request, headers, upload, hasToken, 
   );
 }
 
+/** The value of a header for Python and JavaScript, which send one byte for each character. @param {string} value */
+const headerText = (value) =>
+  JSON.stringify(inBytes(value)).replace(/[\x80-\xff]/g, (byte) => `\\x${byte.charCodeAt(0).toString(16)}`);
+
 /** The headers as the entries of a dictionary. @param {Call} call @param {string | false} token the value of `Authorization` */
 const entriesOf = ({ headers }, token) => [
   ...(token ? [`"Authorization": ${token}`] : []),
-  ...Object.entries(headers).map(([name, value]) => `${JSON.stringify(name)}: ${JSON.stringify(value)}`),
+  ...Object.entries(headers).map(([name, value]) => `${JSON.stringify(name)}: ${headerText(value)}`),
 ];
 
 /** @param {Call} call */
 function python(call) {
-  const { url, request, upload, hasToken, isStream, isRun, isJson } = call;
+  const { url, request, upload, hasToken, isHidden, isStream, isRun, isJson } = call;
   const headers = entriesOf(call, hasToken && '"Bearer " + os.environ["TOKEN"]');
   return lines(
     hasToken && "import os",
     "import requests",
     "",
-    `response = requests.${request.method.toLowerCase()}(`,
+    isHidden
+      ? ["request = requests.Request(", `    "${request.method}",`]
+      : `response = requests.${request.method.toLowerCase()}(`,
     `    ${PYTHON.text(url)},`,
     headers.length > 0 && `    headers={${headers.join(", ")}},`,
     request.body !== undefined && `    json=${literal(request.body, PYTHON, "    ")},`,
     upload && `    data=open("${FILE}", "rb"),`,
-    isStream && "    stream=True,",
-    ")",
+    isHidden
+      ? [
+          ").prepare()",
+          "# requests removes the percent-encoding that tells this path from that of another operation.",
+          `request.url = ${PYTHON.text(url)}`,
+          `response = requests.Session().send(request${isStream ? ", stream=True" : ""})`,
+        ]
+      : [...(isStream ? ["    stream=True,"] : []), ")"],
     "response.raise_for_status()",
     isRun && `# ${FOLLOW}`,
     isStream
       ? ["for line in response.iter_lines():", "    print(line.decode())"]
       : `print(response.${isJson ? "json()" : "text"})`,
   );
+}
+
+/** JSON for `fetch`; as a text if it has a number that JavaScript would round. @param {unknown} body */
+function bodyText(body) {
+  const json = JSON.stringify(body);
+  const isExact = JSON.stringify(JSON.parse(json)) === json;
+  return isExact ? `JSON.stringify(${literal(body, JAVASCRIPT, "  ")})` : JAVASCRIPT.text(json);
 }
 
 /** @param {Call} call */
@@ -191,7 +216,7 @@ function typescript(call) {
   const options = lines(
     request.method !== "GET" && `  method: "${request.method}",`,
     headers.length > 0 && ["  headers: {", ...headers.map((entry) => `    ${entry},`), "  },"],
-    request.body !== undefined && `  body: JSON.stringify(${literal(request.body, JAVASCRIPT, "  ")}),`,
+    request.body !== undefined && `  body: ${bodyText(request.body)},`,
     upload && `  body: await readFile("${FILE}"),`,
   );
   return lines(

@@ -6,7 +6,7 @@ import { operationsOf } from "../routes.js";
 import { cell } from "../view.js";
 
 /**
- * @typedef {{ name: string, method: string, path: string, summary: string, is_own: boolean, is_stream: boolean,
+ * @typedef {{ name: string, method: string, path: string, aliases: string[], summary: string, is_own: boolean, is_stream: boolean,
  *   is_long: boolean, is_deprecated: boolean }} Row
  * @typedef {{ title: string, version: string, command: string, has_cluster: boolean, has_swagger: boolean, operations: Row[] }} Index
  * @typedef {{ operation: import("../routes.js").Operation, root: any }} Described an operation, and the document that its references point into
@@ -49,7 +49,13 @@ export function catalogueOf(send) {
     async operation(name) {
       const root = (last = await documentOf(name));
       const [operation] = operationsOf(root);
-      return operation && { operation, root };
+      const alike = index.peek()?.operations.filter(({ method }) => method === operation?.method) ?? [];
+      return (
+        operation && {
+          operation: { ...operation, others: alike.flatMap(({ path, aliases }) => [path, ...aliases]) },
+          root,
+        }
+      );
     },
     /** A document with this type, if the program has it. @param {string} name */
     async type(name) {

@@ -79,7 +79,7 @@ export function tryOut(described, host) {
     if (unfit.length > 0) return blame(unfit);
     const request = requestOf(operation, sent, hasFields);
     const remember = host.history?.begin({ operation: id, values: sent, isDry }) ?? (() => {});
-    if (isStream) return show(() => streamView(request, host, remember, blame));
+    if (isStream && !isDry) return show(() => streamView(request, host, remember, blame));
     const { signal } = (stop = new AbortController());
     /** @param {Ending & { view: () => unknown }} ending */
     const end = (ending) => {
@@ -120,7 +120,7 @@ export function tryOut(described, host) {
   });
 
   return html`
-    ${codeView(() => callOf(described, values(), { address: host.address, command, mode: host.modeFor?.(path) }))}
+    ${codeView(() => callOf(described, values(), { address: host.address, command, mode: host.modeFor?.(path), isSignedIn: host.isSignedIn() }))}
     <form class="card" aria-label="Try it" novalidate ref=${(/** @type {HTMLFormElement} */ it) => (element = it)} @submit=${submit}>
       <header><h2>Try it</h2></header>
       ${Object.keys(schema.properties).length > 0 ? form.view : null}

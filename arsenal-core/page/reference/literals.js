@@ -12,8 +12,7 @@ const LINE_MAX = 48;
 /** @type {Language} */
 export const JAVASCRIPT = {
   text: (text) => JSON.stringify(text),
-  number: (digits) =>
-    /^-?\d+$/.test(digits) && !Number.isSafeInteger(Number(digits)) ? `JSON.rawJSON("${digits}")` : digits,
+  number: String,
   word: String,
   indent: "  ",
 };

@@ -24,7 +24,8 @@ import { typeView } from "./type.js";
  * @property {(place: Place) => string} link
  * @property {(place: Place) => void} choose changes the address, without a step for the back button
  * @property {(request: Request, options: import("../http.js").Options) => Promise<import("../http.js").Answer>} send
- * @property {(request: Request, onEvent: (event: unknown) => void, onOver: (problem?: import("../http.js").Problem) => void) => void} follow until the calling effect ends
+ * @property {(request: Request, options: import("../http.js").Options) => Promise<Response>} open returns the response unread
+ * @property {() => boolean} isSignedIn
  * @property {((place: Place) => void)=} onOpen
  * @property {((access: any, path: string) => { why: string, view: () => unknown } | undefined)=} refusal why the form may not be sent now
  * @property {((path: string) => string | undefined)=} modeFor

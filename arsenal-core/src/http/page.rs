@@ -88,6 +88,7 @@ fn row(spec: &OperationSpec) -> Value {
         "name": spec.name,
         "method": spec.method.as_str(),
         "path": spec.path,
+        "aliases": spec.aliases,
         "summary": spec.summary,
         "access": spec.access.as_str(),
         "is_own": !spec.is_built_in(),

@@ -22,6 +22,8 @@ const INITIALIZER: &str = r##"window.onload = () => {
     docExpansion: "list",
     filter: true,
     persistAuthorization: true,
+    // A reader who has signed in at `/docs` has a session, whose changes need this header.
+    requestInterceptor: (request) => ({ ...request, headers: { ...request.headers, "Arsenal-Csrf": "1" } }),
     tryItOutEnabled: true,
     validatorUrl: "none",
   });

@@ -33,11 +33,11 @@ export async function until(what, look, ms = 20_000 * PATIENCE) {
 
 /**
  * Starts `arsenal dev`. It listens on the given ports and the next ones.
- * @param {{ http?: number, listen?: number, args?: string[] }} options
+ * @param {{ http?: number, listen?: number, args?: string[], program?: string }} options
  */
-export async function startCluster({ http = 4510, listen = 7510, args = [] } = {}) {
+export async function startCluster({ http = 4510, listen = 7510, args = [], program: file = program } = {}) {
   const ports = ["--http-base", String(http), "--listen-base", String(listen)];
-  const dev = spawn(program, ["dev", "--ephemeral", ...ports, ...args], { stdio: ["ignore", "pipe", "pipe"] });
+  const dev = spawn(file, ["dev", "--ephemeral", ...ports, ...args], { stdio: ["ignore", "pipe", "pipe"] });
   /** Restarted nodes. @type {import("node:child_process").ChildProcess[]} */
   const again = [];
   let said = "";
@@ -64,7 +64,7 @@ export async function startCluster({ http = 4510, listen = 7510, args = [] } = {
     await until(
       "the cluster is running",
       () => {
-        if (failure || dev.exitCode !== null) throw new Error(`${program} ended`, { cause: failure });
+        if (failure || dev.exitCode !== null) throw new Error(`${file} ended`, { cause: failure });
         return /nodes run/.test(said) && /token +\S+\n/.test(said);
       },
       START_MS,
@@ -119,8 +119,8 @@ export async function startCluster({ http = 4510, listen = 7510, args = [] } = {
       const { pid, command } = processOf(name);
       process.kill(pid, "SIGKILL");
       return async () => {
-        const [file = program, ...rest] = command;
-        again.push(spawn(file, rest, { stdio: "ignore" }));
+        const [same = file, ...rest] = command;
+        again.push(spawn(same, rest, { stdio: "ignore" }));
         const isUp = async () => {
           const { nodes } = await call("GET", "/api/v1/cluster/topology").catch(() => ({ nodes: [] }));
           return nodes.some((/** @type {any} */ node) => node.name === name && node.status === "up");

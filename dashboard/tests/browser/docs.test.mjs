@@ -1,9 +1,10 @@
 // The page `/docs`, of a cluster and of a service without one.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import { after } from "node:test";
 import { promisify } from "node:util";
+import { startCluster } from "./cluster.mjs";
 import { shop, startProxy, startService } from "./service.mjs";
 import { findBarriers, hasGreeting, scene } from "./stage.mjs";
 
@@ -112,6 +113,12 @@ scene("/docs: the calls for a shell reach a name with any characters", DOCS, asy
     await press(page, "Run");
     await answered(page, JSON.stringify(name));
   }
+  // Another operation has the path `/api/v1/items/total`.
+  await call("curl", "item.create", { name: "total", cents: 1 });
+  for (const language of ["curl", "Command"])
+    assert.equal((await call(language, "item.inspect", { name: "total" })).name, "total", language);
+  await press(page, "Run");
+  await answered(page, '"total"');
 });
 
 scene("/docs: a long operation succeeds, fails, is cancelled, and is lost with its server", DOCS, async (page) => {
@@ -141,12 +148,58 @@ scene("/docs: a long operation succeeds, fails, is cancelled, and is lost with i
   await answered(page, /Lost.*unknown whether the operation ran/);
 });
 
+scene(
+  "/docs: a run on another node is cancelled, and is lost with that node",
+  { ...DOCS, ms: 120_000 },
+  async (page) => {
+    const nodes = await startCluster({ http: 4550, listen: 7550, program: join(dirname(shop), "arsenal-under-test") });
+    try {
+      const input = encodeURIComponent(JSON.stringify({ node: "b", steps: 90_000 }));
+      await page.goto(`${nodes.url}/docs/#/operations/slow.count?with=${input}`);
+      await press(page, "Run");
+      await giveToken(page, nodes.token);
+      await answered(page, "counting on node b");
+      await press(page, "Cancel");
+      await answered(page, /Cancelled .* with a partial result/);
+
+      await press(page, "Run");
+      await answered(page, "counting on node b");
+      nodes.kill("b");
+      await answered(page, /Lost.*unknown whether the operation ran/);
+
+      await page.goto(`${nodes.url}/docs/#/operations/cluster.activity`);
+      await heading(page, "cluster.activity");
+      await press(page, "Follow");
+      await answered(page, "Events of node b are missing");
+    } finally {
+      await nodes.stop();
+    }
+  },
+);
+
 scene("/docs: a stream shows its events until it is stopped", DOCS, async (page) => {
   await open(page, "stock.watch");
   await press(page, "Follow");
   await page.locator(".stream .json-view").getByText("2", { exact: true }).waitFor();
   await press(page, "Stop");
   await answered(page, /events; stopped/);
+});
+
+scene("/docs: a stream that changes something has a dry run, and gets its headers", DOCS, async (page) => {
+  await open(page, "stock.take", { "x-pieces": ["a", "Łódź"] });
+  await press(page, "Dry run");
+  await giveToken(page);
+  await answered(page, "It would run");
+  await press(page, "Follow");
+  await answered(page, "2 events; it has ended");
+  await answered(page, '"Łódź"');
+
+  const pieces = ["--x-pieces", "a", "--x-pieces", "Łódź", "--server", service.url];
+  const env = { ARSENAL_TOKEN_FILE: service.tokenFile };
+  const take = (/** @type {string[]} */ ...flags) =>
+    promisify(execFile)(shop, ["stock", "take", ...pieces, ...flags], { env });
+  assert.equal((await take()).stdout, "a\nŁódź\n");
+  assert.match((await take("--dry-run")).stderr, /nothing ran/);
 });
 
 scene("/docs: under a prefix and without sessions, the token is asked for and stays in memory", DOCS, async (page) => {

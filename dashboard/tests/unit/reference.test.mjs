@@ -6,7 +6,7 @@ import { callOf, LANGUAGES } from "../page/reference/calls.js";
 import { readable, tableOf, unitOf } from "../page/reference/columns.js";
 import { exampleOf, membersOf, rulesOf, typeOf } from "../page/reference/describe.js";
 import { errorsOf } from "../page/reference/facts.js";
-import { JAVASCRIPT, literal, PYTHON, RUST } from "../page/reference/literals.js";
+import { literal, PYTHON, RUST } from "../page/reference/literals.js";
 import { found } from "../page/reference/search.js";
 
 const text = { type: "string" };
@@ -141,7 +141,6 @@ test("each language gets its own literals", () => {
   const value = ['"\\\b\n', true, null, 2 ** 31];
   assert.equal(literal(value, RUST), String.raw`["\"\\\u{8}\n", true, null, 2147483648_u64]`);
   assert.equal(literal(value, PYTHON), String.raw`["\"\\\b\n", True, None, 2147483648]`);
-  assert.equal(JAVASCRIPT.number("9007199254740993"), 'JSON.rawJSON("9007199254740993")');
 });
 
 /** The call of an operation with a value in each place. @param {string} language @param {Record<string, unknown>} values @param {object} body */
@@ -150,13 +149,21 @@ function written(language, values, body = { type: "object", properties: { is_new
     { in: "path", name: "name", required: true, schema: text },
     { in: "query", name: "server", schema: text },
     { in: "header", name: "X-Trace", schema: text },
+    { in: "header", name: "X-Levels", schema: { type: "array", items: integer } },
   ];
   const about = {
     parameters,
     requestBody: { content: { "application/json": { schema: body } } },
     security: [{ bearer: [] }],
   };
-  const operation = { id: "my_shop.put_item", method: "PUT", path: "/items/{name}", tag: "my_shop", about };
+  const operation = {
+    id: "my_shop.put_item",
+    method: "PUT",
+    path: "/items/{name}",
+    tag: "my_shop",
+    about,
+    others: ["/items/all"],
+  };
   const call = callOf({ operation, root }, values, { address: "https://shop.example/a/", command: "shop" });
   return LANGUAGES[language]?.(call).replaceAll(" \\\n ", "") ?? "";
 }
@@ -180,4 +187,18 @@ test("programs encode a name once, and send the token and the headers", () => {
     written("Rust", values),
     /TOKEN.*\.path\("name", "#\?\/% \\""\)\s+\.query\("server", "a&b"\)\s+\.header\("X-Trace", "t"\)/s,
   );
+});
+
+test("a header has its list with commas, and its text in UTF-8", () => {
+  const values = { "X-Levels": [1, 2], "X-Trace": "Łü" };
+  assert.match(written("curl", values), /-H 'X-Trace: Łü' -H 'X-Levels: 1,2'/);
+  for (const language of ["Python", "TypeScript"])
+    assert.match(written(language, values), /"X-Trace": "\\xc5\\x81\\xc3\\xbc",\s+"X-Levels": "1,2"/);
+});
+
+test("a name that is a fixed segment of another route stays encoded in each language", () => {
+  for (const language of ["curl", "Rust", "TypeScript"])
+    assert.match(written(language, { name: "all" }), /items\/%61ll/);
+  assert.doesNotMatch(written("Rust", { name: "all" }), /\.path\(/);
+  assert.match(written("Python", { name: "all" }), /request\.url = ".*items\/%61ll"/);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { fits, numberOf, parseExactly, resolve, ruleOf, shapeOf, textOf, titleOf } from "../../app/shapes.js";
+import { fits, numberOf, parseExactly, resolve, ruleOf, shapeOf, steps, textOf, titleOf } from "../../app/shapes.js";
 
 /** @typedef {import("../../app/shapes.js").Schema} Schema */
 
@@ -112,4 +112,9 @@ test("the values of an enum have descriptions", () => {
     "up: It answers.",
     "down: It does not.",
   ]);
+});
+
+test("only a pointer in an address is percent-encoded", () => {
+  assert.deepEqual(steps("/labels/50%/a~1b"), ["labels", "50%", "a/b"]);
+  assert.deepEqual(steps("#/labels/50%25"), ["labels", "50%"]);
 });
