@@ -1,5 +1,6 @@
 //! Reads the operations of a server from its OpenAPI document.
 
+use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
 use super::{
@@ -57,10 +58,12 @@ fn operation(
     let responses = object.get("responses").and_then(Value::as_object).into_iter().flatten();
     let mut successes = responses.filter(|(status, _)| status.starts_with('2'));
     let answer = successes.find_map(|(_, it)| it.pointer("/content/application~1json/schema"));
+    let aliases = object.get("x-aliases").and_then(|aliases| Vec::deserialize(aliases).ok());
     let details = Details {
         description: text("description"),
         method: method.to_ascii_uppercase(),
         path: path.to_owned(),
+        aliases: aliases.unwrap_or_default(),
         access: text("x-arsenal-access"),
         timeout_ms: object.get("x-arsenal-timeout-ms").and_then(Value::as_u64).unwrap_or_default(),
         is_stream: is("x-arsenal-stream"),

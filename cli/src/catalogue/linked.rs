@@ -44,6 +44,7 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
         description: spec.description.to_owned(),
         method: spec.method.as_str().to_owned(),
         path: spec.path.to_owned(),
+        aliases: spec.aliases.iter().map(|alias| (*alias).to_owned()).collect(),
         access: spec.access.as_str().to_owned(),
         timeout_ms: milliseconds(spec.timeout),
         is_stream: spec.is_stream(),

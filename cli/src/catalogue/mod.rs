@@ -83,3 +83,25 @@ impl Catalogue {
         self.operations.get(name)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_fixed_path_or_alias_with_the_same_method_hides_a_value() {
+        let served = document::operations(json!({ "paths": {
+            "/notes/{name}": { "delete": { "operationId": "note.delete" } },
+            "/notes/all": { "delete": { "operationId": "note.clear", "x-aliases": ["/notes/old"] } },
+            "/notes/new": { "get": { "operationId": "note.draft" } },
+            "/books/mine": { "delete": { "operationId": "book.clear" } },
+        } }));
+        let catalogue = Catalogue::default().overlaid(served);
+        let details = catalogue.get("note.delete").unwrap().details();
+        let values = ["all", "old", "new", "mine", "{name}"];
+        let hidden = values.map(|value| catalogue.hides(&details, "{name}", value));
+        assert_eq!(hidden, [true, true, false, false, false]);
+    }
+}

@@ -38,6 +38,9 @@ pub(crate) struct Details {
     pub method: String,
     /// The path template.
     pub path: String,
+    /// Further path templates.
+    #[serde(default)]
+    pub aliases: Vec<String>,
     /// The role that a caller needs.
     pub access: String,
     /// The time limit in ms.
@@ -153,7 +156,9 @@ impl Operation {
             Source::Linked(spec) if spec.method.as_str() == method => {
                 spec.aliases.iter().copied().chain([spec.path]).collect()
             }
-            Source::Served(details) if details.method == method => vec![&details.path],
+            Source::Served(details) if details.method == method => {
+                details.aliases.iter().chain([&details.path]).map(String::as_str).collect()
+            }
             Source::Linked(_) | Source::Served(_) => Vec::new(),
         }
     }

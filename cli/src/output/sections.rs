@@ -74,7 +74,12 @@ fn is_deep(rows: &Rows<'_>, look: &Look<'_>) -> bool {
 fn parts<'a>(value: &Tree, schema: &Shown<'a>, look: &Look<'_>) -> Vec<Section<'a>> {
     let Tree::Object(fields) = value else { return vec![Section::Text(cell(value))] };
     let mut parts = Parts { pairs: Vec::new(), tables: Vec::new(), look };
-    for (name, value) in fields {
+    // `ends_at` is shown as "in 5 s", so `ends_in_ms` adds nothing.
+    let is_repeated = |name: &str| {
+        let time = name.strip_suffix("_in_ms").and_then(|event| value.get(&format!("{event}_at")));
+        time.and_then(Tree::text).is_some() && look.now_ms.is_some() && look.columns.is_empty()
+    };
+    for (name, value) in fields.iter().filter(|(name, _)| !is_repeated(name)) {
         parts.add(name, value, &schema.field(name));
     }
     let Parts { pairs, mut tables, .. } = parts;
@@ -126,12 +131,6 @@ impl<'a> Parts<'a, '_> {
                 (if is_changed { without_unit(path, schema.unit(name)) } else { path }, text)
             }
         };
-        // `ends_at` is shown as "in 5 s", so `ends_in_ms` behind it adds nothing.
-        let is_time_left =
-            |(before, _): &(String, String)| label.strip_suffix("_in") == Some(before);
-        if label != path && self.pairs.last().is_some_and(is_time_left) {
-            return;
-        }
         // Without its unit, a name may be that of the field before it, which may have the same value.
         match self.pairs.last().filter(|(before, _)| before == label && label != path) {
             Some((_, before)) if *before == text => {}

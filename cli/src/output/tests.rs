@@ -184,6 +184,8 @@ fn a_value_that_toml_lacks_is_named() {
 
 #[test]
 fn an_object_marks_missing_values_and_has_its_end_once() {
+    let retry = r#"{"retry":true,"retry_in_ms":5000}"#;
+    assert_eq!(piped("", retry, "table").unwrap(), "retry     true\nretry_in  5 s\n");
     let fault = r#"{"by":null,"ends_at":"2026-12-27T09:43:08.210Z","ends_in_ms":5000}"#;
     assert_eq!(piped("fault.create", fault, "table").unwrap(), "by    -\nends  in 5 s\n");
     assert_eq!(

@@ -324,28 +324,22 @@ async function compare(page, operation, input) {
   return expected;
 }
 
-/** Runs in the page, and keeps the text of its newest stream: Playwright has no access to an unfinished body. */
-function recordStreams() {
-  const own = globalThis.fetch;
-  globalThis.fetch = async (...all) => {
-    const response = await own(...all);
-    if (!response.headers.get("Content-Type")?.startsWith("text/event-stream")) return response;
-    const record = { text: "" };
-    Object.assign(globalThis, { streamed: record });
-    const keep = new WritableStream({ write: (text) => void (record.text += text) });
-    const copy = response.clone().body?.pipeThrough(new TextDecoderStream());
-    copy?.pipeTo(keep).catch(() => {}); // the page ends its streams by an abort
-    return response;
-  };
-}
-
-/** The same for a stream. @param {Page} page @param {Operation} operation @param {Input} input @returns {Promise<Answer>} */
-async function compareStream(page, operation, input) {
+/**
+ * The same for a stream, which a page receives through its WebSocket.
+ * @param {Page} page @param {import("playwright-core").WebSocket} socket @param {Operation} operation @param {Input} input
+ * @returns {Promise<Answer>}
+ */
+async function compareStream(page, socket, operation, input) {
   const plain = requestOf(operation, input);
   const expected = await send(plain);
-  const pathOf = (/** @type {import("playwright-core").Request} */ request) => request.url().slice(cluster.url.length);
-  const [request, shown] = await Promise.all([
-    page.waitForRequest((request) => isOf(operation, pathOf(request)), { timeout: STEP_MS }),
+  /** @type {{ watch: number, event?: unknown }[]} */
+  const frames = [];
+  const keep = (/** @type {{ payload: string | Buffer }} */ { payload }) => frames.push(JSON.parse(String(payload)));
+  socket.on("framereceived", keep);
+  const isMeant = (/** @type {{ payload: string | Buffer }} */ { payload }) =>
+    isOf(operation, JSON.parse(String(payload)).path ?? "");
+  const [frame, shown] = await Promise.all([
+    socket.waitForEvent("framesent", { predicate: isMeant, timeout: STEP_MS }),
     page.evaluate(runInPage, {
       address: addressOf(operation, input),
       id: operation.id,
@@ -354,27 +348,24 @@ async function compareStream(page, operation, input) {
       ms: STEP_MS,
     }),
   ]);
-  assert.deepEqual(meaningOf({ method: request.method(), path: pathOf(request) }), meaningOf(plain));
+  const { path, watch } = JSON.parse(String(frame.payload));
+  assert.deepEqual(meaningOf({ method: "GET", path }), meaningOf(plain));
   if (expected.status >= 400) checkProblem(shown, expected.data);
   else
     await until("the page shows the events that it has received", async () => {
       const views = await page.locator("main .stream .json-view").allTextContents();
-      const text = String(await page.evaluate("streamed.text"));
-      const blocks = text
-        .split("\n\n")
-        .slice(0, -1)
-        .filter((block) => !/^event: (end|failure)$/m.test(block));
-      const events = blocks.flatMap((block) => block.match(/^data: (.*)$/m)?.[1] ?? []).map((data) => JSON.parse(data));
+      const events = frames.flatMap((each) => (each.watch === watch && "event" in each ? [each.event] : []));
       if (events.length === 0 && operation.id === TRACED) return false;
       return isDeepStrictEqual(views.map((text) => JSON.parse(text)).reverse(), events);
     });
+  socket.off("framereceived", keep);
   return expected;
 }
 
 scene("each form does the same as plain HTTP", { at: "#/operations", isSignedIn: true, ms: 300_000 }, async (page) => {
   const counter = await populate();
   await unlock(page);
-  await page.evaluate(recordStreams);
+  const [socket] = await Promise.all([page.waitForEvent("websocket"), page.reload()]);
   const { root, operations } = await read();
   // The schema of a message depends on the actor, so the document has no example that fits.
   const message = operations.find(({ id }) => id === "process.message");
@@ -386,7 +377,7 @@ scene("each form does the same as plain HTTP", { at: "#/operations", isSignedIn:
   const sampleOf = sampler(root, operations);
   await forEach(operations, async (operation) => {
     const check = (/** @type {Input} */ input) =>
-      operation.isStream ? compareStream(page, operation, input) : compare(page, operation, input);
+      operation.isStream ? compareStream(page, socket, operation, input) : compare(page, operation, input);
     const input = inputOf(operation, sampleOf);
     const { data } = await check(input);
     assert.deepEqual(data.violations ?? [], [], "the server refuses the examples");
