@@ -13,7 +13,7 @@ import { cell } from "./view.js";
  * @property {unknown=} whole @property {Change[]=} changes @property {true=} same
  * @property {string=} node @property {boolean=} stale
  * @property {unknown=} event @property {string=} id @property {true=} over
- * @property {ProblemDocument=} problem
+ * @property {ProblemDocument=} problem @property {import("./http.js").Failure=} failure
  */
 /** @typedef {{ path: string, mode: string, every_ms?: number, last?: string }} Wish */
 /** @typedef {{ change: (wish: Wish) => void, end: () => void }} Watch */

@@ -25,6 +25,8 @@ import { typeView } from "./type.js";
  * @property {(place: Place) => void} choose changes the address, without a step for the back button
  * @property {(request: Request, options: import("../http.js").Options) => Promise<import("../http.js").Answer>} send
  * @property {(request: Request, options: import("../http.js").Options) => Promise<Response>} open returns the response unread
+ * @property {((path: string, onEvent: (event: unknown) => void, onOver: (problem?: import("../http.js").Problem) => void, onFailure: (failure: import("../http.js").Failure) => void) => void)=} follow
+ *   replaces `open` for a stream that has only a path, until the calling effect ends
  * @property {() => boolean} isSignedIn
  * @property {((place: Place) => void)=} onOpen
  * @property {((access: any, path: string) => { why: string, view: () => unknown } | undefined)=} refusal why the form may not be sent now

@@ -63,6 +63,9 @@ export function streamView(request, host, remember, blame) {
   };
   effect(() => {
     if (state.value !== "live") return;
+    const { follow } = host;
+    if (follow && request.method === "GET" && !request.headers)
+      return untracked(() => follow(request.path, take, (why) => end(why ? "failed" : "ok", why), miss));
     const stop = new AbortController();
     onEnd(() => stop.abort());
     untracked(() => read(stop.signal)).catch((error) => stop.signal.aborted || end("failed", problemOf(error)));
