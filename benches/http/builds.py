@@ -21,7 +21,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=1)
     rounds = parser.parse_args().rounds
     subprocess.run(["cargo", "fetch", "--quiet"], cwd=HERE, check=True)
-    print("| server | lines | crates | first build | its CPU time | after a change |")
+    print("| server | lines | crates | first build | its CPU time | after `touch` |")
     print("|---" * 6 + "|")
     for number in range(rounds):
         turn = number % len(SERVERS)
