@@ -14,6 +14,7 @@ mod expected;
 mod front;
 mod keys;
 mod message;
+mod observed;
 mod operation;
 mod param;
 mod parameter;
@@ -137,6 +138,30 @@ pub fn blueprint(attribute: TokenStream, item: TokenStream) -> TokenStream {
 #[proc_macro_attribute]
 pub fn actors_blueprint(attribute: TokenStream, item: TokenStream) -> TokenStream {
     blueprint::expand(attribute.into(), &item.into(), RuntimeCrate::Actors).into()
+}
+
+/// Lets Arsenal observe the actors of a type: `#[observed]` on its `impl Actor`, `impl ThreadLocalActor` or
+/// `impl Worker`, or beside `#[ractor::actor]`.
+///
+/// Nothing else changes: no call that spawns, no message type, and neither the version nor the features of ractor. It
+/// works with ractor 0.14 to 0.16, above or below `#[async_trait]`.
+///
+/// Arsenal then counts the messages of each actor, times its callbacks, records its failures, and can trace, pause and
+/// stop it. Messages have names if `handle` matches on them, or if they are an enum that implements `Debug`.
+///
+/// | Key | Meaning | Default |
+/// |---|---|---|
+/// | `ractor = path` | the path of ractor, if it is renamed or comes through another crate | `::ractor` |
+/// | `crate = path` | the path of `arsenal` or `arsenal_actors`, if it is renamed | the crate that exports the macro |
+#[proc_macro_attribute]
+pub fn observed(attribute: TokenStream, item: TokenStream) -> TokenStream {
+    observed::expand(&attribute.into(), &item.into(), quote::quote!(::arsenal)).into()
+}
+
+/// The [`macro@observed`] of `arsenal_actors`: its expansion names that crate.
+#[proc_macro_attribute]
+pub fn actors_observed(attribute: TokenStream, item: TokenStream) -> TokenStream {
+    observed::expand(&attribute.into(), &item.into(), RuntimeCrate::Actors.path(None)).into()
 }
 
 /// Lets an `async fn` look for problems of the program. They appear among the findings of the cluster.

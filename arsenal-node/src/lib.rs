@@ -8,6 +8,7 @@
 
 pub mod acting;
 pub mod alerts;
+mod background;
 pub mod component;
 pub mod findings;
 pub mod health;
@@ -15,6 +16,7 @@ mod node;
 mod readable;
 mod settings;
 
+pub use background::BACKGROUND_MAX;
 pub use node::{Node, NodeBasics, service};
 pub use readable::readable;
 pub use settings::Settings;

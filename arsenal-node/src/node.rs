@@ -3,7 +3,7 @@
 use std::{
     any::type_name,
     fmt,
-    sync::{Arc, Weak},
+    sync::{Arc, Mutex, Weak},
 };
 
 use arsenal_core::{
@@ -14,6 +14,7 @@ use arsenal_core::{
     membership::{Cluster, MembershipView, Mode},
     name::NodeName,
 };
+use tokio::task::JoinSet;
 
 use crate::{component::Components, settings::Settings};
 
@@ -37,12 +38,14 @@ pub struct NodeBasics {
 pub struct Node {
     basics: NodeBasics,
     components: Components,
+    pub(crate) background: Mutex<JoinSet<()>>,
 }
 
 impl Node {
     /// Creates a node without components.
     pub fn new(basics: NodeBasics) -> Self {
-        Self { components: Components::new(basics.name.clone(), basics.clock), basics }
+        let components = Components::new(basics.name.clone(), basics.clock);
+        Self { basics, components, background: Mutex::default() }
     }
 
     /// Returns the node that runs an operation.

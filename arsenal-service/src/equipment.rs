@@ -28,7 +28,7 @@ pub struct Title {
 
 impl Title {
     /// Returns the name of the running file, and the version of the package with the operations.
-    pub(crate) fn of_program() -> Self {
+    pub fn of_program() -> Self {
         let file = env::current_exe().ok();
         let name = file.as_deref().and_then(Path::file_stem).and_then(|name| name.to_str());
         let own = Registry::linked().filter(|spec| !spec.is_built_in());

@@ -28,7 +28,7 @@ pub fn shared_by_nodes() -> Result<PathBuf, ConfigError> {
 }
 
 /// Creates the data folder of a program, if it does not exist.
-pub(crate) fn create_data_dir(path: &Path) -> Result<(), ConfigError> {
+pub fn create_data_dir(path: &Path) -> Result<(), ConfigError> {
     create(path).map_err(|error| {
         ConfigError::new(format!("cannot create {}: {error}; set --data-dir", path.display()))
     })

@@ -23,7 +23,7 @@ pub mod server;
 mod service_manager;
 pub mod settings;
 pub mod signals;
-mod standalone;
+pub mod standalone;
 
 pub use equipment::Setup;
 pub use error::StartError;

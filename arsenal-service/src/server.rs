@@ -29,7 +29,7 @@ use tower_service::Service;
 use crate::{
     StartError,
     clock::now,
-    config::ServiceConfig,
+    config::{HttpConfig, ServiceConfig},
     expiry::Expiries,
     files_open::connections_max,
     logs::Log,
@@ -87,17 +87,9 @@ impl<'a> Server<'a> {
     ) -> Result<Self, StartError> {
         let reload = Reload::listen()?;
         let rules = &config.http_rules;
-        let encryption = rules.certificate.as_ref().map(Encryption::read);
-        let encryption = encryption.transpose().map_err(ConfigError::new)?;
+        let terms = terms(rules, connections_max(rules))?;
         let listener = bind(config.http, "--http")?;
         let probed = rules.probes.map(|address| bind(address, "--probes")).transpose()?;
-        let terms = Terms {
-            connections_max: connections_max(rules),
-            idle_max: rules.idle_max,
-            encryption,
-            work: Handle::current(),
-            open: Arc::default(),
-        };
         certificates
             .extend(rules.certificate.clone().map(|files| ("http-cert", files.certificate)));
         let expiries = Arc::new(Expiries::of(certificates));
@@ -155,7 +147,7 @@ impl<'a> Server<'a> {
         S::Future: Send,
     {
         let Served { node, routes, readiness, sessions, reread, cluster } = served;
-        let _announced = self.announce(&node);
+        let _announced = announce(&self.config, self.address, &node);
         let Self { config, log, stop_requested, reload, listener, probed, terms, expiries, .. } =
             self;
         let door = ThreadApart::start("http").map_err(anyhow::Error::new)?;
@@ -186,18 +178,34 @@ impl<'a> Server<'a> {
         }
         Ok(())
     }
+}
 
-    /// Until the result is dropped, commands of the same user find the server without any settings.
-    fn announce(&self, node: &NodeParts) -> Option<Announcement> {
-        let local = LocalNode {
-            http: self.address,
-            is_encrypted: self.terms.encryption.is_some(),
-            name: node.name.to_string(),
-            token_file: std::path::absolute(self.config.token_file()).ok()?,
-        };
-        let told = local.announce();
-        told.inspect_err(|error| tracing::debug!(%error, "commands do not find this server")).ok()
-    }
+/// Returns the limits and the encryption of connections, whose requests run on the current runtime.
+pub fn terms(rules: &HttpConfig, connections_max: usize) -> Result<Terms, ConfigError> {
+    let encryption = rules.certificate.as_ref().map(Encryption::read);
+    Ok(Terms {
+        connections_max,
+        idle_max: rules.idle_max,
+        encryption: encryption.transpose().map_err(ConfigError::new)?,
+        work: Handle::current(),
+        open: Arc::default(),
+    })
+}
+
+/// Until the result is dropped, commands of the same user find the server without any settings.
+pub fn announce(
+    config: &ServiceConfig,
+    http: SocketAddr,
+    node: &NodeParts,
+) -> Option<Announcement> {
+    let local = LocalNode {
+        http,
+        is_encrypted: config.http_rules.certificate.is_some(),
+        name: node.name.to_string(),
+        token_file: std::path::absolute(config.token_file()).ok()?,
+    };
+    let told = local.announce();
+    told.inspect_err(|error| tracing::debug!(%error, "commands do not find this server")).ok()
 }
 
 impl fmt::Debug for Server<'_> {
@@ -237,7 +245,8 @@ fn polled_by(runtime: &Handle, listener: TcpListener) -> io::Result<TcpListener>
     TcpListener::from_std(listener.into_std()?)
 }
 
-fn bind(address: SocketAddr, flag: &str) -> anyhow::Result<TcpListener> {
+/// Listens on an address. The error names the setting `flag`.
+pub fn bind(address: SocketAddr, flag: &str) -> anyhow::Result<TcpListener> {
     let listen = || {
         let socket = if address.is_ipv4() { TcpSocket::new_v4()? } else { TcpSocket::new_v6()? };
         // Allows a restarted node to bind while the operating system still holds old connections.

@@ -72,7 +72,8 @@ async fn run(
     else {
         return Ok(());
     };
-    let node = Arc::new(node(registry, equipment?)?.with_metrics(server.metrics()));
+    let node =
+        Arc::new(node(registry, equipment?, Services::default())?.with_metrics(server.metrics()));
     let readiness: Readiness = Arc::new(|| Ok(()));
     let others = pages(&node)
         .merge(tools(&node))
@@ -98,7 +99,7 @@ async fn run(
 pub(crate) async fn router(title: Title, planned: Planned) -> Result<Router, StartError> {
     let registry = registry(title)?.without_commands();
     let equipment = planned.open(|| folders::default_for(title.name)).await?;
-    let node = Arc::new(node(registry, equipment)?);
+    let node = Arc::new(node(registry, equipment, Services::default())?);
     Ok(http::routes(Arc::clone(&node)).merge(pages(&node)).merge(tools(&node)))
 }
 
@@ -106,12 +107,17 @@ fn registry(Title { name, version }: Title) -> anyhow::Result<Registry> {
     Ok(Registry::standalone()?.of_program(name, version))
 }
 
-fn node(mut registry: Registry, equipment: Equipment) -> anyhow::Result<NodeParts> {
+/// Returns the only node of a program, with these handles beside the states of the program.
+pub fn node(
+    mut registry: Registry,
+    equipment: Equipment,
+    services: Services,
+) -> anyhow::Result<NodeParts> {
     let Equipment { states, hooks, api_version, metrics } = equipment;
     if let Some(version) = api_version {
         registry = registry.with_api_version(version);
     }
-    let services = states.iter().fold(Services::default(), |services, add| add(services));
+    let services = states.iter().fold(services, |services, add| add(services));
     registry.check_states(&services)?;
     let name = NodeName::like(registry.program().map_or("", |(name, _)| name));
     let alone = Arc::new(Alone::new(name.clone()));
@@ -120,7 +126,8 @@ fn node(mut registry: Registry, equipment: Equipment) -> anyhow::Result<NodePart
     Ok(node.with_hooks(&hooks.unwrap_or_default())?)
 }
 
-fn pages(node: &Arc<NodeParts>) -> Router {
+/// Returns the routes of the documents and of the metrics.
+pub fn pages(node: &Arc<NodeParts>) -> Router {
     http::documents_router(Arc::clone(node)).merge(http::metrics_router(Arc::clone(node)))
 }
 

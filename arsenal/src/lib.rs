@@ -84,34 +84,32 @@
 //!
 //! # Observe actors
 //!
-//! A node lists the [ractor](https://docs.rs/ractor) actors of its process. With a derive on the
-//! message and another call to spawn, it also counts their messages, times their handlers and
-//! traces them. This needs the feature `cluster`; the module `actors` has the rest.
+//! With the feature `actors`, one attribute on each [ractor](https://docs.rs/ractor) actor and one line in `main` give
+//! a program a dashboard, findings and alerts. It keeps its version and its features of ractor. With the feature
+//! `cluster`, the module `actors` also counts mailboxes, shows states and starts actors on other nodes.
 //!
-//! ```
-//! # #[cfg(feature = "node")]
+//! ```no_run
+//! # #[cfg(feature = "actors")]
 //! # mod kitchen {
-//! use arsenal::prelude::*;
 //! use ractor::{Actor, ActorProcessingErr, ActorRef};
-//!
-//! #[derive(ArsenalMessage)]
-//! struct Order;
 //!
 //! struct Cook;
 //!
+//! #[arsenal::observed]
 //! impl Actor for Cook {
-//!     type Msg = Order;
+//!     type Msg = String;
 //!     type State = ();
 //!     type Arguments = ();
 //!
-//!     async fn pre_start(&self, _: ActorRef<Order>, (): ()) -> Result<(), ActorProcessingErr> {
+//!     async fn pre_start(&self, _: ActorRef<String>, (): ()) -> Result<(), ActorProcessingErr> {
 //!         Ok(())
 //!     }
 //! }
 //!
 //! async fn open() -> Result<(), ActorProcessingErr> {
-//!     let (cook, _) = Cook::spawn_instrumented(None, Cook, ()).await?;
-//!     Ok(cook.cast(Order)?)
+//!     arsenal::observe();
+//!     let (cook, _) = Actor::spawn(None, Cook, ()).await?;
+//!     Ok(cook.cast(String::from("soup"))?)
 //! }
 //! # }
 //! # fn main() {}
@@ -126,13 +124,13 @@
 //! | `mcp` | the operations as tools for agents |
 //! | `tls` | HTTPS, for the server and for commands |
 //! | `swagger` | Swagger UI at `/docs/swagger` |
+//! | `actors` | `mcp`; `observed`, `observe` and `factory_stats!`, for a program with any ractor from 0.14; the module `dashboard` |
 //! | `cluster` | `node` and the three tools below it |
-//! | `node` | the four above; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors`, `dashboard`, `findings` and `network` |
+//! | `node` | the five above; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors`, `findings` and `network` |
 //! | `supervisor` | `node`, and children that run on any node; the module `supervisor` |
 //! | `sandboxes` | `supervisor`, and sandboxes; the module `sandboxes` |
 //! | `simulation` | `node`, and simulated clusters; the module `simulation` |
 //! | `otel` | with `node`: traces and metrics for a collector of OpenTelemetry |
-//! | `actors` | nothing by itself; `node` includes it |
 //!
 //! A node has the operations and the findings of the tools that are switched on. Give all nodes of a cluster
 //! the same ones.
@@ -145,7 +143,7 @@ pub mod __private;
 #[cfg(feature = "node")]
 pub mod actors;
 pub mod answer;
-#[cfg(feature = "node")]
+#[cfg(feature = "actors")]
 pub mod dashboard;
 pub mod error;
 #[cfg(feature = "node")]
@@ -169,11 +167,20 @@ pub mod supervisor;
 pub mod telemetry;
 pub mod testing;
 
+#[cfg(feature = "actors")]
+#[doc(inline)]
+pub use arsenal_actors::factory_stats;
 #[doc(inline)]
 pub use arsenal_core::{context::NodeContext, name::NodeName, operations};
 /// The crates whose traits arguments and answers derive, in the version that Arsenal uses.
 #[doc(no_inline)]
 pub use arsenal_core::{schemars, serde};
+#[cfg(feature = "actors")]
+#[doc(inline)]
+pub use arsenal_macros::observed;
+#[cfg(feature = "actors")]
+#[doc(inline)]
+pub use arsenal_observer::{Observer, Observing, observe};
 #[cfg(feature = "node")]
 #[doc(inline)]
 pub use arsenal_server::{Embedded, Embedding, EmbeddingError, Program, run};

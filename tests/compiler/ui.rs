@@ -27,6 +27,7 @@ fn messages() {
         "blueprint",
         "error",
         "message",
+        "observed",
         "parameter",
         "parameters",
         "signature",

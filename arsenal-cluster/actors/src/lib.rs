@@ -4,17 +4,16 @@
 //! A program that only wants its actors counted depends on this crate alone. It needs no network, and
 //! `arsenal-cluster` re-exports all of it.
 //!
-//! Without the default feature `ractor`, the crate has the table of processes and the traces, for the actors
-//! of any library.
+//! Without the default feature `ractor`, the crate links no ractor. It then has [`macro@observed`], the table of
+//! processes and the traces, for the version and the features of ractor that the program has chosen.
 
 #![cfg_attr(
     not(feature = "ractor"),
-    allow(dead_code, reason = "the wrappers of actors are the only writers of records")
+    allow(dead_code, reason = "counted mailboxes, states and quotas need the linked ractor")
 )]
 
 extern crate self as arsenal_actors;
 
-#[cfg(feature = "ractor")]
 #[doc(hidden)]
 #[path = "private.rs"]
 pub mod __private;
@@ -22,14 +21,21 @@ pub mod __private;
 pub mod blueprint;
 #[cfg(feature = "ractor")]
 pub mod blueprint_catalogue;
+mod callbacks;
 #[cfg(feature = "ractor")]
 pub mod child_start;
+#[cfg(feature = "operations")]
+#[doc(hidden)]
+pub mod findings;
 #[doc(hidden)]
 pub mod frame_budget;
 #[cfg(feature = "ractor")]
 pub mod instrument;
+mod library;
 #[cfg(feature = "ractor")]
 pub mod message;
+#[doc(hidden)]
+pub mod observed;
 #[cfg(feature = "operations")]
 #[doc(hidden)]
 pub mod operations;
@@ -44,3 +50,5 @@ pub mod specs;
 #[expect(dead_code, reason = "arsenal-cluster shares this file and uses the rest")]
 mod test_log;
 pub mod trace;
+
+pub use arsenal_macros::actors_observed as observed;

@@ -1,9 +1,12 @@
-//! Not public API: the items to which the expansions of `#[blueprint]` and of the derives for
-//! messages and states refer.
+//! Not public API: the items to which the expansions of `#[observed]`, `#[blueprint]` and of the
+//! derives for messages and states refer.
 
 pub use arsenal_core::{__private::*, schemars, serde};
+#[cfg(feature = "ractor")]
 pub use ractor;
 
+pub use crate::observed;
+#[cfg(feature = "ractor")]
 pub use crate::{
     blueprint::{
         Blueprint, BlueprintRegistration, BlueprintSpec, Built, Child, build as build_blueprint,

@@ -32,7 +32,7 @@ use arsenal_core::{context::NodeContext, error::OperationError};
 #[doc(inline)]
 pub use arsenal_node::findings::{
     ClusterHealth, FINDINGS_MAX, Finding, FindingCode, FindingLevel, Findings, HealthReason,
-    HealthVerdict, LookedAt, NextOperation, Problem, detector,
+    HealthVerdict, LookedAt, NextOperation, NotJudged, Problem, detector,
 };
 #[doc(hidden)]
 pub use arsenal_node::findings::{Detected, Detecting, DetectorRegistration, detecting};
@@ -48,6 +48,7 @@ pub use self::evidence::{ClusterFacts, NodeShare};
 pub fn findings(facts: &ClusterFacts) -> Vec<Finding> {
     let detectors: [Detector; _] = [
         arsenal_runtime::findings::detect,
+        arsenal_actors::findings::detect,
         #[cfg(feature = "supervisor")]
         arsenal_supervisor::findings::detect,
         #[cfg(feature = "sandboxes")]

@@ -82,8 +82,18 @@ impl Registry {
     /// # Errors
     /// As [`Registry::from_specs`], and each operation that needs a cluster.
     pub fn standalone() -> Result<Self, RegistryError> {
-        let own: Vec<_> = Self::linked().filter(|spec| !spec.is_built_in()).collect();
+        Self::standalone_with(|_| false)
+    }
+
+    /// As [`Registry::standalone`], with those of Arsenal's operations that `is_wanted` selects.
+    #[doc(hidden)]
+    pub fn standalone_with(
+        is_wanted: impl Fn(&OperationSpec) -> bool,
+    ) -> Result<Self, RegistryError> {
+        let (built_in, mut own): (Vec<_>, Vec<_>) =
+            Self::linked().partition(|spec| spec.is_built_in());
         RegistryError::unless_empty(own.iter().filter_map(|spec| needs_cluster(spec)).collect())?;
+        own.extend(built_in.into_iter().filter(|spec| is_wanted(spec)));
         Ok(Self { is_standalone: true, ..Self::from_specs(own)? })
     }
 

@@ -29,6 +29,11 @@ pub struct Tokens {
 }
 
 impl Token {
+    /// Creates a token that is stored nowhere.
+    pub fn random() -> Result<Self, getrandom::Error> {
+        random::random_text().map(Self)
+    }
+
     /// Reads the token from an existing file.
     pub fn read(path: &Path) -> Result<Self, PrivateFileError> {
         Self::checked(read_private(path)?, path)

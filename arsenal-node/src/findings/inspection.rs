@@ -144,6 +144,11 @@ impl Inspection {
         facts.set("shares", &reports.data);
         let mut found = detect(&facts, self.inspectors.iter().map(|it| it.detector()))?;
 
+        // A program without a cluster lacks some of the operations.
+        for finding in found.findings.iter_mut().filter(|_| context.registry().is_standalone()) {
+            finding.next.retain(|next| context.registry().get(&next.operation).is_some());
+        }
+
         // The process of a sandbox is a member, but no node to operators.
         let is_node = |name: &&NodeName| name.sandbox_host().is_none();
         let mut missing: BTreeSet<NodeName> =

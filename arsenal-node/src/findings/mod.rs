@@ -29,7 +29,7 @@ pub use self::{
     evidence::Evidence,
     inspection::{Detector, Inspection, Inspector, detect},
     measured::{amount, title},
-    model::{Finding, FindingCode, FindingLevel, Findings, LookedAt, NextOperation},
+    model::{Finding, FindingCode, FindingLevel, Findings, LookedAt, NextOperation, NotJudged},
     verdict::{ClusterHealth, HealthReason, HealthVerdict},
 };
 

@@ -40,6 +40,23 @@ pub struct LookedAt {
     /// Number of further findings, which are not listed because there are too many.
     #[serde(default, skip_serializing_if = "is_none")]
     pub unlisted: usize,
+    /// What could not be judged, and how to change that.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub not_judged: Vec<NotJudged>,
+}
+
+/// Something about which there can be no findings, because it is not measured.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["summary", "advice"]))]
+pub struct NotJudged {
+    /// The kind of thing: `actors` or `mailboxes`.
+    pub what: String,
+    /// Their number; 0 if none was seen at all.
+    pub count: usize,
+    /// Short description.
+    pub summary: String,
+    /// The step that would measure them.
+    pub advice: String,
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde calls it so")]

@@ -188,7 +188,7 @@ impl Monitor {
             }
             let now = Instant::now();
             let late = now.saturating_duration_since(due);
-            self.probe.set_thresholds(&self.thresholds());
+            self.probe.use_thresholds(&self.thresholds());
             let mut read = None;
             if let Some(mut used) = machine.take() {
                 let done = self.node.run_blocking(move || (used.read(), used)).await;

@@ -8,7 +8,10 @@ use arsenal_health::{
     series::{Series, Values},
     timings::Timings,
 };
-use tokio::{runtime::Handle, time::Instant};
+use tokio::{
+    runtime::{Handle, RuntimeMetrics},
+    time::Instant,
+};
 
 use super::{Thresholds, machine::as_f64};
 use crate::node::Node;
@@ -16,10 +19,20 @@ use crate::node::Node;
 /// The source of the measurements of actors and of other nodes.
 pub trait Probe: Send + Sync + 'static {
     /// Takes the thresholds that hold from now on. Called before each measurement.
-    fn set_thresholds(&self, thresholds: &Thresholds);
+    fn use_thresholds(&self, thresholds: &Thresholds);
 
     /// Sets the series that it knows, and returns its counters.
     fn read(&self, values: &mut Values) -> Totals;
+
+    /// Returns the runtime of the actors, if it is known.
+    fn runtime(&self) -> Option<Handle> {
+        Some(Handle::current())
+    }
+
+    /// Returns the time for which tasks wait there. The measurement itself runs `late` by this time.
+    fn runtime_delay(&self, late: Duration) -> Option<Duration> {
+        Some(late)
+    }
 }
 
 /// The numbers of a [`Probe`] that only grow.
@@ -70,8 +83,10 @@ impl<'a> Sampler<'a> {
     ) -> Sample {
         let now = Instant::now();
         let mut values = machine.unwrap_or_default();
-        let counters = Counters::read(self.probe.read(&mut values), operations);
-        values.set(Series::RuntimeDelayMs, Some(late.as_secs_f64() * 1e3));
+        let runtime = self.probe.runtime().map(|runtime| runtime.metrics());
+        let counters = Counters::read(self.probe.read(&mut values), operations, runtime.as_ref());
+        let delay = self.probe.runtime_delay(late);
+        values.set(Series::RuntimeDelayMs, delay.map(|delay| delay.as_secs_f64() * 1e3));
         let mut sample = Sample { at: second(self.node), ..Sample::default() };
         if let Some((at, before)) = self.before.replace((now, counters)) {
             let seconds = now.saturating_duration_since(at).as_secs_f64().max(0.001);
@@ -81,8 +96,8 @@ impl<'a> Sampler<'a> {
             values.set(Series::OperationP99Ms, sample.operations.quantile_ms(0.99));
             values.set(Series::HandlerP99Ms, sample.handlers.quantile_ms(0.99));
         }
-        if machine.is_some() {
-            let queue = Handle::current().metrics().global_queue_depth();
+        if let Some(runtime) = runtime.filter(|_| machine.is_some()) {
+            let queue = runtime.global_queue_depth();
             values.set(Series::RuntimeQueue, Some(as_f64(queue as u64)));
         } else {
             values.set(Series::RuntimeBusyPercent, None);
@@ -92,7 +107,11 @@ impl<'a> Sampler<'a> {
 }
 
 impl Counters {
-    fn read(probed: Totals, operations: &[OperationReading]) -> Self {
+    fn read(
+        probed: Totals,
+        operations: &[OperationReading],
+        runtime: Option<&RuntimeMetrics>,
+    ) -> Self {
         let mut read = Self { probed, ..Self::default() };
         for OperationReading { runs, faults, durations, .. } in operations {
             read.runs += runs;
@@ -103,7 +122,7 @@ impl Counters {
                 read.operations.add(nanos.saturating_sub(1), *count);
             }
         }
-        let metrics = Handle::current().metrics();
+        let Some(metrics) = runtime else { return read };
         read.busy = (0..metrics.num_workers())
             .map(|worker| metrics.worker_total_busy_duration(worker))
             .sum::<Duration>()

@@ -1,8 +1,8 @@
-//! The evidence about members, voters and processes.
+//! The evidence about members, voters and names.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use arsenal_actors::process::{ProcessQuery, ProcessTroubles, SortKey, WaitingProcess};
+use arsenal_actors::process::WaitingProcess;
 use arsenal_core::{
     context::NodeContext, error::OperationError, health::Threshold, membership::NodeStatus,
     name::NodeName, process::ProcessName,
@@ -28,22 +28,6 @@ use crate::{
 /// The time for which a node may have a path and no gossip: gossip comes later.
 const UNHEARD_FOR: Duration = Duration::from_secs(10);
 
-/// Number of actors in each remembered list.
-const TOP: u32 = 10;
-
-/// The order of a list of the first actors.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, schemars::JsonSchema,
-)]
-#[serde(rename_all = "snake_case")]
-pub enum TopBy {
-    /// Those with the most waiting messages.
-    #[default]
-    MailboxDepth,
-    /// Those that kept a thread busy for the largest share of time.
-    Busy,
-}
-
 /// The evidence, as the detectors of this crate read it.
 #[derive(Deserialize)]
 pub(super) struct Facts {
@@ -66,7 +50,6 @@ pub(super) struct Facts {
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Report {
-    pub(super) processes: ProcessTroubles,
     /// Nodes that answer this one, but whose gossip does not arrive.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) unheard: Vec<NodeName>,
@@ -90,15 +73,9 @@ pub(crate) struct ClusterInspector {
 #[async_trait]
 impl Inspector for ClusterInspector {
     async fn report(&self, report: &mut Evidence) -> Result<bool, OperationError> {
-        let mut processes = self.node.processes().troubles().await?;
-        for waiting in &mut processes.waiting {
-            resolve(&self.node, waiting);
-        }
         let copy = self.voters.copy_report();
-        let is_calm =
-            processes.unhealthy.is_empty() && processes.failed.is_empty() && copy.is_calm();
+        let is_calm = copy.is_calm();
         report.add(&Report {
-            processes,
             unheard: unheard(&self.node),
             nameless: self.node.nameless_processes(),
             copy: Some(copy),
@@ -126,14 +103,6 @@ impl Inspector for ClusterInspector {
     }
 
     async fn remember(&self, moment: &mut Evidence) -> Result<(), OperationError> {
-        let mut top = Vec::new();
-        for (by, sort) in
-            [(TopBy::MailboxDepth, SortKey::MailboxDepth), (TopBy::Busy, SortKey::Busy)]
-        {
-            let query = ProcessQuery { sort: Some(sort), limit: TOP, ..ProcessQuery::default() };
-            top.push((by, self.node.processes().rank(query).await?));
-        }
-        moment.set("top", &top);
         moment.set("topology", &self.node.topology());
         Ok(())
     }
@@ -144,7 +113,7 @@ impl Inspector for ClusterInspector {
 }
 
 /// Replaces the name that a handler waits for with the process that has it.
-fn resolve(node: &ClusterNode, waiting: &mut WaitingProcess) {
+pub(crate) fn resolve(node: &ClusterNode, waiting: &mut WaitingProcess) {
     let Some((scope, name)) = waiting.waits_for.split_once('\n') else { return };
     let (Ok(scope), Ok(name)) = (scope.parse::<Scope>(), name.parse::<ProcessName>()) else {
         return;

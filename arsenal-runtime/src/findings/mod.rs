@@ -1,31 +1,24 @@
-//! The detectors of problems of members, voters and processes. A detector is a file with a pure function from facts to
+//! The detectors of problems of members, voters and names. A detector is a file with a pure function from facts to
 //! findings, and a line in [`detect`].
 
 mod authority;
 mod copies;
-mod deadlock;
-mod failures;
 mod inspector;
 mod links;
-mod mailboxes;
 mod names;
 mod next;
 mod nodes;
-mod pauses;
 mod peers;
-mod processes;
 mod purpose;
 mod records;
 mod sides;
-mod stuck;
-mod trees;
 mod voters;
 
+pub use arsenal_actors::findings::TopBy;
 use arsenal_core::error::OperationError;
 use arsenal_node::findings::{Evidence, Finding, FindingCode, FindingLevel, Findings};
 
-pub(crate) use self::inspector::ClusterInspector;
-pub use self::inspector::TopBy;
+pub(crate) use self::inspector::{ClusterInspector, resolve};
 use self::inspector::{Facts, Report};
 
 /// Adds the findings of all detectors of this crate.
@@ -38,17 +31,10 @@ pub fn detect(evidence: &Evidence, found: &mut Findings) -> Result<(), Operation
         sides::detect,
         nodes::detect,
         links::detect,
-        stuck::detect,
-        mailboxes::detect,
-        pauses::detect,
-        failures::detect,
-        deadlock::detect,
         names::detect,
         peers::detect,
-        trees::detect,
     ];
     let facts: Facts = evidence.read()?;
     found.findings.extend(detectors.iter().flat_map(|detect| detect(&facts)));
-    found.looked_at.processes = facts.shares.values().map(|share| share.processes.processes).sum();
     Ok(())
 }

@@ -104,7 +104,7 @@ impl ClusterNode {
             .clone()
         };
         // The first caller may stop waiting.
-        self.run_in_background_always(draining).await
+        self.base.run_in_background_always(draining).await
     }
 
     async fn end_all(self: &Arc<Self>, parts: &Arc<NodeParts>, until: Instant) -> Drained {

@@ -3,7 +3,6 @@
 mod adoption;
 mod agent;
 mod ambiguous;
-mod background;
 mod catch_up;
 mod cluster;
 mod convergence;
@@ -30,8 +29,6 @@ mod tests;
 mod tool;
 mod views;
 
-#[cfg(test)]
-pub(crate) use self::background::BACKGROUND_MAX;
 pub(crate) use self::{
     agent::Agent, cluster::Leased, draining::Departure, measurements::Measurements,
     refresh::Refresh, tool::Tools,

@@ -31,7 +31,7 @@ use arsenal_network::{
 use arsenal_node::{Node, component::Components, service};
 use bytes::Bytes;
 use ractor::ActorCell;
-use tokio::{sync::watch, task::JoinSet, time::Instant};
+use tokio::{sync::watch, time::Instant};
 
 use super::{
     Tools,
@@ -65,7 +65,6 @@ pub struct ClusterNode {
     /// The same network, if its links can be cut.
     pub(crate) faulty: Option<Arc<FaultyNetwork>>,
     pub(crate) voter_store: VoterStore,
-    pub(crate) background: Mutex<JoinSet<()>>,
     pub(crate) departure: Departure,
     pub(crate) processes: Arc<ProcessTable>,
     pub(crate) actor_quota: Arc<ActorQuota>,
@@ -140,9 +139,7 @@ impl ClusterNode {
     /// Those of [`Sessions::start`]; `not_found`, `forbidden` or `conflict` if the traced process
     /// does not belong to this node, is internal to Arsenal, or is not instrumented.
     pub async fn start_trace(&self, plan: TracePlan) -> Result<SessionShare, OperationError> {
-        self.check_traced(&plan.on, &plan.messages)?;
-        let traces = Arc::clone(self.traces());
-        self.processes.run_blocking(move |_| traces.start(plan)).await?
+        arsenal_actors::operations::start_trace(&self.processes, self.traces(), plan).await
     }
 
     /// Checks that these messages can be traced on this node, and that this is allowed.

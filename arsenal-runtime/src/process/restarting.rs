@@ -12,7 +12,7 @@ use ractor::ActorCell;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{answered_within, ending::kill, refuse_protected_below, starting::start_under};
+use super::{answered_within, kill, refuse_protected_below, starting::start_under};
 use crate::node::{ClusterNode, Successor};
 
 /// A process that replaced another one.
@@ -46,7 +46,7 @@ pub async fn restart(
 ) -> Result<ProcessRestart, OperationError> {
     let runtime = Arc::clone(ClusterNode::of(context)?);
     let cell = runtime.processes().find_free(address)?;
-    refuse_protected_below(runtime.processes(), &cell).await?;
+    refuse_protected_below(runtime.processes(), cell.clone().into()).await?;
     let patience = answered_within(context, patience.saturating_add(KILLED_WITHIN));
     let patience = patience.saturating_sub(KILLED_WITHIN);
     let local = cell.get_id().pid();
@@ -58,7 +58,7 @@ pub async fn restart(
         return Ok(ProcessRestart { pid, previous, name, blueprint });
     }
     let replaced = Replaced::claim(&runtime, cell, reason)?;
-    runtime.run_in_background(replaced.replace(patience)).await?
+    runtime.base.run_in_background(replaced.replace(patience)).await?
 }
 
 /// Maximum time to wait for the end of a process that was killed because it did not stop.
@@ -116,7 +116,7 @@ impl Replaced {
     async fn end(&self, patience: Duration) -> bool {
         let (processes, reason) = (self.runtime.processes(), self.reason.clone());
         let left = WholeTree::new(processes, reason, patience, Rest::Left).stop(&self.cell).await;
-        left.is_empty() || kill(&self.runtime, &self.cell, KILLED_WITHIN).await
+        left.is_empty() || kill(processes, self.cell.clone().into(), KILLED_WITHIN).await
     }
 }
 

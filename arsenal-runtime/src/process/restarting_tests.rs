@@ -8,14 +8,12 @@ use arsenal_actors::{
 };
 use arsenal_core::{registry::Registry, spec::Source};
 use arsenal_network::{Peer, unplugged::Unplugged};
+use arsenal_node::BACKGROUND_MAX;
 use bytes::Bytes;
 use futures_util::FutureExt as _;
 
 use super::*;
-use crate::{
-    node::BACKGROUND_MAX,
-    start::{Config, Running},
-};
+use crate::start::{Config, Running};
 
 static IDLE: BlueprintSpec = BlueprintSpec {
     name: "idle",
@@ -48,9 +46,9 @@ async fn what_cannot_be_replaced_now_can_be_later() {
     drop(held);
 
     for _ in 0..BACKGROUND_MAX {
-        assert!(runtime.run_in_background(pending::<()>()).now_or_never().is_none());
+        assert!(runtime.base.run_in_background(pending::<()>()).now_or_never().is_none());
     }
-    let begun = runtime.run_in_background(claim().unwrap().replace(Duration::from_secs(1)));
+    let begun = runtime.base.run_in_background(claim().unwrap().replace(Duration::from_secs(1)));
     assert_eq!(*begun.await.unwrap_err().code(), Code::Overloaded);
     processes.refuse_claimed(started.pid.local).unwrap();
     let restarted = claim().unwrap().replace(Duration::from_secs(1)).await.unwrap();

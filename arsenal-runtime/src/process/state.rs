@@ -65,6 +65,10 @@ pub async fn state(
 
 fn not_offered(record: &Record) -> OperationError {
     let state = record.types.state;
+    if record.types.is_of_attribute {
+        return OperationError::conflict("`#[observed]` does not show the state of an actor")
+            .suggest("spawn it with `spawn_instrumented`, and derive `ArsenalState` on its state");
+    }
     let is_own =
         state.contains("::") && !state.starts_with("alloc::") && !state.starts_with("core::");
     let suggestion = if is_own {

@@ -2,6 +2,7 @@
 
 use std::{fmt, mem::take, path::PathBuf, sync::Arc};
 
+use arsenal_actors::{findings::ProcessInspector, operations::TracingPart};
 use arsenal_core::{context::Services, telemetry::MetricsSource};
 use arsenal_directory::agreement::Storage;
 use arsenal_node::{
@@ -13,8 +14,8 @@ use arsenal_node::{
 
 use super::Config;
 use crate::{
-    findings::ClusterInspector,
-    node::{ClusterNode, Refresh, Supervision, Tool, Tools, parts::TracingPart},
+    findings::{ClusterInspector, resolve},
+    node::{ClusterNode, Refresh, Supervision, Tool, Tools},
     voters::{RecordKind, Voters},
 };
 
@@ -71,6 +72,7 @@ impl Assembly {
         assembly.provide(node);
         assembly.provide(&node.base);
         assembly.provide(node.processes());
+        assembly.provide(node.traces());
         assembly
     }
 
@@ -97,6 +99,9 @@ impl Assembly {
         let (base, folder) = (Arc::clone(&node.base), self.data_folder.clone());
         let monitor = Arc::new(Monitor::new(base, Arc::clone(&node) as _, folder));
         let mut inspectors = take(&mut self.inspectors);
+        let (table, of_names) = (Arc::clone(node.processes()), Arc::clone(&node));
+        let resolve = Box::new(move |waiting: &mut _| resolve(&of_names, waiting));
+        inspectors.insert(0, Arc::new(ProcessInspector { table, resolve }));
         inspectors.insert(0, Arc::new(ClusterInspector { node, voters: Arc::clone(&voters) }));
         let inspection = Arc::new(Inspection::new(Arc::clone(&monitor), inspectors, &["refresh"]));
         let alerts = Arc::new(Alerts::new(Arc::clone(&inspection), Arc::clone(&cluster_clock)));

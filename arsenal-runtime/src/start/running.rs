@@ -74,7 +74,7 @@ impl Drop for Running {
         self.endpoint.close();
         self.node.traces().close();
         self.parts.end_runs();
-        self.node.end_background();
+        self.node.base.end_background();
         self.node.departure.forget();
         self.root.kill();
     }

@@ -89,7 +89,6 @@ impl Config {
             members: Mutex::new(members),
             members_changed: watch::Sender::new(()),
             measurements: Measurements::default(),
-            background: Mutex::default(),
             departure: Departure::default(),
             root: OnceLock::new(),
             endpoint: OnceLock::new(),

@@ -14,7 +14,7 @@ use tokio::{sync::Notify, task::yield_now};
 use crate::allocations;
 
 /// The number of messages that are sent in a row.
-const IN_A_ROW: u32 = 128;
+pub const IN_A_ROW: u32 = 128;
 
 /// The number of actors that are listed, and that of the rows of a page.
 const LISTED: usize = 1_000;

@@ -3,6 +3,7 @@
 //! instructions. `budget anatomy 1000` lists the memory of an actor.
 
 mod actors;
+mod plain;
 mod allocations;
 #[cfg(feature = "call")]
 mod calls;
@@ -30,6 +31,8 @@ fn main() -> Result<(), Box<dyn Error>> {
             #[cfg(feature = "call")]
             "call" => return calls::make(count).await,
             "message" => actors::messages(count).await,
+            "observed message" => plain::messages(count, true).await,
+            "bare message" => plain::messages(count, false).await,
             "actor" => actors::lives(count).await,
             "row" => actors::rows(count).await?,
             "anatomy" | "anatomy of ractor" => actors::anatomy(count, work == "anatomy").await,

@@ -73,6 +73,13 @@ pub(super) struct Findings {
 #[serde(default)]
 pub(super) struct LookedAt {
     pub missing: Vec<String>,
+    pub not_judged: Vec<NotJudged>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct NotJudged {
+    pub summary: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]

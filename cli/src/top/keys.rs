@@ -74,7 +74,7 @@ fn on_page(model: &mut Model, key: KeyCode) -> Vec<Effect> {
         KeyCode::Char('t') if model.page == Page::Tree && is_list => open(model, Page::Actors),
         KeyCode::Char('t') => open(model, Page::Tree),
         KeyCode::Tab => step(model, 1),
-        KeyCode::BackTab => step(model, Page::ALL.len() - 1),
+        KeyCode::BackTab => step(model, model.pages().len() - 1),
         KeyCode::Up if is_list => select(model, |row| row.saturating_sub(1)),
         KeyCode::Down if is_list => select(model, |row| row + 1),
         KeyCode::PageUp if is_list => select(model, |row| row.saturating_sub(page_rows)),
@@ -86,7 +86,8 @@ fn on_page(model: &mut Model, key: KeyCode) -> Vec<Effect> {
         KeyCode::Enter if is_list => enter(model),
         KeyCode::Char(letter) => {
             let number = letter.to_digit(10).and_then(|digit| usize::try_from(digit).ok());
-            if let Some(page) = number.and_then(|number| Page::ALL.get(number.checked_sub(1)?)) {
+            if let Some(page) = number.and_then(|number| model.pages().get(number.checked_sub(1)?))
+            {
                 open(model, *page);
             } else if let Some(sort) = Sort::of(letter) {
                 model.sort = sort;
@@ -141,8 +142,8 @@ fn open(model: &mut Model, page: Page) {
 }
 
 fn step(model: &mut Model, by: usize) {
-    let now = Page::ALL.iter().position(|page| *page == model.page).unwrap_or(0);
-    if let Some(page) = Page::ALL.get((now + by) % Page::ALL.len()) {
+    let now = model.pages().iter().position(|page| *page == model.page).unwrap_or(0);
+    if let Some(page) = model.pages().get((now + by) % model.pages().len()) {
         open(model, *page);
     }
 }
@@ -174,7 +175,7 @@ fn enter(model: &mut Model) {
         return;
     }
     match model.page {
-        Page::Now => open(model, Page::Nodes),
+        Page::Now if !model.is_alone => open(model, Page::Nodes),
         Page::Tree => turn(model, None),
         Page::Nodes => {
             if let Some(node) = model.selected_id().map(|node| format!("@{node}")) {
@@ -182,7 +183,7 @@ fn enter(model: &mut Model) {
                 open(model, Page::Actors);
             }
         }
-        Page::Actors | Page::Events | Page::Alerts => {}
+        Page::Now | Page::Actors | Page::Events | Page::Alerts => {}
     }
 }
 

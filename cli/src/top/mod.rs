@@ -21,7 +21,7 @@ mod words;
 
 use std::{io::IsTerminal as _, time::Duration};
 
-use arsenal_client::{Client, Request};
+use arsenal_client::{Client, Error, Request};
 
 use model::Model;
 pub use model::Page;
@@ -66,15 +66,28 @@ fn interval(text: &str) -> Result<Duration, String> {
 /// is an error, too, if a part of it is missing.
 pub async fn run(client: Client, options: TopOptions) -> anyhow::Result<()> {
     // A wrong address or a missing token is an error of the command, not a picture without data.
-    let status = Request::get("/api/v1/cluster/status").timeout(Duration::from_secs(5));
-    client.call::<serde_json::Value>(&status).await?;
+    let ask = async |path| {
+        client.call::<serde_json::Value>(&Request::get(path).timeout(Duration::from_secs(5))).await
+    };
+    let is_alone = match ask("/api/v1/cluster/status").await {
+        Err(Error::Problem(problem)) if problem.status == 404 => {
+            ask("/api/v1/cluster/findings").await.map(|_| true)?
+        }
+        answer => answer.map(|_| false)?,
+    };
     let node = options.node.map(|node| format!("@{node} ")).unwrap_or_default();
     let mut model = Model {
         interval: options.interval,
         page: options.page,
         filter: Filter(node + &options.filter),
+        is_alone,
         ..Model::default()
     };
+    anyhow::ensure!(
+        model.pages().contains(&model.page),
+        "the program has no cluster, and so no page {}",
+        model.page.title()
+    );
     model.link.servers = vec![client.server().to_owned()];
     if options.once || !std::io::stdout().is_terminal() {
         return life::once(client, model).await;

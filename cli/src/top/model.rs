@@ -171,6 +171,8 @@ pub(super) struct Model {
     pub is_paused: bool,
     /// True if it is printed once, so that no key does anything.
     pub is_plain: bool,
+    /// True if the program has no cluster, and so neither nodes nor events.
+    pub is_alone: bool,
     pub notice: Option<Notice>,
     /// What the server refuses, until it answers again.
     pub problems: BTreeMap<Topic, String>,
@@ -190,6 +192,15 @@ pub(super) struct Model {
 }
 
 impl Model {
+    /// The pages that the program has.
+    pub(super) const fn pages(&self) -> &'static [Page] {
+        if self.is_alone {
+            &[Page::Now, Page::Actors, Page::Tree, Page::Alerts]
+        } else {
+            &Page::ALL
+        }
+    }
+
     /// The ids of the rows of the page.
     pub(super) fn rows(&self) -> Vec<&str> {
         let Data { findings, processes, .. } = &self.data;

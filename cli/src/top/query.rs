@@ -102,7 +102,8 @@ impl Sort {
 
 /// The kinds of requests whose answers the page shows.
 pub(super) fn topics(model: &Model) -> Vec<Topic> {
-    let mut topics = vec![Topic::Status, Topic::Topology, Topic::Findings];
+    let mut topics = if model.is_alone { Vec::new() } else { vec![Topic::Status, Topic::Topology] };
+    topics.push(Topic::Findings);
     topics.extend(match model.page {
         Page::Now => vec![Topic::Processes, Topic::Alerts],
         Page::Actors => vec![Topic::Processes],

@@ -102,7 +102,7 @@ fn ask_what_is_due(model: &mut Model, effects: &mut Vec<Effect>) {
     // Events wait for the first answer: until then it is not known that the server is one.
     let link = &model.link;
     let is_reached = !link.node.is_empty() && link.lost.is_none();
-    if !link.is_watching && is_reached && link.watch_from <= model.now {
+    if !model.is_alone && !link.is_watching && is_reached && link.watch_from <= model.now {
         model.link.is_watching = true;
         let request = Request::get("/api/v1/cluster/events").query("include_activity", true);
         effects.push(Effect::Watch(if model.link.last_event.is_empty() {

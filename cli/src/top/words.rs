@@ -155,6 +155,17 @@ pub(super) fn headline(quorum: &Quorum, nodes: &[Node], findings: &[Finding]) ->
     (worst.unwrap_or(own), verdict(quorum, nodes, &gone) + &rest)
 }
 
+/// The same for a program without a cluster.
+pub(super) fn headline_alone(findings: &[Finding]) -> (Level, String) {
+    let worst = findings.iter().map(|finding| Level::of(&finding.level)).max();
+    let text = match findings.len() {
+        0 => String::from("Nothing needs attention"),
+        1 => String::from("1 problem needs attention"),
+        many => format!("{many} problems need attention"),
+    };
+    (worst.unwrap_or(Level::Ok), text)
+}
+
 fn verdict(quorum: &Quorum, nodes: &[Node], gone: &[&Node]) -> String {
     match &*quorum.verdict {
         "split_brain" => return String::from("Split brain: two sides claim the quorum"),

@@ -6,5 +6,5 @@ pub mod history_shares;
 pub mod metrics;
 pub mod silences;
 pub mod thresholds;
-#[cfg(feature = "cluster")]
+#[cfg(feature = "processes")]
 pub mod top;

@@ -1,11 +1,11 @@
 //! `GET /api/v1/health/top`
 
-use arsenal_cluster::{
-    health::TopBy,
-    node::RuntimeExt as _,
-    process::{NodeRanking, ProcessQuery, SortKey, merge_processes},
+use arsenal_actors::{
+    findings::TopBy,
+    process::{NodeRanking, ProcessTable, merge_processes},
 };
 use arsenal_core::prelude::*;
+use arsenal_node::findings::Inspection;
 
 /// Lists the first ten actors of the cluster, now or at a moment of the last 15 minutes.
 ///
@@ -27,16 +27,8 @@ pub async fn top(
     #[param(length(max = 40), example = "2026-11-24T09:00:00Z")]
     at: Option<String>,
 ) -> Result<NodeRanking, OperationError> {
-    let runtime = context.runtime()?;
-    if let Some(at) = at {
-        let mut top = runtime.moment(&at)?.top.into_iter();
-        let found = top.find(|(order, _)| *order == by).map(|(_, ranking)| ranking);
-        return found.ok_or_else(OperationError::internal);
-    }
-    let sort = match by {
-        TopBy::MailboxDepth => SortKey::MailboxDepth,
-        TopBy::Busy => SortKey::Busy,
-    };
-    let query = ProcessQuery { sort: Some(sort), limit: 10, ..ProcessQuery::default() };
-    runtime.processes().rank(query).await
+    let Some(at) = at else { return ProcessTable::of(&context)?.rank(by.query()).await };
+    let top: Option<Vec<(TopBy, NodeRanking)>> = Inspection::of(&context)?.moment(&at)?.get("top");
+    let found = top.into_iter().flatten().find(|(order, _)| *order == by);
+    found.map(|(_, ranking)| ranking).ok_or_else(OperationError::internal)
 }

@@ -1,6 +1,9 @@
 //! `GET /api/v1/processes/{pid}`
 
-use arsenal_cluster::process::{ProcessAddress, ProcessDetail, detail};
+use arsenal_actors::{
+    operations::{ProcessDetail, detail},
+    process::ProcessAddress,
+};
 use arsenal_core::prelude::*;
 
 /// Shows all known details of a process on any node.

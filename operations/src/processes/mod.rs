@@ -1,6 +1,5 @@
 //! `/api/v1/processes/…`: one process, on any node.
 
-#[cfg(feature = "cluster")]
 pub mod inspect;
 pub mod measure;
 #[cfg(feature = "cluster")]
@@ -13,7 +12,5 @@ pub mod resume;
 pub mod start;
 #[cfg(feature = "cluster")]
 pub mod state;
-#[cfg(feature = "cluster")]
 pub mod stop;
-#[cfg(feature = "cluster")]
 pub mod trace;

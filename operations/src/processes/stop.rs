@@ -2,7 +2,10 @@
 
 use std::time::Duration;
 
-use arsenal_cluster::process::{EndMode, EndRequest, ProcessAddress, ProcessEnd, end};
+use arsenal_actors::{
+    operations::{EndMode, EndRequest, ProcessEnd, end},
+    process::ProcessAddress,
+};
 use arsenal_core::prelude::*;
 
 /// Stops a process on any node.

@@ -1,6 +1,9 @@
 //! `POST /api/v1/processes/{pid}/trace`
 
-use arsenal_cluster::{node::RuntimeExt as _, process::ProcessAddress, trace::Traced};
+use arsenal_actors::{
+    process::{ProcessAddress, ProcessTable},
+    trace::Traced,
+};
 use arsenal_core::prelude::*;
 
 use crate::traces::{TraceOnNodes, TraceOptions, start_from};
@@ -39,6 +42,6 @@ pub async fn trace_process(
     #[param(flatten)]
     options: TraceOptions,
 ) -> Result<TraceOnNodes, OperationError> {
-    let pid = context.runtime()?.processes().identify(&pid)?;
+    let pid = ProcessTable::of(&context)?.identify(&pid)?;
     start_from(&context, Traced::Process { pid, follow }, options).await
 }

@@ -1,6 +1,6 @@
 //! `POST /api/v1/traces`
 
-use arsenal_cluster::trace::{Traced, TypePattern};
+use arsenal_actors::trace::{Traced, TypePattern};
 use arsenal_core::prelude::*;
 
 use super::{TraceOnNodes, TraceOptions, start};

@@ -1,6 +1,6 @@
 //! `DELETE /api/v1/traces/{id}`
 
-use arsenal_cluster::trace::SessionId;
+use arsenal_actors::trace::SessionId;
 use arsenal_core::prelude::*;
 
 use super::{TraceOnNodes, finding::end};

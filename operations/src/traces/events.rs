@@ -1,7 +1,7 @@
 //! `GET /api/v1/traces/{id}/events`
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
+use arsenal_actors::{
+    operations::traces,
     trace::{SessionId, TraceEvent},
 };
 use arsenal_core::{
@@ -32,7 +32,7 @@ pub async fn trace_events(
             message,
         )])
     })?;
-    if let Ok(events) = context.runtime()?.traces().watch(id, after) {
+    if let Ok(events) = traces(&context)?.watch(id, after) {
         let events = events.map(|event| Ok(Event::new(event.number, event)));
         return Ok(events.left_stream());
     }

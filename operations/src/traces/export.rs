@@ -1,13 +1,11 @@
 //! `GET /api/v1/traces/{id}/export`
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
-    trace::{
-        ChromeEvent, ChromeMetadata, ChromeTrace, EVENTS_MAX, SessionId, TraceEvent, TraceEvents,
-        TraceSession, chrome,
-    },
+use arsenal_actors::trace::{
+    ChromeEvent, ChromeMetadata, ChromeTrace, EVENTS_MAX, SessionId, TraceEvent, TraceEvents,
+    TraceSession, chrome,
 };
 use arsenal_core::{answer::Shortfall, error::Failure, prelude::*};
+use arsenal_node::Node;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -91,7 +89,7 @@ pub async fn export_trace(
 ) -> Result<Encoded<TraceExport>, OperationError> {
     let read = read(&context, id, limit).await?;
     let format = format.unwrap_or(TraceFormat::Json);
-    context.runtime()?.run_blocking(move || Encoded::new(&written(read, format))).await?
+    Node::of(&context)?.run_blocking(move || Encoded::new(&written(read, format))).await?
 }
 
 fn written(read: Read, format: TraceFormat) -> TraceExport {

@@ -1,7 +1,7 @@
 //! Finds the nodes that have a session. Some nodes do not have it: a session on a single process
 //! runs only on the node of that process, and a node may have joined later.
 
-use arsenal_cluster::trace::{SessionId, SessionShare};
+use arsenal_actors::trace::{SessionId, SessionShare};
 use arsenal_core::{error::Failure, prelude::*};
 
 use super::shares::{call_end_shares, call_find_shares};

@@ -1,10 +1,8 @@
 //! `GET /api/v1/traces/{id}`
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
-    trace::{SessionId, TraceEvents},
-};
+use arsenal_actors::trace::{SessionId, TraceEvents};
 use arsenal_core::prelude::*;
+use arsenal_node::Node;
 
 use super::{Encoded, reading::read};
 
@@ -26,5 +24,5 @@ pub async fn inspect_trace(
     limit: u32,
 ) -> Result<Encoded<TraceEvents>, OperationError> {
     let read = read(&context, id, limit).await?;
-    context.runtime()?.run_blocking(move || Encoded::new(&read.ordered())).await?
+    Node::of(&context)?.run_blocking(move || Encoded::new(&read.ordered())).await?
 }

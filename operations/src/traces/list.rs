@@ -1,7 +1,7 @@
 //! `GET /api/v1/traces`
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
+use arsenal_actors::{
+    operations::traces,
     trace::{SessionShare, merge_sessions},
 };
 use arsenal_core::prelude::*;
@@ -19,5 +19,5 @@ use arsenal_core::prelude::*;
     gather = merge_sessions
 )]
 pub async fn list_traces(context: NodeContext) -> Result<Vec<SessionShare>, OperationError> {
-    Ok(context.runtime()?.traces().list())
+    Ok(traces(&context)?.list())
 }

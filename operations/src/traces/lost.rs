@@ -1,6 +1,6 @@
 //! Detects the loss of a node's share of a session. Pure.
 
-use arsenal_cluster::trace::{SessionShare, Traced};
+use arsenal_actors::trace::{SessionShare, Traced};
 use arsenal_core::{
     error::{Code, Failure},
     limits::FAILURES_LISTED_MAX,

@@ -1,6 +1,6 @@
 //! The limits and filters of a tracing session, as request parameters.
 
-use arsenal_cluster::trace::{
+use arsenal_actors::trace::{
     DURATION_MS_DEFAULT, DURATION_MS_MAX, EVENTS_DEFAULT, EVENTS_MAX, MESSAGE_CHARS_MAX,
     MESSAGES_MAX, SAMPLING_MIN, SessionId, TracePlan, Traced,
 };

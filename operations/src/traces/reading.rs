@@ -1,6 +1,6 @@
 //! Reads the events of a session from all nodes.
 
-use arsenal_cluster::trace::{
+use arsenal_actors::trace::{
     SessionId, SessionShare, ShareEvents, TraceEvent, TraceEvents, TraceSession, order,
 };
 use arsenal_core::{error::Failure, prelude::*};

@@ -1,7 +1,8 @@
 //! `/api/v1/traces/{id}/shares…`: the shares of a session, one on each node. Used between nodes.
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
+use arsenal_actors::{
+    operations::{start_trace, traces},
+    process::ProcessTable,
     trace::{SessionId, SessionShare, ShareEvents, Traced},
 };
 use arsenal_core::prelude::*;
@@ -36,7 +37,7 @@ pub async fn start_shares(
     #[param(flatten)]
     options: TraceOptions,
 ) -> Result<SessionShare, OperationError> {
-    context.runtime()?.start_trace(options.plan(id, on)).await
+    start_trace(ProcessTable::of(&context)?, traces(&context)?, options.plan(id, on)).await
 }
 
 fn of_all(answers: Vec<NodeAnswer<SessionShare>>) -> Vec<SessionShare> {
@@ -60,7 +61,7 @@ pub async fn find_shares(
     /// The session.
     id: SessionId,
 ) -> Result<Option<SessionShare>, OperationError> {
-    Ok(context.runtime()?.traces().find(id))
+    Ok(traces(&context)?.find(id))
 }
 
 /// Ends a tracing session on every node that has it.
@@ -81,7 +82,7 @@ pub async fn end_shares(
     /// The session.
     id: SessionId,
 ) -> Result<Option<SessionShare>, OperationError> {
-    Ok(context.runtime()?.traces().end(id))
+    Ok(traces(&context)?.end(id))
 }
 
 fn of_some(answers: Vec<NodeAnswer<Option<SessionShare>>>) -> Vec<SessionShare> {
@@ -114,5 +115,5 @@ pub async fn read_share(
     limit: u32,
 ) -> Result<ShareEvents, OperationError> {
     let limit = usize::try_from(limit).unwrap_or(usize::MAX);
-    context.runtime()?.traces().events(id, after, limit)
+    traces(&context)?.events(id, after, limit)
 }

@@ -2,8 +2,9 @@
 
 use std::num::NonZeroU64;
 
-use arsenal_cluster::{
-    node::RuntimeExt as _,
+use arsenal_actors::{
+    operations::{start_trace, traces},
+    process::{ProcessTable, check_subject},
     trace::{SessionId, TraceSession, Traced},
 };
 use arsenal_core::{answer::Shortfall, error::Failure, prelude::*};
@@ -64,10 +65,10 @@ pub(crate) async fn start_from(
     on: Traced,
     options: TraceOptions,
 ) -> Result<TraceOnNodes, OperationError> {
-    let (id, runtime) = (new_id()?, context.runtime()?);
-    runtime.check_traced(&on, options.messages.as_deref().unwrap_or_default())?;
+    let (id, table) = (new_id()?, ProcessTable::of(context)?);
+    check_subject(&on, options.messages.as_deref().unwrap_or_default(), context.node(), table)?;
     if !matches!(on, Traced::Process { follow: true, .. }) {
-        let share = runtime.start_trace(options.plan(id, on)).await?;
+        let share = start_trace(table, traces(context)?, options.plan(id, on)).await?;
         return TraceOnNodes::of(Found { shares: vec![share], failures: Vec::new() });
     }
     let started = on_all(context, id, on, options).await?.begun_on(context.node());

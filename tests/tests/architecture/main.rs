@@ -15,10 +15,10 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 31] = [
+const OURS: [(&str, &[&str]); 32] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
-    ("arsenal-actors", &["arsenal-core", "arsenal-macros"]),
+    ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
     ("arsenal-network", &["arsenal-core"]),
     ("arsenal-membership", &["arsenal-core", "arsenal-network"]),
     ("arsenal-directory", &["arsenal-core", "arsenal-network"]),
@@ -104,6 +104,19 @@ const OURS: [(&str, &[&str]); 31] = [
     ),
     ("arsenal-service", &["arsenal-cli", "arsenal-core", "arsenal-http", "arsenal-mcp"]),
     (
+        "arsenal-observer",
+        &[
+            "arsenal-actors",
+            "arsenal-core",
+            "arsenal-dashboard",
+            "arsenal-http",
+            "arsenal-mcp",
+            "arsenal-node",
+            "arsenal-operations",
+            "arsenal-service",
+        ],
+    ),
+    (
         "arsenal-server",
         &[
             "arsenal-cli",
@@ -121,10 +134,12 @@ const OURS: [(&str, &[&str]); 31] = [
     (
         "arsenal",
         &[
+            "arsenal-actors",
             "arsenal-cluster",
             "arsenal-core",
             "arsenal-dashboard",
             "arsenal-macros",
+            "arsenal-observer",
             "arsenal-server",
             "arsenal-service",
         ],
@@ -193,6 +208,7 @@ fn crates_depend_on_each_other_in_one_direction() {
 fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal-core", &["ractor"]);
     assert_needs_none("arsenal", &["chitchat", "openraft", "ractor", "rustls"]);
+    assert_needs_none("arsenal --features actors", &["chitchat", "openraft", "ractor", "rustls"]);
     let of_clusters = ["axum", "chitchat", "hickory", "rustls", "tokio-rustls", "ractor_cluster "];
     assert_needs_none("arsenal-actors --features ractor", &of_clusters);
     let of_members = ["ractor", "openraft", "chitchat", "axum", "rustls"];
@@ -205,7 +221,7 @@ fn nobody_pays_for_what_they_do_not_use() {
 }
 
 /// The crates that each size compiles on Linux, ours included. A commit that needs more says why.
-const CRATES_MAX: [(&str, usize); 2] = [("", 99), ("cluster", 373)];
+const CRATES_MAX: [(&str, usize); 3] = [("", 99), ("actors", 185), ("cluster", 374)];
 
 #[test]
 fn no_size_compiles_more_crates_than_its_budget() {

@@ -115,7 +115,7 @@ async fn a_factory_that_is_drained_completes_its_jobs() {
     }
     let told = async {
         // The factory becomes known a moment after it has started.
-        while !drain_factory(&factory.get_cell()) {
+        while !drain_factory(factory.get_id().pid()) {
             sleep(Duration::from_millis(5)).await;
         }
     };
@@ -134,6 +134,6 @@ async fn a_factory_without_hooks_is_known_to_lose_its_jobs() {
         .build();
     let factory = Instrumented::new(Plain::default());
     let (factory, _) = Actor::spawn(None, factory, arguments).await.unwrap();
-    assert!(loses_jobs(&factory.get_cell()) && !drain_factory(&factory.get_cell()));
+    assert!(loses_jobs(factory.get_id().pid()) && !drain_factory(factory.get_id().pid()));
     factory.stop(None);
 }

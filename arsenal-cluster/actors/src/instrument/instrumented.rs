@@ -4,13 +4,15 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use arsenal_core::locks::IgnorePoison as _;
 use ractor::{
-    Actor, ActorCell, ActorProcessingErr, ActorRef, SupervisionEvent, message::SerializedMessage,
+    Actor, ActorCell, ActorProcessingErr, ActorRef, Message, SupervisionEvent,
+    message::SerializedMessage,
 };
 
-use super::{failing::watched, handled::handled, waking::is_wake};
+use super::waking::is_wake;
 use crate::{
-    recording::{ActorQuota, End, Flag, History, NotedTask, Record, Types, panics, records},
-    trace,
+    callbacks::{self, Given, handled, watched},
+    library::Listed,
+    recording::{ActorQuota, Arrival, Callback, Flag, NotedTask, Record, Types, records},
 };
 
 /// An actor wrapper that counts messages, handlers and failures, and that lets operations pause the
@@ -99,7 +101,7 @@ impl<A: Actor> Actor for Instrumented<A> {
         let types = Types::of::<A, A::Msg, A::State>();
         let quota = self.counted.admit().await?;
         let record = self.counted.begin(&myself, types, quota);
-        watched(record, self.actor.pre_start(myself, arguments)).await
+        watched(Some(record), Callback::PreStart, self.actor.pre_start(myself, arguments)).await
     }
 
     async fn post_start(
@@ -108,7 +110,7 @@ impl<A: Actor> Actor for Instrumented<A> {
         state: &mut A::State,
     ) -> Result<(), ActorProcessingErr> {
         let record = self.counted.started(&myself);
-        watched(record, self.actor.post_start(myself, state)).await
+        watched(Some(record), Callback::PostStart, self.actor.post_start(myself, state)).await
     }
 
     async fn post_stop(
@@ -116,10 +118,9 @@ impl<A: Actor> Actor for Instrumented<A> {
         myself: ActorRef<A::Msg>,
         state: &mut A::State,
     ) -> Result<(), ActorProcessingErr> {
+        let _listed = Listed::new(myself.get_cell().into());
         let record = self.counted.record();
-        watched(record, self.actor.post_stop(myself, state)).await?;
-        record.ends(End::Stopped);
-        Ok(())
+        watched(Some(record), Callback::PostStop, self.actor.post_stop(myself, state)).await
     }
 
     #[expect(clippy::inline_always, reason = "what is spared for each message counts")]
@@ -130,8 +131,13 @@ impl<A: Actor> Actor for Instrumented<A> {
         message: A::Msg,
         state: &mut A::State,
     ) -> impl Future<Output = Result<(), ActorProcessingErr>> + Send {
-        let handle = |myself, message, state| self.actor.handle(myself, message, state);
-        handled(self.counted.record(), (myself, message, state), handle)
+        let handle = |(myself, message, state)| self.actor.handle(myself, message, state);
+        handled(
+            self.counted.record(),
+            Arrival::of_last::<A::Msg>(),
+            (myself, message, state),
+            handle,
+        )
     }
 
     fn handle_serialized(
@@ -154,7 +160,19 @@ impl<A: Actor> Actor for Instrumented<A> {
             record.show_state(state);
             return Ok(());
         }
-        watched(record, self.actor.handle_supervisor_evt(myself, event, state)).await
+        let work = self.actor.handle_supervisor_evt(myself, event, state);
+        watched(Some(record), Callback::HandleSupervisorEvt, work).await
+    }
+}
+
+impl<M: Message, S: 'static> Given for (ActorRef<M>, M, &mut S) {
+    fn show_state(&mut self, record: &Record) {
+        record.show_state(self.2);
+    }
+
+    fn screened(self, record: &Record) -> Option<Self> {
+        let (myself, message, state) = self;
+        Some((myself, record.screened(message)?, state))
     }
 }
 
@@ -176,13 +194,10 @@ impl Counted {
         types: Types,
         quota: Option<Arc<ActorQuota>>,
     ) -> &Record {
-        panics::note_panics();
-        let record = self.record.get_or_init(|| records::begin(myself.get_id().pid(), types));
+        let (local, name) = (myself.get_id().pid(), myself.get_name());
+        let record = self.record.get_or_init(|| callbacks::begin(local, name.as_deref(), types));
         if let Some(quota) = quota {
             record.quota.get_or_init(|| quota);
-        }
-        if let Some(name) = myself.get_name() {
-            record.set_name(&name);
         }
         if self.supervisor.is_some() {
             record.started_under(self.supervisor, 0);
@@ -193,7 +208,6 @@ impl Counted {
         if self.is_protected {
             record.protect();
         }
-        trace::spawned(record);
         record
     }
 
@@ -201,12 +215,7 @@ impl Counted {
     pub(super) fn started(&self, myself: &ActorCell) -> &Record {
         let record = self.record();
         self.task.get_or_init(|| NotedTask::of(record.local));
-        let supervisor = myself.try_get_supervisor().map(|cell| cell.get_id().pid());
-        let restarts = History::of(record.home).started(supervisor, record.types.actor);
-        record.started_under(supervisor, restarts);
-        if restarts > 0 {
-            History::of(record.home).restarted(record);
-        }
+        callbacks::started(record, myself.try_get_supervisor().map(|cell| cell.get_id().pid()));
         record
     }
 
@@ -257,15 +266,7 @@ impl Drop for Counted {
             early.end();
         }
         if let Some(record) = self.record.get() {
-            records::end(record.local);
-            if let Some(quota) = record.quota.get() {
-                quota.release();
-            }
-            record.show_nothing();
-            // Neither a regular end nor a failure was recorded, so the actor was killed.
-            let end = record.end().unwrap_or(End::Killed);
-            trace::stopped(record, &end);
-            History::of(record.home).ended(record, end);
+            callbacks::end(record);
         }
     }
 }

@@ -5,8 +5,12 @@ use ractor::{
     thread_local::ThreadLocalActor,
 };
 
-use super::{failing::watched, handled::handled, instrumented::Counted, waking::is_wake};
-use crate::recording::{End, Types};
+use super::{instrumented::Counted, waking::is_wake};
+use crate::{
+    callbacks::{handled, watched},
+    library::Listed,
+    recording::{Arrival, Callback, Types},
+};
 
 /// A wrapper that instruments a thread-local actor. ractor creates it by its `Default`; see
 /// [`SpawnInstrumentedLocal`](super::SpawnInstrumentedLocal).
@@ -34,7 +38,7 @@ impl<A: ThreadLocalActor<State: 'static>> ThreadLocalActor for InstrumentedLocal
         let types = Types::of::<A, A::Msg, A::State>();
         let quota = self.counted.admit().await?;
         let record = self.counted.begin(&myself, types, quota);
-        watched(record, self.actor.pre_start(myself, arguments)).await
+        watched(Some(record), Callback::PreStart, self.actor.pre_start(myself, arguments)).await
     }
 
     async fn post_start(
@@ -43,7 +47,7 @@ impl<A: ThreadLocalActor<State: 'static>> ThreadLocalActor for InstrumentedLocal
         state: &mut A::State,
     ) -> Result<(), ActorProcessingErr> {
         let record = self.counted.started(&myself);
-        watched(record, self.actor.post_start(myself, state)).await
+        watched(Some(record), Callback::PostStart, self.actor.post_start(myself, state)).await
     }
 
     async fn post_stop(
@@ -51,10 +55,9 @@ impl<A: ThreadLocalActor<State: 'static>> ThreadLocalActor for InstrumentedLocal
         myself: ActorRef<A::Msg>,
         state: &mut A::State,
     ) -> Result<(), ActorProcessingErr> {
+        let _listed = Listed::new(myself.get_cell().into());
         let record = self.counted.record();
-        watched(record, self.actor.post_stop(myself, state)).await?;
-        record.ends(End::Stopped);
-        Ok(())
+        watched(Some(record), Callback::PostStop, self.actor.post_stop(myself, state)).await
     }
 
     fn handle(
@@ -63,8 +66,13 @@ impl<A: ThreadLocalActor<State: 'static>> ThreadLocalActor for InstrumentedLocal
         message: A::Msg,
         state: &mut A::State,
     ) -> impl Future<Output = Result<(), ActorProcessingErr>> {
-        let handle = |myself, message, state| self.actor.handle(myself, message, state);
-        handled(self.counted.record(), (myself, message, state), handle)
+        let handle = |(myself, message, state)| self.actor.handle(myself, message, state);
+        handled(
+            self.counted.record(),
+            Arrival::of_last::<A::Msg>(),
+            (myself, message, state),
+            handle,
+        )
     }
 
     fn handle_serialized(
@@ -87,7 +95,8 @@ impl<A: ThreadLocalActor<State: 'static>> ThreadLocalActor for InstrumentedLocal
             record.show_state(state);
             return Ok(());
         }
-        watched(record, self.actor.handle_supervisor_evt(myself, event, state)).await
+        let work = self.actor.handle_supervisor_evt(myself, event, state);
+        watched(Some(record), Callback::HandleSupervisorEvt, work).await
     }
 }
 

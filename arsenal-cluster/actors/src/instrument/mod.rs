@@ -11,8 +11,6 @@ mod factory;
 mod factory_drain;
 #[cfg(test)]
 mod factory_tests;
-mod failing;
-mod handled;
 mod instrumented;
 mod local;
 mod parcel;
@@ -24,17 +22,10 @@ mod waking;
 #[doc(hidden)]
 pub use self::parcel::{box_message, from_boxed};
 pub use self::{
-    factory::{CountedFactory, FactoryCounters, factory_counters},
-    factory_drain::{drain_factory, loses_jobs},
+    factory::CountedFactory,
     instrumented::Instrumented,
     local::InstrumentedLocal,
     spawning::{SpawnInstrumented, SpawnInstrumentedLocal, Spawned, SpawnedInstantly},
 };
 #[doc(inline)]
 pub use crate::recording::*;
-
-/// Forgets the counters of a simulated node that has ended. Nothing reads them any more.
-pub fn forget(home: NodeScope) {
-    History::forget(home);
-    factory::forget(home);
-}

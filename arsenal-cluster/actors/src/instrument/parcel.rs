@@ -2,11 +2,7 @@
 //! sender and receiver.
 //!
 //! ractor boxes a message when it is sent and unboxes it when it is handled. In between, the
-//! message is in a [`Parcel`], which is counted when it is created. The metadata of the message is
-//! passed to the handler through a thread-local, because ractor calls the handler right after
-//! unboxing, on the same thread.
-
-use std::{any::TypeId, cell::Cell};
+//! message is in a [`Parcel`], which is counted when it is created.
 
 use ractor::{
     ActorId, Message,
@@ -15,7 +11,7 @@ use ractor::{
 
 use crate::{
     message::ArsenalMessage,
-    recording::{Arrival, Record, records, waiting},
+    recording::{Arrival, records, waiting},
     trace::{self, Carried},
 };
 
@@ -36,18 +32,6 @@ struct Followed<M> {
     context: Box<Carried>,
 }
 
-/// A number that no variant has.
-const NO_VARIANT: u16 = u16::MAX;
-
-// Plain data, which costs next to nothing to store and to read. An actor that is not instrumented
-// leaves it there.
-thread_local! {
-    /// The type of the message that was unboxed last.
-    static UNBOXED: Cell<TypeId> = const { Cell::new(TypeId::of::<()>()) };
-    static ARRIVAL: Cell<Arrival> = const { Cell::new(Arrival::UNKNOWN) };
-    static CONTEXT: Cell<Option<Box<Carried>>> = const { Cell::new(None) };
-}
-
 /// Implements the derived `box_message`: counts the message for its receiver.
 #[inline]
 pub fn box_message<M: ArsenalMessage>(
@@ -58,7 +42,7 @@ pub fn box_message<M: ArsenalMessage>(
         waiting::called(to.pid());
     }
     let is_counted = match to {
-        ActorId::Local(local) => records::look(*local, Record::sent).is_some(),
+        ActorId::Local(local) => records::look(*local, |record| record.sent()).is_some(),
         ActorId::Remote { .. } => false,
     };
     let context = if trace::is_active() { trace::sent(&message, to) } else { None };
@@ -79,39 +63,9 @@ pub fn from_boxed<M: ArsenalMessage>(boxed: BoxedMessage) -> Result<M, BoxedDown
         }
     };
     let has_context = context.is_some();
-    if has_context {
-        CONTEXT.set(context);
-    }
     let arrival = Arrival { variant: message.variant(), is_uncounted: !is_counted, has_context };
-    arrival.put_down::<M>();
+    arrival.put_down::<M>(context);
     Ok(message)
-}
-
-impl Arrival {
-    const UNKNOWN: Self = Self { variant: NO_VARIANT, is_uncounted: false, has_context: false };
-
-    /// Returns the metadata of the message of this type that was unboxed just now.
-    #[inline]
-    pub(crate) fn of_last<M: 'static>() -> Self {
-        let is_of_it = UNBOXED.try_with(|of| of.get() == TypeId::of::<M>());
-        if is_of_it.unwrap_or(false) {
-            ARRIVAL.try_with(Cell::get).unwrap_or(Self::UNKNOWN)
-        } else {
-            Self::UNKNOWN
-        }
-    }
-
-    // `try_with` is inlined into its callers, but `set` is not. The thread may be ending.
-    #[inline]
-    fn put_down<M: 'static>(self) {
-        let _put = UNBOXED.try_with(|of| of.set(TypeId::of::<M>()));
-        let _put = ARRIVAL.try_with(|arrival| arrival.set(self));
-    }
-
-    /// Takes the trace context of the message. Another call does not return it again.
-    pub(crate) fn take_context(self) -> Option<Box<Carried>> {
-        if self.has_context { CONTEXT.take() } else { None }
-    }
 }
 
 impl<M> Parcel<M> {

@@ -11,7 +11,7 @@ use arsenal_core::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Pattern, ProcessId, ProcessTable, position::not_ours};
+use super::{ActorHandle, GroupPlace, Pattern, ProcessId, ProcessTable, position::not_ours};
 use crate::frame_budget::{FirstRow, FrameBudget};
 
 /// Maximum number of members that a row lists; the others are only counted.
@@ -48,15 +48,6 @@ pub struct GroupQuery {
     pub after: Option<GroupPlace>,
     /// Maximum number of rows of the page.
     pub limit: usize,
-}
-
-/// The position of a group in the list of a node.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct GroupPlace {
-    /// The scope of the group.
-    pub scope: String,
-    /// The name of the group.
-    pub name: String,
 }
 
 impl GroupQuery {
@@ -130,6 +121,14 @@ impl ProcessTable {
             query.answer(table.source.groups(), |place| table.group(place))
         })
         .await
+    }
+
+    /// Returns the groups that an actor is a member of, in order.
+    pub(crate) fn groups_of(&self, cell: &dyn ActorHandle) -> Vec<GroupPlace> {
+        let mut places = self.source.groups();
+        places.retain(|place| self.source.members(place).iter().any(|it| it.key() == cell.key()));
+        places.sort();
+        places
     }
 
     /// Returns a group; `None` if it has no member on this node.

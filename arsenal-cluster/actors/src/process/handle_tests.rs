@@ -1,11 +1,11 @@
 //! The table with actors that are none of ractor's.
 
-use std::time::UNIX_EPOCH;
+use std::{any::TypeId, sync::Arc, time::UNIX_EPOCH};
 
 use arsenal_core::clock::WallClock;
+use futures_util::future::BoxFuture;
 
 use super::*;
-use crate::process::{ProcessKind, ProcessQuery, ProcessTable, TreesQuery};
 
 /// Numbers far above those of the actors that other tests start.
 const SHOP: u64 = 1 << 50;
@@ -33,6 +33,13 @@ impl ActorHandle for Still {
     }
     fn children(&self) -> Vec<AnyActor> {
         (self.0 == SHOP).then(|| still(TILL)).into_iter().collect()
+    }
+    fn message_type(&self) -> TypeId {
+        TypeId::of::<()>()
+    }
+    fn signal(&self, _: Signal) {}
+    fn ended(&self) -> BoxFuture<'static, ()> {
+        Box::pin(std::future::pending())
     }
 }
 

@@ -3,6 +3,7 @@
 pub use arsenal_core::health::{Health, HealthStatus, Threshold};
 
 use super::ProcessCounters;
+use crate::recording::Callback;
 
 /// The values from which on numbers of a process count as a problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,6 +42,8 @@ pub(crate) enum Symptom {
     OldestMessage,
     /// A handler has run for a long time.
     HandlingTime,
+    /// Messages follow each other without a break, and the mailbox is not measured.
+    NeverIdle,
     /// The process is the latest of many restarts.
     Restarts,
     /// Children of the process fail in a row.
@@ -55,6 +58,8 @@ pub(crate) struct Vitals {
     pub(crate) mailbox_depth: u64,
     pub(crate) oldest_message_ms: u64,
     pub(crate) handling_ms: u64,
+    /// See [`never_idle_ms`].
+    pub(crate) never_idle_ms: u64,
     pub(crate) age_ms: u64,
     pub(crate) restarts: u32,
     /// Number of children that have just failed in a row.
@@ -72,10 +77,12 @@ impl Vitals {
         burst_below: u32,
         thresholds: ProcessThresholds,
     ) -> Self {
+        let handling_ms = counts.handling.as_ref().map_or(0, |handling| handling.for_ms);
         Self {
             mailbox_depth: counts.mailbox_depth.unwrap_or_default(),
             oldest_message_ms: counts.oldest_message_age_ms.unwrap_or_default(),
-            handling_ms: counts.handling.as_ref().map_or(0, |handling| handling.for_ms),
+            handling_ms,
+            never_idle_ms: never_idle_ms(counts.mailbox_depth, counts.not_idle_ms, handling_ms),
             age_ms: counts.age_ms,
             restarts: counts.restarts,
             burst_below,
@@ -93,6 +100,11 @@ impl Vitals {
             (Symptom::MailboxDepth, mailbox_depth.status(self.mailbox_depth)),
             (Symptom::OldestMessage, oldest_message_ms.status(self.oldest_message_ms)),
             (Symptom::HandlingTime, handling_ms.status(self.handling_ms)),
+            // Never critical: an actor that keeps sending to itself is never idle either.
+            (
+                Symptom::NeverIdle,
+                oldest_message_ms.status(self.never_idle_ms).map(|_| HealthStatus::Warning),
+            ),
             (Symptom::Restarts, failures_in_a_row.status(restarts.into())),
             (Symptom::ChildrenFailed, failures_in_a_row.status(self.burst_below.into())),
             (Symptom::Paused, self.is_paused.then_some(HealthStatus::Warning)),
@@ -106,6 +118,11 @@ impl Vitals {
     }
 }
 
+/// Returns the time without a break, if it is the only sign of a backlog, and spans more than one handler.
+pub(crate) fn never_idle_ms(depth: Option<u64>, not_idle_ms: Option<u64>, handling_ms: u64) -> u64 {
+    not_idle_ms.filter(|ms| depth.is_none() && *ms > handling_ms).unwrap_or_default()
+}
+
 /// Judges a process by its counters and by the number of its children that have just failed in a
 /// row.
 pub(crate) fn health(
@@ -115,7 +132,9 @@ pub(crate) fn health(
 ) -> Health {
     let vitals = Vitals::of(counts, burst_below, thresholds);
     let reasons = vitals.symptoms().map(|(symptom, _)| reason(symptom, counts, vitals));
-    Health { status: vitals.status(), reasons: reasons.collect() }
+    let unknown =
+        counts.mailbox_depth.is_none().then(|| String::from("its mailbox is not measured"));
+    Health { status: vitals.status(), reasons: reasons.chain(unknown).collect() }
 }
 
 fn reason(symptom: Symptom, counts: &ProcessCounters, vitals: Vitals) -> String {
@@ -131,8 +150,10 @@ fn reason(symptom: Symptom, counts: &ProcessCounters, vitals: Vitals) -> String 
             let what = handling.and_then(|one| one.message.as_deref()).unwrap_or("a message");
             let waits = handling.is_some_and(|handling| handling.waits);
             let how = if waits { "waits" } else { "keeps a thread busy" };
-            format!("its handler of `{what}` has run for {} s and {how}", vitals.handling_ms / 1000)
+            let of = if Callback::named(what).is_some() { "" } else { "handler of " };
+            format!("its {of}`{what}` has run for {} s and {how}", vitals.handling_ms / 1000)
         }
+        Symptom::NeverIdle => format!("it has not been idle for {} s", vitals.never_idle_ms / 1000),
         Symptom::Restarts => {
             let restarts = vitals.restarts;
             format!("it replaced a failed process: restart {restarts} under its supervisor")

@@ -144,8 +144,7 @@ pub fn instrumented(cell: &dyn ActorHandle, what: &str) -> Result<Arc<Record>, O
             return ended();
         }
         OperationError::conflict(format!("it is not instrumented, so that it cannot {what}")).suggest(
-            "spawn it with `spawn_instrumented` of `arsenal_cluster::instrument::SpawnInstrumented`, \
-             or from a blueprint",
+            "put `#[arsenal::observed]` on its `impl Actor`, or spawn it with `spawn_instrumented`",
         )
     })
 }

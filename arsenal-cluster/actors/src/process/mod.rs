@@ -10,7 +10,8 @@ mod cluster_names;
 mod ends;
 mod failures;
 mod groups;
-mod handle;
+#[cfg(test)]
+mod handle_tests;
 mod health;
 #[cfg(feature = "ractor")]
 mod linked;
@@ -33,9 +34,7 @@ mod totals;
 mod traced;
 mod trees;
 mod troubles;
-#[cfg(feature = "ractor")]
 mod unlinked;
-#[cfg(feature = "ractor")]
 mod whole_tree;
 
 pub use any_json::AnyJson;
@@ -47,11 +46,10 @@ pub use child_specs::{ChildSpec, Claim};
 #[doc(hidden)]
 pub use cluster_names::ClusterNames;
 pub use failures::{FailureQuery, ProcessFailure};
-pub use groups::{GroupPlace, GroupQuery, ProcessGroup};
-pub use handle::{ActorHandle, ActorKey, ActorSource, AnyActor};
+pub use groups::{GroupQuery, ProcessGroup};
 pub use health::{Health, HealthStatus, ProcessThresholds, Threshold};
 #[cfg(feature = "ractor")]
-pub use linked::{above, below};
+pub use linked::{above, below, cells};
 pub use lookup::{ended, instrumented};
 pub use named::NamedProcess;
 pub use names::{NameListener, NameTaken, Names};
@@ -63,9 +61,7 @@ pub use sandbox::ProcessSandbox;
 #[expect(deprecated, reason = "programs still name it")]
 pub use simulated_actors::Elsewhere;
 pub use simulated_actors::{Roots, SimulatedActors};
-pub use snapshot::{
-    HandlerTimes, Handling, Process, ProcessCounters, ProcessKind, ProcessStatus, Rates,
-};
+pub use snapshot::{HandlerTimes, Handling, Process, ProcessCounters, ProcessKind, Rates};
 #[cfg(feature = "ractor")]
 pub use supervisor::{ChildEnded, ChildExit, NoMessage, Supervisor};
 pub use table::ProcessTable;
@@ -73,8 +69,13 @@ pub use totals::{HealthTotals, ProcessPage, merge_processes};
 pub use traced::check_subject;
 pub use trees::{Omission, OmittedBy, SupervisedProcess, SupervisionTrees, TreesQuery};
 pub use troubles::{
-    FailedProcesses, PROCESSES_NAMED_MAX, ProcessTrouble, ProcessTroubles, UnhealthyProcess,
-    UnhealthyProcesses, WaitingProcess,
+    FactoryBacklog, FailedProcesses, PROCESSES_NAMED_MAX, ProcessTrouble, ProcessTroubles,
+    UnhealthyProcess, UnhealthyProcesses, WaitingProcess,
 };
-#[cfg(feature = "ractor")]
 pub use whole_tree::{Rest, WholeTree};
+
+use crate::library as handle;
+#[doc(inline)]
+pub use crate::library::{
+    ActorHandle, ActorKey, ActorSource, AnyActor, GroupPlace, ProcessStatus, Signal,
+};

@@ -27,7 +27,7 @@ pub struct NamedProcess {
 }
 
 impl ProcessTable {
-    pub(super) fn named_process(&self, cell: &dyn ActorHandle) -> NamedProcess {
+    pub(crate) fn named_process(&self, cell: &dyn ActorHandle) -> NamedProcess {
         let local = cell.key().pid;
         let own = self.label(local).map(str::to_owned);
         let of_record = || Some(short_type(records::get(local)?.types.actor).into_owned());

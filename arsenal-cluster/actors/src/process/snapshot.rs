@@ -4,7 +4,7 @@ use arsenal_core::{answer::columns, name::NodeName};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Health, ProcessId, ProcessSandbox, Rank};
+use super::{Health, ProcessId, ProcessSandbox, ProcessStatus, Rank};
 
 /// A process. Unknown values are absent, never zero.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -73,6 +73,10 @@ pub struct ProcessCounters {
     /// Minimum time for which the oldest message has waited, in ms; absent if no message waits.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub oldest_message_age_ms: Option<u64>,
+    /// Minimum time for which one message has followed the other without a break, in ms; absent if the process is
+    /// idle.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub not_idle_ms: Option<u64>,
     /// Number of messages sent to the process; known if the message type derives `ArsenalMessage`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sent: Option<u64>,
@@ -83,7 +87,7 @@ pub struct ProcessCounters {
     /// Time for which its handlers have kept a thread busy, in ms; estimated from the handlers that
     /// were measured.
     pub busy_ms: f64,
-    /// The handler that is running; absent if the process is idle.
+    /// The handler or other callback that is running; absent if the process is idle.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub handling: Option<Handling>,
     /// Recent durations of its handlers, from the first poll to the end; absent before the first
@@ -116,7 +120,7 @@ pub struct Rates {
 /// A running handler.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct Handling {
-    /// The message that it handles; known if the message type derives `ArsenalMessage`.
+    /// The message that it handles, if its name is known; or the running callback, such as `pre_start`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
     /// Running time, in ms.
@@ -153,22 +157,6 @@ pub enum ProcessKind {
     Supervisor,
     /// A process that belongs to Arsenal or `ractor_cluster`.
     Internal,
-}
-
-/// The lifecycle status of a process.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
-)]
-#[serde(rename_all = "snake_case")]
-#[expect(missing_docs, reason = "the names are ractor's and say it")]
-pub enum ProcessStatus {
-    Unstarted,
-    Starting,
-    Running,
-    Upgrading,
-    Draining,
-    Stopping,
-    Stopped,
 }
 
 #[cfg(test)]

@@ -22,7 +22,7 @@ use super::{
     child_specs::{ChildSpec, ChildSpecs},
     cluster_names::{ClusterNames, FurtherNames},
     ends::PendingEnds,
-    handle::descendants,
+    handle::{AllLibraries, descendants},
     listing::{Kept, StartOrder},
     sandbox::SandboxShares,
     totals::NOT_COUNTED,
@@ -53,7 +53,6 @@ pub struct ProcessTable {
     pub(crate) clock: WallClock,
     names: Names,
     pub(super) further_names: FurtherNames,
-    #[cfg(feature = "ractor")]
     pub(super) let_go: super::unlinked::Unlinked,
     started: Mutex<Started>,
     /// Held from when an end is recorded until the names are free. Otherwise a second task that
@@ -124,7 +123,15 @@ impl Started {
 }
 
 impl ProcessTable {
-    /// Creates the table for the actors of any library.
+    /// Creates the table for one start of a node.
+    ///
+    /// If the OS process is shared with other nodes, the processes of the node are those below its
+    /// root. If not, they are all actors except those of simulated nodes.
+    pub fn new(node: NodeName, generation: u64, is_shared: bool, clock: WallClock) -> Self {
+        Self::with_source(Box::new(AllLibraries), node, generation, is_shared, clock)
+    }
+
+    /// Creates the table for the actors of one source.
     #[doc(hidden)]
     pub fn with_source(
         source: Box<dyn ActorSource>,
@@ -145,7 +152,6 @@ impl ProcessTable {
             clock,
             names: Names::default(),
             further_names: FurtherNames::default(),
-            #[cfg(feature = "ractor")]
             let_go: super::unlinked::Unlinked::default(),
             started: Mutex::default(),
             ending: Mutex::default(),
@@ -428,9 +434,8 @@ fn most_frequent(by_type: BTreeMap<String, usize>) -> BTreeMap<String, usize> {
 
 impl Drop for ProcessTable {
     fn drop(&mut self) {
-        #[cfg(feature = "ractor")]
         if self.home.is_simulated() {
-            crate::instrument::forget(self.home);
+            crate::recording::forget(self.home);
         }
     }
 }

@@ -6,16 +6,15 @@ use std::{
 };
 
 use arsenal_core::locks::IgnorePoison as _;
-use ractor::{ActorCell, ActorId, ActorStatus};
 
-use super::ProcessTable;
+use super::{AnyActor, ProcessStatus, ProcessTable};
 
 /// Unlinked actors that are alive, by the local number of their former supervisor.
 #[derive(Debug, Default)]
-pub(super) struct Unlinked(Mutex<BTreeMap<u64, Vec<ActorCell>>>);
+pub(super) struct Unlinked(Mutex<BTreeMap<u64, Vec<AnyActor>>>);
 
 impl Unlinked {
-    fn held(&self) -> MutexGuard<'_, BTreeMap<u64, Vec<ActorCell>>> {
+    fn held(&self) -> MutexGuard<'_, BTreeMap<u64, Vec<AnyActor>>> {
         self.0.lock().ignore_poison()
     }
 }
@@ -23,32 +22,32 @@ impl Unlinked {
 impl ProcessTable {
     /// Records that these actors were unlinked from a supervisor, which is no longer notified of
     /// their ends.
-    pub(super) fn note_let_go(&self, supervisor: &ActorCell, cells: &[ActorCell]) {
+    pub(super) fn note_let_go(&self, supervisor: &AnyActor, cells: &[AnyActor]) {
         if !cells.is_empty() {
             let mut held = self.let_go.held();
-            held.entry(supervisor.get_id().pid()).or_default().extend(cells.iter().cloned());
+            held.entry(supervisor.key().pid).or_default().extend(cells.iter().cloned());
         }
     }
 
     /// Forgets the actors that have ended since.
     pub(super) fn forget_let_go(&self) {
         self.let_go.held().retain(|_, cells| {
-            cells.retain(|cell| cell.get_status() < ActorStatus::Stopped);
+            cells.retain(|cell| cell.status() < ProcessStatus::Stopped);
             !cells.is_empty()
         });
     }
 
     /// Returns an actor, all below it, and all that were below it until they were unlinked.
     #[doc(hidden)]
-    pub fn ever_below(&self, top: &ActorCell) -> Vec<ActorCell> {
+    pub fn ever_below(&self, top: &AnyActor) -> Vec<AnyActor> {
         let held = self.let_go.held();
-        let mut seen = BTreeSet::<ActorId>::from([top.get_id()]);
+        let mut seen = BTreeSet::from([top.key()]);
         let mut cells = vec![top.clone()];
         let mut next = 0;
         while let Some(cell) = cells.get(next) {
-            let let_go = held.get(&cell.get_id().pid()).into_iter().flatten().cloned();
-            let below = cell.get_children().into_iter().chain(let_go);
-            let new: Vec<_> = below.filter(|cell| seen.insert(cell.get_id())).collect();
+            let let_go = held.get(&cell.key().pid).into_iter().flatten().cloned();
+            let below = cell.children().into_iter().chain(let_go);
+            let new: Vec<_> = below.filter(|cell| seen.insert(cell.key())).collect();
             cells.extend(new);
             next += 1;
         }

@@ -12,13 +12,10 @@ use std::{
 
 use arsenal_core::locks::IgnorePoison as _;
 use futures_util::{StreamExt as _, future::BoxFuture, stream::FuturesUnordered};
-use ractor::ActorCell;
-use tokio::{
-    sync::Semaphore,
-    time::{Instant, timeout},
-};
+use tokio::{sync::Semaphore, time::Instant};
 
-use crate::{instrument::drain_factory, process::ProcessTable, recording::records};
+use super::{AnyActor, ProcessTable, Signal};
+use crate::recording::{drain_factory, records};
 
 /// Maximum number of processes that are ended at the same time, so that other tasks of the node run
 /// in between.
@@ -44,7 +41,7 @@ pub struct WholeTree<'a> {
     rest: Rest,
     turns: Semaphore,
     /// Unlinked processes that are alive, by the local part of their ids.
-    free: Mutex<BTreeMap<u64, ActorCell>>,
+    free: Mutex<BTreeMap<u64, AnyActor>>,
 }
 
 /// The treatment of processes that do not end in time.
@@ -71,18 +68,18 @@ impl<'a> WholeTree<'a> {
     }
 
     /// Unlinks the children of a process and returns them. From now on they have no supervisor.
-    fn let_go(&self, supervisor: &ActorCell) -> Vec<ActorCell> {
-        let below = supervisor.get_children();
+    fn let_go(&self, supervisor: &AnyActor) -> Vec<AnyActor> {
+        let below = supervisor.children();
         self.processes.note_let_go(supervisor, &below);
         let mut free = self.free();
         for cell in &below {
-            free.insert(cell.get_id().pid(), cell.clone());
-            cell.unlink(supervisor.clone());
+            free.insert(cell.key().pid, cell.clone());
+            cell.signal(Signal::Unlink);
         }
         below
     }
 
-    fn free(&self) -> MutexGuard<'_, BTreeMap<u64, ActorCell>> {
+    fn free(&self) -> MutexGuard<'_, BTreeMap<u64, AnyActor>> {
         self.free.lock().ignore_poison()
     }
 
@@ -90,19 +87,20 @@ impl<'a> WholeTree<'a> {
     /// processes that are still alive: a handler that never waits cannot be ended, nor can a
     /// cleanup that hangs.
     #[doc(hidden)]
-    pub async fn stop(&self, top: &ActorCell) -> Vec<ActorCell> {
-        self.stop_below(top).await;
-        self.stop_one(top).await.into_iter().collect()
+    pub async fn stop(&self, top: impl Into<AnyActor>) -> Vec<AnyActor> {
+        let top = top.into();
+        self.stop_below(top.clone()).await;
+        self.stop_one(&top).await.into_iter().collect()
     }
 
     /// Stops all processes below this one, but not the process itself.
     #[doc(hidden)]
-    pub fn stop_below<'b>(&'b self, top: &'b ActorCell) -> BoxFuture<'b, Vec<ActorCell>> {
+    pub fn stop_below(&self, top: impl Into<AnyActor>) -> BoxFuture<'_, Vec<AnyActor>> {
         let below: FuturesUnordered<_> = self
-            .let_go(top)
+            .let_go(&top.into())
             .into_iter()
             .map(|cell| async move {
-                let mut left = self.stop_below(&cell).await;
+                let mut left = self.stop_below(cell.clone()).await;
                 left.extend(self.stop_one(&cell).await);
                 left
             })
@@ -111,29 +109,28 @@ impl<'a> WholeTree<'a> {
     }
 
     /// Drains a process, and then those below it, because it may send them work until then.
-    pub async fn drain(&self, top: &ActorCell) -> Vec<ActorCell> {
-        self.drain_one(top.clone()).await
+    pub async fn drain(&self, top: impl Into<AnyActor>) -> Vec<AnyActor> {
+        self.drain_one(top.into()).await
     }
 
-    fn drain_one(&self, cell: ActorCell) -> BoxFuture<'_, Vec<ActorCell>> {
+    fn drain_one(&self, cell: AnyActor) -> BoxFuture<'_, Vec<AnyActor>> {
         Box::pin(async move {
-            if let Some(record) = records::get(cell.get_id().pid()) {
+            if let Some(record) = records::get(cell.key().pid) {
                 record.resume();
             }
-            if drain_factory(&cell) {
+            if drain_factory(cell.key().pid) {
                 // Until a factory has drained, it needs its workers and replaces those that fail.
                 // Then it ends them itself.
                 let left = self.until.saturating_duration_since(Instant::now());
-                _ = cell.wait(Some(left)).await;
+                cell.wait(left).await;
                 return self.ended(&cell).await.into_iter().collect();
             }
-            // An error means that the process accepts no more messages: it is already ending.
-            let _ends_already = cell.drain();
+            cell.signal(Signal::Drain);
             let mut below = self.let_go(&cell);
-            while Instant::now() < self.until && cell.wait(Some(LOOK_EVERY)).await.is_err() {
+            while Instant::now() < self.until && !cell.wait(LOOK_EVERY).await {
                 below.extend(self.let_go(&cell));
             }
-            let mut left: Vec<ActorCell> = self.ended(&cell).await.into_iter().collect();
+            let mut left: Vec<AnyActor> = self.ended(&cell).await.into_iter().collect();
             let mut draining: FuturesUnordered<_> =
                 below.into_iter().map(|cell| self.drain_one(cell)).collect();
             while let Some(more) = draining.next().await {
@@ -143,32 +140,32 @@ impl<'a> WholeTree<'a> {
         })
     }
 
-    async fn stop_one(&self, cell: &ActorCell) -> Option<ActorCell> {
+    async fn stop_one(&self, cell: &AnyActor) -> Option<AnyActor> {
         let turn = self.turns.acquire().await;
-        if let Some(record) = records::get(cell.get_id().pid()) {
+        if let Some(record) = records::get(cell.key().pid) {
             record.stops();
         }
-        cell.stop(self.reason.clone());
+        cell.signal(Signal::Stop(self.reason.clone()));
         let left = self.until.saturating_duration_since(Instant::now());
-        if timeout(PATIENCE.min(left), cell.wait(None)).await.is_err() {
+        if !cell.wait(PATIENCE.min(left)).await {
             drop(turn);
             let left = self.until.saturating_duration_since(Instant::now());
-            _ = cell.wait(Some(left)).await;
+            cell.wait(left).await;
         }
         self.ended(cell).await
     }
 
     /// Returns the process if it has not ended and nothing more can be done about it.
-    pub async fn ended(&self, cell: &ActorCell) -> Option<ActorCell> {
-        let mut has_ended = cell.wait(Some(Duration::ZERO)).await.is_ok();
+    pub async fn ended(&self, cell: &AnyActor) -> Option<AnyActor> {
+        let mut has_ended = cell.wait(Duration::ZERO).await;
         if !has_ended && self.rest == Rest::Killed {
-            cell.kill();
-            has_ended = cell.wait(Some(KILLED_WITHIN)).await.is_ok();
+            cell.signal(Signal::Kill);
+            has_ended = cell.wait(KILLED_WITHIN).await;
         }
         // No supervisor reports this end, because the process is unlinked.
         if has_ended {
-            self.free().remove(&cell.get_id().pid());
-            self.processes.found_ended(cell.get_id().pid());
+            self.free().remove(&cell.key().pid);
+            self.processes.found_ended(cell.key().pid);
         }
         (!has_ended).then(|| cell.clone())
     }
@@ -182,7 +179,7 @@ impl Drop for WholeTree<'_> {
             return;
         }
         for (local, cell) in std::mem::take(&mut *self.free()) {
-            cell.kill();
+            cell.signal(Signal::Kill);
             self.processes.ended(local);
         }
         self.processes.forget_let_go();

@@ -10,7 +10,7 @@ use std::{
 
 use arsenal_core::clock::WallClock;
 use ractor::{
-    Actor, ActorProcessingErr, ActorRef,
+    Actor, ActorCell, ActorProcessingErr, ActorRef,
     factory::{
         Factory, FactoryArguments, FactoryMessage, Job, JobOptions, WorkerId, queues::DefaultQueue,
         routing::QueuerRouting, worker_builder,
@@ -175,7 +175,7 @@ async fn a_factory_that_drains_replaces_a_worker_that_fails() {
         let job = Job { key, msg: Work, options: JobOptions::default(), accepted: None };
         factory.cast(FactoryMessage::Dispatch(job)).unwrap();
     }
-    while loses_jobs(&factory.get_cell()) {
+    while loses_jobs(factory.get_id().pid()) {
         sleep(WORK).await;
     }
     let processes = table();

@@ -20,9 +20,10 @@ use tokio::time::Instant;
 use super::{node_scope::NodeScope, records};
 
 /// Length of a tick.
-pub(crate) const TICK: Duration = Duration::from_millis(100);
-
 const TICK_NANOS: u64 = 100_000_000;
+
+/// The golden ratio of a tick, which spreads the moments at which ticks are noticed evenly.
+const PHASE_STEP: u64 = 61_803_399;
 
 /// Time between the start of the clock and its first reading.
 const EARLIER: Duration = Duration::from_mins(1);
@@ -79,6 +80,7 @@ pub(crate) fn keep_ticking() {
 
 #[expect(clippy::infinite_loop, reason = "it lasts as long as the process")]
 fn advance() {
+    let mut phase = 0;
     loop {
         TICKS.store(exact_tick(), Ordering::Relaxed);
         if records::is_empty() {
@@ -89,7 +91,10 @@ fn advance() {
             }
             IS_PARKED.store(false, Ordering::SeqCst);
         } else {
-            thread::park_timeout(TICK);
+            // Ticks are samples of what actors do, so they must not keep step with a timer of the program.
+            phase = (phase + PHASE_STEP) % TICK_NANOS;
+            let next = nanos_of(exact_tick().saturating_add(1)) + phase;
+            thread::park_timeout(Duration::from_nanos(next.saturating_sub(nanos())));
         }
     }
 }

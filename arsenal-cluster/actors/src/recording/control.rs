@@ -228,13 +228,13 @@ impl Record {
     }
 
     /// Waits until the pause is over, and answers state requests meanwhile.
-    pub(crate) async fn hold<S: 'static>(&self, state: &mut S) -> Held {
+    pub(crate) async fn hold(&self, mut show_state: impl FnMut()) -> Held {
         let control = self.control();
         loop {
             let mut changed = std::pin::pin!(control.changed.notified());
             // Registered before the check, so that no change in between is missed.
             changed.as_mut().enable();
-            self.show_state(state);
+            show_state();
             let until = {
                 let asked = control.asked();
                 if asked.is_stopping {

@@ -1,12 +1,15 @@
 //! What is known about each instrumented actor: its counters, the requests to it, and how it ended.
 //!
-//! The wrappers of [`crate::instrument`] write the records. Traces and the table of processes read them.
+//! The wrappers around the callbacks of actors write the records. Traces and the table of processes read them.
 
 mod all_handlers;
 pub mod clock;
 mod control;
+mod drains;
 mod histogram;
 mod history;
+mod jobs;
+mod message_names;
 mod node_scope;
 pub(crate) mod panics;
 mod quota;
@@ -21,21 +24,30 @@ pub(crate) mod waiting;
 
 #[cfg(feature = "ractor")]
 pub use self::screen::Screen;
-pub(crate) use self::waiting::WaitsFor;
 pub use self::{
     all_handlers::handler_durations,
     control::Disturbance,
     history::{End, Ended, FailedLately, History, News},
+    jobs::{FactoryCounters, JobEvent, factory_counters},
     node_scope::{InNodeScope, NodeScope},
     panics::shortened,
     quota::ActorQuota,
-    record::{Arrival, Counts, Flag, Handling, Record, Types},
+    record::{Arrival, Callback, Counts, Flag, Handling, Record, Types},
     tasks::{TasksNoted, current_actor},
     type_names::short_type,
     waiting::Calling,
 };
-#[cfg(feature = "ractor")]
 pub(crate) use self::{
-    control::{Held, ShownState},
-    tasks::NotedTask,
+    control::Held,
+    drains::{drain_factory, loses_jobs},
+    jobs::{UNNAMED, count_job, running_factories},
+    waiting::WaitsFor,
 };
+#[cfg(feature = "ractor")]
+pub(crate) use self::{control::ShownState, drains::Drain, tasks::NotedTask};
+
+/// Forgets the counters of a simulated node that has ended. Nothing reads them any more.
+pub fn forget(home: NodeScope) {
+    History::forget(home);
+    jobs::forget(home);
+}

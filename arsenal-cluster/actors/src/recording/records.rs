@@ -109,10 +109,10 @@ pub(crate) fn is_empty() -> bool {
     RECORDS.is_empty()
 }
 
-/// Calls `look` with the record of an actor that is sent a message. Returns `None` if the actor has
+/// Calls `look` with the record of an actor that is sent a message, or handles one. Returns `None` if the actor has
 /// no record.
 #[inline]
-pub(crate) fn look<T>(local: u64, look: impl FnOnce(&Record) -> T) -> Option<T> {
+pub(crate) fn look<T>(local: u64, look: impl FnOnce(&Arc<Record>) -> T) -> Option<T> {
     LAST_FOUND
         .try_with(|found| {
             let mut found = found.borrow_mut();
@@ -121,7 +121,7 @@ pub(crate) fn look<T>(local: u64, look: impl FnOnce(&Record) -> T) -> Option<T> 
             if found.local != local || (found.record.is_none() && found.tick != clock::tick()) {
                 *found = Found::now(local);
             }
-            found.record.as_deref().map(look)
+            found.record.as_ref().map(look)
         })
         // The thread is ending.
         .unwrap_or_default()

@@ -115,13 +115,11 @@ impl Carried {
     /// Returns the context of a message that was sent before any session was active, or whose type
     /// cannot carry a context.
     fn unknown(record: &Record, arrival: Arrival) -> Self {
-        let variants = record.types.message_spec.map(|spec| spec.variants).unwrap_or_default();
-        let variant = variants.get(usize::from(arrival.variant));
         Self {
             context: Context::new(),
             parent: None,
             is_continued: false,
-            message: variant.map(|variant| variant.name),
+            message: record.message_name(arrival.variant),
             sent_at: None,
             payload: None,
             reply: None,

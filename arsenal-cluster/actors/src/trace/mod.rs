@@ -54,11 +54,13 @@ pub use share::{
 };
 pub use type_pattern::{InvalidTypePattern, TypePattern};
 
-#[cfg(feature = "ractor")]
 pub(crate) use self::{
     context::Carried,
     handling::Handling,
     life::{spawned, stopped},
+};
+#[cfg(feature = "ractor")]
+pub(crate) use self::{
     reply::ReplyWatch,
     sending::{arrived, context_of, sent, serialized},
 };

@@ -5,12 +5,10 @@ mod discovery;
 mod gossip;
 mod probe;
 mod settings;
-mod tracing;
 
 pub(crate) use self::{
     directory::{DirectoryPart, NamesOfNode},
     discovery::DiscoveryPart,
     gossip::GossipPart,
     settings::AgreedSettings,
-    tracing::TracingPart,
 };

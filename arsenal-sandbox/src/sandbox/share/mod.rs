@@ -11,7 +11,7 @@ mod table;
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_actors::process::{ProcessSandbox, Rest, WholeTree};
+use arsenal_actors::process::{ProcessSandbox, Rest, WholeTree, cells};
 use arsenal_core::{
     context::NodeContext,
     error::{Code, OperationError},
@@ -201,7 +201,7 @@ async fn end(
     let mut left = tree.stop_below(supervisor).await;
     left.extend(tree.stop(supervisor).await);
     drop(killed);
-    linger(sandboxes, sandbox, left)?;
+    linger(sandboxes, sandbox, cells(left))?;
     Ok(stopped)
 }
 

@@ -50,7 +50,10 @@ pub(super) fn draw(pen: &mut Pen<'_>, model: &Model, selected: usize) {
     };
     pen.title(&format!("Actors by {}", model.sort.title()), &note);
     let columns = pen.columns();
-    pen.line(pen::head(&COLUMNS, columns), false);
+    let hidden = |column: Column| Column { from: usize::MAX, ..column };
+    let table =
+        COLUMNS.map(|it| if model.is_alone && it.title == "Node" { hidden(it) } else { it });
+    pen.line(pen::head(&table, columns), false);
     if items.is_empty() && heard.contains_key(&super::super::model::Topic::Processes) {
         let text = if model.filter.0.is_empty() { "  No actors" } else { "  No actor matches" };
         return pen.line(ratatui::text::Span::styled(text, FAINT), false);
@@ -60,7 +63,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, model: &Model, selected: usize) {
     let skipped = visible.start;
     for (place, process) in items.iter().enumerate().skip(skipped).take(visible.len()) {
         let cells = cells(pen, process);
-        pen.line(pen::row(&COLUMNS, columns, cells), place == selected);
+        pen.line(pen::row(&table, columns, cells), place == selected);
     }
 }
 

@@ -69,6 +69,8 @@ fn header(pen: &mut Pen<'_>, model: &Model) {
         (Level::Critical, format!("{node} does not answer. This picture is {since} old"))
     } else if heard.is_none() {
         (Level::Plain, format!("Asking {} …", link.server()))
+    } else if model.is_alone {
+        words::headline_alone(&data.findings.all)
     } else {
         words::headline(&data.status.quorum, &data.topology.nodes, &data.findings.all)
     };
@@ -78,6 +80,7 @@ fn header(pen: &mut Pen<'_>, model: &Model) {
     };
     let end = match age {
         _ if link.lost.is_some() => format!("trying {}", short(link.server())),
+        Some(age) if model.is_alone => freshness(age),
         Some(age) if pen.columns() < 76 => format!("{}, {}", link.node, freshness(age)),
         Some(age) => format!("from {}, {}", link.node, freshness(age)),
         None => String::new(),
@@ -89,7 +92,7 @@ fn header(pen: &mut Pen<'_>, model: &Model) {
         return;
     }
     let mut spans = Vec::new();
-    for (number, page) in (1..).zip(Page::ALL) {
+    for (number, page) in (1..).zip(model.pages().iter().copied()) {
         let is_open = page == model.page;
         let title = format!(" {number} {} ", page.title());
         let style = if is_open { BOLD.reversed() } else { FAINT };
@@ -113,7 +116,7 @@ fn footer(pen: &mut Pen<'_>, model: &Model) {
     let columns = pen.columns();
     if let Dialog::Typing(_) = model.dialog {
         let text = format!("/{}▏", model.filter.0);
-        let help = "a name, Type or @node";
+        let help = if model.is_alone { "a name or Type" } else { "a name, Type or @node" };
         return pen.ends((&text, BOLD), (help, FAINT), false);
     }
     let notice = model.notice.as_ref().map(|notice| (notice.level, &notice.text));

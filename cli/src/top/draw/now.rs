@@ -22,7 +22,8 @@ const WIDE: u16 = 120;
 
 pub(super) fn draw(pen: &mut Pen<'_>, model: &Model) {
     let page = pen.area;
-    if page.width >= WIDE {
+    let has_line_of_nodes = page.width < WIDE && !model.is_alone;
+    if page.width >= WIDE && !model.is_alone {
         let right = page.width * 2 / 5;
         pen.area = Rect { x: page.x + page.width - right, width: right, ..page };
         let nodes = u16::try_from(model.data.topology.nodes.len()).unwrap_or(u16::MAX);
@@ -35,10 +36,10 @@ pub(super) fn draw(pen: &mut Pen<'_>, model: &Model) {
     let least_actors = page.height / 3 + 1;
     let room = page.height.saturating_sub(least_actors + 2);
     problems(pen, model, usize::from(room));
-    if page.width < WIDE {
+    if has_line_of_nodes {
         pen.line(nodes_in_a_line(pen, model), false);
     }
-    let events = if page.width < WIDE && page.height >= 20 { page.height / 5 } else { 0 };
+    let events = if has_line_of_nodes && page.height >= 20 { page.height / 5 } else { 0 };
     let height = pen.area.height.saturating_sub(events);
     // Findings and actors are one list for the selection.
     let selected = model.selected_row();
@@ -62,6 +63,10 @@ fn problems(pen: &mut Pen<'_>, model: &Model, room: usize) {
         if !findings.at.is_empty() {
             let style = pen.theme.of(Level::Ok);
             pen.line(Span::styled("● No problem was found", style), false);
+            for unknown in &findings.looked_at.not_judged {
+                let line = text::cut(&format!("  {}", unknown.summary), pen.columns());
+                pen.line(Span::styled(line, FAINT), false);
+            }
         }
         return;
     }
@@ -103,8 +108,11 @@ fn one(pen: &mut Pen<'_>, model: &Model, finding: &Finding, is_selected: bool) {
         .nodes
         .iter()
         .all(|node| finding.summary.split_whitespace().any(|word| word.trim_matches(',') == node));
-    let nodes =
-        if is_named { String::new() } else { format!(" on {}", words::list(&finding.nodes)) };
+    let nodes = if is_named || model.is_alone {
+        String::new()
+    } else {
+        format!(" on {}", words::list(&finding.nodes))
+    };
     let care = model.data.alerts.firing.iter().find(|alert| alert.id == finding.id);
     let care = care.and_then(|Alert { acknowledged, .. }| acknowledged.as_ref());
     let care = care.map(|care| format!("{} takes care, ", care.by)).unwrap_or_default();

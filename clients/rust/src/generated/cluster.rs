@@ -661,6 +661,9 @@ pub struct LookedAt {
     pub missing: Vec<String>,
     /// Number of nodes that answered.
     pub nodes: u64,
+    /// What could not be judged, and how to change that.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub not_judged: Vec<NotJudged>,
     /// Number of processes on these nodes.
     pub processes: u64,
     /// Number of sandboxes that these nodes own.
@@ -712,6 +715,19 @@ pub struct NodeVerdict {
     pub voters: Vec<String>,
     /// The version of its voter list.
     pub voters_version: u64,
+}
+
+/// Something about which there can be no findings, because it is not measured.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct NotJudged {
+    /// The step that would measure them.
+    pub advice: String,
+    /// Their number; 0 if none was seen at all.
+    pub count: u64,
+    /// Short description.
+    pub summary: String,
+    /// The kind of thing: `actors` or `mailboxes`.
+    pub what: String,
 }
 
 /// Two live nodes.

@@ -609,8 +609,8 @@ pub struct ProcessDetail {
     /// The counters of the process; absent if it is not instrumented.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub counts: Option<ProcessCounters>,
-    /// The job counters of a factory; known if the factory has a name in ractor and
-    /// `CountedFactory` as its `stats`.
+    /// The job counters of a factory; known if the factory has a name in ractor, and
+    /// `factory_stats!()` or `CountedFactory` as its `stats`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub factory: Option<FactoryCounters>,
     /// The ractor process groups that the process is a member of.

@@ -424,7 +424,8 @@ pub struct HandlerTimes {
 pub struct Handling {
     /// Running time, in ms.
     pub for_ms: u64,
-    /// The message that it handles; known if the message type derives `ArsenalMessage`.
+    /// The message that it handles, if its name is known; or the running callback, such as
+    /// `pre_start`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
     /// True if the handler is waiting for something. If not, it keeps a thread busy and cannot be
@@ -742,12 +743,16 @@ pub struct ProcessCounters {
     /// one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub handler_times: Option<HandlerTimes>,
-    /// The handler that is running; absent if the process is idle.
+    /// The handler or other callback that is running; absent if the process is idle.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub handling: Option<Handling>,
     /// Number of waiting messages; known if the message type derives `ArsenalMessage`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mailbox_depth: Option<u64>,
+    /// Minimum time for which one message has followed the other without a break, in ms; absent if
+    /// the process is idle.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub not_idle_ms: Option<u64>,
     /// Minimum time for which the oldest message has waited, in ms; absent if no message waits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub oldest_message_age_ms: Option<u64>,

@@ -1,6 +1,7 @@
 //! The problems of the processes of one node, grouped by type: as much data as findings need,
 //! however many processes there are.
 
+mod factories;
 mod failed;
 mod unhealthy;
 mod waiting;
@@ -11,7 +12,7 @@ use arsenal_core::error::OperationError;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-pub use self::waiting::WaitingProcess;
+pub use self::{factories::FactoryBacklog, waiting::WaitingProcess};
 use super::{HealthStatus, ProcessId, ProcessTable};
 
 /// Maximum number of groups of each kind that a node reports, the worst first.
@@ -32,6 +33,15 @@ pub struct ProcessTroubles {
     /// Processes whose handlers wait for the replies of others, at most 200.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub waiting: Vec<WaitingProcess>,
+    /// Factories that fall behind.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub factories: Vec<FactoryBacklog>,
+    /// Number of processes without counters.
+    #[serde(default)]
+    pub unobserved: usize,
+    /// Number of processes with counters whose waiting messages are not counted.
+    #[serde(default)]
+    pub uncounted: usize,
 }
 
 /// Processes of one type with the same problem.
@@ -58,7 +68,7 @@ pub struct UnhealthyProcesses {
 pub enum ProcessTrouble {
     /// A handler does not return.
     Stuck {
-        /// The message that the handler processes, if its name is known.
+        /// The message that the handler processes, if its name is known, or the name of another callback.
         message: Option<String>,
         /// True if the handler is waiting for something; otherwise it keeps a thread busy.
         waits: bool,
@@ -73,6 +83,13 @@ pub enum ProcessTrouble {
         oldest_ms: u64,
         /// Recent growth of the mailboxes of the type, in messages per second, if known.
         growth_per_s: Option<f64>,
+        /// Share of its life for which the worst of the processes kept a thread busy, 0 to 1.
+        busy_share: f64,
+    },
+    /// One message follows the other without a break. The waiting messages are not counted.
+    NeverIdle {
+        /// The longest time without a break, in ms.
+        longest_ms: u64,
         /// Share of its life for which the worst of the processes kept a thread busy, 0 to 1.
         busy_share: f64,
     },
@@ -93,6 +110,9 @@ pub struct UnhealthyProcess {
     pub pid: ProcessId,
     /// True if `process.restart` can restart the process.
     pub can_restart: bool,
+    /// True if a kill is refused, or would not interrupt the running callback.
+    #[serde(default)]
+    pub resists_kill: bool,
 }
 
 /// Processes of one type under one supervisor that failed recently.
@@ -136,6 +156,7 @@ impl ProcessTable {
     pub async fn troubles(self: &Arc<Self>) -> Result<ProcessTroubles, OperationError> {
         self.run_blocking(|table| ProcessTroubles {
             failed: table.failed_lately(),
+            factories: table.backlogs_of_factories(),
             ..table.unhealthy()
         })
         .await

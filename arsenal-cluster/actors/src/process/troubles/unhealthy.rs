@@ -14,7 +14,7 @@ use crate::{
         health::{Symptom, Vitals},
         observing::{Checkup, millis},
     },
-    recording::{Record, clock, records, short_type},
+    recording::{Callback, Record, clock, records, short_type},
 };
 
 /// The problem that stands for all symptoms of a process.
@@ -23,6 +23,7 @@ enum Kind {
     /// The message that the handler processes, and true if the handler is waiting.
     Stuck(Option<&'static str>, bool),
     Behind,
+    NeverIdle,
     Paused,
 }
 
@@ -56,6 +57,9 @@ impl Kind {
         if has(Symptom::Paused) {
             return Some(Self::Paused);
         }
+        if has(Symptom::NeverIdle) {
+            return Some(Self::NeverIdle);
+        }
         (has(Symptom::MailboxDepth) || has(Symptom::OldestMessage)).then_some(Self::Behind)
     }
 
@@ -64,6 +68,7 @@ impl Kind {
         match self {
             Self::Stuck(..) => vitals.handling_ms,
             Self::Behind => vitals.oldest_message_ms,
+            Self::NeverIdle => vitals.never_idle_ms,
             Self::Paused => {
                 let rest = |until: Instant| until.saturating_duration_since(Instant::now());
                 record.paused_until().map_or(0, |until| millis(rest(until)))
@@ -83,7 +88,8 @@ impl Group {
         self.count += 1;
         self.depth = self.depth.saturating_add(vitals.mailbox_depth);
         self.longest_ms = self.longest_ms.max(time_ms);
-        self.worst.push((vitals.handling_ms.max(vitals.mailbox_depth), local));
+        let number = vitals.handling_ms.max(vitals.mailbox_depth).max(vitals.never_idle_ms);
+        self.worst.push((number, local));
         if self.worst.len() >= 4 * PROCESSES_NAMED_MAX {
             self.keep_worst();
         }
@@ -99,7 +105,7 @@ impl ProcessTable {
     /// Returns everything but the failures.
     pub(super) fn unhealthy(&self) -> ProcessTroubles {
         let checkup = self.checkup();
-        let (mut instrumented, mut replies) = (0, Waiting::default());
+        let (mut instrumented, mut uncounted, mut replies) = (0, 0, Waiting::default());
         let mut groups: BTreeMap<(&'static str, Kind), Group> = BTreeMap::new();
         let mut waiting: BTreeMap<&'static str, u64> = BTreeMap::new();
         records::each(|record| {
@@ -107,6 +113,7 @@ impl ProcessTable {
                 return;
             }
             instrumented += 1;
+            uncounted += usize::from(record.depth().is_none());
             replies.look(self, record, checkup.now);
             let vitals = checkup.vitals(record);
             if vitals.mailbox_depth > 0 {
@@ -126,11 +133,14 @@ impl ProcessTable {
         let told = groups
             .into_iter()
             .map(|((actor, kind), group)| self.describe_group(actor, kind, group, &checkup));
+        let unobserved = self.uninstrumented(instrumented);
         ProcessTroubles {
-            processes: instrumented + self.uninstrumented(instrumented),
+            processes: instrumented + unobserved,
             unhealthy: told.collect(),
-            failed: Vec::new(),
             waiting: replies.longest(),
+            unobserved,
+            uncounted,
+            ..ProcessTroubles::default()
         }
     }
 
@@ -143,6 +153,7 @@ impl ProcessTable {
     ) -> UnhealthyProcesses {
         group.keep_worst();
         let Group { status, count, depth, waiting, longest_ms, worst } = group;
+        let busy_share = worst.first().map_or(0.0, |(_, local)| busy_share(*local, checkup.now));
         let trouble = match kind {
             Kind::Stuck(message, waits) => {
                 ProcessTrouble::Stuck { message: message.map(str::to_owned), waits, longest_ms }
@@ -151,8 +162,9 @@ impl ProcessTable {
                 mailbox_depth: depth,
                 oldest_ms: longest_ms,
                 growth_per_s: self.backlogs().growth(actor, waiting, checkup.now),
-                busy_share: worst.first().map_or(0.0, |(_, local)| busy_share(*local, checkup.now)),
+                busy_share,
             },
+            Kind::NeverIdle => ProcessTrouble::NeverIdle { longest_ms, busy_share },
             Kind::Paused => ProcessTrouble::Paused { rest_ms: longest_ms },
         };
         let began = || {
@@ -160,7 +172,7 @@ impl ProcessTable {
             checkup.now.saturating_sub(u64::try_from(lasts).unwrap_or(u64::MAX))
         };
         let since = (kind != Kind::Paused).then(|| self.clock.at(clock::instant_of(began())));
-        let worst = worst.into_iter().map(|(_, local)| self.unhealthy_process(local));
+        let worst = worst.into_iter().map(|(_, local)| self.unhealthy_process(local, kind));
         UnhealthyProcesses {
             actor_type: short_type(actor).into_owned(),
             trouble,
@@ -171,12 +183,16 @@ impl ProcessTable {
         }
     }
 
-    fn unhealthy_process(&self, local: u64) -> UnhealthyProcess {
+    fn unhealthy_process(&self, local: u64, kind: Kind) -> UnhealthyProcess {
         let cell = self.source.get(local);
-        let is_free = cell.is_some_and(|cell| !self.is_protected(&*cell));
+        let is_free = cell.as_ref().is_some_and(|cell| !self.is_protected(&**cell));
+        // Before 0.16, a kill waits for the start and the cleanup of an actor. Only the linked version is known.
+        let is_shielded = matches!(kind, Kind::Stuck(Some(name), _)
+            if Callback::named(name).is_some_and(|callback| callback != Callback::HandleSupervisorEvt));
         UnhealthyProcess {
             pid: self.id(local),
             can_restart: is_free && self.recipe(local).is_some(),
+            resists_kill: !is_free || is_shielded && !cell.is_some_and(|cell| cell.is_linked()),
         }
     }
 }

@@ -4,7 +4,9 @@
 //! actor, one counter at a time and so without locked instructions. The second group is written by
 //! senders. Readers may see one counter updated before another, but no counter ever decreases.
 
+mod callbacks;
 mod identity;
+mod idleness;
 mod reading;
 
 use std::{
@@ -20,7 +22,10 @@ use std::{
     time::Duration,
 };
 
-pub use self::reading::{Counts, Handling};
+pub use self::{
+    callbacks::Callback,
+    reading::{Counts, Handling},
+};
 use super::{
     all_handlers, clock, control::Control, histogram::Histogram, history::End,
     node_scope::NodeScope, quota::ActorQuota, send_times::SendTimes,
@@ -72,12 +77,15 @@ pub struct Types {
     pub(crate) actor: &'static str,
     /// The type of its messages, with its modules.
     pub message: &'static str,
+    pub(crate) message_id: TypeId,
     /// The type of its state, with its modules.
     pub state: &'static str,
     /// Description of the message type, if it derives `ArsenalMessage`.
     pub(crate) message_spec: Option<&'static MessageSpec>,
     /// Description of the state type, if it derives `ArsenalState`.
     pub state_spec: Option<&'static StateSpec>,
+    /// True if `#[observed]` writes the record, and not a wrapper.
+    pub is_of_attribute: bool,
 }
 
 /// Metadata of a message that is about to be handled.
@@ -105,6 +113,14 @@ struct Own {
     /// Variant of the message that was taken last.
     variant: AtomicU16,
     flags: AtomicU8,
+    /// The running [`Callback`]; zero if there is none.
+    callback: AtomicU8,
+    /// The tick in which the last handler ended.
+    ended_at: AtomicU32,
+    /// The tick in which a handler or a callback that had waited was polled again, plus one; zero while it waits.
+    resumed_at: AtomicU32,
+    /// One bit for each variant of the messages whose name was asked for.
+    named: AtomicU64,
     /// Time at which the running handler first had to wait, in nanoseconds; zero if it has not
     /// waited.
     waits_since: AtomicU64,
@@ -122,6 +138,11 @@ struct Own {
     polled_since: AtomicU64,
     polled_nanos: AtomicU64,
     durations: OnceLock<Box<Histogram>>,
+    /// The tick in which the running callback began.
+    callback_since: AtomicU32,
+    /// The tick since which the actor has not been idle, and the last one that began between two handlers.
+    busy_since: AtomicU32,
+    gap_at: AtomicU32,
 }
 
 /// Counters that senders write.
@@ -153,15 +174,31 @@ pub enum Flag {
     Disturbed = 16,
 }
 
+impl Arrival {
+    /// A number that no variant has.
+    pub(crate) const NO_VARIANT: u16 = u16::MAX;
+
+    pub(crate) const UNKNOWN: Self =
+        Self { variant: Self::NO_VARIANT, is_uncounted: false, has_context: false };
+}
+
 impl Types {
     /// Returns the types of an actor with this handler, these messages and this state.
     pub(crate) fn of<A, M: 'static, S: 'static>() -> Self {
+        let state_spec = state_spec(TypeId::of::<S>());
+        Self { state_spec, is_of_attribute: false, ..Self::of_attribute::<A, M, S>() }
+    }
+
+    /// Returns the same for an actor with `#[observed]`, whose state cannot be shown.
+    pub(crate) fn of_attribute<A, M: 'static, S>() -> Self {
         Self {
             actor: std::any::type_name::<A>(),
             message: std::any::type_name::<M>(),
+            message_id: TypeId::of::<M>(),
             state: std::any::type_name::<S>(),
             message_spec: message_spec(TypeId::of::<M>()),
-            state_spec: state_spec(TypeId::of::<S>()),
+            state_spec: None,
+            is_of_attribute: true,
         }
     }
 }
@@ -176,6 +213,7 @@ impl Record {
     pub(crate) fn new(local: u64, types: Types) -> Self {
         let own = Own::default();
         own.measured_at.store(NEVER, Relaxed);
+        own.ended_at.store(NEVER, Relaxed);
         Self {
             local,
             home: NodeScope::current(),
@@ -237,6 +275,7 @@ impl Record {
         if weight > 1 {
             self.repeat_measurement(weight - 1, tick);
         }
+        self.note_gap(tick);
         self.own.measured_through.store(taken, Relaxed);
         self.own.measured_at.store(tick, Relaxed);
     }
@@ -256,6 +295,16 @@ impl Record {
     #[inline]
     pub(crate) fn waits_for(&self, callee: u64) {
         self.own.waits_for.store(callee, Relaxed);
+        self.own.resumed_at.store(0, Relaxed);
+    }
+
+    /// Records that a handler or a callback that has waited is polled again.
+    pub(crate) fn resumes(&self) {
+        self.own.resumed_at.store(clock::tick().wrapping_add(1), Relaxed);
+    }
+
+    pub(super) fn named(&self) -> &AtomicU64 {
+        &self.own.named
     }
 
     /// Records that the running handler waits for something. `took` is the duration of its last
@@ -283,6 +332,7 @@ impl Record {
         if has_waited {
             self.own.waits_since.store(0, Relaxed);
         }
+        self.own.ended_at.store(clock::tick(), Relaxed);
         bump(&self.own.handled);
     }
 

@@ -8,6 +8,9 @@ use std::{
 use super::Record;
 use crate::recording::{WaitsFor, clock, waiting};
 
+/// The duration of one poll from which on a handler that has waited before counts as keeping its thread busy.
+const BLOCKS_FROM: Duration = Duration::from_secs(1);
+
 /// The counters of a record at one moment.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[doc(hidden)]
@@ -19,10 +22,10 @@ pub struct Counts {
     pub(crate) busy_nanos: u64,
 }
 
-/// A handler that has not ended.
+/// A handler or another callback that has not ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Handling {
-    /// Name of the message variant, if known.
+    /// Name of the message variant, if known, or of the callback.
     pub(crate) message: Option<&'static str>,
     /// Duration of the handler so far. If the handler had to wait for something, this is the exact
     /// time since then; otherwise it is accurate to 0.1 s.
@@ -72,23 +75,24 @@ impl Record {
         Some(Duration::from_nanos(now.saturating_sub(clock::nanos_of(tick.saturating_add(1)))))
     }
 
-    /// Returns the running handler; `None` if no handler runs.
+    /// Returns the running handler or other callback; `None` if none runs.
     #[doc(hidden)]
     pub fn handling(&self, now: u64) -> Option<Handling> {
         let own = &self.own;
         let waits_since = own.waits_since.load(Relaxed);
         let (handled, taken) = (own.handled.load(Relaxed), own.taken.load(Acquire));
-        if taken == handled {
-            return None;
-        }
-        let since = match waits_since {
-            0 => clock::nanos_of(own.measured_at.load(Relaxed)),
-            since => since,
+        let (message, tick) = if taken == handled {
+            self.callback().map(|(callback, tick)| (Some(callback.name()), tick))?
+        } else {
+            (self.message_name(own.variant.load(Relaxed)), own.measured_at.load(Relaxed))
         };
-        let variants = self.types.message_spec.map(|spec| spec.variants).unwrap_or_default();
-        let message = variants.get(usize::from(own.variant.load(Relaxed))).map(|one| one.name);
-        let duration = Duration::from_nanos(now.saturating_sub(since));
-        Some(Handling { message, duration, waits: waits_since != 0 })
+        let since = if waits_since == 0 { clock::nanos_of(tick) } else { waits_since };
+        let until_now = |since: u64| Duration::from_nanos(now.saturating_sub(since));
+        let blocks = match own.resumed_at.load(Relaxed) {
+            0 => false,
+            tick => until_now(clock::nanos_of(tick)) >= BLOCKS_FROM,
+        };
+        Some(Handling { message, duration: until_now(since), waits: waits_since != 0 && !blocks })
     }
 
     /// Returns whose reply the running handler waits for, and for how long; `None` if that is not known.

@@ -12,7 +12,7 @@ use std::{
 use arsenal_actors::{
     child_start::StartReason,
     instrument::ActorQuota,
-    process::{Rest, WholeTree},
+    process::{self, Rest, WholeTree},
 };
 use arsenal_core::{
     context::NodeParts,
@@ -343,7 +343,7 @@ impl Keeper {
         let left = ending.collect::<Vec<_>>().await.concat();
         if !left.is_empty() {
             tracing::warn!(sandbox = %self.share.sandbox, processes = left.len(), "processes do not end");
-            self.share.sandboxes.shares().linger(&self.share.sandbox, left);
+            self.share.sandboxes.shares().linger(&self.share.sandbox, process::cells(left));
         }
     }
 

@@ -5,7 +5,7 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use arsenal_actors::process::{Rest, WholeTree};
+use arsenal_actors::process::{Rest, WholeTree, cells};
 use arsenal_core::process::{ProcessAddress, ProcessName};
 use arsenal_directory::{Scope, names::NameClass};
 use arsenal_runtime::node::ClusterNode;
@@ -146,5 +146,5 @@ async fn make_way(
             node.unregister_name(&entry.scope, &entry.name).await;
         }
     }
-    left
+    cells(left)
 }

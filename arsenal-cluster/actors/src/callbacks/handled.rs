@@ -1,0 +1,267 @@
+//! Handling of one message: counted, measured, and accounted for even if the handler panics or is
+//! killed.
+
+use std::{
+    fmt::Display,
+    pin::Pin,
+    task::{Context, Poll, ready},
+    time::Duration,
+};
+
+use pin_project_lite::pin_project;
+use tokio::time::Instant;
+
+use super::Failure;
+use crate::{
+    recording::{Arrival, Flag, Held, Record, waiting},
+    trace::{Carried, Handling},
+};
+
+/// A message with the other arguments of its handler.
+pub(crate) trait Given: Sized {
+    /// Answers the requests for the state of the actor.
+    fn show_state(&mut self, record: &Record);
+
+    /// Returns the message if the actor may still handle it.
+    fn screened(self, record: &Record) -> Option<Self>;
+}
+
+pin_project! {
+    /// The future of a handler.
+    ///
+    /// Kept small, because ractor moves it several times before polling it. Data that most messages
+    /// do not need is behind a pointer. The handler is polled in exactly one place, so that the
+    /// compiler can inline it into ractor's loop as if there were no wrapper.
+    pub(crate) struct Handled<'a, F, P> {
+        // None while the message is held back.
+        #[pin]
+        handler: Option<F>,
+        // Declared before `special`, and so dropped first: a panic must be recorded before traces
+        // learn of the end.
+        running: Running<'a>,
+        special: Special<'a, P>,
+    }
+}
+
+/// The state of a handler that has not ended. If this is dropped early, the handler was killed or
+/// panicked.
+struct Running<'a> {
+    record: &'a Record,
+    is_measured: bool,
+    has_waited: bool,
+    is_unfinished: bool,
+}
+
+/// Data that most messages do not need, and that is therefore behind a pointer.
+struct Special<'a, P>(Option<Box<Steps<'a, P>>>);
+
+/// Data of a message that is held back or traced.
+struct Steps<'a, P> {
+    /// The work that precedes the handler.
+    preparation: Option<Pin<Box<P>>>,
+    traced: Option<Handling<'a>>,
+}
+
+/// A handler that is ready to run.
+pub(crate) struct Prepared<'a, F> {
+    handler: F,
+    running: Running<'a>,
+    traced: Option<Handling<'a>>,
+}
+
+/// Passes the message that ractor has just unboxed to its handler.
+#[expect(clippy::inline_always, reason = "what is spared for each message counts")]
+#[inline(always)]
+pub(crate) fn handled<G: Given, F>(
+    record: &Record,
+    arrival: Arrival,
+    given: G,
+    handle: impl FnOnce(G) -> F,
+) -> Handled<'_, F, impl Future<Output = Option<Prepared<'_, F>>>> {
+    if !record.is_plain() || arrival.has_context {
+        return handled_specially(record, arrival, given, handle);
+    }
+    let running = Running::begin(record, arrival);
+    // Created in its final place, which avoids a copy of the message.
+    Handled { handler: Some(handle(given)), running, special: Special::NONE }
+}
+
+/// Returns a handler that leaves the record alone, in the type of [`handled`].
+#[inline]
+pub(crate) fn unrecorded<F, P>(record: &Record, handler: F) -> Handled<'_, F, P> {
+    Handled { handler: Some(handler), running: Running::not_yet(record), special: Special::NONE }
+}
+
+/// Handles a message that is held back or traced.
+#[cold]
+#[inline(never)]
+fn handled_specially<G: Given, F>(
+    record: &Record,
+    arrival: Arrival,
+    given: G,
+    handle: impl FnOnce(G) -> F,
+) -> Handled<'_, F, impl Future<Output = Option<Prepared<'_, F>>>> {
+    let carried = arrival.take_context();
+    let preparation = Some(Box::pin(prepared(record, arrival, carried, given, handle)));
+    let special = Special(Some(Box::new(Steps { preparation, traced: None })));
+    Handled { handler: None, running: Running::not_yet(record), special }
+}
+
+/// Waits until a pause is over, and checks that the actor may still act. Then begins to trace. Returns `None` if the message is dropped.
+async fn prepared<G: Given, F>(
+    record: &Record,
+    arrival: Arrival,
+    carried: Option<Box<Carried>>,
+    mut given: G,
+    handle: impl FnOnce(G) -> F,
+) -> Option<Prepared<'_, F>> {
+    if record.is(Flag::Paused) && record.hold(|| given.show_state(record)).await == Held::Dropped {
+        return None;
+    }
+    if record.is(Flag::Disturbed) && record.suffer().await == Held::Dropped {
+        // It no longer waits, although no handler gets it.
+        Running::begin(record, arrival).end(None);
+        return None;
+    }
+    let given = if record.is(Flag::Screened) { given.screened(record)? } else { given };
+    let traced = Handling::begin(record, arrival, carried);
+    let running = Running::begin(record, arrival);
+    // A handler may begin its work before it is polled.
+    let inside = traced.as_ref().map(Handling::enter);
+    let handler = handle(given);
+    drop(inside);
+    Some(Prepared { handler, running, traced })
+}
+
+impl<'a, F, P> Future for Handled<'a, F, P>
+where
+    F: Future<Output = Result<(), Failure>>,
+    P: Future<Output = Option<Prepared<'a, F>>>,
+{
+    type Output = F::Output;
+
+    #[expect(clippy::inline_always, reason = "what is spared for each message counts")]
+    #[inline(always)]
+    fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<F::Output> {
+        let mut this = self.project();
+        let mut inside = None;
+        if let Some(steps) = &mut this.special.0 {
+            if let Some(preparation) = &mut steps.preparation {
+                let prepared = ready!(preparation.as_mut().poll(cx));
+                steps.preparation = None;
+                let Some(Prepared { handler, running, traced }) = prepared else {
+                    return Poll::Ready(Ok(()));
+                };
+                this.handler.set(Some(handler));
+                *this.running = running;
+                steps.traced = traced;
+            }
+            inside = steps.traced.as_ref().map(Handling::enter);
+        }
+        let handler = this.handler.as_pin_mut().expect("polled after completion");
+        let running = this.running;
+        if running.has_waited {
+            running.record.resumes();
+        }
+        waiting::begin();
+        let began = running.is_measured.then(Instant::now);
+        let polled = handler.poll(cx);
+        let took = began.map(|began| began.elapsed());
+        drop(inside);
+        // Created separately in each case: a copy of the whole value would wait until its parts are
+        // written.
+        match polled {
+            Poll::Ready(Ok(())) => {
+                running.end(took);
+                this.special.ended(None);
+                Poll::Ready(Ok(()))
+            }
+            Poll::Ready(Err(error)) => {
+                if running.is_unfinished {
+                    running.record.failed(&error);
+                }
+                running.end(took);
+                this.special.ended(Some(&error));
+                Poll::Ready(Err(error))
+            }
+            Poll::Pending => {
+                running.waits(took);
+                Poll::Pending
+            }
+        }
+    }
+}
+
+impl<P> Special<'_, P> {
+    const NONE: Self = Self(None);
+
+    #[inline]
+    pub(crate) fn ended(&mut self, error: Option<&dyn Display>) {
+        if let Some(traced) = self.0.as_mut().and_then(|steps| steps.traced.as_mut()) {
+            traced.ended(error);
+        }
+    }
+}
+
+impl<P> Drop for Special<'_, P> {
+    /// Does what the default drop would do, but keeps that code out of the way if there is nothing
+    /// to drop.
+    #[inline]
+    fn drop(&mut self) {
+        #[cold]
+        #[inline(never)]
+        fn done<T>(steps: T) {
+            drop(steps);
+        }
+        if let Some(steps) = self.0.take() {
+            done(steps);
+        }
+    }
+}
+
+impl<'a> Running<'a> {
+    /// Records that a message was taken from the mailbox.
+    #[inline]
+    fn begin(record: &'a Record, arrival: Arrival) -> Self {
+        let is_measured = record.taken(arrival);
+        Self { record, is_measured, has_waited: false, is_unfinished: true }
+    }
+
+    fn not_yet(record: &'a Record) -> Self {
+        Self { record, is_measured: false, has_waited: false, is_unfinished: false }
+    }
+
+    #[inline]
+    fn end(&mut self, took: Option<Duration>) {
+        if self.is_unfinished {
+            self.is_unfinished = false;
+            self.record.ended(self.is_measured, self.has_waited, took);
+        }
+    }
+
+    #[cold]
+    fn broken_off(&mut self) {
+        self.record.ended(self.is_measured, self.has_waited, None);
+        self.record.note_panic();
+    }
+
+    fn waits(&mut self, took: Option<Duration>) {
+        if !self.is_unfinished {
+            return;
+        }
+        self.record.waits_for(waiting::last());
+        if !self.has_waited || took.is_some() {
+            self.record.waits(!self.has_waited, took);
+            self.has_waited = true;
+        }
+    }
+}
+
+impl Drop for Running<'_> {
+    #[inline]
+    fn drop(&mut self) {
+        if self.is_unfinished {
+            self.broken_off();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+//! Detects processes that fail repeatedly, and processes that have failed and were not replaced.
+
+use std::collections::BTreeMap;
+
+use crate::process::FailedProcesses;
+use arsenal_core::name::NodeName;
+use arsenal_node::findings::wording::{actors, many, span};
+
+use super::{Facts, Finding, FindingCode, FindingLevel, next};
+
+type Group<'a> = Vec<(&'a NodeName, &'a FailedProcesses)>;
+
+pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
+    let mut groups: BTreeMap<(&str, bool), Group<'_>> = BTreeMap::new();
+    for (node, share) in &facts.shares {
+        for failed in &share.processes.failed {
+            let is_loop = failed.loop_status.is_some();
+            groups.entry((&failed.actor_type, is_loop)).or_default().push((node, failed));
+        }
+    }
+    let described = groups.iter().filter_map(|((kind, is_loop), group)| {
+        // The last failure represents all of them.
+        let (_, last) = group.iter().min_by_key(|(_, failed)| failed.last_ago_ms)?;
+        Some(if *is_loop { crash_loop(kind, last, group) } else { failures(kind, last, group) })
+    });
+    described.collect()
+}
+
+fn crash_loop(kind: &str, last: &FailedProcesses, group: &Group<'_>) -> Finding {
+    let times = group.iter().fold(0, |sum, (_, failed)| sum + u64::from(failed.in_a_row));
+    let mut found = about(FindingCode::CrashLoop, kind, last, group);
+    found.summary = format!("{kind} actors fail repeatedly");
+    found.evidence = format!(
+        "{} in a row, the last {} ago, after {}: {}",
+        many(times, "failure"),
+        span(last.last_ago_ms),
+        many(last.handled, "message"),
+        told(last)
+    );
+    found.meaning = String::from("Each is restarted and fails again, so its work is not done.");
+    found.advice = advice(last, "a restart does not remove the cause");
+    found.number("in_a_row", times);
+    found
+}
+
+fn failures(kind: &str, last: &FailedProcesses, group: &Group<'_>) -> Finding {
+    let count = group.iter().fold(0, |sum, (_, failed)| sum + failed.count as u64);
+    let unreplaced = group.iter().fold(0, |sum, (_, failed)| sum + u64::from(failed.unreplaced));
+    let mut found = about(FindingCode::Failures, kind, last, group);
+    found.summary = format!("{} failed", actors(count, kind));
+    found.evidence = format!(
+        "The last {} ago, after {}: {}",
+        span(last.last_ago_ms),
+        many(last.handled, "message"),
+        told(last)
+    );
+    found.meaning = String::from(if unreplaced > 0 {
+        "No actor was started in its place, so its work is no longer done."
+    } else {
+        "Each was restarted, but they fail too often for a coincidence."
+    });
+    found.advice = advice(last, "start another actor, or let a supervisor do it");
+    found.number("unreplaced", unreplaced);
+    found
+}
+
+fn about(code: FindingCode, kind: &str, last: &FailedProcesses, group: &Group<'_>) -> Finding {
+    let status = group.iter().filter_map(|(_, failed)| failed.loop_status).max();
+    let mut found = Finding::new(code, FindingLevel::of(status), kind);
+    found.nodes = group.iter().map(|(node, _)| (*node).clone()).collect();
+    found.nodes.dedup();
+    found.since = group.iter().map(|(_, failed)| failed.since.clone()).min();
+    found.actor_type = Some(kind.to_owned());
+    found.measure = Some(String::from("failures"));
+    found.number("failures", group.iter().fold(0, |sum, (_, failed)| sum + failed.count));
+    found.name_processes(&last.processes);
+    found.next = vec![next::list_failures(kind), next::show_trees(kind), next::trace_type(kind)];
+    found
+}
+
+fn told(last: &FailedProcesses) -> String {
+    match &last.location {
+        Some(location) => format!("{} ({location})", last.error),
+        None => last.error.clone(),
+    }
+}
+
+fn advice(last: &FailedProcesses, otherwise: &str) -> String {
+    let look = match &last.location {
+        Some(location) => format!("Read {location}, where the actor panicked"),
+        None => String::from("Trace its type to see the message that causes the failure"),
+    };
+    format!("{look}; {otherwise}.")
+}

@@ -1,0 +1,90 @@
+//! The evidence about processes.
+
+use std::{collections::BTreeMap, fmt, sync::Arc};
+
+use arsenal_core::{error::OperationError, name::NodeName};
+use arsenal_node::findings::{Detector, Evidence, Inspector};
+use async_trait::async_trait;
+use serde::{Deserialize, Serialize};
+
+use crate::process::{ProcessQuery, ProcessTable, ProcessTroubles, SortKey, WaitingProcess};
+
+/// Number of actors in each remembered list.
+const TOP: u32 = 10;
+
+/// The order of a list of the first actors.
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, schemars::JsonSchema,
+)]
+#[serde(rename_all = "snake_case")]
+pub enum TopBy {
+    /// Those with the most waiting messages.
+    #[default]
+    MailboxDepth,
+    /// Those that kept a thread busy for the largest share of time.
+    Busy,
+}
+
+impl TopBy {
+    /// Returns the query for the list.
+    #[doc(hidden)]
+    pub fn query(self) -> ProcessQuery {
+        let sort = match self {
+            Self::MailboxDepth => SortKey::MailboxDepth,
+            Self::Busy => SortKey::Busy,
+        };
+        ProcessQuery { sort: Some(sort), limit: TOP, ..ProcessQuery::default() }
+    }
+}
+
+/// The evidence, as the detectors of this crate read it.
+#[derive(Deserialize)]
+pub(super) struct Facts {
+    pub(super) shares: BTreeMap<NodeName, Report>,
+}
+
+/// The part of this crate in the report of a node.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Report {
+    pub(super) processes: ProcessTroubles,
+}
+
+/// The processes of a node as a source of findings.
+pub struct ProcessInspector {
+    /// The processes.
+    pub table: Arc<ProcessTable>,
+    /// Replaces the name that a handler waits for with the process that has it.
+    pub resolve: Box<dyn Fn(&mut WaitingProcess) + Send + Sync>,
+}
+
+#[async_trait]
+impl Inspector for ProcessInspector {
+    async fn report(&self, report: &mut Evidence) -> Result<bool, OperationError> {
+        let mut processes = self.table.troubles().await?;
+        processes.waiting.iter_mut().for_each(&self.resolve);
+        let ProcessTroubles { unhealthy, failed, factories, .. } = &processes;
+        let is_calm = unhealthy.is_empty() && failed.is_empty() && factories.is_empty();
+        report.add(&Report { processes });
+        Ok(!is_calm)
+    }
+
+    async fn remember(&self, moment: &mut Evidence) -> Result<(), OperationError> {
+        let mut top = Vec::new();
+        for by in [TopBy::MailboxDepth, TopBy::Busy] {
+            top.push((by, self.table.rank(by.query()).await?));
+        }
+        moment.set("top", &top);
+        Ok(())
+    }
+
+    fn detector(&self) -> Detector {
+        super::detect
+    }
+}
+
+impl fmt::Debug for ProcessInspector {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("ProcessInspector").finish_non_exhaustive()
+    }
+}

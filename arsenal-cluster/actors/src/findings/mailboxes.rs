@@ -1,0 +1,128 @@
+//! Detects mailboxes that receive more messages than are handled.
+
+use crate::process::ProcessTrouble;
+use arsenal_node::findings::wording::{actors, many, span};
+
+use super::{
+    Facts, Finding, FindingCode, next,
+    processes::{Group, about, count, grouped, worst},
+};
+
+/// Fraction of its life from which a process counts as busy. Below it, the handlers of the process
+/// mostly wait.
+const BUSY_MIN: f64 = 0.5;
+
+/// The combined backlog of all nodes.
+#[derive(Default)]
+struct Backlog {
+    depth: u64,
+    oldest_ms: u64,
+    growth_per_s: Option<f64>,
+    busy_share: f64,
+    /// The longest time without a break of the processes whose mailboxes are not measured.
+    never_idle_ms: u64,
+}
+
+pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
+    let behind = |trouble: &ProcessTrouble| {
+        matches!(trouble, ProcessTrouble::Behind { .. } | ProcessTrouble::NeverIdle { .. })
+            .then_some(())
+    };
+    let groups = grouped(facts, behind).into_iter();
+    groups.map(|((kind, ()), group)| describe(kind, &group)).collect()
+}
+
+fn describe(kind: &str, group: &Group<'_>) -> Finding {
+    let (number, backlog) = (count(group), Backlog::of(group));
+    let mut found = Finding {
+        summary: format!(
+            "{} {} behind",
+            actors(number, kind),
+            if number == 1 { "falls" } else { "fall" }
+        ),
+        evidence: backlog.evidence(),
+        measure: Some(String::from("mailbox_depth")),
+        meaning: String::from(
+            "More messages arrive than are handled: responses are late, and memory grows.",
+        ),
+        advice: String::from(if backlog.busy_share < BUSY_MIN {
+            "Its handler waits rather than computes: trace its messages to see which take long, and which actors send them."
+        } else {
+            "The actor is busy: spread its work over more actors, or send it fewer messages."
+        }),
+        ..about(FindingCode::MailboxGrowth, kind, group)
+    };
+    if backlog.is_measured() {
+        found.number("mailbox_depth", backlog.depth);
+        found.number("oldest_message_ms", backlog.oldest_ms);
+    } else {
+        let verb = if number == 1 { "is" } else { "are" };
+        found.summary = format!("{} {verb} never idle", actors(number, kind));
+        found.meaning = String::from(
+            "Probably more messages arrive than are handled: responses are late, and memory grows.",
+        );
+        found.measure = Some(String::from("not_idle_ms"));
+        found.number("not_idle_ms", backlog.never_idle_ms);
+    }
+    let rates = [("growth_per_s", backlog.growth_per_s), ("busy_share", Some(backlog.busy_share))];
+    for (name, rate) in rates {
+        if let Some(rate) = rate.and_then(serde_json::Number::from_f64) {
+            found.number(name, rate);
+        }
+    }
+    let Some(worst) = worst(group) else { return found };
+    found.next = vec![next::show_process(&worst.pid), next::trace_process(&worst.pid)];
+    if worst.can_restart {
+        found.next.push(next::restart_process(&worst.pid));
+    }
+    if number > 1 {
+        let sort = if backlog.is_measured() { "mailbox_depth" } else { "busy" };
+        found.next.push(next::list_processes(kind, sort));
+    }
+    found
+}
+
+impl Backlog {
+    fn of(group: &Group<'_>) -> Self {
+        let mut all = Self::default();
+        for (_, unhealthy) in group {
+            if let ProcessTrouble::Behind { mailbox_depth, oldest_ms, growth_per_s, busy_share } =
+                unhealthy.trouble
+            {
+                all.depth = all.depth.saturating_add(mailbox_depth);
+                all.oldest_ms = all.oldest_ms.max(oldest_ms);
+                all.busy_share = all.busy_share.max(busy_share);
+                if let Some(growth) = growth_per_s {
+                    *all.growth_per_s.get_or_insert_default() += growth;
+                }
+            } else if let ProcessTrouble::NeverIdle { longest_ms, busy_share } = unhealthy.trouble {
+                all.never_idle_ms = all.never_idle_ms.max(longest_ms);
+                all.busy_share = all.busy_share.max(busy_share);
+            }
+        }
+        all
+    }
+
+    const fn is_measured(&self) -> bool {
+        self.depth > 0 || self.never_idle_ms == 0
+    }
+
+    fn evidence(&self) -> String {
+        if !self.is_measured() {
+            let time = span(self.never_idle_ms);
+            return format!(
+                "One message has followed the other for {time}; the mailbox is not measured"
+            );
+        }
+        let waiting = many(self.depth, "message");
+        let verb = if self.depth == 1 { "waits" } else { "wait" };
+        let oldest = span(self.oldest_ms);
+        let growth = match self.growth_per_s {
+            Some(growth) if growth >= 0.1 => format!("; {growth:.1} more each second"),
+            Some(growth) if growth <= -0.1 => format!("; {:.1} fewer each second", -growth),
+            Some(_) => String::from("; not growing at the moment"),
+            None => String::new(),
+        };
+        format!("{waiting} {verb}, the oldest for {oldest}{growth}")
+    }
+}

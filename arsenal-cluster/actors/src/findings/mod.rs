@@ -1,0 +1,42 @@
+//! The findings about processes, and their measurements. A detector is a file with a pure function from facts to
+//! findings, and a line in [`detect`].
+
+mod deadlock;
+mod factories;
+mod failures;
+mod inspector;
+mod mailboxes;
+mod next;
+mod pauses;
+mod probe;
+mod processes;
+mod stuck;
+mod trees;
+mod unjudged;
+
+use arsenal_core::error::OperationError;
+use arsenal_node::findings::{Evidence, Finding, FindingCode, FindingLevel, Findings};
+
+use self::inspector::Facts;
+pub use self::{
+    inspector::{ProcessInspector, TopBy},
+    next::{kill_process, show_process},
+};
+
+/// Adds the findings of all detectors of this crate.
+pub fn detect(evidence: &Evidence, found: &mut Findings) -> Result<(), OperationError> {
+    let detectors = [
+        stuck::detect,
+        mailboxes::detect,
+        factories::detect,
+        pauses::detect,
+        failures::detect,
+        deadlock::detect,
+        trees::detect,
+    ];
+    let facts: Facts = evidence.read()?;
+    found.findings.extend(detectors.iter().flat_map(|detect| detect(&facts)));
+    found.looked_at.processes = facts.shares.values().map(|share| share.processes.processes).sum();
+    found.looked_at.not_judged = unjudged::list(&facts);
+    Ok(())
+}

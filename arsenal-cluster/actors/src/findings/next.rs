@@ -1,0 +1,69 @@
+//! Operations that show more about processes or help, with their arguments filled in.
+
+use arsenal_core::{address::address, process::ProcessId};
+use arsenal_node::findings::NextOperation;
+pub(super) use arsenal_node::findings::next::show_node;
+use serde_json::{Map, json};
+
+/// Returns the request for the details of a process.
+pub fn show_process(pid: &ProcessId) -> NextOperation {
+    NextOperation::get("Show the process", "process.inspect", &address("/processes/{}", &[pid]))
+}
+
+pub(super) fn restart_process(pid: &ProcessId) -> NextOperation {
+    let path = &address("/processes/{}/restart", &[pid]);
+    NextOperation::new("Restart the process", "process.restart", "POST", path, Some(Map::new()))
+}
+
+/// Returns the request that kills a process.
+pub fn kill_process(pid: &ProcessId) -> NextOperation {
+    let path = &address("/processes/{}?mode=kill", &[pid]);
+    NextOperation::new("Kill the process", "process.stop", "DELETE", path, None)
+}
+
+pub(super) fn resume_process(pid: &ProcessId) -> NextOperation {
+    let path = &address("/processes/{}/resume", &[pid]);
+    NextOperation::new("Resume the process", "process.resume", "POST", path, None)
+}
+
+pub(super) fn trace_process(pid: &ProcessId) -> NextOperation {
+    let path = &address("/processes/{}/trace", &[pid]);
+    NextOperation::new("Trace its messages", "process.trace", "POST", path, Some(Map::new()))
+}
+
+pub(super) fn list_processes(actor_type: &str, sort: &str) -> NextOperation {
+    let path = &address("/cluster/processes?type={}&sort={}", &[&actor_type, &sort]);
+    NextOperation::get("Show all of them", "process.list", path)
+}
+
+pub(super) fn show_failing_tree(root: &ProcessId) -> NextOperation {
+    let path = &address("/cluster/supervision-trees?failing=true&root={}", &[root]);
+    NextOperation::get("Show what fails below it", "supervisor.trees", path)
+}
+
+pub(super) fn list_failures(actor_type: &str) -> NextOperation {
+    let path = &address("/cluster/failures?type={}", &[&actor_type]);
+    NextOperation::get("Show the failures", "process.failures", path)
+}
+
+pub(super) fn show_trees(actor_type: &str) -> NextOperation {
+    let path = &address("/cluster/supervision-trees?type={}", &[&actor_type]);
+    NextOperation::get("Show their supervisors", "supervisor.trees", path)
+}
+
+/// Returns the operation that traces all actors of a type for the default duration.
+pub(super) fn trace_type(actor_type: &str) -> NextOperation {
+    let body = Map::from_iter([(String::from("type"), json!(actor_type))]);
+    NextOperation::new("Trace their messages", "trace.create", "POST", "/traces", Some(body))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn types_with_parameters_stay_one_value() {
+        let path = list_failures("Worker<u8, &str>").path;
+        assert_eq!(path, "/api/v1/cluster/failures?type=Worker%3Cu8%2C%20%26str%3E");
+    }
+}

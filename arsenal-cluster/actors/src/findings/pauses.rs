@@ -1,0 +1,46 @@
+//! Detects paused processes.
+
+use crate::process::ProcessTrouble;
+use arsenal_node::findings::wording::{actors, span};
+
+use super::{
+    Facts, Finding, FindingCode, next,
+    processes::{Group, about, count, grouped, worst},
+};
+
+pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
+    let paused = |trouble: &ProcessTrouble| match trouble {
+        ProcessTrouble::Paused { .. } => Some(()),
+        ProcessTrouble::Stuck { .. }
+        | ProcessTrouble::Behind { .. }
+        | ProcessTrouble::NeverIdle { .. }
+        | ProcessTrouble::Other => None,
+    };
+    let groups = grouped(facts, paused).into_iter();
+    groups.map(|((kind, ()), group)| describe(kind, &group)).collect()
+}
+
+fn describe(kind: &str, group: &Group<'_>) -> Finding {
+    let number = count(group);
+    let rest = group.iter().map(|(_, unhealthy)| match unhealthy.trouble {
+        ProcessTrouble::Paused { rest_ms } => rest_ms,
+        ProcessTrouble::Stuck { .. }
+        | ProcessTrouble::Behind { .. }
+        | ProcessTrouble::NeverIdle { .. }
+        | ProcessTrouble::Other => 0,
+    });
+    let rest = rest.max().unwrap_or_default();
+    let verb = if number == 1 { "is" } else { "are" };
+    let mut found = Finding {
+        summary: format!("{} {verb} paused", actors(number, kind)),
+        evidence: format!("Paused by an operation, for {} more", span(rest)),
+        meaning: String::from("Messages wait until the actor is resumed."),
+        advice: String::from("Resume the actor, unless an operator is examining it."),
+        ..about(FindingCode::ProcessUnwell, kind, group)
+    };
+    found.number("rest_ms", rest);
+    if let Some(worst) = worst(group) {
+        found.next = vec![next::resume_process(&worst.pid), next::show_process(&worst.pid)];
+    }
+    found
+}

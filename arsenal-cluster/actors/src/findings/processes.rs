@@ -1,0 +1,57 @@
+//! Common parts of the findings about processes: the same problem of the same type on all nodes is
+//! one finding.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use crate::process::{ProcessTrouble, UnhealthyProcess, UnhealthyProcesses};
+use arsenal_core::{health::PROCESSES_NAMED_MAX, name::NodeName};
+
+use super::{Facts, Finding, FindingCode, FindingLevel};
+
+/// Processes with the same problem, by node.
+pub(super) type Group<'a> = Vec<(&'a NodeName, &'a UnhealthyProcesses)>;
+
+/// Groups the unhealthy processes of all nodes by their type and by the part of their problem that
+/// `key` returns. Processes for which `key` returns `None` are left out.
+pub(super) fn grouped<'a, K: Ord>(
+    facts: &'a Facts,
+    key: impl Fn(&'a ProcessTrouble) -> Option<K>,
+) -> BTreeMap<(&'a str, K), Group<'a>> {
+    let mut groups: BTreeMap<_, Group<'a>> = BTreeMap::new();
+    for (node, share) in &facts.shares {
+        for unhealthy in &share.processes.unhealthy {
+            if let Some(key) = key(&unhealthy.trouble) {
+                let group = groups.entry((unhealthy.actor_type.as_str(), key)).or_default();
+                group.push((node, unhealthy));
+            }
+        }
+    }
+    for group in groups.values_mut() {
+        group.sort_by_key(|(_, unhealthy)| Reverse(unhealthy.status));
+    }
+    groups
+}
+
+/// Returns a finding that is complete except for its texts.
+pub(super) fn about(code: FindingCode, subject: &str, group: &Group<'_>) -> Finding {
+    let status = group.iter().map(|(_, unhealthy)| unhealthy.status).max();
+    let worst = group.iter().flat_map(|(_, unhealthy)| &unhealthy.worst);
+    let mut found = Finding::new(code, FindingLevel::of(status), subject);
+    found.nodes = group.iter().map(|(node, _)| (*node).clone()).collect();
+    found.nodes.sort();
+    found.since = group.iter().filter_map(|(_, unhealthy)| unhealthy.since.clone()).min();
+    found.processes = worst.map(|process| process.pid.clone()).take(PROCESSES_NAMED_MAX).collect();
+    found.actor_type = group.first().map(|(_, unhealthy)| unhealthy.actor_type.clone());
+    found.number("processes", count(group));
+    found
+}
+
+/// Returns the number of processes in a group.
+pub(super) fn count(group: &Group<'_>) -> u64 {
+    group.iter().fold(0, |sum, (_, unhealthy)| sum + unhealthy.count as u64)
+}
+
+/// Returns the process that is affected most.
+pub(super) fn worst<'a>(group: &Group<'a>) -> Option<&'a UnhealthyProcess> {
+    group.iter().find_map(|(_, unhealthy)| unhealthy.worst.first())
+}

@@ -1,0 +1,47 @@
+//! Detects supervisors under which actors of several types fail: the cause is probably what they share.
+
+use std::collections::BTreeMap;
+
+use crate::process::FailedProcesses;
+use arsenal_core::process::ProcessId;
+use arsenal_node::findings::wording::many;
+
+use super::{Facts, Finding, FindingCode, FindingLevel, next};
+
+/// Number of types from which on it is no coincidence.
+const TYPES_MIN: usize = 2;
+
+pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
+    let mut below: BTreeMap<&ProcessId, Vec<&FailedProcesses>> = BTreeMap::new();
+    for failed in facts.shares.values().flat_map(|share| &share.processes.failed) {
+        if let Some(supervisor) = &failed.supervisor {
+            below.entry(supervisor).or_default().push(failed);
+        }
+    }
+    below.retain(|_, failed| failed.len() >= TYPES_MIN);
+    below.into_iter().map(|(supervisor, failed)| describe(supervisor, &failed)).collect()
+}
+
+fn describe(supervisor: &ProcessId, failed: &[&FailedProcesses]) -> Finding {
+    let failures = failed.iter().map(|one| one.count as u64).sum::<u64>();
+    let types: Vec<&str> = failed.iter().map(|one| one.actor_type.as_str()).collect();
+    let mut found = Finding {
+        summary: format!("{} types of actors fail under one supervisor", types.len()),
+        nodes: vec![supervisor.node.clone()],
+        since: failed.iter().map(|one| one.since.clone()).min(),
+        evidence: format!("{} below {supervisor}: {}", many(failures, "failure"), types.join(", ")),
+        measure: Some(String::from("failures")),
+        meaning: String::from("They probably fail because of something that they share."),
+        advice: String::from("Look at the supervisor and at what it gives to its children."),
+        next: vec![next::show_failing_tree(supervisor), next::show_process(supervisor)],
+        ..Finding::new(
+            FindingCode::FailingTree,
+            FindingLevel::of(failed.iter().filter_map(|one| one.loop_status).max()),
+            &supervisor.to_string(),
+        )
+    };
+    found.number("types", types.len());
+    found.number("failures", failures);
+    found.name_processes(std::slice::from_ref(supervisor));
+    found
+}

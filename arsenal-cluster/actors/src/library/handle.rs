@@ -1,0 +1,184 @@
+//! What Arsenal needs of an actor, whichever version of ractor runs it.
+
+use std::{
+    any::TypeId, collections::BTreeSet, fmt::Debug, iter::successors, ops::Deref, sync::Arc,
+    time::Duration,
+};
+
+use futures_util::future::BoxFuture;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use tokio::time::timeout;
+
+/// The lifecycle status of a process.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+#[serde(rename_all = "snake_case")]
+#[expect(missing_docs, reason = "the names are ractor's and say it")]
+pub enum ProcessStatus {
+    Unstarted,
+    Starting,
+    Running,
+    Upgrading,
+    Draining,
+    Stopping,
+    Stopped,
+}
+
+/// The position of a group in the list of a node.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct GroupPlace {
+    /// The scope of the group.
+    pub scope: String,
+    /// The name of the group.
+    pub name: String,
+}
+
+/// The identity of an actor in this OS process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[doc(hidden)]
+pub struct ActorKey {
+    /// Set if the actor only stands for one of another node: the number of the session with that node.
+    pub session: Option<u64>,
+    /// The number of the actor on its node.
+    pub pid: u64,
+}
+
+impl ActorKey {
+    pub(crate) const fn is_local(self) -> bool {
+        self.session.is_none()
+    }
+}
+
+/// A reference to an actor. It outlives the actor.
+#[doc(hidden)]
+pub trait ActorHandle: Debug + Send + Sync {
+    /// Returns the identity of the actor.
+    fn key(&self) -> ActorKey;
+
+    /// Returns the name that the library knows the actor by.
+    fn name(&self) -> Option<String>;
+
+    /// Returns the stage of its life.
+    fn status(&self) -> ProcessStatus;
+
+    /// Returns the actor that supervises it.
+    fn supervisor(&self) -> Option<AnyActor>;
+
+    /// Returns the actors that it supervises.
+    fn children(&self) -> Vec<AnyActor>;
+
+    /// Returns the type of its messages.
+    fn message_type(&self) -> TypeId;
+
+    /// True if other nodes can send it messages.
+    fn is_remotable(&self) -> bool {
+        false
+    }
+
+    /// Asks it to end, or separates it from its supervisor. Does not wait.
+    fn signal(&self, signal: Signal);
+
+    /// Returns a future that is woken once, by the end of the actor. It needs no runtime. Before ractor
+    /// 0.16, it may never complete if the actor has ended already.
+    fn ended(&self) -> BoxFuture<'static, ()>;
+}
+
+/// What can be asked of any actor, without a message of its type.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum Signal {
+    /// End after the current handler, with this reason.
+    Stop(Option<String>),
+    /// End after all waiting messages.
+    Drain,
+    /// End at the next await.
+    Kill,
+    /// Leave the supervisor.
+    Unlink,
+}
+
+/// The running actors of this OS process.
+#[doc(hidden)]
+pub trait ActorSource: Debug + Send + Sync {
+    /// Returns all of them, in no particular order.
+    fn all(&self) -> Vec<AnyActor>;
+
+    /// Returns the one with this number.
+    fn get(&self, local: u64) -> Option<AnyActor>;
+
+    /// Returns the one with this name.
+    fn named(&self, name: &str) -> Option<AnyActor>;
+
+    /// Returns the names of all that have one.
+    fn names(&self) -> Vec<String>;
+
+    /// Returns the process groups.
+    fn groups(&self) -> Vec<GroupPlace>;
+
+    /// Returns the members of a group that run in this OS process.
+    fn members(&self, group: &GroupPlace) -> Vec<AnyActor>;
+}
+
+/// An owned [`ActorHandle`].
+#[derive(Clone, Debug)]
+#[doc(hidden)]
+pub enum AnyActor {
+    /// One of the linked ractor. It is not boxed, because a node may list a million of them.
+    #[cfg(feature = "ractor")]
+    Linked(ractor::ActorCell),
+    /// Any other one.
+    Other(Arc<dyn ActorHandle>),
+}
+
+impl Deref for AnyActor {
+    type Target = dyn ActorHandle;
+
+    fn deref(&self) -> &Self::Target {
+        match self {
+            #[cfg(feature = "ractor")]
+            Self::Linked(cell) => cell,
+            Self::Other(handle) => &**handle,
+        }
+    }
+}
+
+impl AnyActor {
+    /// Waits for the end of the actor, for at most this time. Returns true if it has ended.
+    pub async fn wait(&self, within: Duration) -> bool {
+        let has_ended = || self.status() == ProcessStatus::Stopped;
+        has_ended() || timeout(within, self.ended()).await.is_ok() || has_ended()
+    }
+
+    /// True if it runs on the ractor that Arsenal links.
+    pub(crate) const fn is_linked(&self) -> bool {
+        !matches!(self, Self::Other(_))
+    }
+}
+
+/// Returns these actors and all below them, each once: actors may supervise each other in a cycle.
+pub(crate) fn descendants(roots: Vec<AnyActor>) -> Vec<AnyActor> {
+    let mut seen: BTreeSet<ActorKey> = roots.iter().map(|root| root.key()).collect();
+    let mut cells = roots;
+    let mut next = 0;
+    while let Some(cell) = cells.get(next) {
+        let children = cell.children().into_iter();
+        cells.extend(children.filter(|child| seen.insert(child.key())));
+        next += 1;
+    }
+    cells
+}
+
+/// Returns the supervisor of an actor, the supervisor of that supervisor, and so on, each once.
+pub(crate) fn ancestors(cell: &dyn ActorHandle) -> impl Iterator<Item = AnyActor> + use<> {
+    let mut seen = BTreeSet::from([cell.key()]);
+    successors(cell.supervisor(), |above| above.supervisor())
+        .take_while(move |above| seen.insert(above.key()))
+}
+
+/// Returns an actor and those above it, without allocating. The caller must limit it, because of cycles.
+pub(crate) fn lineage(cell: &dyn ActorHandle) -> impl Iterator<Item = ActorKey> + use<> {
+    let above = successors(cell.supervisor(), |above| above.supervisor());
+    [cell.key()].into_iter().chain(above.map(|above| above.key()))
+}

@@ -1,0 +1,114 @@
+//! The attribute on the linked ractor, beside the derive and the wrapper. `tests/programs` has the other versions.
+
+use std::{future::pending, sync::Arc, time::UNIX_EPOCH};
+
+use arsenal_core::clock::WallClock;
+use ractor::{Actor, ActorProcessingErr, ActorRef, RpcReplyPort};
+use tokio::sync::Notify;
+
+use crate::{
+    instrument::SpawnInstrumented as _,
+    message::ArsenalMessage,
+    process::{ProcessAddress, ProcessTable},
+    recording::{End, History, NodeScope, clock, records},
+};
+
+/// It tells when it hangs, and hangs in its `post_stop`.
+struct Till(Arc<Notify>);
+
+#[derive(ArsenalMessage)]
+enum Sale {
+    Ring(RpcReplyPort<()>),
+    Jam,
+}
+
+#[crate::observed]
+impl Actor for Till {
+    type Msg = Sale;
+    type State = ();
+    type Arguments = bool;
+
+    async fn pre_start(
+        &self,
+        myself: ActorRef<Sale>,
+        opens: bool,
+    ) -> Result<(), ActorProcessingErr> {
+        if opens { Ok(()) } else { Err(myself.get_id().pid().to_string().into()) }
+    }
+
+    async fn handle(
+        &self,
+        _: ActorRef<Sale>,
+        sale: Sale,
+        (): &mut (),
+    ) -> Result<(), ActorProcessingErr> {
+        match sale {
+            Sale::Ring(done) => Ok(done.send(())?),
+            Sale::Jam => self.hang().await,
+        }
+    }
+
+    async fn post_stop(&self, _: ActorRef<Sale>, (): &mut ()) -> Result<(), ActorProcessingErr> {
+        self.hang().await
+    }
+}
+
+impl Till {
+    async fn hang(&self) -> Result<(), ActorProcessingErr> {
+        self.0.notify_one();
+        pending().await
+    }
+}
+
+/// Returns an actor with the attribute alone, and one that is wrapped, too.
+async fn tills(hangs: &Arc<Notify>) -> [(ActorRef<Sale>, tokio::task::JoinHandle<()>); 2] {
+    let till = || Till(Arc::clone(hangs));
+    let plain = Actor::spawn(None, till(), true).await.unwrap();
+    [plain, Till::spawn_instrumented(None, till(), true).await.unwrap()]
+}
+
+fn end_of(local: u64) -> Option<End> {
+    History::of(NodeScope::REAL).end_of(local).map(|ended| ended.end)
+}
+
+#[tokio::test]
+async fn each_message_counts_once_and_a_derive_adds_the_mailbox() {
+    let hangs = Arc::default();
+    for (till, ended) in tills(&hangs).await {
+        ractor::call!(till, Sale::Ring).unwrap();
+        (0..3).for_each(|_| till.cast(Sale::Jam).unwrap());
+        hangs.notified().await;
+        let record = records::get(till.get_id().pid()).unwrap();
+        assert_eq!((record.handled(), record.depth()), (1, Some(2)));
+        assert_eq!(record.handling(clock::nanos()).unwrap().message, Some("jam"));
+        till.kill();
+        ended.await.unwrap();
+        assert!(records::get(record.local).is_none());
+        assert_eq!(end_of(record.local), Some(End::Killed));
+    }
+}
+
+#[tokio::test]
+async fn an_actor_that_hangs_in_its_cleanup_is_still_found() {
+    let table = ProcessTable::new("a".parse().unwrap(), 1, false, WallClock::set(UNIX_EPOCH));
+    let hangs = Arc::default();
+    for (till, ended) in tills(&hangs).await {
+        let address = ProcessAddress::Id(table.id(till.get_id().pid()));
+        till.stop(None);
+        hangs.notified().await;
+        let handling = table.row(&table.find(&address).unwrap()).counts.unwrap().handling.unwrap();
+        assert_eq!((handling.message.as_deref(), handling.waits), (Some("post_stop"), true));
+        till.kill();
+        ended.await.unwrap();
+        assert_eq!(table.find(&address).unwrap_err().status(), 410);
+    }
+}
+
+#[tokio::test]
+async fn a_failed_start_leaves_a_failure_and_no_record() {
+    let failed = Actor::spawn(None, Till(Arc::default()), false).await.unwrap_err();
+    let ractor::SpawnErr::StartupFailed(error) = failed else { panic!("{failed}") };
+    let local = error.to_string().parse().unwrap();
+    assert!(records::get(local).is_none());
+    assert_eq!(end_of(local), Some(End::Failed { error: error.to_string(), location: None }));
+}

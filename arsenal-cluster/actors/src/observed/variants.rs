@@ -1,0 +1,124 @@
+//! The variant of a message whose type does not describe itself.
+
+use std::{
+    fmt::{self, Debug, Write},
+    hash::{Hash as _, Hasher},
+    mem::{Discriminant, discriminant},
+    panic::{AssertUnwindSafe, catch_unwind},
+};
+
+use crate::recording::Arrival;
+
+/// Returns the discriminant of an enum, and zero for any other type.
+#[inline]
+pub(super) fn discriminant_of<M>(message: &M) -> u16 {
+    let mut number = Number(0);
+    // `Hash` is the only way to its value.
+    discriminant(message).hash(&mut number);
+    u16::try_from(number.0).unwrap_or(Arrival::NO_VARIANT)
+}
+
+/// Keeps the one integer that is written to it.
+struct Number(u64);
+
+impl Hasher for Number {
+    #[inline]
+    fn finish(&self) -> u64 {
+        self.0
+    }
+
+    #[inline]
+    fn write(&mut self, bytes: &[u8]) {
+        let add = |number: u64, byte: &u8| number << 8 | u64::from(*byte);
+        self.0 = if cfg!(target_endian = "big") {
+            bytes.iter().fold(0, add)
+        } else {
+            bytes.iter().rev().fold(0, add)
+        };
+    }
+
+    #[inline]
+    fn write_isize(&mut self, number: isize) {
+        self.0 = number.cast_unsigned() as u64;
+    }
+}
+
+/// A message. `(&Variant(message)).name()` chooses [`ByDebug`] if the type allows it, and else [`Unnamed`].
+#[derive(Debug)]
+pub struct Variant<'a, M>(pub &'a M);
+
+/// Names a variant by the first word of its `Debug`.
+pub trait ByDebug {
+    /// Returns the name.
+    fn name(&self) -> Option<String>;
+}
+
+/// Names nothing.
+pub trait Unnamed {
+    /// Returns `None`.
+    fn name(&self) -> Option<String> {
+        None
+    }
+}
+
+impl<M> Unnamed for &Variant<'_, M> {}
+
+impl<M: Debug> ByDebug for Variant<'_, M> {
+    fn name(&self) -> Option<String> {
+        // The first word of anything but an enum may be content. Such types have a discriminant of one byte.
+        if size_of::<Discriminant<M>>() == 1 {
+            return None;
+        }
+        let mut first = FirstWord(String::new());
+        // The program implements `Debug`, and may not expect an error.
+        let _stopped = catch_unwind(AssertUnwindSafe(|| write!(first, "{:?}", self.0)));
+        first.0.starts_with(char::is_uppercase).then_some(first.0)
+    }
+}
+
+/// Stops at the first text, so that the content of the message is not formatted.
+struct FirstWord(String);
+
+impl Write for FirstWord {
+    fn write_str(&mut self, text: &str) -> fmt::Result {
+        if self.0.is_empty() {
+            let word = text.chars().take_while(|letter| letter.is_alphanumeric() || *letter == '_');
+            self.0.extend(word.take(NAME_CHARS_MAX));
+        }
+        Err(fmt::Error)
+    }
+}
+
+const NAME_CHARS_MAX: usize = 100;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[derive(Debug)]
+    #[expect(dead_code, reason = "only `Debug` reads the fields")]
+    enum Order {
+        Cancel,
+        Place { secret: String },
+    }
+
+    #[test]
+    fn a_variant_is_named_without_its_content() {
+        let place = Order::Place { secret: String::from("Sesame") };
+        assert_eq!((discriminant_of(&Order::Cancel), discriminant_of(&place)), (0, 1));
+        assert_eq!(Variant(&place).name().as_deref(), Some("Place"));
+        assert_eq!(Variant(&Order::Cancel).name().as_deref(), Some("Cancel"));
+    }
+
+    #[test]
+    fn the_content_of_another_type_is_never_a_name() {
+        struct Transparent;
+        impl Debug for Transparent {
+            fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+                formatter.write_str("Sesame")
+            }
+        }
+        assert_eq!(Variant(&Transparent).name(), None);
+        assert_eq!((Variant(&"Sesame").name(), discriminant_of(&7_u64)), (None, 0));
+    }
+}

@@ -1,0 +1,64 @@
+//! The callbacks of an actor other than `handle`.
+
+use std::sync::atomic::Ordering::{Acquire, Relaxed, Release};
+
+use super::Record;
+use crate::recording::clock;
+
+/// A callback of an actor that handles no message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[repr(u8)]
+#[doc(hidden)]
+pub enum Callback {
+    PreStart = 1,
+    PostStart,
+    HandleSupervisorEvt,
+    PostStop,
+}
+
+impl Callback {
+    const ALL: [Self; 4] =
+        [Self::PreStart, Self::PostStart, Self::HandleSupervisorEvt, Self::PostStop];
+
+    /// Returns the name of the function. It stands where a handler has the name of its message.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::PreStart => "pre_start",
+            Self::PostStart => "post_start",
+            Self::HandleSupervisorEvt => "handle_supervisor_evt",
+            Self::PostStop => "post_stop",
+        }
+    }
+
+    /// Returns the callback with this name.
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|callback| callback.name() == name)
+    }
+}
+
+impl Record {
+    /// True while a handler or a callback runs. One that begins meanwhile is called by that one: by a wrapper, or by
+    /// itself.
+    #[inline]
+    pub(crate) fn is_occupied(&self) -> bool {
+        let own = &self.own;
+        own.taken.load(Relaxed) != own.handled.load(Relaxed) || own.callback.load(Relaxed) != 0
+    }
+
+    pub(crate) fn begin_callback(&self, callback: Callback) {
+        self.own.callback_since.store(clock::tick(), Relaxed);
+        self.own.callback.store(callback as u8, Release);
+    }
+
+    pub(crate) fn end_callback(&self) {
+        self.own.callback.store(0, Relaxed);
+        self.own.waits_since.store(0, Relaxed);
+    }
+
+    /// Returns the running callback, and the tick in which it began.
+    pub(super) fn callback(&self) -> Option<(Callback, u32)> {
+        let running = self.own.callback.load(Acquire);
+        let callback = Callback::ALL.into_iter().find(|callback| *callback as u8 == running)?;
+        Some((callback, self.own.callback_since.load(Relaxed)))
+    }
+}

@@ -1,0 +1,137 @@
+//! Names the variants of a message by the `match` of its handler, or else by its `Debug`.
+
+use proc_macro2::{Ident, Span, TokenStream, TokenTree};
+use quote::{ToTokens as _, quote};
+use syn::{Block, Expr, ExprMatch, Item, ItemUse, Local, Pat, Path, Stmt, ext::IdentExt as _};
+
+/// Returns a closure from a message to its name. `argument` is the message, or the job that has it.
+pub(super) fn namer(body: &Block, argument: &Ident, is_job: bool) -> TokenStream {
+    let mut search = Search { argument, is_job, imports: Vec::new() };
+    let arms = search.in_block(body).into_iter().flat_map(|found| &found.arms);
+    let arms: Vec<_> = arms
+        .flat_map(|arm| {
+            let conditions = || arm.attrs.iter().filter(|attribute| attribute.path().is_ident("cfg"));
+            variants(&arm.pat).into_iter().filter_map(move |path| {
+                let (name, conditions) = (name_of(&path)?, conditions());
+                Some(quote!(#(#conditions)* #path { .. } => ::core::option::Option::Some(#name.into()),))
+            })
+        })
+        .collect();
+    let imports = if arms.is_empty() { Vec::new() } else { search.imports };
+    let message = Ident::new("__message", Span::mixed_site());
+    quote! {
+        |#message| {
+            #(#[allow(unused_imports)] #imports)*
+            #[allow(unused_imports)]
+            use __arsenal::{ByDebug as _, Unnamed as _};
+            #[allow(unreachable_patterns, deprecated, clippy::all, clippy::pedantic, clippy::restriction)]
+            match #message {
+                #(#arms)*
+                _ => (&__arsenal::Variant(#message)).name(),
+            }
+        }
+    }
+}
+
+/// Looks for a `match` on the argument itself, among the statements that always run.
+struct Search<'a> {
+    argument: &'a Ident,
+    is_job: bool,
+    /// The imports before it, which its patterns may need.
+    imports: Vec<&'a ItemUse>,
+}
+
+impl<'a> Search<'a> {
+    fn in_block(&mut self, block: &'a Block) -> Option<&'a ExprMatch> {
+        let before = self.imports.len();
+        self.imports.extend(block.stmts.iter().filter_map(|statement| match statement {
+            Stmt::Item(Item::Use(import)) => Some(import),
+            _ => None,
+        }));
+        for statement in &block.stmts {
+            let (value, is_shadowed) = match statement {
+                Stmt::Expr(value, _) => (Some(value), false),
+                Stmt::Local(local) if local.attrs.iter().any(|it| it.path().is_ident("cfg")) => {
+                    (None, self.shadows(local))
+                }
+                Stmt::Local(local) => {
+                    (local.init.as_ref().map(|it| &*it.expr), self.shadows(local))
+                }
+                Stmt::Item(_) | Stmt::Macro(_) => (None, false),
+            };
+            if let Some(found) = value.and_then(|value| self.in_value(value)) {
+                return Some(found);
+            }
+            if is_shadowed {
+                break;
+            }
+        }
+        self.imports.truncate(before);
+        None
+    }
+
+    fn in_value(&mut self, value: &'a Expr) -> Option<&'a ExprMatch> {
+        match value {
+            Expr::Match(found) if self.is_message(&found.expr) => {
+                found.attrs.iter().all(|it| !it.path().is_ident("cfg")).then_some(found)
+            }
+            Expr::Block(inner) if inner.attrs.is_empty() => self.in_block(&inner.block),
+            Expr::Async(inner) => self.in_block(&inner.block),
+            Expr::Try(inner) => self.in_value(&inner.expr),
+            _ => None,
+        }
+    }
+
+    fn is_message(&self, value: &Expr) -> bool {
+        match value {
+            Expr::Path(path) => !self.is_job && path.path.is_ident(self.argument),
+            Expr::Field(field) => {
+                let is_of_job =
+                    matches!(&*field.base, Expr::Path(it) if it.path.is_ident(self.argument));
+                self.is_job && is_of_job && field.member.to_token_stream().to_string() == "msg"
+            }
+            Expr::Reference(inner) => self.is_message(&inner.expr),
+            _ => false,
+        }
+    }
+
+    /// True if the name stands for something else after this. `#[async_trait]` writes `let message = message;`.
+    fn shadows(&self, local: &Local) -> bool {
+        let value = local.init.as_ref().map(|init| &*init.expr);
+        let is_same = matches!(value, Some(Expr::Path(path)) if path.path.is_ident(self.argument));
+        !(is_same && matches!(local.pat, Pat::Ident(_)))
+            && mentions(local.pat.to_token_stream(), self.argument)
+    }
+}
+
+fn mentions(tokens: TokenStream, name: &Ident) -> bool {
+    tokens.into_iter().any(|token| match token {
+        TokenTree::Ident(ident) => ident == *name,
+        TokenTree::Group(group) => mentions(group.stream(), name),
+        TokenTree::Punct(_) | TokenTree::Literal(_) => false,
+    })
+}
+
+/// Returns the paths at the top of a pattern.
+fn variants(pattern: &Pat) -> Vec<Path> {
+    match pattern {
+        Pat::Path(unit) if unit.qself.is_none() => vec![unit.path.clone()],
+        Pat::TupleStruct(tuple) if tuple.qself.is_none() => vec![tuple.path.clone()],
+        Pat::Struct(fields) if fields.qself.is_none() => vec![fields.path.clone()],
+        Pat::Ident(named) => match &named.subpat {
+            Some((_, inner)) => variants(inner),
+            None => vec![named.ident.clone().into()],
+        },
+        Pat::Or(any) => any.cases.iter().flat_map(variants).collect(),
+        Pat::Guard(guarded) => variants(&guarded.pat),
+        Pat::Paren(inner) => variants(&inner.pat),
+        Pat::Reference(inner) => variants(&inner.pat),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the last word of a path, unless it is spelled like a binding or a constant.
+fn name_of(path: &Path) -> Option<String> {
+    let name = path.segments.last()?.ident.unraw().to_string();
+    (name.starts_with(char::is_uppercase) && name.contains(char::is_lowercase)).then_some(name)
+}

@@ -1,0 +1,75 @@
+//! Puts the node together: processes, traces, history, findings and alerts.
+
+use std::{path::PathBuf, sync::Arc};
+
+use arsenal_actors::{
+    findings::ProcessInspector,
+    operations::TracingPart,
+    process::ProcessTable,
+    trace::{SessionNode, Sessions},
+};
+use arsenal_core::{
+    clock::WallClock,
+    context::{NodeParts, Services},
+    membership::{Alone, Cluster, Mode},
+    name::NodeName,
+    registry::Registry,
+};
+use arsenal_node::{
+    Node, NodeBasics,
+    alerts::Alerts,
+    component::Component,
+    findings::{ClusterClock, Inspection},
+    health::Monitor,
+};
+use arsenal_service::{clock::now, equipment::Equipment, standalone};
+use tokio::runtime::Handle;
+
+use crate::{host::Host, settings::FileSettings};
+
+/// The generation of a node that is alone.
+const GENERATION: u64 = 1;
+
+/// Starts the node on the current runtime. Without a folder, it keeps nothing.
+pub(crate) async fn assemble(
+    registry: Registry,
+    equipment: Equipment,
+    folder: Option<PathBuf>,
+    runtime: Option<Handle>,
+) -> anyhow::Result<Arc<NodeParts>> {
+    let name = NodeName::like(registry.program().map_or("", |(name, _)| name));
+    let clock = WallClock::of_machine(now());
+    let table = Arc::new(ProcessTable::new(name.clone(), GENERATION, false, clock));
+    let traces = Sessions::new(SessionNode { node: name.clone(), generation: GENERATION, clock });
+    let alone: Arc<dyn Cluster> = Arc::new(Alone::new(name.clone()));
+    let node = Arc::new(Node::new(NodeBasics {
+        name,
+        clock,
+        mode: Mode::Cluster,
+        blocking: table.blocking().clone(),
+        cluster: Arc::downgrade(&alone),
+        settings: Box::new(FileSettings::open(folder.as_deref())?),
+    }));
+    let host = Arc::new(Host::new(Arc::clone(&table), runtime, clock));
+    let monitor = Arc::new(Monitor::new(Arc::clone(&node), Arc::clone(&host) as _, folder));
+    let processes = ProcessInspector { table: Arc::clone(&table), resolve: Box::new(|_| {}) };
+    let inspectors = vec![Arc::new(processes) as _, Arc::clone(&host) as _];
+    let inspection = Arc::new(Inspection::new(Arc::clone(&monitor), inspectors, &["processes"]));
+    let cluster_clock = Arc::new(ClusterClock::new(Arc::clone(&node)));
+    let alerts = Arc::new(Alerts::new(Arc::clone(&inspection), Arc::clone(&cluster_clock)));
+    let services = Services::default()
+        .with(alone)
+        .with(table)
+        .with(cluster_clock)
+        .with(Arc::clone(&node))
+        .with(Arc::clone(&traces))
+        .with(Arc::clone(&monitor))
+        .with(Arc::clone(&inspection))
+        .with(Arc::clone(&alerts));
+    let parts = standalone::node(registry, equipment, services)?;
+    let parts = Arc::new(parts.with_metrics(Arc::clone(&alerts) as _).with_metrics(monitor));
+    let components: Vec<Arc<dyn Component>> =
+        vec![host, inspection, alerts, Arc::new(TracingPart(traces))];
+    node.components().start(&parts, Handle::current(), components, Vec::new()).await?;
+    Ok(parts)
+}

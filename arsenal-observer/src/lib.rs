@@ -1,0 +1,13 @@
+//! **Arsenal as a guest in a ractor program**: dashboard, findings, alerts, history, tools for agents and the program's
+//! own operations, without a cluster.
+//!
+//! It has a thread and a runtime of its own, so it answers while those of the program are blocked. It handles no
+//! signal, and installs no logger. Programs use it through the feature `actors` of `arsenal`.
+
+mod assembly;
+mod host;
+mod observer;
+mod serving;
+mod settings;
+
+pub use observer::{Observer, Observing, observe};

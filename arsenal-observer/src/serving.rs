@@ -1,0 +1,113 @@
+//! The settings, the tokens and the routes of Arsenal inside of a program.
+
+use std::{env, future::pending, sync::Arc};
+
+use anyhow::anyhow;
+use arsenal_core::{context::NodeParts, http, local::reachable, registry::Registry};
+use arsenal_http::{
+    connections,
+    middleware::AnsweredBy,
+    probes,
+    secrets::{Token, Tokens},
+    sessions::{self, Sessions},
+};
+use arsenal_service::{
+    StartError,
+    config::{ServiceConfig, TABLE},
+    equipment::{Planned, Title},
+    folders,
+    guard::{Guarded, guard},
+    server,
+    settings::{Flags, Settings},
+    standalone,
+};
+use axum::Router;
+use tokio::{runtime::Handle, task::JoinSet};
+
+use crate::{Observing, assembly::assemble};
+
+/// Maximum number of HTTP connections. A guest shares the limit of open files with its program, and does not raise it.
+const CONNECTIONS_MAX: usize = 128;
+
+/// A node that has started, and answers nobody yet.
+pub(crate) struct Guest {
+    config: ServiceConfig,
+    node: Arc<NodeParts>,
+    sessions: Sessions,
+    serving: JoinSet<()>,
+}
+
+impl Guest {
+    /// Starts the node on the current runtime. `host` is that of the program.
+    pub(crate) async fn start(
+        flags: Flags,
+        planned: Planned,
+        host: Option<Handle>,
+    ) -> Result<Self, StartError> {
+        let Title { name, version } = Title::of_program();
+        let settings = Settings::read(TABLE, flags, |name| env::var(name).ok())?;
+        let config = ServiceConfig::load(settings, name)?;
+        // The default folder has only the token: several copies of the program would share it.
+        let is_chosen = folders::default_for(name).ok().as_ref() != Some(&config.data_dir);
+        let folder = is_chosen.then(|| config.data_dir.clone());
+        if let Some(folder) = &folder {
+            folders::create_data_dir(folder)?;
+        }
+        let sessions = Sessions::new(&tokens(&config, is_chosen)?);
+        let registry = Registry::standalone_with(arsenal_operations::needs_no_cluster);
+        let registry = registry.map_err(anyhow::Error::new)?.of_program(name, version);
+        let equipment = planned.open(|| Ok(config.data_dir.clone())).await?;
+        let node = assemble(registry.without_commands(), equipment, folder, host).await?;
+        Ok(Self { config, node, sessions, serving: JoinSet::new() })
+    }
+
+    /// Answers on the configured address from now on.
+    pub(crate) fn serve(&mut self) -> Result<Observing, StartError> {
+        let rules = &self.config.http_rules;
+        let terms = server::terms(rules, rules.connections_max.min(CONNECTIONS_MAX))?;
+        let listener = server::bind(self.config.http, "ARSENAL_HTTP sets another address")?;
+        let address = listener.local_addr().map_err(anyhow::Error::new)?;
+        let code = self.sessions.new_code().map_err(|error| anyhow!("{error}"))?;
+        let announced = server::announce(&self.config, address, &self.node);
+        let routes = self.guarded(probes::routes(Arc::new(|| Ok(()))));
+        self.serving.spawn(async move {
+            connections::serve(listener, terms, routes, pending()).await;
+            drop(announced);
+        });
+        let (scheme, host) = (self.config.scheme(), reachable(address));
+        Ok(Observing { address, sign_in_url: format!("{scheme}://{host}/#sign-in={code}") })
+    }
+
+    /// Returns the routes for the server of the program.
+    pub(crate) fn router(&self) -> Router {
+        Router::new().fallback_service(self.guarded(Router::new()))
+    }
+
+    fn guarded(&self, others: Router) -> Guarded<Router> {
+        let node = || Arc::clone(&self.node);
+        let operations = standalone::pages(&self.node).merge(http::router(node()));
+        let routes = others
+            .merge(sessions::routes(self.sessions.clone()))
+            .merge(arsenal_dashboard::router(node(), operations.clone()))
+            .merge(arsenal_mcp::router(node(), operations.clone()))
+            .merge(operations);
+        guard(&self.config.http_rules, self.sessions.clone(), AnsweredBy::default(), routes)
+    }
+}
+
+/// Reads the tokens. If nothing is configured and the default folder cannot be written, as in many containers, only the
+/// printed address signs in.
+fn tokens(config: &ServiceConfig, has_data_dir: bool) -> Result<Tokens, StartError> {
+    let files = &config.tokens;
+    let is_configured = has_data_dir
+        || files.current.is_some()
+        || files.accepted.is_some()
+        || files.reading.is_some();
+    match config.read_tokens() {
+        Err(_) if !is_configured => {
+            let current = Token::random().map_err(|error| anyhow!("{error}"))?;
+            Ok(Tokens { current, accepted: None, reading: None })
+        }
+        read => Ok(read?),
+    }
+}

@@ -1,0 +1,197 @@
+#!/usr/bin/env python3
+"""Builds the program in this folder with each version and feature of ractor, and asks Arsenal what is wrong with it."""
+
+import contextlib
+import json
+import os
+import re
+import socket
+import subprocess
+import tempfile
+import time
+import unittest
+import urllib.error
+import urllib.request
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+TARGET = Path(os.environ.get("CARGO_TARGET_DIR", HERE.parent.parent / "target")).resolve() / "programs"
+WAIT_MAX = 60
+
+FEATURES = [
+    "v14",
+    "v14,async-trait,cluster",
+    "v15,cluster",
+    "v15,async-trait",
+    "v16",
+    "v16,cluster",
+    "companions",
+]
+
+TROUBLES = {
+    "stuck_handler:Hanger.pre_start",
+    "stuck_handler:Hanger.post_start",
+    "stuck_handler:Hanger.Wait",
+    "stuck_handler:Hanger.handle_supervisor_evt",
+    "stuck_handler:Hanger.post_stop",
+    "stuck_handler:Blocker.Crunch",
+    "stuck_handler:Hand.pre_start",
+    "stuck_handler:Hand.Daydream",
+    "crash_loop:Crasher",
+    "mailbox_growth:Slow<u32>",
+    "mailbox_growth:factory.chores",
+}
+
+# The workers of a factory that falls behind are never idle.
+POSSIBLE = TROUBLES | {"mailbox_growth:Hand"}
+
+
+def cargo(command, features, *arguments):
+    line = ["cargo", command, "--locked", "--quiet", "--features", features, *arguments]
+    environment = {**os.environ, "CARGO_TARGET_DIR": str(TARGET)}
+    return subprocess.run(line, cwd=HERE, env=environment, check=True, stdout=subprocess.PIPE, text=True).stdout
+
+
+def until(what, read, holds=bool):
+    deadline = time.monotonic() + WAIT_MAX
+    while not holds(value := read()):
+        assert time.monotonic() < deadline, f"{what}: {value}"
+        time.sleep(0.1)
+    return value
+
+
+class Program:
+    def __init__(self, process, home):
+        self.process, self.home = process, home
+        self.line = process.stderr.readline()
+
+    def ask(self, method, path, body=None):
+        address = re.fullmatch(r"Arsenal: (http://127\.0\.0\.1:\d+)/#sign-in=\w+\n", self.line)
+        assert address, self.line
+        token = (self.home / "arsenal/troubled/token").read_text().strip()
+        headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
+        data = None if body is None else json.dumps(body).encode()
+        request = urllib.request.Request(f"{address[1]}/api/v1{path}", data, headers, method=method)
+        try:
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=WAIT_MAX) as answer:
+                return json.load(answer)
+        except urllib.error.HTTPError as error:
+            with error:
+                return json.load(error)
+
+    def findings(self, wanted):
+        def read():
+            answer = self.ask("GET", "/cluster/findings")
+            # Others are about the machine.
+            of_actors = [it for it in answer["findings"] if it["code"] in ("stuck_handler", "crash_loop", "mailbox_growth")]
+            return {it["id"]: it for it in of_actors}
+
+        return until("findings", read, lambda found: wanted <= set(found))
+
+    def processes(self):
+        return self.ask("GET", "/cluster/processes?limit=100")["data"]["items"]
+
+
+@contextlib.contextmanager
+def running(*arguments, http="127.0.0.1:0"):
+    with tempfile.TemporaryDirectory() as home:
+        environment = {"HOME": home, "XDG_STATE_HOME": home, "XDG_RUNTIME_DIR": home, "ARSENAL_HTTP": http}
+        with (
+            open(Path(home) / "log", "w") as log,
+            subprocess.Popen(
+                [TARGET / "debug/troubled", *arguments], env=environment, stdout=log, stderr=subprocess.PIPE, text=True
+            ) as process,
+        ):
+            try:
+                yield Program(process, Path(home))
+            finally:
+                process.kill()
+
+
+class EachRactor(unittest.TestCase):
+    def test_each_trouble_is_found_and_each_actor_can_be_handled(self):
+        for features in FEATURES:
+            with self.subTest(features):
+                cargo("build", features)
+                with running() as program:
+                    self.check_findings(program)
+                    self.check_processes(program, features)
+                    self.check_actions(program)
+
+    def check_findings(self, program):
+        found = program.findings(TROUBLES)
+        self.assertLessEqual(set(found), POSSIBLE)
+        self.assertIn("kept a thread busy", found["stuck_handler:Blocker.Crunch"]["evidence"])
+        self.assertIn("src/crashes.rs:", found["crash_loop:Crasher"]["evidence"])
+        self.assertIn("not measured", found["mailbox_growth:Slow<u32>"]["evidence"])
+        offered = {it["operation"] for finding in found.values() for it in finding["next"]}
+        self.assertLessEqual(offered, {it["name"] for it in program.ask("GET", "/operations?limit=100")["items"]})
+        self.assertNotIn("process.restart", offered)
+        not_judged = program.ask("GET", "/cluster/findings")["looked_at"]["not_judged"]
+        self.assertEqual([it["what"] for it in not_judged], ["actors", "mailboxes"])
+
+    def check_processes(self, program, features):
+        rows = program.processes()
+        self.assertEqual(len({row["pid"] for row in rows}), len(rows))
+        forms = {"Plain", "Wrapper"}
+        if "v14" not in features:
+            forms |= {"Local"}
+        if "v16" in features or features == "companions":
+            forms |= {"Above", "Below", "Old"}
+        handled = [(row["type"], row["counts"]["handled"]) for row in rows if row.get("type") in forms]
+        self.assertEqual(sorted(handled), [(form, 1) for form in sorted(forms)])
+        factory = program.ask("GET", "/processes/chores")
+        self.assertEqual((factory["instrumented"], factory["factory"]["workers"]), (False, 3))
+        self.assertEqual([row.get("type") for row in rows if row.get("supervisor") == factory["pid"]], ["Hand"] * 3)
+        keeper = program.ask("GET", "/cluster/failures?type=Crasher")["data"]["items"][0]["supervisor"]
+        self.assertFalse(program.ask("GET", f"/processes/{keeper}")["instrumented"])
+
+    def check_actions(self, program):
+        session = program.ask("POST", "/processes/slow/trace", {})["session"]["id"]
+        until(
+            "a traced message",
+            lambda: program.ask("GET", f"/traces/{session}")["events"],
+            lambda events: any(event["kind"] == "handled" for event in events),
+        )
+        self.assertTrue(program.ask("POST", "/processes/slow/pause", {})["paused"])
+        until("the pause", lambda: program.ask("GET", "/processes/slow")["counts"], lambda it: "handling" not in it)
+        for name, mode, how in [("slow", "stop", "stopped"), ("handle", "kill", "killed"), ("idle", "kill", "killed")]:
+            ended = program.ask("DELETE", f"/processes/{name}?mode={mode}")
+            self.assertTrue(ended["ended"], ended)
+            until(name, lambda: program.ask("GET", f"/processes/{ended['pid']}"), lambda it: how in it.get("detail", ""))  # noqa: B023
+
+
+class AnyRactor(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cargo("build", "companions")
+
+    def test_it_answers_while_the_only_thread_is_blocked_and_names_the_actor(self):
+        with running("blocked") as program:
+            found = program.findings({"stuck_handler:runtime", "stuck_handler:Blocker.Crunch"})
+            self.assertIn("blocked by Blocker", found["stuck_handler:runtime"]["advice"])
+
+    def test_it_is_quiet_keeps_nothing_and_says_why_it_sees_no_actor(self):
+        with running("idle") as program:
+            (none,) = program.ask("GET", "/cluster/findings")["looked_at"]["not_judged"]
+            self.assertIn("#[arsenal::observed]", none["advice"])
+            refused = program.ask("PUT", "/health/thresholds/handling_ms", {"warning": 1, "critical": 2})
+            self.assertIn("ARSENAL_DATA_DIR", refused["suggestion"])
+            self.assertEqual([it.name for it in (program.home / "arsenal/troubled").iterdir()], ["token"])
+            # The program logs all levels. The refused change is its only line.
+            log = (program.home / "log").read_text().splitlines()
+            self.assertEqual([line for line in log if "threshold" not in line], [])
+
+    def test_a_taken_port_does_not_end_the_program(self):
+        with socket.create_server(("127.0.0.1", 0)) as taken, running(http=f"127.0.0.1:{taken.getsockname()[1]}") as it:
+            self.assertRegex(it.line, r"^Arsenal is off: .*ARSENAL_HTTP.*in use")
+            until("the actors run", lambda: "on purpose" in (it.process.stderr.readline() or self.fail("it has ended")))
+
+    def test_it_turns_on_no_feature_of_ractor_and_links_no_tls(self):
+        tree = cargo("tree", "v15", "--edges", "features,normal,build", "--prefix", "none")
+        self.assertEqual(set(re.findall(r'^ractor feature "(.*)"', tree, re.M)), {"tokio_runtime"})
+        self.assertEqual(re.findall(r'^(?:rustls|cc|openraft|chitchat) v|^tokio feature "test-util"', tree, re.M), [])
+
+
+if __name__ == "__main__":
+    unittest.main()
