@@ -2,6 +2,7 @@
 import { mode, Problem } from "./api.js";
 import { sign, trouble } from "./parts.js";
 import { asking, caller, canSignIn, lock, signIn, signOut, unlock, unlockedFor } from "./session.js";
+import { hasCluster } from "./size.js";
 import { cell, computed, html, untracked } from "./view.js";
 
 /** Formats a remaining time as minutes and seconds: `4:05`. @param {number} ms */
@@ -84,7 +85,7 @@ function dialog() {
           isPossible.value
             ? html`
               <label>Token<input name="token" type="password" autocomplete="current-password" spellcheck="false" required autofocus></label>
-              <p class="note">The token is in the file <code>token</code> in the data directory of the node. <code>arsenal dev</code> prints the path.</p>
+              <p class="note">${hasCluster ? html`The token is in the file <code>token</code> in the data directory of the node. <code>arsenal dev</code> prints the path.` : "The address that the program prints at its start signs in without a token, once."}</p>
               ${() => (problem.value ? trouble(problem.value) : null)}
               <p class="buttons"><button class="primary" disabled=${() => isRunning.value}>${() => (isRunning.value ? "Signing in …" : "Sign in")}</button><button type="button" @click=${close}>Cancel</button></p>`
             : html`${cannot()}<p class="buttons"><button type="button" @click=${close}>Close</button></p>`}

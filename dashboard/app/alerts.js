@@ -6,6 +6,7 @@ import { now, topology } from "./live.js";
 import { waysOf } from "./pages/now.js";
 import { actions, mark, prose, state } from "./parts.js";
 import { link } from "./place.js";
+import { hasCluster } from "./size.js";
 import { cell, computed, each, html, steady, untracked } from "./view.js";
 
 /**
@@ -69,7 +70,7 @@ export function alertsView() {
         ended,
         ({ id, fired_at_ms }) => `${id} ${fired_at_ms}`,
         (alert) => html`
-        <li><time>${() => when(alert.value.ended_at_ms ?? 0, now.value)}</time>${mark(() => "left", "ended")}<span>${() => prose(alert.value.finding.summary)}</span><span class="where">${() => list(alert.value.finding.nodes)}</span><span class="since">lasted ${() => span((alert.value.ended_at_ms ?? 0) - Date.parse(alert.value.since))}</span></li>`,
+        <li><time>${() => when(alert.value.ended_at_ms ?? 0, now.value)}</time>${mark(() => "left", "ended")}<span>${() => prose(alert.value.finding.summary)}</span><span class="where">${() => (hasCluster ? list(alert.value.finding.nodes) : "")}</span><span class="since">lasted ${() => span((alert.value.ended_at_ms ?? 0) - Date.parse(alert.value.since))}</span></li>`,
       )}</ol>
     </div>`;
 }
@@ -90,7 +91,7 @@ function alertRow(alert, silences, again) {
     <li data-level=${() => it().level} data-quiet=${() => Boolean(alert.value.acknowledged || alert.value.silenced_by)}>
       ${mark(() => it().level)}
       <a class="what" data-row href=${() => ways.value[0]?.href}>${() => prose(it().summary)}</a>
-      <span class="where">${() =>
+      <span class="where" hidden=${!hasCluster}>${() =>
         it()
           .nodes.slice(0, 4)
           .map(
@@ -161,7 +162,7 @@ function silenceForm(alert, done) {
           [`All of this kind: ${kindOf(alert.finding.code)}`, { code: alert.finding.code }],
         ])
       : /** @type {[string, object][]} */ ([["All alerts", {}]])),
-    ...nodes.map((node) => /** @type {[string, object]} */ ([`All of node ${node}`, { node }])),
+    ...(hasCluster ? nodes : []).map((node) => /** @type {[string, object]} */ ([`All of node ${node}`, { node }])),
   ];
   const scope = cell(0);
   const minutes = cell(60);

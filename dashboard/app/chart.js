@@ -3,6 +3,7 @@ import { clock } from "./format.js";
 import { useFont } from "./labels.js";
 import { endOf, partsOf, reachOf, TITLES, timesOf, topOf, valueAt, written } from "./measurements.js";
 import { picture } from "./picture.js";
+import { hasCluster } from "./size.js";
 import { cell, computed, each, html } from "./view.js";
 
 /**
@@ -211,7 +212,7 @@ export function chart(name, shown) {
           () => told.value,
           ({ node }) => node,
           (it) =>
-            html`<span title=${() => it.value.node}><i class="line" data-colour=${() => colourOf(shown.palette(), it.value.node) ?? null}></i><bdi hidden=${() => told.value.length > NAMED_MAX}>${() => it.value.node}</bdi> <b>${() => write(it.value.value)}</b></span>`,
+            html`<span title=${() => it.value.node}><i class="line" data-colour=${() => colourOf(shown.palette(), it.value.node) ?? null}></i><bdi hidden=${() => !hasCluster || told.value.length > NAMED_MAX}>${() => it.value.node}</bdi> <b>${() => write(it.value.value)}</b></span>`,
         )}</span>
       </figcaption>
       <div class="plot" data-row tabindex="0" role="slider" aria-label=${`${TITLES[name]}: time`} aria-valuemin=${() => range.value.from} aria-valuemax=${() => range.value.to} aria-valuenow=${() => Math.round(cursor.value ?? range.value.to)} aria-valuetext=${said}

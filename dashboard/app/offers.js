@@ -6,6 +6,7 @@
 import { call, lookedAt, withQuery } from "./api.js";
 import { catalogue } from "./catalogue.js";
 import { isOrdinary } from "./sandbox/nodes.js";
+import { hasCluster } from "./size.js";
 import { cell } from "./view.js";
 
 /** @typedef {{ value: string, hint: string }} Offer */
@@ -69,7 +70,8 @@ export function offersOf(source) {
   const key = `${lookedAt()} ${source}`;
   const it = known.get(key) ?? { at: 0, offers: cell(/** @type {Offer[]} */ ([])) };
   known.set(key, it);
-  const path = catalogue.index.peek()?.operations.find(({ name }) => name === source)?.path ?? PATHS[source];
+  const listed = catalogue.index.peek()?.operations.find(({ name }) => name === source);
+  const path = listed?.path ?? (hasCluster ? PATHS[source] : undefined);
   if (path && !path.includes("{") && Date.now() - it.at > FRESH_MS) {
     it.at = Date.now();
     call({ method: "GET", path }).then(

@@ -1,4 +1,5 @@
 /** The pages: their names, their icons and their modules. A missing or broken page does not affect the others. */
+import { hasCluster } from "./size.js";
 import { cell } from "./view.js";
 
 /** @typedef {{ name: string, title: string, module?: string, sign: string }} Page */
@@ -20,7 +21,7 @@ function added() {
 }
 
 /** @type {readonly Page[]} */
-export const PAGES = [
+const ALL = [
   { name: "now", title: "Now", sign: "M2.5 10.5h3l2.3-6 4 11 2.2-5h3.5" },
   {
     name: "cluster",
@@ -49,6 +50,9 @@ export const PAGES = [
   { name: "events", title: "Events", sign: `${dot(10, 10, 7)}M10 6v4l2.7 1.8` },
   ...added(),
 ];
+const OF_CLUSTER = ["cluster", "registry", "lab", "events"];
+/** The pages that this program offers. @type {readonly Page[]} */
+export const PAGES = ALL.filter(({ name, module }) => hasCluster || module || !OF_CLUSTER.includes(name));
 
 /** @typedef {{ view?: () => DocumentFragment, error?: unknown }} Loaded */
 /** @type {Map<string, import("./view.js").Cell<Loaded>>} */

@@ -4,6 +4,7 @@ import { ago, clock } from "./format.js";
 import { findings as findingsNow, now, topology as topologyNow } from "./live.js";
 import { choose, OF_PAST, place } from "./place.js";
 import { parted } from "./sandbox/nodes.js";
+import { hasCluster, WHOLE } from "./size.js";
 import { computed, html, onEnd, untracked } from "./view.js";
 
 /** The time for which nodes remember moments. */
@@ -43,8 +44,10 @@ function explained(problem) {
     code: "gone",
     title: "This moment is not remembered",
     detail: since
-      ? `Node ${node} remembers the time since ${clock(since)}`
-      : "Nodes remember the last 15 minutes, and a node that has restarted only the time since then",
+      ? `${hasCluster ? `Node ${node}` : "The program"} remembers the time since ${clock(since)}`
+      : hasCluster
+        ? "Nodes remember the last 15 minutes, and a node that has restarted only the time since then"
+        : "The program remembers the last 15 minutes, and after a restart only the time since then",
   });
 }
 
@@ -67,7 +70,7 @@ function either(live, path) {
   });
 }
 
-const told = either(topologyNow, "/api/v1/cluster/topology");
+const told = hasCluster ? either(topologyNow, "/api/v1/cluster/topology") : topologyNow;
 export const topology = { ...told, data: computed(() => parted(told.data.value)) };
 export const findings = either(findingsNow, "/api/v1/cluster/findings");
 
@@ -82,7 +85,7 @@ const begin = () => {
 
 /** A button that begins to show the past. */
 export const rewindButton = () =>
-  html`${() => (past.value !== undefined || madeUp() ? null : html`<button class="rewind" title="Show the cluster at a moment of the last 15 minutes" @click=${begin}>Rewind</button>`)}`;
+  html`${() => (past.value !== undefined || madeUp() ? null : html`<button class="rewind" title=${`Show the ${WHOLE} at a moment of the last 15 minutes`} @click=${begin}>Rewind</button>`)}`;
 
 const STEPS = /** @type {const} */ ([
   [-60, "−1 min", "One minute earlier"],
@@ -109,7 +112,7 @@ export function rewindBar() {
   const since = () => Math.min(0, Math.round(((past.value ?? present.value) - present.value) / SECOND));
   const step = (/** @type {typeof STEPS[number]} */ [seconds, text, title]) =>
     html`<button title=${title} @click=${() => go((past.peek() ?? present.peek()) + seconds * SECOND)}>${text}</button>`;
-  const then = pollPast("/api/v1/cluster/topology");
+  const then = pollPast(hasCluster ? "/api/v1/cluster/topology" : "/api/v1/cluster/findings");
   const first = computed(() => sinceIn(then.problem.value));
   /** @param {HTMLElement} it */
   const focus = (it) => {

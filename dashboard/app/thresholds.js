@@ -2,6 +2,7 @@
 import { poll } from "./api.js";
 import { titleOf, unitOf, writtenOf } from "./measurements.js";
 import { actions, state } from "./parts.js";
+import { hasCluster } from "./size.js";
 import { cell, each, html, untracked } from "./view.js";
 
 /** @typedef {import("./types.d.ts").ThresholdRow & { default_warning?: number, default_critical?: number }} ThresholdRow */
@@ -19,12 +20,12 @@ export function thresholdsView() {
   const edited = cell("");
   return html`
     <div class="thresholds">
-      <p class="note">They hold for all nodes.</p>
+      <p class="note" hidden=${!hasCluster}>They hold for all nodes.</p>
       ${state(thresholds)}
       <table>
         <thead><tr><th>Threshold</th><th class="number">Warning</th><th class="number">Critical</th><th></th></tr></thead>
         ${each(
-          () => thresholds.data.value ?? [],
+          () => (thresholds.data.value ?? []).filter(({ name }) => hasCluster || name !== "clock_skew_ms"),
           ({ name }) => name,
           (row) => thresholdRow(row, edited, thresholds.again),
         )}

@@ -10,6 +10,7 @@ import { mark, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { REMEMBERED_MS } from "../rewind.js";
 import { everyNode, isOrdinary } from "../sandbox/nodes.js";
+import { hasCluster, WHOLE } from "../size.js";
 import { thresholdsView } from "../thresholds.js";
 import { computed, each, html, steady, untracked } from "../view.js";
 
@@ -104,7 +105,7 @@ function measurements() {
   return html`
     <div class="filters">
       <span class="choice" role="group" aria-label="Time range">${Object.entries(RANGES).map(([name, { title }]) => html`<button aria-pressed=${() => String(range.value === name)} @click=${() => choose({ range: name === "15m" ? undefined : name })}>${title}</button>`)}</span>
-      ${() => (size.value > CHIPS_MAX ? untracked(() => selection(names, chosen)) : untracked(() => legend(names, chosen, palette, shared.marked, select)))}
+      ${() => (!hasCluster ? null : size.value > CHIPS_MAX ? untracked(() => selection(names, chosen)) : untracked(() => legend(names, chosen, palette, shared.marked, select)))}
       ${pace()}
       <span class="moment">${() => moment(shared)}</span>
     </div>
@@ -167,7 +168,7 @@ function pace() {
   /** @type {ReturnType<typeof poll<{ data: Record<string, import("../types.d.ts").NodeMeasurements> }>>} */
   const last = poll(() => "/api/v1/health/metrics", 10_000);
   const rates = computed(() => Object.values(last.data.value?.data ?? {}).map(({ sampling }) => sampling));
-  return html`<span class="pace" title="Nodes measure themselves each second while somebody watches or something is wrong, otherwise every 10 s.">${() => {
+  return html`<span class="pace" title="Measured each second while somebody watches or something is wrong, otherwise every 10 s.">${() => {
     const all = rates.value.map(({ every_ms }) => every_ms);
     if (all.length === 0) return "";
     const [least, most] = [Math.min(...all), Math.max(...all)];
@@ -190,7 +191,7 @@ function moment({ cursor, isPinned }) {
   return [
     html`<b>${text}</b>`,
     now.peek() - at < REMEMBERED_MS
-      ? html`<a href=${link("now", { at: new Date(at).toISOString() })}>Show the cluster then</a>`
+      ? html`<a href=${link("now", { at: new Date(at).toISOString() })}>Show the ${WHOLE} then</a>`
       : null,
     html`<button class="plain" @click=${() => {
       isPinned.value = false;

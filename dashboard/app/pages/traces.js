@@ -2,9 +2,10 @@
 import { poll, withQuery } from "../api.js";
 import { ago, byName, count, many, span } from "../format.js";
 import { lifelines, route } from "../lifelines.js";
-import { nameOf, now } from "../live.js";
+import { nameOf, now, watchTypes } from "../live.js";
 import { actions, mark, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
+import { hasCluster, onNode, WHOLE } from "../size.js";
 import { detail, exports, session, standing, subjectOf } from "../trace.js";
 import { cell, computed, each, html, untracked } from "../view.js";
 
@@ -42,7 +43,7 @@ export function tracesPage() {
 /** @param {() => readonly TraceSession[]} all */
 const explain = (all) => html`
   <div class="trace-page blank">
-    <p class="empty">${() => (all().length > 0 ? "Choose a trace to see its messages." : "A trace shows the messages of one actor, or of all actors of a type, on all nodes. Tracing changes nothing in the cluster, and costs nothing while no trace runs.")}</p>
+    <p class="empty">${() => (all().length > 0 ? "Choose a trace to see its messages." : `A trace shows the messages of one actor, or of all actors of a type${hasCluster ? ", on all nodes" : ""}. Tracing changes nothing in the ${WHOLE}, and costs nothing while no trace runs.`)}</p>
   </div>`;
 
 /** @param {import("../view.js").Cell<TraceSession>} it */
@@ -68,9 +69,8 @@ function start(again) {
   const duration = cell(15_000);
   const isFollowed = cell(true);
   const hasPayloads = cell(true);
-  /** @type {ReturnType<typeof poll<import("../types.d.ts").Distribution>>} */
-  const spread = poll(() => "/api/v1/cluster/distribution", 5000);
-  const types = computed(() => (spread.data.value?.types ?? []).map(({ type }) => type).sort(byName));
+  const known = watchTypes();
+  const types = computed(() => [...new Set([...known.value, ...(type ? [type] : [])])].sort(byName));
   const found = computed(() => wantedActor.value.trim());
   /** @type {ReturnType<typeof poll<{ data: import("../types.d.ts").PageOfProcess }>>} */
   const offers = poll(
@@ -114,7 +114,7 @@ function start(again) {
         () => offers.data.value?.data.items ?? [],
         ({ pid }) => pid,
         (process) =>
-          html`<option value=${process.peek().pid}>${nameOf(process.peek()).name} on ${process.peek().node}</option>`,
+          html`<option value=${process.peek().pid}>${nameOf(process.peek()).name}${onNode(process.peek().node)}</option>`,
       )}</datalist>
       <label class="for">for <select aria-label="Duration" @change=${(/** @type {any} */ event) => (duration.value = Number(event.target.value))}>${DURATIONS.map(([ms, text]) => html`<option value=${ms} selected=${ms === duration.peek()}>${text}</option>`)}</select></label>
       ${check(hasPayloads, "include message contents")}
@@ -169,7 +169,7 @@ function one(id) {
             ["", "Lines: automatic"],
             ["actor", "A line per actor"],
             ["type", "A line per type"],
-            ["node", "A line per node"],
+            ...(hasCluster ? [["node", "A line per node"]] : []),
           ].map(
             ([value, text]) => html`<option value=${value} .selected=${() => (by() ?? "") === value}>${text}</option>`,
           )}

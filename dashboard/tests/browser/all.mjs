@@ -9,3 +9,4 @@ import "./sandboxes.test.mjs";
 import "./health.test.mjs";
 import "./forms.test.mjs";
 import "./docs.test.mjs";
+import "./actors.test.mjs";

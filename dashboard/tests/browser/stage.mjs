@@ -1,17 +1,17 @@
 // Shared by all browser tests: one cluster, one browser, and a report of the screen for each failed
 // test.
-import { mkdirSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { mkdirSync } from "node:fs";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
 import { PATIENCE, program, startCluster } from "./cluster.mjs";
 
+export { findBarriers } from "./barriers.mjs";
+
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Locator} Locator */
 
 const failures = fileURLToPath(new URL("../failures/", import.meta.url));
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 /** Time limit in ms for a single step. Successful steps are not slowed down by it. */
 export const SOON = 20_000 * PATIENCE;
@@ -99,24 +99,6 @@ async function told(name, page, error, errors) {
   const all = new Error(parts.join("\n"));
   all.stack = ""; // the place is in the message
   return all;
-}
-
-/** Finds accessibility problems. @param {Page} page @param {"light" | "dark"} colorScheme */
-export async function findBarriers(page, colorScheme) {
-  await page.emulateMedia({ colorScheme });
-  await page.evaluate(axe);
-  const { violations } = await page.evaluate(() =>
-    /** @type {any} */ (globalThis).axe.run({ resultTypes: ["violations"] }),
-  );
-  return violations
-    .filter((/** @type {any} */ { impact }) => impact === "serious" || impact === "critical")
-    .map(
-      (/** @type {any} */ { id, help, nodes }) =>
-        `${id}: ${help}\n${nodes
-          .slice(0, 5)
-          .map((/** @type {any} */ { html, failureSummary }) => `  ${html.slice(0, 200)}\n    ${failureSummary}`)
-          .join("\n")}`,
-    );
 }
 
 /**
