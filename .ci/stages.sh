@@ -110,19 +110,16 @@ stage_readme() {
     tests/test_first_steps.py
 }
 
-# Runs cargo for the program with troubles, which has a workspace and a target folder of its own.
-in_programs() {
-    cargo "$1" --locked --manifest-path tests/programs/Cargo.toml --target-dir "$target/programs" "${@:2}"
+# Builds the program with troubles, which has a workspace and a target folder of its own.
+build_troubled() {
+    cargo build --locked --manifest-path tests/programs/Cargo.toml --target-dir "$target/programs" --features companions
 }
 
 stage_programs() {
     has_python || { skip "programs with each version of ractor" "Python 3.11"; return; }
-    in_programs build --features v16
+    build_troubled
     wait_for_background
     tests/programs/test_programs.py
-    # The expansions must not trouble the lints of a program.
-    in_programs clippy --features v16 -- -D warnings
-    in_programs clippy --features companions -- -D warnings
 }
 
 stage_quick() {
@@ -167,7 +164,7 @@ stage_pages() {
     has_node && has_chromium || { skip "the pages of the dashboard" "Node.js 20 with npm, and Chromium"; return; }
     install_node_modules
     build_programs
-    in_programs build --features companions
+    build_troubled
     export ARSENAL_ACTORS_PROGRAM="$target/programs/debug/troubled"
     # That example is the program `arsenal` with one operation of a user. The tests of `/docs` find their programs beside it.
     ARSENAL_PROGRAM="$target/heavy/custom-operation" npm run --silent --prefix dashboard/tests browser

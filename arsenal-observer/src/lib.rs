@@ -7,7 +7,9 @@
 mod assembly;
 mod host;
 mod observer;
+mod observing;
 mod serving;
 mod settings;
 
-pub use observer::{Observer, Observing, observe};
+pub use observer::{Observer, observe};
+pub use observing::Observing;

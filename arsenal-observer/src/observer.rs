@@ -13,7 +13,7 @@ use arsenal_service::{Program, StartError, settings::Flags};
 use axum::Router;
 use tokio::runtime::{Builder, Handle};
 
-use crate::serving::Guest;
+use crate::{Observing, serving::Guest};
 
 /// Serves the dashboard for the actors of this program, and prints one line with its address. Call it once, in `main`.
 ///
@@ -34,13 +34,6 @@ pub fn observe() {
 pub struct Observer {
     flags: Flags,
     program: Program,
-}
-
-/// Arsenal, running until the program ends.
-#[derive(Clone)]
-pub struct Observing {
-    pub(crate) address: SocketAddr,
-    pub(crate) sign_in_url: String,
 }
 
 impl Observer {
@@ -111,26 +104,8 @@ impl Observer {
     }
 }
 
-impl Observing {
-    /// Returns the address of the dashboard.
-    pub const fn address(&self) -> SocketAddr {
-        self.address
-    }
-
-    /// Returns an address of the dashboard that signs in one browser, so that it may change things.
-    pub fn sign_in_url(&self) -> &str {
-        &self.sign_in_url
-    }
-}
-
 impl fmt::Debug for Observer {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.debug_struct("Observer").field("flags", &self.flags).finish_non_exhaustive()
-    }
-}
-
-impl fmt::Debug for Observing {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.debug_struct("Observing").field("address", &self.address).finish_non_exhaustive()
     }
 }

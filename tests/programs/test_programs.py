@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Builds the program in this folder with each version and feature of ractor, and asks Arsenal what is wrong with it."""
+"""Builds this program with each version and feature of ractor, and asks what is wrong with it."""
 
 import contextlib
 import json
@@ -15,7 +15,9 @@ import urllib.request
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-TARGET = Path(os.environ.get("CARGO_TARGET_DIR", HERE.parent.parent / "target")).resolve() / "programs"
+TARGET = (
+    Path(os.environ.get("CARGO_TARGET_DIR", HERE.parent.parent / "target")).resolve() / "programs"
+)
 WAIT_MAX = 60
 
 FEATURES = [
@@ -42,14 +44,18 @@ TROUBLES = {
     "mailbox_growth:factory.chores",
 }
 
-# The workers of a factory that falls behind are never idle.
-POSSIBLE = TROUBLES | {"mailbox_growth:Hand"}
-
 
 def cargo(command, features, *arguments):
     line = ["cargo", command, "--locked", "--quiet", "--features", features, *arguments]
-    environment = {**os.environ, "CARGO_TARGET_DIR": str(TARGET)}
-    return subprocess.run(line, cwd=HERE, env=environment, check=True, stdout=subprocess.PIPE, text=True).stdout
+    # Clippy runs in the same build: the expansions must not trouble the lints of a program.
+    environment = {
+        **os.environ,
+        "CARGO_TARGET_DIR": str(TARGET),
+        "RUSTC_WORKSPACE_WRAPPER": "clippy-driver",
+    }
+    return subprocess.run(
+        line, cwd=HERE, env=environment, check=True, stdout=subprocess.PIPE, text=True
+    ).stdout
 
 
 def until(what, read, holds=bool):
@@ -73,7 +79,9 @@ class Program:
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(f"{address[1]}/api/v1{path}", data, headers, method=method)
         try:
-            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=WAIT_MAX) as answer:
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(
+                request, timeout=WAIT_MAX
+            ) as answer:
                 return json.load(answer)
         except urllib.error.HTTPError as error:
             with error:
@@ -83,7 +91,11 @@ class Program:
         def read():
             answer = self.ask("GET", "/cluster/findings")
             # Others are about the machine.
-            of_actors = [it for it in answer["findings"] if it["code"] in ("stuck_handler", "crash_loop", "mailbox_growth")]
+            of_actors = [
+                it
+                for it in answer["findings"]
+                if it["code"] in ("stuck_handler", "crash_loop", "mailbox_growth")
+            ]
             return {it["id"]: it for it in of_actors}
 
         return until("findings", read, lambda found: wanted <= set(found))
@@ -95,11 +107,20 @@ class Program:
 @contextlib.contextmanager
 def running(*arguments, http="127.0.0.1:0"):
     with tempfile.TemporaryDirectory() as home:
-        environment = {"HOME": home, "XDG_STATE_HOME": home, "XDG_RUNTIME_DIR": home, "ARSENAL_HTTP": http}
+        environment = {
+            "HOME": home,
+            "XDG_STATE_HOME": home,
+            "XDG_RUNTIME_DIR": home,
+            "ARSENAL_HTTP": http,
+        }
         with (
             open(Path(home) / "log", "w") as log,
             subprocess.Popen(
-                [TARGET / "debug/troubled", *arguments], env=environment, stdout=log, stderr=subprocess.PIPE, text=True
+                [TARGET / "debug/troubled", *arguments],
+                env=environment,
+                stdout=log,
+                stderr=subprocess.PIPE,
+                text=True,
             ) as process,
         ):
             try:
@@ -120,12 +141,14 @@ class EachRactor(unittest.TestCase):
 
     def check_findings(self, program):
         found = program.findings(TROUBLES)
-        self.assertLessEqual(set(found), POSSIBLE)
+        self.assertEqual(set(found), TROUBLES)
         self.assertIn("kept a thread busy", found["stuck_handler:Blocker.Crunch"]["evidence"])
         self.assertIn("src/crashes.rs:", found["crash_loop:Crasher"]["evidence"])
         self.assertIn("not measured", found["mailbox_growth:Slow<u32>"]["evidence"])
         offered = {it["operation"] for finding in found.values() for it in finding["next"]}
-        self.assertLessEqual(offered, {it["name"] for it in program.ask("GET", "/operations?limit=100")["items"]})
+        self.assertLessEqual(
+            offered, {it["name"] for it in program.ask("GET", "/operations?limit=100")["items"]}
+        )
         self.assertNotIn("process.restart", offered)
         not_judged = program.ask("GET", "/cluster/findings")["looked_at"]["not_judged"]
         self.assertEqual([it["what"] for it in not_judged], ["actors", "mailboxes"])
@@ -138,12 +161,19 @@ class EachRactor(unittest.TestCase):
             forms |= {"Local"}
         if "v16" in features or features == "companions":
             forms |= {"Above", "Below", "Old"}
-        handled = [(row["type"], row["counts"]["handled"]) for row in rows if row.get("type") in forms]
+        handled = [
+            (row["type"], row["counts"]["handled"]) for row in rows if row.get("type") in forms
+        ]
         self.assertEqual(sorted(handled), [(form, 1) for form in sorted(forms)])
         factory = program.ask("GET", "/processes/chores")
         self.assertEqual((factory["instrumented"], factory["factory"]["workers"]), (False, 3))
-        self.assertEqual([row.get("type") for row in rows if row.get("supervisor") == factory["pid"]], ["Hand"] * 3)
-        keeper = program.ask("GET", "/cluster/failures?type=Crasher")["data"]["items"][0]["supervisor"]
+        self.assertEqual(
+            [row.get("type") for row in rows if row.get("supervisor") == factory["pid"]],
+            ["Hand"] * 3,
+        )
+        keeper = program.ask("GET", "/cluster/failures?type=Crasher")["data"]["items"][0][
+            "supervisor"
+        ]
         self.assertFalse(program.ask("GET", f"/processes/{keeper}")["instrumented"])
 
     def check_actions(self, program):
@@ -154,11 +184,28 @@ class EachRactor(unittest.TestCase):
             lambda events: any(event["kind"] == "handled" for event in events),
         )
         self.assertTrue(program.ask("POST", "/processes/slow/pause", {})["paused"])
-        until("the pause", lambda: program.ask("GET", "/processes/slow")["counts"], lambda it: "handling" not in it)
-        for name, mode, how in [("slow", "stop", "stopped"), ("handle", "kill", "killed"), ("idle", "kill", "killed")]:
-            ended = program.ask("DELETE", f"/processes/{name}?mode={mode}")
-            self.assertTrue(ended["ended"], ended)
-            until(name, lambda: program.ask("GET", f"/processes/{ended['pid']}"), lambda it: how in it.get("detail", ""))  # noqa: B023
+        until(
+            "the pause",
+            lambda: program.ask("GET", "/processes/slow")["counts"],
+            lambda it: "handling" not in it,
+        )
+        self.assertIn(
+            "would be lost", program.ask("DELETE", "/processes/chores?mode=drain")["detail"]
+        )
+        for name, mode in [
+            ("slow", "stop"),
+            ("wrapper", "stop"),
+            ("handle", "kill"),
+            ("idle", "kill"),
+        ]:
+            self.check_end(program, name, mode)
+
+    def check_end(self, program, name, mode):
+        ended = program.ask("DELETE", f"/processes/{name}?mode={mode}")
+        self.assertTrue(ended["ended"], ended)
+        how = "was stopped" if mode == "stop" else "was killed"
+        path = f"/processes/{ended['pid']}"
+        until(name, lambda: program.ask("GET", path), lambda it: how in it.get("detail", ""))
 
 
 class AnyRactor(unittest.TestCase):
@@ -175,22 +222,37 @@ class AnyRactor(unittest.TestCase):
         with running("idle") as program:
             (none,) = program.ask("GET", "/cluster/findings")["looked_at"]["not_judged"]
             self.assertIn("#[arsenal::observed]", none["advice"])
-            refused = program.ask("PUT", "/health/thresholds/handling_ms", {"warning": 1, "critical": 2})
+            refused = program.ask(
+                "PUT", "/health/thresholds/handling_ms", {"warning": 1, "critical": 2}
+            )
             self.assertIn("ARSENAL_DATA_DIR", refused["suggestion"])
-            self.assertEqual([it.name for it in (program.home / "arsenal/troubled").iterdir()], ["token"])
+            self.assertEqual(
+                [it.name for it in (program.home / "arsenal/troubled").iterdir()], ["token"]
+            )
             # The program logs all levels. The refused change is its only line.
             log = (program.home / "log").read_text().splitlines()
             self.assertEqual([line for line in log if "threshold" not in line], [])
 
     def test_a_taken_port_does_not_end_the_program(self):
-        with socket.create_server(("127.0.0.1", 0)) as taken, running(http=f"127.0.0.1:{taken.getsockname()[1]}") as it:
+        with (
+            socket.create_server(("127.0.0.1", 0)) as taken,
+            running(http=f"127.0.0.1:{taken.getsockname()[1]}") as it,
+        ):
             self.assertRegex(it.line, r"^Arsenal is off: .*ARSENAL_HTTP.*in use")
-            until("the actors run", lambda: "on purpose" in (it.process.stderr.readline() or self.fail("it has ended")))
+            until(
+                "the actors run",
+                lambda: "on purpose" in (it.process.stderr.readline() or self.fail("it has ended")),
+            )
 
     def test_it_turns_on_no_feature_of_ractor_and_links_no_tls(self):
         tree = cargo("tree", "v15", "--edges", "features,normal,build", "--prefix", "none")
         self.assertEqual(set(re.findall(r'^ractor feature "(.*)"', tree, re.M)), {"tokio_runtime"})
-        self.assertEqual(re.findall(r'^(?:rustls|cc|openraft|chitchat) v|^tokio feature "test-util"', tree, re.M), [])
+        self.assertEqual(
+            re.findall(
+                r'^(?:rustls|cc|openraft|chitchat) v|^tokio feature "test-util"', tree, re.M
+            ),
+            [],
+        )
 
 
 if __name__ == "__main__":

@@ -8,8 +8,12 @@
 //! processes and the traces, for the version and the features of ractor that the program has chosen.
 
 #![cfg_attr(
-    not(feature = "ractor"),
-    allow(dead_code, reason = "counted mailboxes, states and quotas need the linked ractor")
+    not(all(feature = "ractor", feature = "operations")),
+    allow(
+        dead_code,
+        unused_imports,
+        reason = "parts of the records serve only one of these features"
+    )
 )]
 
 extern crate self as arsenal_actors;

@@ -66,7 +66,11 @@ pub(super) fn wrap(function: &mut ImplItemFn, kind: Kind, errors: &mut Errors) {
     let [call, outcome] = ["__call", "__outcome"].map(|it| Ident::new(it, Span::mixed_site()));
     let run = match (name.as_str(), kind) {
         ("handle", Kind::Actor) => quote!(#call.run(#body).await),
-        ("handle", Kind::Worker) => quote!(#call.run_job(#body).await),
+        ("handle", Kind::Worker) => quote! {
+            let mut #outcome = ::core::option::Option::None;
+            #call.run_job(&mut #outcome, #body).await?;
+            __arsenal::Receipt::key_of_job(#outcome)
+        },
         _ => quote!(let #outcome = #call.run(#body).await; #call.finish(#outcome)),
     };
     let wrapped = quote! {
@@ -127,9 +131,11 @@ fn body(function: &ImplItemFn, inner: Option<&Block>, patterns: &TokenStream) ->
         (Form::Async, ReturnType::Default) => quote!(async move { #patterns #(#statements)* }),
         (Form::Boxed, _) if inner.is_some() => quote!(async move { #patterns #(#statements)* }),
         (Form::Boxed, output) => {
-            quote!(async move { (move || #output { #patterns #(#statements)* })().await })
+            quote!(async move { __arsenal::once(move || #output { #patterns #(#statements)* }).await })
         }
-        (Form::Opaque, _) => quote!(async move { (move || { #patterns #(#statements)* })().await }),
+        (Form::Opaque, _) => {
+            quote!(async move { __arsenal::once(move || { #patterns #(#statements)* }).await })
+        }
     }
 }
 
@@ -154,7 +160,9 @@ fn begin(name: &str, kind: Kind, arguments: &[Ident], body: &Block) -> TokenStre
         (_, _, [wid, factory, rest @ ..]) => {
             let worker = quote!(__arsenal::Worker::<__Ractor> { factory: #factory, number: #wid });
             match (name, rest) {
-                ("pre_start", _) => quote!(#worker.pre_start::<Self, Self::Message, Self::State>()),
+                ("pre_start", _) => quote!(#worker.pre_start::<Self, Self::Message, Self::State>(
+                    ::core::any::TypeId::of::<__factory::WorkerMessage<Self::Key, Self::Message>>(),
+                )),
                 ("handle", [job]) => {
                     let name = variants::namer(body, job, true);
                     quote!(#worker.receipt(&#job.msg, #name))

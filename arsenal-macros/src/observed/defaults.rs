@@ -2,7 +2,7 @@
 
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
-use syn::{ImplItem, ItemImpl, parse_quote};
+use syn::{ImplItem, ImplItemFn, ItemImpl, parse_quote};
 
 use super::callback::{Form, Kind};
 
@@ -18,10 +18,24 @@ pub(super) fn add(block: &mut ItemImpl, kind: Kind, ractor: &TokenStream) {
     let is_boxed = functions().any(|function| Form::of(&function.sig) == Form::Boxed);
     let missing: Vec<ImplItem> = ["post_start", "handle", "post_stop"]
         .into_iter()
-        .filter(|name| functions().all(|function| function.sig.ident != name))
-        .map(|name| default(name, kind, is_boxed, ractor))
+        .filter_map(|name| {
+            let own = functions().filter(|function| function.sig.ident == name);
+            let conditions: Vec<_> = own.map(condition).collect::<Option<_>>()?;
+            let default = default(name, kind, is_boxed, ractor);
+            let unless =
+                (!conditions.is_empty()).then(|| quote!(#[cfg(not(any(#(#conditions),*)))]));
+            Some(parse_quote!(#unless #default))
+        })
         .collect();
     block.items.extend(missing);
+}
+
+/// Returns the condition under which a function is compiled; `None` if it always is.
+fn condition(function: &ImplItemFn) -> Option<TokenStream> {
+    let lists = function.attrs.iter().filter_map(|attribute| attribute.meta.require_list().ok());
+    let all: Vec<_> =
+        lists.filter(|list| list.path.is_ident("cfg")).map(|list| &list.tokens).collect();
+    (!all.is_empty()).then(|| quote!(all(#(#all),*)))
 }
 
 fn default(name: &str, kind: Kind, is_boxed: bool, ractor: &TokenStream) -> ImplItem {

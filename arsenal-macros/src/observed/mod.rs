@@ -72,6 +72,11 @@ fn of_trait(mut block: ItemImpl, crates: &Crates, errors: &mut Errors) -> TokenS
         errors.at(block.self_ty.span(), message);
         return TokenStream::new();
     };
+    if let Some(item) = block.items.iter().find(|item| matches!(item, ImplItem::Macro(_))) {
+        let message = "`#[observed]` cannot see the callbacks that a macro writes; let the macro write the whole \
+                       `impl`, with the attribute";
+        errors.at(item.span(), message);
+    }
     defaults::add(&mut block, kind, &crates.ractor);
     for item in &mut block.items {
         if let ImplItem::Fn(function) = item {
@@ -79,10 +84,12 @@ fn of_trait(mut block: ItemImpl, crates: &Crates, errors: &mut Errors) -> TokenS
         }
     }
     let Crates { arsenal, ractor } = crates;
+    let factory = (kind == Kind::Worker).then(|| quote!(use #ractor::factory as __factory;));
     let (actor, (generics, _, bounds)) = (&block.self_ty, block.generics.split_for_impl());
     quote! {
         const _: () = {
             use #arsenal::__private::observed as __arsenal;
+            #factory
             __arsenal::ractor_library!(__Ractor, #ractor);
             impl #generics __arsenal::Observed for #actor #bounds {}
             #block

@@ -11,9 +11,9 @@ pub(super) fn namer(body: &Block, argument: &Ident, is_job: bool) -> TokenStream
     let arms: Vec<_> = arms
         .flat_map(|arm| {
             let conditions = || arm.attrs.iter().filter(|attribute| attribute.path().is_ident("cfg"));
-            variants(&arm.pat).into_iter().filter_map(move |path| {
+            variants(&arm.pat).into_iter().filter_map(move |(path, fields)| {
                 let (name, conditions) = (name_of(&path)?, conditions());
-                Some(quote!(#(#conditions)* #path { .. } => ::core::option::Option::Some(#name.into()),))
+                Some(quote!(#(#conditions)* #path #fields => ::core::option::Option::Some(#name.into()),))
             })
         })
         .collect();
@@ -43,6 +43,12 @@ struct Search<'a> {
 
 impl<'a> Search<'a> {
     fn in_block(&mut self, block: &'a Block) -> Option<&'a ExprMatch> {
+        // Its patterns may name what only this block knows.
+        let is_declared =
+            |it: &Stmt| matches!(it, Stmt::Item(Item::Type(_) | Item::Const(_) | Item::Mod(_)));
+        if block.stmts.iter().any(is_declared) {
+            return None;
+        }
         let before = self.imports.len();
         self.imports.extend(block.stmts.iter().filter_map(|statement| match statement {
             Stmt::Item(Item::Use(import)) => Some(import),
@@ -112,15 +118,19 @@ fn mentions(tokens: TokenStream, name: &Ident) -> bool {
     })
 }
 
-/// Returns the paths at the top of a pattern.
-fn variants(pattern: &Pat) -> Vec<Path> {
+/// Returns the paths at the top of a pattern, each with a pattern for its fields.
+fn variants(pattern: &Pat) -> Vec<(Path, TokenStream)> {
     match pattern {
-        Pat::Path(unit) if unit.qself.is_none() => vec![unit.path.clone()],
-        Pat::TupleStruct(tuple) if tuple.qself.is_none() => vec![tuple.path.clone()],
-        Pat::Struct(fields) if fields.qself.is_none() => vec![fields.path.clone()],
+        Pat::Path(unit) if unit.qself.is_none() => vec![(unit.path.clone(), quote!())],
+        Pat::TupleStruct(tuple) if tuple.qself.is_none() => {
+            vec![(tuple.path.clone(), quote!((..)))]
+        }
+        Pat::Struct(fields) if fields.qself.is_none() => {
+            vec![(fields.path.clone(), quote!({ .. }))]
+        }
         Pat::Ident(named) => match &named.subpat {
             Some((_, inner)) => variants(inner),
-            None => vec![named.ident.clone().into()],
+            None => vec![(named.ident.clone().into(), quote!())],
         },
         Pat::Or(any) => any.cases.iter().flat_map(variants).collect(),
         Pat::Guard(guarded) => variants(&guarded.pat),

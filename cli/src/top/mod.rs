@@ -81,6 +81,8 @@ pub async fn run(client: Client, options: TopOptions) -> anyhow::Result<()> {
         page: options.page,
         filter: Filter(node + &options.filter),
         is_alone,
+        // Its mailboxes are not counted.
+        sort: if is_alone { query::Sort::Busy } else { query::Sort::default() },
         ..Model::default()
     };
     anyhow::ensure!(

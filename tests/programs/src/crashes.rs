@@ -85,7 +85,7 @@ pub async fn start() -> Outcome {
     };
     let arguments = SupervisorArguments { child_specs: vec![crasher], options };
     let (supervisor, _) = Supervisor::spawn("keeper".into(), arguments).await?;
-    watchdog::register(supervisor.get_cell(), Duration::from_secs(3600), TimeoutStrategy::Kill)
+    watchdog::register(supervisor.get_cell(), Duration::from_hours(1), TimeoutStrategy::Kill)
         .await?;
     Ok(())
 }

@@ -34,6 +34,21 @@ impl Actor for Wrapper {
         Actor::pre_start(&self.0, myself, ()).await
     }
 
+    /// Without the feature, the default must still be added.
+    #[cfg(feature = "async-trait")]
+    async fn post_stop(&self, _: ActorRef<u8>, (): &mut ()) -> Outcome {
+        Ok(())
+    }
+
+    #[cfg(not(feature = "async-trait"))]
+    fn post_start(
+        &self,
+        _: ActorRef<u8>,
+        state: &mut (),
+    ) -> impl std::future::Future<Output = Outcome> + Send {
+        prepare(state)
+    }
+
     #[cfg(feature = "async-trait")]
     async fn handle(&self, myself: ActorRef<u8>, message: u8, state: &mut ()) -> Outcome {
         Actor::handle(&self.0, myself, message, state).await
@@ -48,6 +63,12 @@ impl Actor for Wrapper {
     ) -> impl std::future::Future<Output = Outcome> + Send {
         Actor::handle(&self.0, myself, message, state)
     }
+}
+
+#[cfg(not(feature = "async-trait"))]
+async fn prepare((): &mut ()) -> Outcome {
+    tokio::task::yield_now().await;
+    Ok(())
 }
 
 #[cfg(not(feature = "v14"))]
@@ -117,7 +138,7 @@ mod newest {
 
 pub async fn start() -> Outcome {
     Actor::spawn(None, Plain, ()).await?.0.cast(1)?;
-    Actor::spawn(None, Wrapper(Plain), ()).await?.0.cast(1)?;
+    Actor::spawn(Some("wrapper".into()), Wrapper(Plain), ()).await?.0.cast(1)?;
     #[cfg(not(feature = "v14"))]
     {
         use ractor::thread_local::{ThreadLocalActor, ThreadLocalActorSpawner};

@@ -126,7 +126,7 @@ where
 /// Blocks the thread of the current runtime.
 pub async fn block() -> Outcome {
     let (blocker, _) = Actor::spawn(None, Blocker, ()).await?;
-    Ok(blocker.cast(Work::Crunch(Duration::from_secs(3600)))?)
+    Ok(blocker.cast(Work::Crunch(Duration::from_hours(1)))?)
 }
 
 pub async fn start() -> Outcome {

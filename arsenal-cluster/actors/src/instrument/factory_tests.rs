@@ -134,6 +134,6 @@ async fn a_factory_without_hooks_is_known_to_lose_its_jobs() {
         .build();
     let factory = Instrumented::new(Plain::default());
     let (factory, _) = Actor::spawn(None, factory, arguments).await.unwrap();
-    assert!(loses_jobs(factory.get_id().pid()) && !drain_factory(factory.get_id().pid()));
+    assert!(loses_jobs(factory.get_id().pid(), false) && !drain_factory(factory.get_id().pid()));
     factory.stop(None);
 }

@@ -2,6 +2,8 @@
 
 use std::sync::{Arc, LazyLock};
 
+use futures_util::FutureExt as _;
+
 use super::variants::discriminant_of;
 use crate::{
     callbacks::{Failure, Given, handled, unrecorded},
@@ -71,13 +73,16 @@ impl Receipt {
     }
 
     /// Runs the code of a worker, which returns the key of its job.
-    pub async fn run_job<K>(
+    pub fn run_job<K>(
         &self,
+        key: &mut Option<K>,
         body: impl Future<Output = Result<K, Failure>>,
-    ) -> Result<K, Failure> {
-        let mut key = None;
-        self.run(async { body.await.map(|done| key = Some(done)) }).await?;
-        // Its factory would wait for the job for ever.
+    ) -> impl Future<Output = Result<(), Failure>> {
+        self.run(body.map(|outcome| outcome.map(|done| *key = Some(done))))
+    }
+
+    /// Returns the key that [`Self::run_job`] has left, or else an error: a factory would wait for ever for its job.
+    pub fn key_of_job<K>(key: Option<K>) -> Result<K, Failure> {
         key.ok_or_else(|| "the job was dropped by an operation of Arsenal".into())
     }
 }

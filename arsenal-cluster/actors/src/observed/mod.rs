@@ -39,3 +39,8 @@ pub trait Observed {}
 
 /// Compiles only for a type with the attribute.
 pub fn assert_observed<A: Observed + ?Sized>() {}
+
+/// Runs the body of a callback that is no `async fn`. As `FnOnce`, it may return what borrows its arguments.
+pub fn once<T>(body: impl FnOnce() -> T) -> T {
+    body()
+}

@@ -35,7 +35,7 @@ static STAND_INS: AtomicU64 = AtomicU64::new(999 * NUMBERS_OF_EACH);
 static ACTORS: LazyLock<DashMap<Place, u64>> = LazyLock::new(DashMap::new);
 
 /// For each factory, the worker that is past its `pre_start` and whose actor is not known yet.
-static YOUNGEST: Mutex<BTreeMap<u64, (Place, Types)>> = Mutex::new(BTreeMap::new());
+static YOUNGEST: Mutex<BTreeMap<u64, (Place, Types, TypeId)>> = Mutex::new(BTreeMap::new());
 
 /// The number of a factory, and that of a worker in it.
 type Place = (u64, usize);
@@ -50,10 +50,12 @@ pub struct Worker<'a, L: Library> {
 }
 
 impl<L: Library> Worker<'_, L> {
-    /// Begins the `pre_start` of the worker `W`, with the jobs `M` and the state `S`.
-    pub fn pre_start<W, M: 'static, S>(self) -> Call {
+    /// Begins the `pre_start` of the worker `W`, with the jobs `M` and the state `S`. `message_type` is that of its
+    /// actor.
+    pub fn pre_start<W, M: 'static, S>(self, message_type: TypeId) -> Call {
         // The factory gets the jobs, so a description of their type says nothing about this mailbox.
-        let types = Types { message_spec: None, ..Types::of_attribute::<W, M, S>() };
+        let types =
+            Types { message_spec: None, is_worker: true, ..Types::of_attribute::<W, M, S>() };
         let Some(place) = self.place() else { return Call::of(None, Callback::PreStart) };
         let factory = any_actor::<L>(self.factory.clone());
         find_youngest(&factory, None);
@@ -62,8 +64,12 @@ impl<L: Library> Worker<'_, L> {
         record.started_under(Some(place.0), 0);
         record.protect();
         let stand_in = AnyActor::Other(Arc::new(StandIn { local: record.local, factory }));
-        let unstarted =
-            Unstarted { record: Arc::clone(&record), place, _listed: Listed::new(stand_in) };
+        let unstarted = Unstarted {
+            record: Arc::clone(&record),
+            place,
+            message_type,
+            _listed: Listed::new(stand_in),
+        };
         Call::with_start(record, Start::Worker(unstarted))
     }
 
@@ -95,12 +101,14 @@ fn find_youngest(factory: &AnyActor, number: Option<usize>) {
     let of = factory.key().pid;
     // Held to the end: the `post_start` of the worker must not overtake this.
     let mut youngest = YOUNGEST.lock().ignore_poison();
-    let Some(&(place, types)) = youngest.get(&of) else { return };
+    let Some(&(place, types, message_type)) = youngest.get(&of) else { return };
     if number.is_some_and(|number| number != place.1) {
         return;
     }
     youngest.remove(&of);
-    let actor = factory.children().into_iter().max_by_key(|child| child.key());
+    let workers =
+        factory.children().into_iter().filter(|child| child.message_type() == message_type);
+    let actor = workers.max_by_key(|child| child.key());
     // It has a record if a wrapper has begun one, or if the worker has ended and this is an older one.
     if let Some(actor) = actor.filter(|actor| records::get(actor.key().pid).is_none()) {
         let local = actor.key().pid;
@@ -124,13 +132,17 @@ impl Drop for Placed {
 pub(super) struct Unstarted {
     record: Arc<Record>,
     place: Place,
+    message_type: TypeId,
     _listed: Listed,
 }
 
 impl Unstarted {
     pub(super) fn has_started(self) {
         records::end(self.record.local);
-        YOUNGEST.lock().ignore_poison().insert(self.place.0, (self.place, self.record.types));
+        YOUNGEST
+            .lock()
+            .ignore_poison()
+            .insert(self.place.0, (self.place, self.record.types, self.message_type));
     }
 
     pub(super) fn has_failed(self) {

@@ -17,7 +17,7 @@ use super::{answered_within, for_people};
 use crate::{
     library::{AnyActor, Signal, descendants},
     process::{ProcessStatus, ProcessTable, Rest, WholeTree, millis},
-    recording::{Callback, clock, loses_jobs, records},
+    recording::{Callback, clock, factory_counters, loses_jobs, records},
 };
 
 /// The time limit for ending a process and all below it in order. After that, each of them ends by
@@ -84,11 +84,11 @@ pub async fn end(
     let cell = table.locate_free(address)?;
     table.refuse_claimed(cell.key().pid)?;
     refuse_protected_below(table, cell.clone()).await?;
-    let loses_jobs = |actor: &AnyActor| loses_jobs(actor.key().pid);
+    let loses_jobs = |actor: &AnyActor| loses_jobs(actor.key().pid, is_factory(table, actor));
     if request.mode == EndMode::Drain && descendants(vec![cell.clone()]).iter().any(loses_jobs) {
         let detail = "it is a factory, or has one below it, whose queued jobs would be lost";
         return Err(OperationError::conflict(detail).suggest(
-            "give it `CountedFactory` as its `lifecycle_hooks`, or end it with `mode=stop`",
+            "end it with `mode=stop`; with the feature `cluster`, `CountedFactory` as its `lifecycle_hooks` lets it drain",
         ));
     }
     let pid = table.id(cell.key().pid);
@@ -108,6 +108,14 @@ pub async fn end(
         waited_ms: millis(begun.elapsed()),
         detail: (!has_ended).then(|| why_not(&cell, mode)),
     })
+}
+
+/// True if an actor has observed workers, or reports jobs.
+fn is_factory(table: &ProcessTable, actor: &AnyActor) -> bool {
+    let is_worker =
+        |child: &AnyActor| records::get(child.key().pid).is_some_and(|it| it.types.is_worker);
+    actor.name().is_some_and(|name| factory_counters(table.home, &name).is_some())
+        || actor.children().iter().any(is_worker)
 }
 
 /// Ends an actor with all that it supervises, and waits for the end. Returns true if the actor has

@@ -175,7 +175,7 @@ async fn a_factory_that_drains_replaces_a_worker_that_fails() {
         let job = Job { key, msg: Work, options: JobOptions::default(), accepted: None };
         factory.cast(FactoryMessage::Dispatch(job)).unwrap();
     }
-    while loses_jobs(factory.get_id().pid()) {
+    while loses_jobs(factory.get_id().pid(), false) {
         sleep(WORK).await;
     }
     let processes = table();

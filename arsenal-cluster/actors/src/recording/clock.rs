@@ -62,7 +62,7 @@ pub(crate) fn nanos_of(tick: u32) -> u64 {
 pub(crate) fn keep_ticking() {
     static TICKING: OnceLock<Option<Thread>> = OnceLock::new();
     let ticking = TICKING.get_or_init(|| {
-        epoch();
+        TICKS.store(exact_tick(), Ordering::Relaxed);
         let spawned = thread::Builder::new().name(String::from("arsenal-ticks")).spawn(advance);
         if let Err(error) = &spawned {
             tracing::error!(%error, "failed to spawn the tick thread; message ages are not available");

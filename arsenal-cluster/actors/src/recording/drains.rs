@@ -41,9 +41,9 @@ pub(crate) fn drain_factory(local: u64) -> bool {
     factories().get(&local).map(|factory| (factory.tell)()).is_some()
 }
 
-/// True if the actor is a factory that would lose its jobs if it were drained.
-pub(crate) fn loses_jobs(local: u64) -> bool {
-    let is_factory = |message: &str| message.starts_with("ractor::factory::");
+/// True if the actor is a factory that would lose its jobs if it were drained. `is_factory` is what others know of it.
+pub(crate) fn loses_jobs(local: u64, is_factory: bool) -> bool {
+    let has_jobs = |message: &str| message.starts_with("ractor::factory::");
     !factories().contains_key(&local)
-        && records::get(local).is_some_and(|record| is_factory(record.types.message))
+        && (is_factory || records::get(local).is_some_and(|record| has_jobs(record.types.message)))
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::GROUPS_MAX;
 use crate::{
-    process::{HealthStatus, ProcessId, ProcessTable, observing::millis},
+    process::{AnyActor, HealthStatus, ProcessId, ProcessTable, observing::millis},
     recording::{clock, running_factories},
 };
 
@@ -35,14 +35,18 @@ impl ProcessTable {
         let factories = running_factories(self.home, clock::nanos()).into_iter();
         let behind = factories.filter_map(|(name, of)| {
             let workers = of.counters.workers;
-            // Some routers give each worker a queue of its own.
-            let jobs = of.counters.queued.max(of.counters.in_flight.saturating_sub(workers));
+            let factory = self.source.named(&name);
+            // Some routers give each worker a queue of its own. Before ractor 0.16, the number that includes those
+            // also has every job that was ever lost.
+            let is_exact = factory.as_ref().is_some_and(AnyActor::is_linked);
+            let in_flight = if is_exact { of.counters.in_flight } else { 0 };
+            let jobs = of.counters.queued.max(in_flight.saturating_sub(workers));
             let last_ms = (of.counters.completed > 0).then(|| millis(of.last));
             // Long jobs alone are no backlog.
             let waited = last_ms.filter(|_| jobs > workers).unwrap_or_default();
             let by_time = thresholds.oldest_message_ms.status(waited);
             let status = thresholds.mailbox_depth.status(jobs).max(by_time)?;
-            let pid = self.source.named(&name).map(|factory| self.id(factory.key().pid));
+            let pid = factory.map(|factory| self.id(factory.key().pid));
             Some(FactoryBacklog { name, pid, status, jobs, workers, last_ms })
         });
         let mut behind: Vec<_> = behind.collect();

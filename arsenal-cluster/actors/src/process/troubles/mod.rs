@@ -154,10 +154,10 @@ impl ProcessTable {
     ///
     /// `internal` if the node is shutting down.
     pub async fn troubles(self: &Arc<Self>) -> Result<ProcessTroubles, OperationError> {
-        self.run_blocking(|table| ProcessTroubles {
-            failed: table.failed_lately(),
-            factories: table.backlogs_of_factories(),
-            ..table.unhealthy()
+        self.run_blocking(|table| {
+            let factories = table.backlogs_of_factories();
+            let others = table.unhealthy(&factories);
+            ProcessTroubles { failed: table.failed_lately(), factories, ..others }
         })
         .await
     }

@@ -5,8 +5,8 @@ use std::{cmp::Reverse, collections::BTreeMap, time::Duration};
 use tokio::time::Instant;
 
 use super::{
-    GROUPS_MAX, PROCESSES_NAMED_MAX, ProcessTrouble, ProcessTroubles, UnhealthyProcess,
-    UnhealthyProcesses, waiting::Waiting,
+    FactoryBacklog, GROUPS_MAX, PROCESSES_NAMED_MAX, ProcessTrouble, ProcessTroubles,
+    UnhealthyProcess, UnhealthyProcesses, waiting::Waiting,
 };
 use crate::{
     process::{
@@ -102,8 +102,12 @@ impl Group {
 }
 
 impl ProcessTable {
-    /// Returns everything but the failures.
-    pub(super) fn unhealthy(&self) -> ProcessTroubles {
+    /// Returns everything but the failures and these factories, whose workers are never idle for the same cause.
+    pub(super) fn unhealthy(&self, factories: &[FactoryBacklog]) -> ProcessTroubles {
+        let is_explained = |record: &Record| {
+            let mut pids = factories.iter().filter_map(|factory| factory.pid.as_ref());
+            pids.any(|pid| Some(pid.local) == record.supervisor())
+        };
         let checkup = self.checkup();
         let (mut instrumented, mut uncounted, mut replies) = (0, 0, Waiting::default());
         let mut groups: BTreeMap<(&'static str, Kind), Group> = BTreeMap::new();
@@ -119,7 +123,9 @@ impl ProcessTable {
             if vitals.mailbox_depth > 0 {
                 *waiting.entry(record.types.actor).or_default() += vitals.mailbox_depth;
             }
-            if let Some(kind) = Kind::of(record, vitals, checkup.now) {
+            if let Some(kind) = Kind::of(record, vitals, checkup.now)
+                && !(kind == Kind::NeverIdle && is_explained(record))
+            {
                 let group = groups.entry((record.types.actor, kind)).or_insert_with(Group::new);
                 group.add(record.local, vitals, kind.time_ms(record, vitals));
             }

@@ -86,6 +86,8 @@ pub struct Types {
     pub state_spec: Option<&'static StateSpec>,
     /// True if `#[observed]` writes the record, and not a wrapper.
     pub is_of_attribute: bool,
+    /// True if the actor implements `Worker`. The type of its messages is then that of its jobs.
+    pub(crate) is_worker: bool,
 }
 
 /// Metadata of a message that is about to be handled.
@@ -199,6 +201,7 @@ impl Types {
             message_spec: message_spec(TypeId::of::<M>()),
             state_spec: None,
             is_of_attribute: true,
+            is_worker: false,
         }
     }
 }

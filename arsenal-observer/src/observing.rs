@@ -1,0 +1,28 @@
+//! The addresses of Arsenal inside of a program.
+
+use std::{fmt, net::SocketAddr};
+
+/// Arsenal, running until the program ends.
+#[derive(Clone)]
+pub struct Observing {
+    pub(crate) address: SocketAddr,
+    pub(crate) sign_in_url: String,
+}
+
+impl Observing {
+    /// Returns the address of the dashboard.
+    pub const fn address(&self) -> SocketAddr {
+        self.address
+    }
+
+    /// Returns an address of the dashboard that signs in one browser, so that it may change things.
+    pub fn sign_in_url(&self) -> &str {
+        &self.sign_in_url
+    }
+}
+
+impl fmt::Debug for Observing {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("Observing").field("address", &self.address).finish_non_exhaustive()
+    }
+}
