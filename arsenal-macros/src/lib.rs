@@ -144,7 +144,7 @@ pub fn actors_blueprint(attribute: TokenStream, item: TokenStream) -> TokenStrea
 /// `impl Worker`, or beside `#[ractor::actor]`.
 ///
 /// Nothing else changes: no call that spawns, no message type, and neither the version nor the features of ractor. It
-/// works with ractor 0.14 to 0.16, above or below `#[async_trait]`.
+/// works with ractor 0.14.2 to 0.16, above or below `#[async_trait]`.
 ///
 /// Arsenal then counts the messages of each actor, times its callbacks, records its failures, and can trace, pause and
 /// stop it. Messages have names if `handle` matches on them, or if they are an enum that implements `Debug`.

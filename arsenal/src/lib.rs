@@ -124,7 +124,7 @@
 //! | `mcp` | the operations as tools for agents |
 //! | `tls` | HTTPS, for the server and for commands |
 //! | `swagger` | Swagger UI at `/docs/swagger` |
-//! | `actors` | `mcp`; `observed`, `observe` and `factory_stats!`, for a program with any ractor from 0.14; the module `dashboard` |
+//! | `actors` | `mcp`; `observed`, `observe` and `factory_stats!`, for a program with any ractor from 0.14.2; the module `dashboard` |
 //! | `cluster` | `node` and the three tools below it |
 //! | `node` | the five above; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors`, `findings` and `network` |
 //! | `supervisor` | `node`, and children that run on any node; the module `supervisor` |

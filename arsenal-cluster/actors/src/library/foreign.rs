@@ -10,7 +10,10 @@ use std::{
 use arsenal_core::locks::IgnorePoison as _;
 use futures_util::future::BoxFuture;
 
-use super::{ActorHandle, ActorKey, ActorSource, AnyActor, GroupPlace, ProcessStatus, Signal};
+use super::{
+    ActorHandle, ActorKey, ActorSource, AnyActor, GroupPlace, ProcessStatus, Signal,
+    source::known_below,
+};
 
 /// Each version of ractor counts its actors from zero, and gets a range of this many numbers.
 pub(crate) const NUMBERS_OF_EACH: u64 = 1_000_000_000_000;
@@ -22,6 +25,9 @@ static LIBRARIES: RwLock<Vec<(TypeId, Arc<dyn ActorSource>)>> = RwLock::new(Vec:
 #[doc(hidden)]
 pub trait Library: Send + Sync + 'static {
     type Cell: Clone + Send + Sync + 'static;
+
+    /// False before 0.14.3, where asking an actor for its children makes it forget them.
+    const TELLS_CHILDREN: bool;
 
     /// Returns the result of [`first_number`].
     fn first() -> u64;
@@ -47,7 +53,7 @@ pub trait Library: Send + Sync + 'static {
     }
 }
 
-/// Defines a type that implements `Library` for the ractor at a path. It uses only what versions 0.14 to 0.16 have
+/// Defines a type that implements `Library` for the ractor at a path. It uses only what versions 0.14.2 to 0.16 have
 /// without features.
 #[doc(hidden)]
 #[macro_export]
@@ -65,6 +71,16 @@ macro_rules! ractor_library {
 
             impl Library for $name {
                 type Cell = ActorCell;
+
+                // The release that mended it also added `DerivedActorRef`, which hides the one of `before` here.
+                #[allow(unused_imports, clippy::wildcard_imports)]
+                const TELLS_CHILDREN: bool = {
+                    use $crate::__private::observed::before::{DerivedActorRef, FromRactor as _};
+                    {
+                        use $($ractor)+::*;
+                        <DerivedActorRef<()>>::IS_FROM_RACTOR
+                    }
+                };
 
                 #[inline]
                 fn first() -> u64 {
@@ -192,7 +208,14 @@ impl<L: Library> ActorHandle for Foreign<L> {
     }
 
     fn children(&self) -> Vec<AnyActor> {
+        if !L::TELLS_CHILDREN {
+            return known_below(self.key());
+        }
         L::children(&self.0).into_iter().map(any_actor::<L>).collect()
+    }
+
+    fn tells_children(&self) -> bool {
+        L::TELLS_CHILDREN
     }
 
     fn message_type(&self) -> TypeId {

@@ -69,6 +69,11 @@ pub trait ActorHandle: Debug + Send + Sync {
     /// Returns the actors that it supervises.
     fn children(&self) -> Vec<AnyActor>;
 
+    /// False if [`children`](Self::children) has only those that are known otherwise, and takes long.
+    fn tells_children(&self) -> bool {
+        true
+    }
+
     /// Returns the type of its messages.
     fn message_type(&self) -> TypeId;
 

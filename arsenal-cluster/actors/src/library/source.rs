@@ -12,7 +12,7 @@ use std::{
 use arsenal_core::locks::IgnorePoison as _;
 use dashmap::DashMap;
 
-use super::{ActorSource, AnyActor, GroupPlace, ProcessStatus, foreign::libraries};
+use super::{ActorKey, ActorSource, AnyActor, GroupPlace, ProcessStatus, foreign::libraries};
 use crate::recording::clock;
 
 /// The number of found actors from which on the ended ones are removed without a search.
@@ -63,6 +63,18 @@ pub(crate) fn remember(actor: AnyActor) {
         found.actors.retain(|_, actor| is_alive(actor));
         found.pruned_to = found.actors.len();
     }
+}
+
+/// Returns the listed and the found actors that have this supervisor.
+pub(super) fn known_below(supervisor: ActorKey) -> Vec<AnyActor> {
+    let mut known: Vec<AnyActor> = LISTED.iter().map(|actor| actor.clone()).collect();
+    known.extend(FOUND.lock().ignore_poison().actors.values().cloned());
+    known.retain(|actor| {
+        is_alive(actor) && actor.supervisor().is_some_and(|it| it.key() == supervisor)
+    });
+    known.sort_by_key(|actor| actor.key());
+    known.dedup_by_key(|actor| actor.key());
+    known
 }
 
 /// The actors of all versions of ractor.
@@ -138,7 +150,9 @@ fn search(mut next: Vec<AnyActor>) -> Vec<AnyActor> {
         let key = actor.key();
         if key.is_local() && !actor.is_linked() && is_alive(&actor) && !all.contains_key(&key.pid) {
             next.extend(actor.supervisor());
-            next.extend(actor.children());
+            if actor.tells_children() {
+                next.extend(actor.children());
+            }
             all.insert(key.pid, actor);
         }
     }

@@ -44,3 +44,23 @@ pub fn assert_observed<A: Observed + ?Sized>() {}
 pub fn once<T>(body: impl FnOnce() -> T) -> T {
     body()
 }
+
+/// Tells a version of ractor that lacks `DerivedActorRef` from later ones.
+pub mod before {
+    /// The namesake.
+    #[derive(Debug)]
+    pub struct DerivedActorRef<T>(T);
+
+    impl<T> DerivedActorRef<T> {
+        /// Takes precedence over that of [`FromRactor`].
+        pub const IS_FROM_RACTOR: bool = false;
+    }
+
+    /// Any other type.
+    pub trait FromRactor {
+        /// True.
+        const IS_FROM_RACTOR: bool = true;
+    }
+
+    impl<T> FromRactor for T {}
+}
