@@ -73,7 +73,12 @@ macro_rules! ractor_library {
                 type Cell = ActorCell;
 
                 // The release that mended it also added `DerivedActorRef`, which hides the one of `before` here.
-                #[allow(unused_imports, clippy::wildcard_imports)]
+                #[allow(
+                    unused_imports,
+                    clippy::allow_attributes,
+                    clippy::wildcard_imports,
+                    reason = "which import is used depends on the version"
+                )]
                 const TELLS_CHILDREN: bool = {
                     use $crate::__private::observed::before::{DerivedActorRef, FromRactor as _};
                     {
