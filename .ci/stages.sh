@@ -83,7 +83,7 @@ stage_tools() {
     # Without simulation; without sandboxes; without those and the supervisor, on which they stand.
     for kept in sandboxes supervisor,arsenal-server/simulation simulation; do
         cargo test "${locked[@]}" -p arsenal-cluster -p arsenal-operations -p arsenal-server --tests --no-fail-fast \
-            --no-default-features --features "arsenal-server/$kept"
+            --no-default-features --features "arsenal-server/demo,arsenal-server/$kept"
     done
 }
 
@@ -102,6 +102,9 @@ stage_lint() {
         "${denied[@]}"
     # Without the tools, and without OpenTelemetry.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features "${denied[@]}"
+    # Arsenal's own actors, with that feature of ractor.
+    cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features --features async-trait,demo \
+        "${denied[@]}"
 }
 
 stage_readme() {
@@ -119,7 +122,12 @@ stage_programs() {
     has_python || { skip "programs with each version of ractor" "Python 3.11"; return; }
     build_troubled
     wait_for_background
-    tests/programs/test_programs.py
+    tests/programs/test_programs.py EachRactor AnyRactor
+}
+
+# It compiles a whole node once more.
+stage_node() {
+    tests/programs/test_programs.py InANode
 }
 
 stage_quick() {

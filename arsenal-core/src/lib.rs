@@ -45,7 +45,6 @@ mod invoke;
 pub mod limits;
 #[cfg(feature = "local")]
 #[doc(hidden)]
-#[clippy::msrv = "1.89"]
 pub mod local;
 #[doc(hidden)]
 pub mod locks;

@@ -5,7 +5,7 @@
 //! the token.
 
 use std::{
-    fs::{self, File, TryLockError},
+    fs::{self, File},
     io::{self, Write as _},
     net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr},
     path::{Path, PathBuf},
@@ -56,7 +56,7 @@ impl LocalNode {
                 File::options().create(true).truncate(false).write(true).open(&file)?;
             // Others hold the lock for a moment while they look whether a node has ended, and may
             // have removed the file before it was locked.
-            if opened.try_lock().is_err() || !is_at(&opened, &file) {
+            if try_lock(&opened, false).is_err() || !is_at(&opened, &file) {
                 std::thread::yield_now();
                 continue;
             }
@@ -131,10 +131,24 @@ fn remove_ended(folder: &Path) {
 
 fn has_ended(file: &Path) -> bool {
     // Two commands at a time may look, so the lock is a shared one.
-    match File::open(file).map(|file| file.try_lock_shared()) {
-        Ok(Err(TryLockError::WouldBlock)) => false,
-        Ok(_) | Err(_) => true,
-    }
+    let locked = File::open(file).and_then(|file| try_lock(&file, true));
+    !locked.is_err_and(|error| error.kind() == io::ErrorKind::WouldBlock)
+}
+
+/// Takes the lock that `File::try_lock` takes from Rust 1.89 on.
+#[cfg(unix)]
+fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
+    use rustix::fs::FlockOperation::{NonBlockingLockExclusive, NonBlockingLockShared};
+    Ok(rustix::fs::flock(
+        file,
+        if is_shared { NonBlockingLockShared } else { NonBlockingLockExclusive },
+    )?)
+}
+
+#[cfg(not(unix))]
+#[clippy::msrv = "1.89"]
+fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
+    Ok(if is_shared { file.try_lock_shared() } else { file.try_lock() }?)
 }
 
 fn folder() -> Option<PathBuf> {

@@ -72,7 +72,8 @@ pub(crate) fn rows(parameters: &[Parameter]) -> TokenStream {
             quote!(__arsenal::Rows::of::<#marker>(__arsenal::Location::#location))
         } else {
             let entry = entry(parameter);
-            quote!(__arsenal::Rows::Own(&[#entry]))
+            // Before Rust 1.89, only braces let the temporary live as long as the constant.
+            quote!(__arsenal::Rows::Own { 0: &[#entry] })
         }
     });
     // The assertion is reported at the argument that added the names.
@@ -282,7 +283,7 @@ fn rules(parameter: &Parameter) -> Vec<TokenStream> {
     if let Some(items) = &param.items {
         let pattern = items.pattern.as_ref().map(|_| pattern_name(parameter, "ITEMS_"));
         let each = rules_of(items.range.as_ref(), items.length.as_ref(), pattern.as_ref());
-        rules.push(quote!(__arsenal::Rule::Items(&[#(#each),*])));
+        rules.push(quote!(__arsenal::Rule::Items { 0: &[#(#each),*] }));
     }
     rules
 }

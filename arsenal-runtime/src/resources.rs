@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use arsenal_membership::Resources;
-use sysinfo::{Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System};
+use sysinfo::{IS_SUPPORTED_SYSTEM, Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System};
 
 /// Samples the resource usage of this process only. CPU usage is measured between two samples, so
 /// the first sample has none.
@@ -16,7 +16,7 @@ pub(crate) struct Sampler {
 
 impl Sampler {
     pub(crate) fn new() -> Self {
-        Self { system: System::new().ok(), has_sampled: false }
+        Self { system: IS_SUPPORTED_SYSTEM.then(System::new), has_sampled: false }
     }
 
     pub(crate) fn sample(&mut self) -> Resources {
@@ -29,7 +29,7 @@ impl Sampler {
         Resources {
             cpu_percent: process.filter(|_| had_sampled).map(Process::cpu_usage),
             memory_bytes: process.map(Process::memory),
-            load_one_minute: System::load_average().ok().map(|load| load.one),
+            load_one_minute: Some(System::load_average().one),
         }
     }
 }
@@ -45,7 +45,7 @@ pub(crate) struct Usage {
 
 /// Returns the current usage; `None` if the operating system is not supported.
 pub(crate) fn usage() -> Option<Usage> {
-    let mut system = System::new().ok()?;
+    let mut system = System::new();
     let pid = Pid::from_u32(std::process::id());
     let what = ProcessRefreshKind::nothing().with_cpu().with_memory();
     system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, what);

@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// Interval for reloading files, because programs that renew certificates may not send a signal.
-const LOOK_EVERY: Duration = Duration::from_hours(1);
+const LOOK_EVERY: Duration = Duration::from_secs(3_600);
 
 /// Loads the settings again, from the same flags and variables as at the start.
 /// The flag is set if other settings than these have changed.

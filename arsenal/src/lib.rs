@@ -124,13 +124,16 @@
 //! | `mcp` | the operations as tools for agents |
 //! | `tls` | HTTPS, for the server and for commands |
 //! | `swagger` | Swagger UI at `/docs/swagger` |
-//! | `actors` | `mcp`; `observed`, `observe` and `factory_stats!`, for a program with any ractor from 0.14.2; the module `dashboard` |
+//! | `actors` | `mcp`; `observed`, `observe`, `with_waiting_times` and `factory_stats!`, for a program with any ractor from 0.14.2; the module `dashboard` |
+//! | `history` | `actors`, and its history on disk |
 //! | `cluster` | `node` and the three tools below it |
-//! | `node` | the five above; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors`, `findings` and `network` |
+//! | `node` | the six above; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors`, `findings` and `network` |
 //! | `supervisor` | `node`, and children that run on any node; the module `supervisor` |
 //! | `sandboxes` | `supervisor`, and sandboxes; the module `sandboxes` |
 //! | `simulation` | `node`, and simulated clusters; the module `simulation` |
 //! | `otel` | with `node`: traces and metrics for a collector of OpenTelemetry |
+//! | `demo` | with `node`: the blueprints of the demo, which the command `dev` starts |
+//! | `async-trait` | with `node`: for a program that has this feature of ractor |
 //!
 //! A node has the operations and the findings of the tools that are switched on. Give all nodes of a cluster
 //! the same ones.
@@ -169,7 +172,7 @@ pub mod testing;
 
 #[cfg(feature = "actors")]
 #[doc(inline)]
-pub use arsenal_actors::factory_stats;
+pub use arsenal_actors::{factory_stats, waiting_times, with_waiting_times};
 #[doc(inline)]
 pub use arsenal_core::{context::NodeContext, name::NodeName, operations};
 /// The crates whose traits arguments and answers derive, in the version that Arsenal uses.
@@ -183,7 +186,7 @@ pub use arsenal_macros::observed;
 pub use arsenal_observer::{Observer, Observing, observe};
 #[cfg(feature = "node")]
 #[doc(inline)]
-pub use arsenal_server::{Embedded, Embedding, EmbeddingError, Program, run};
+pub use arsenal_server::{Embedded, Embedding, EmbeddingError, LOG_FILTER, Program, run};
 #[cfg(not(feature = "node"))]
 #[doc(inline)]
 pub use arsenal_service::{Program, run};

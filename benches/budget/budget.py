@@ -37,7 +37,8 @@ WORK = {
     "call": (200, 2200, "call of an operation on another node"),
     "message": (20_000, 220_000, "message to an actor with counters"),
     "observed message": (20_000, 220_000, "message without a derive to an actor with `#[observed]`"),
-    "bare message": (20_000, 220_000, "the same to an actor without it"),
+    "timed message": (20_000, 220_000, "the same with waiting times"),
+    "bare message": (20_000, 220_000, "the same without Arsenal"),
     "actor": (1000, 11_000, "start and end of an actor with counters"),
     "row": (1000, 11_000, "row of a list: 100 of 1,000 actors, by their waiting messages"),
 }

@@ -154,7 +154,10 @@ fn an_existing_crate_keeps_its_files_and_line_endings() {
     let flags = operation("show_price");
     let preview = OperationFlags { dry_run: true, ..flags.clone() };
     let preview = new_operation(preview, folder.path()).unwrap();
-    assert!(preview.contains("would change src/main.rs\n  mod show_price;\n"), "{preview}");
+    assert!(
+        preview.contains("+++ b/src/main.rs\n@@ -1,3 +1,4 @@\n+mod show_price;\r\n"),
+        "{preview}"
+    );
     assert_eq!(texts(folder.path()), before);
 
     let report = new_operation(flags.clone(), folder.path()).unwrap();

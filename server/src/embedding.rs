@@ -29,7 +29,7 @@ use crate::{
 ///
 /// let listener = tokio::net::TcpListener::bind("127.0.0.1:8080").await?;
 /// let arsenal = arsenal_server::Embedding::new("a", listener.local_addr()?).start().await?;
-/// let routes = my_routes.nest("/arsenal", arsenal.router());
+/// let routes = my_routes.nest_service("/arsenal", arsenal.router());
 /// // Local clients may read without the token, so the routes need the address of the client.
 /// axum::serve(listener, routes.into_make_service_with_connect_info::<SocketAddr>()).await?;
 /// arsenal.close().await;
@@ -96,6 +96,8 @@ impl Embedding {
         let surroundings =
             Surroundings { http: self.http, server: self.server, is_program: false, metrics: None };
         let started = run::start(&config, self.equipment, data_dir, surroundings).await?;
+        let token_file = config.service.token_file();
+        tracing::info!(token_file = %token_file.display(), "the node has started; changes need its token");
         Ok(Embedded(started))
     }
 }
@@ -111,8 +113,8 @@ impl fmt::Debug for Embedding {
 pub struct Embedded(Started);
 
 impl Embedded {
-    /// Returns the dashboard, the operations with their documentation, and the metrics, to nest
-    /// into the router of the program. The rules of `arsenal serve` apply: changes, and reads from
+    /// Returns the dashboard, the operations with their documentation, and the metrics, for
+    /// `nest_service` of the program's router (`nest` leaves out the prefix with a final `/`). The rules of `arsenal serve` apply: changes, and reads from
     /// other machines, need the token, and web pages of other origins cannot change anything.
     pub fn router(&self) -> Router {
         Router::new().fallback_service(self.0.guard(surfaces(&self.0.node)))

@@ -13,7 +13,7 @@ mod embedding;
 mod equipment;
 mod known_peers;
 mod lifeline;
-#[cfg(all(test, feature = "sandboxes", feature = "simulation"))]
+#[cfg(all(test, feature = "demo", feature = "sandboxes", feature = "simulation"))]
 mod limits_tests;
 #[cfg(feature = "simulation")]
 mod mode;
@@ -22,7 +22,7 @@ mod mode;
 mod mode;
 mod notices;
 mod notify;
-#[cfg(all(test, feature = "sandboxes", feature = "simulation"))]
+#[cfg(all(test, feature = "demo", feature = "sandboxes", feature = "simulation"))]
 mod operations_tests;
 #[cfg(feature = "otel")]
 mod otlp;
@@ -31,12 +31,14 @@ mod otlp;
 mod otlp;
 mod outgoing;
 mod program;
+mod providers;
 mod routes;
 mod run;
 #[cfg(feature = "sandboxes")]
 mod sandboxes;
 
 /// The messages of the demo workload, for operations that use its actors.
+#[cfg(feature = "demo")]
 pub mod demo {
     pub use crate::dev::workload::{
         CounterMessage, FragileMessage, StuckMessage, TickerMessage, TreeMessage,
@@ -46,6 +48,7 @@ pub mod demo {
 use std::process::ExitCode;
 
 pub use arsenal_cluster::node::NodeBuilder;
+pub use arsenal_service::logs::LOG_FILTER;
 pub use embedding::{Embedded, Embedding, EmbeddingError};
 pub use program::Program;
 

@@ -49,6 +49,7 @@ use crate::{
     },
     notify::{Notifier, SigningKey, Targets},
     otlp::Otlp,
+    providers::warn_of_two_providers,
     routes::{readiness, readiness_of, routes},
 };
 
@@ -188,6 +189,7 @@ pub(crate) async fn start(
     let credentials = Credentials::of(config, &data_dir, now())?;
     warn_of_exposure(config);
     warn_of_second_secret(config);
+    warn_of_two_providers();
 
     let registry = Registry::from_linked().map_err(anyhow::Error::new)?;
     tell_packages(&registry);

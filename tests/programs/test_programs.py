@@ -43,6 +43,7 @@ TROUBLES = {
     "mailbox_growth:Slow<u32>",
     "mailbox_growth:factory.chores",
 }
+NEVER_IDLE = "mailbox_growth:Spinner"
 
 
 def cargo(command, features, *arguments):
@@ -67,25 +68,35 @@ def until(what, read, holds=bool):
 
 
 class Program:
-    def __init__(self, process, home):
-        self.process, self.home = process, home
+    def __init__(self, process, home, folder):
+        self.process, self.home, self.folder = process, home, folder
         self.line = process.stderr.readline()
 
     def ask(self, method, path, body=None):
-        address = re.fullmatch(r"Arsenal: (http://127\.0\.0\.1:\d+)/#sign-in=\w+\n", self.line)
+        return json.loads(self.fetch(method, f"/api/v1{path}", body))
+
+    def log(self):
+        return (self.home / "log").read_text()
+
+    def fetch(self, method, path, body=None):
+        address = re.fullmatch(r"Arsenal: (http://127\.0\.0\.1:\S+)/(#sign-in=\w+)?\n", self.line)
         assert address, self.line
-        token = (self.home / "arsenal/troubled/token").read_text().strip()
-        headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
+        (token,) = self.folder.rglob("token")
+        headers = {
+            "Authorization": f"Bearer {token.read_text().strip()}",
+            "Content-Type": "application/json",
+            "Accept": "application/json, text/event-stream, */*",
+        }
         data = None if body is None else json.dumps(body).encode()
-        request = urllib.request.Request(f"{address[1]}/api/v1{path}", data, headers, method=method)
+        request = urllib.request.Request(address[1] + path, data, headers, method=method)
         try:
             with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(
                 request, timeout=WAIT_MAX
             ) as answer:
-                return json.load(answer)
+                return answer.read().decode()
         except urllib.error.HTTPError as error:
             with error:
-                return json.load(error)
+                return error.read().decode()
 
     def findings(self, wanted):
         def read():
@@ -105,14 +116,14 @@ class Program:
 
 
 @contextlib.contextmanager
-def running(*arguments, http="127.0.0.1:0"):
+def running(*arguments, http="127.0.0.1:0", data=None):
     with tempfile.TemporaryDirectory() as home:
         environment = {
             "HOME": home,
             "XDG_STATE_HOME": home,
             "XDG_RUNTIME_DIR": home,
             "ARSENAL_HTTP": http,
-        }
+        } | ({"ARSENAL_DATA_DIR": data} if data else {})
         with (
             open(Path(home) / "log", "w") as log,
             subprocess.Popen(
@@ -124,7 +135,7 @@ def running(*arguments, http="127.0.0.1:0"):
             ) as process,
         ):
             try:
-                yield Program(process, Path(home))
+                yield Program(process, Path(home), Path(data or home))
             finally:
                 process.kill()
 
@@ -134,14 +145,15 @@ class EachRactor(unittest.TestCase):
         for features in FEATURES:
             with self.subTest(features):
                 cargo("build", features)
-                with running() as program:
+                with running() as program, running("waiting-times") as timed:
                     self.check_findings(program)
                     self.check_processes(program, features)
                     self.check_actions(program)
+                    self.check_waiting_times(timed, features)
 
     def check_findings(self, program):
-        found = program.findings(TROUBLES)
-        self.assertEqual(set(found), TROUBLES)
+        found = program.findings(TROUBLES | {NEVER_IDLE})
+        self.assertEqual(set(found), TROUBLES | {NEVER_IDLE})
         self.assertIn("kept a thread busy", found["stuck_handler:Blocker.Crunch"]["evidence"])
         self.assertIn("src/crashes.rs:", found["crash_loop:Crasher"]["evidence"])
         self.assertIn("not measured", found["mailbox_growth:Slow<u32>"]["evidence"])
@@ -152,6 +164,19 @@ class EachRactor(unittest.TestCase):
         self.assertNotIn("process.restart", offered)
         not_judged = program.ask("GET", "/cluster/findings")["looked_at"]["not_judged"]
         self.assertEqual([it["what"] for it in not_judged], ["actors", "mailboxes"])
+
+    def check_waiting_times(self, program, features):
+        found = program.findings(TROUBLES)
+        not_judged = program.ask("GET", "/cluster/findings")["looked_at"]["not_judged"]
+        # That version is built without the feature.
+        if "v15" in features:
+            self.assertIn("message_span_propogation", not_judged[-1]["advice"])
+            return
+        self.assertEqual(set(found), TROUBLES)
+        self.assertGreaterEqual(found["mailbox_growth:Slow<u32>"]["numbers"]["waited_ms"], 5000)
+        # So is the second version beside 0.16, which has one actor.
+        without = [it["count"] for it in not_judged if it["what"] == "mailboxes"]
+        self.assertEqual(without, [] if "v14" in features else [1])
 
     def check_processes(self, program, features):
         rows = program.processes()
@@ -230,8 +255,40 @@ class AnyRactor(unittest.TestCase):
                 [it.name for it in (program.home / "arsenal/troubled").iterdir()], ["token"]
             )
             # The program logs all levels. The refused change is its only line.
-            log = (program.home / "log").read_text().splitlines()
+            log = program.log().splitlines()
             self.assertEqual([line for line in log if "threshold" not in line], [])
+
+    def test_waiting_times_need_no_subscriber(self):
+        with running("no-log") as program:
+            found = program.findings(TROUBLES)["mailbox_growth:Slow<u32>"]
+            self.assertIn("had waited for", found["evidence"])
+
+    def test_restarts_by_hand_are_a_crash_loop(self):
+        with running("by-hand") as program:
+            found = program.findings({"crash_loop:Crasher"})["crash_loop:Crasher"]
+            self.assertIn("in a row", found["evidence"])
+
+    def test_a_data_directory_keeps_thresholds(self):
+        with tempfile.TemporaryDirectory() as data:
+            with running("idle", data=data) as program:
+                limits = {"warning": 1234, "critical": 5678}
+                program.ask("PUT", "/health/thresholds/handling_ms", limits)
+            with running("idle", data=data) as program:
+                self.assertIn("1234", program.fetch("GET", "/api/v1/health/thresholds"))
+
+    def test_all_surfaces_are_in_the_router_of_the_program(self):
+        with running("router") as program:
+            program.findings(TROUBLES)
+            self.assertIn("<!doctype html>", program.fetch("GET", "/").lower())
+            self.assertEqual(program.ask("GET", "/dish"), "soup")
+            tools = program.fetch(
+                "POST", "/mcp", {"jsonrpc": "2.0", "id": 1, "method": "tools/list"}
+            )
+            self.assertIn("findings", tools)
+
+    def test_rustls_with_ring_still_connects(self):
+        with running("idle", "tls") as program:
+            self.assertEqual(program.process.stderr.readline(), "connected\n")
 
     def test_a_taken_port_does_not_end_the_program(self):
         with (
@@ -253,6 +310,30 @@ class AnyRactor(unittest.TestCase):
             ),
             [],
         )
+        tree = cargo("tree", "companions", "--edges", "features,normal", "--prefix", "none")
+        self.assertEqual(set(re.findall(r'^rustls feature "(.*)"', tree, re.M)), {"ring", "std"})
+
+
+class InANode(unittest.TestCase):
+    """The node links ractor 0.16 with `async-trait`. The program has 0.15, and rustls with ring."""
+
+    @classmethod
+    def setUpClass(cls):
+        cargo("build", "node")
+
+    def test_actors_of_another_version_are_observed_and_there_is_no_demo(self):
+        with running("router") as program:
+            program.findings(TROUBLES)
+            self.assertEqual(program.ask("GET", "/blueprints")["items"], [])
+            self.assertIn("<!doctype html>", program.fetch("GET", "/").lower())
+
+    def test_the_conflict_of_providers_is_named_and_its_cure_works(self):
+        with running("router", "idle") as program:
+            self.assertIn("ring::default_provider().install_default()", program.log())
+        with running("router", "idle", "provider", "tls") as program:
+            self.assertEqual(program.process.stderr.readline(), "connected\n")
+            self.assertNotIn("two providers", program.log())
+            self.assertIn("token_file", program.log())
 
 
 if __name__ == "__main__":

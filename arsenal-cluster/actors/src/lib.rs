@@ -54,5 +54,7 @@ pub mod specs;
 #[expect(dead_code, reason = "arsenal-cluster shares this file and uses the rest")]
 mod test_log;
 pub mod trace;
+mod waiting_times;
 
 pub use arsenal_macros::actors_observed as observed;
+pub use waiting_times::{waiting_times, with_waiting_times};

@@ -6,7 +6,7 @@ use http::HeaderValue;
 use tower_http::cors::{AllowHeaders, AllowMethods, CorsLayer, ExposeHeaders};
 
 /// Time for which browsers may cache a preflight response. Some browsers cache none for longer.
-const ASKED_EVERY: Duration = Duration::from_hours(2);
+const ASKED_EVERY: Duration = Duration::from_secs(2 * 3_600);
 
 /// Answers preflight requests for pages of these origins, and lets them read every response.
 ///

@@ -12,7 +12,7 @@ use arsenal_core::locks::IgnorePoison as _;
 const CODES_MAX: usize = 16;
 
 /// Validity of a code.
-const CODE_LASTS: Duration = Duration::from_mins(15);
+const CODE_LASTS: Duration = Duration::from_secs(15 * 60);
 
 /// The unused codes of one node.
 #[derive(Debug, Default)]

@@ -26,7 +26,7 @@ use self::{codes::Codes, cookie::Seal};
 use crate::secrets::{Token, Tokens, random::random_text};
 
 /// Duration of a session.
-pub const SESSION_LASTS: Duration = Duration::from_hours(12);
+pub const SESSION_LASTS: Duration = Duration::from_secs(12 * 3_600);
 
 /// The keys and codes for signing in.
 #[derive(Clone, Debug)]

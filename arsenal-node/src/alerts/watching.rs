@@ -37,7 +37,7 @@ const LOOK_PER_NODE: Duration = Duration::from_millis(20);
 
 /// Nodes with many actors are asked more rarely: the look at the own ones takes at most this part of the time.
 const PAUSE_PER_LOOK: u32 = 100;
-const LOOK_EVERY_MAX: Duration = Duration::from_mins(1);
+const LOOK_EVERY_MAX: Duration = Duration::from_secs(60);
 
 /// The time after which a node takes over from one that no longer tells its alerts, in intervals.
 const SILENT_FOR: u32 = 3;

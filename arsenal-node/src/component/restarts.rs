@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 /// A component that ran for this long has recovered: the next failure counts as the first.
-const RECOVERED_AFTER: Duration = Duration::from_mins(1);
+const RECOVERED_AFTER: Duration = Duration::from_secs(60);
 
 /// The delays between restarts of a failing component, and their maximum number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,6 +70,6 @@ mod tests {
     #[test]
     fn a_minute_without_failure_is_a_recovery() {
         assert_eq!(failures_in_a_row(5, Duration::from_secs(59)), 6);
-        assert_eq!(failures_in_a_row(5, Duration::from_mins(1)), 1);
+        assert_eq!(failures_in_a_row(5, Duration::from_secs(60)), 1);
     }
 }

@@ -25,7 +25,7 @@ const WATCHED: [(Series, f64, f64); 7] = [
 ];
 
 /// The time after which a changed value is the usual one.
-const USUAL_AFTER: Duration = Duration::from_mins(15);
+const USUAL_AFTER: Duration = Duration::from_secs(15 * 60);
 
 /// Number of usual values in a row after which a deviation is over.
 const USUAL_MIN: u8 = 2;

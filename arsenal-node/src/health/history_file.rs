@@ -29,7 +29,12 @@ pub(super) struct HistoryFile {
 }
 
 impl HistoryFile {
-    pub(super) fn new(folder: &Path) -> Self {
+    #[expect(clippy::unnecessary_wraps, reason = "without the feature `history`, there is none")]
+    pub(super) fn inside(folder: &Path) -> Option<Self> {
+        Some(Self::new(folder))
+    }
+
+    fn new(folder: &Path) -> Self {
         let (tens, minutes, notes) = Default::default();
         Self { path: folder.join(FILE), store: None, tens, minutes, notes, damage: None }
     }

@@ -4,11 +4,12 @@ use std::path::PathBuf;
 
 use arsenal_health::series::{Series, Values};
 use sysinfo::{
-    MemoryRefreshKind, Networks, Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System,
+    IS_SUPPORTED_SYSTEM, MemoryRefreshKind, Networks, Pid, Process, ProcessRefreshKind,
+    ProcessesToUpdate, System,
 };
 use tokio::time::Instant;
 
-use super::memory_limits::control_group;
+use super::control_group::GroupMemory;
 
 /// Reads what the operating system knows. Values between two readings need a second one.
 #[derive(Debug)]
@@ -23,8 +24,8 @@ pub(super) struct Machine {
 
 impl Machine {
     pub(super) fn new(folder: Option<PathBuf>) -> Self {
-        let networks = Networks::new_with_refreshed_list().ok();
-        Self { system: System::new().ok(), networks, folder, read_at: None }
+        let networks = IS_SUPPORTED_SYSTEM.then(Networks::new_with_refreshed_list);
+        Self { system: IS_SUPPORTED_SYSTEM.then(System::new), networks, folder, read_at: None }
     }
 
     /// Reads all values. This may block: the disk may be one that a network has lost.
@@ -37,7 +38,7 @@ impl Machine {
         if let Some(system) = &mut self.system {
             read_process(system, had_read, values);
             values.set(Series::MemoryPercent, memory_percent(system));
-            values.set(Series::Load, System::load_average().ok().map(|load| load.one));
+            values.set(Series::Load, Some(System::load_average().one));
         }
         if let Some(networks) = &mut self.networks {
             networks.refresh(true);
@@ -77,9 +78,9 @@ fn read_process(system: &mut System, had_read: bool, values: &mut Values) {
 fn memory_percent(system: &mut System) -> Option<f64> {
     system.refresh_memory_specifics(MemoryRefreshKind::nothing().with_ram());
     let total = system.total_memory();
-    let (used, total) = match control_group(system) {
-        Some(limits) if limits.total_memory < total => (limits.rss, limits.total_memory),
-        Some(_) | None => (total.saturating_sub(system.available_memory()), total),
+    let (used, total) = match GroupMemory::read(total) {
+        Some(group) => (group.used, group.limit),
+        None => (total.saturating_sub(system.available_memory()), total),
     };
     (total > 0).then(|| 100.0 * as_f64(used) / as_f64(total))
 }

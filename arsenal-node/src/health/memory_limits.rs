@@ -1,8 +1,8 @@
 //! The memory that this process may use.
 
-use sysinfo::{
-    CGroupLimits, MemoryRefreshKind, Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System,
-};
+use sysinfo::{MemoryRefreshKind, Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System};
+
+use super::control_group::GroupMemory;
 
 /// Amounts of memory, in bytes.
 #[derive(Clone, Copy, Debug)]
@@ -16,26 +16,19 @@ pub struct MemoryLimits {
 impl MemoryLimits {
     /// Reads the limits; `None` if the operating system is not supported.
     pub fn read() -> Option<Self> {
-        let mut system = System::new().ok()?;
+        let mut system = System::new();
         system.refresh_memory_specifics(MemoryRefreshKind::nothing().with_ram());
         let own = Pid::from_u32(std::process::id());
         let what = ProcessRefreshKind::nothing().with_memory();
         system.refresh_processes_specifics(ProcessesToUpdate::Some(&[own]), false, what);
         let machine = system.total_memory();
-        let group = control_group(&system).map(|limits| limits.total_memory);
+        let group = GroupMemory::read(machine).map(|group| group.limit);
         // Code, stacks and reserved heaps take much of an address space, but no memory.
         let mapped = system.process(own).map_or(0, Process::virtual_memory);
         let space = resource_limit().map(|limit| limit - mapped.min(limit / 2));
         let process = group.into_iter().chain(space).fold(machine, u64::min);
         (machine > 0).then_some(Self { machine, process })
     }
-}
-
-/// Returns the limits of the control group of this process, which `system` must know. Those of the root group are the
-/// same only in a container: `MemoryMax=` of systemd is further down.
-pub(super) fn control_group(system: &System) -> Option<CGroupLimits> {
-    let own = system.process(Pid::from_u32(std::process::id()));
-    own.and_then(Process::cgroup_limits).or_else(|| system.cgroup_limits())
 }
 
 #[cfg(target_os = "linux")]

@@ -1,7 +1,12 @@
 //! What a node knows about its own health: measurements, their history, and what is wrong in them.
 
+mod control_group;
 mod deviations;
 mod history;
+#[cfg(feature = "history")]
+mod history_file;
+#[cfg(not(feature = "history"))]
+#[path = "history_file_absent.rs"]
 mod history_file;
 mod machine;
 mod memory_limits;

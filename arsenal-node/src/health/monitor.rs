@@ -39,7 +39,7 @@ use super::{
 use crate::node::{Node, service};
 
 /// The time for which the component reports that it has replaced a damaged history.
-const DAMAGE_SHOWN_FOR: Duration = Duration::from_hours(1);
+const DAMAGE_SHOWN_FOR: Duration = Duration::from_secs(3_600);
 
 /// The interval at which summaries are written to disk.
 const WRITE_EVERY: Duration = Duration::from_secs(30);
@@ -92,7 +92,7 @@ pub(super) struct State {
 impl Monitor {
     /// Creates the monitor. It keeps the history in a folder, if there is one.
     pub fn new(node: Arc<Node>, probe: Arc<dyn Probe>, folder: Option<PathBuf>) -> Self {
-        let file = folder.as_deref().map(|folder| Arc::new(Mutex::new(HistoryFile::new(folder))));
+        let file = folder.as_deref().and_then(HistoryFile::inside).map(Mutex::new).map(Arc::new);
         let (state, pace, watched, restored) = Default::default();
         Self { node, probe, folder, state, pace, watched, file, restored }
     }

@@ -13,7 +13,7 @@ use tokio::time::Instant;
 use super::thresholds::{ThresholdName, Thresholds};
 
 /// The time over which runs are counted.
-const WINDOW: Duration = Duration::from_mins(1);
+const WINDOW: Duration = Duration::from_secs(60);
 
 /// The time between two notes.
 const NOTE_EVERY: Duration = Duration::from_secs(5);

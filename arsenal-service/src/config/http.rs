@@ -53,7 +53,7 @@ impl HttpConfig {
             text.parse().ok().filter(|count| (16..=100_000).contains(count))
         });
         let idle_max = settings.one("http-idle", IDLE, |text| {
-            let bounds = Duration::from_secs(1)..=Duration::from_hours(1);
+            let bounds = Duration::from_secs(1)..=Duration::from_secs(3_600);
             duration(text).filter(|time| bounds.contains(time))
         });
         // A node with a host name or a trusted proxy has clients on other machines. Their proxy may

@@ -5,11 +5,14 @@ use std::{borrow::Cow, fmt, str::FromStr};
 use arsenal_core::nearest::meant;
 use tracing_subscriber::EnvFilter;
 
-/// Default directives, which a filter for the same crates overrides. ractor logs every stopped
-/// actor as an error; Arsenal logs the relevant ones itself. `ractor_cluster` logs every message
-/// between nodes with its content. openraft logs each voter that does not answer, several times a second.
+/// The directives that keep the libraries of a node quiet. Append them to the log filter of a program that embeds one.
+///
+/// ractor logs every stopped actor as an error; Arsenal logs the relevant ones itself. `ractor_cluster` logs every
+/// message between nodes with its content. openraft logs each voter that does not answer, several times a second.
 /// rmcp logs each request twice.
-const ALWAYS: &str = "ractor=off,ractor_cluster=error,openraft=off,rmcp=warn";
+///
+/// The price: without ractor's spans, the program's own lines lack the name and the id of their actor.
+pub const LOG_FILTER: &str = "ractor=off,ractor_cluster=error,openraft=off,rmcp=warn";
 
 /// The released modules that log, and the crates and modules that contain their code.
 const MOVED_MODULES: [(&str, &str); 20] = [
@@ -48,8 +51,9 @@ impl LogFilter {
     }
 
     pub(super) fn directives(&self) -> EnvFilter {
+        // A later directive for the same crate overrides an earlier one.
         let implied: Vec<String> = self.0.split(',').flat_map(implied).collect();
-        EnvFilter::new(format!("{ALWAYS},{},{}", implied.join(","), self.0))
+        EnvFilter::new(format!("{LOG_FILTER},{},{}", implied.join(","), self.0))
     }
 }
 

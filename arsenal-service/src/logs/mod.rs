@@ -27,7 +27,7 @@ use tracing_subscriber::{
     util::SubscriberInitExt as _,
 };
 
-pub use filter::LogFilter;
+pub use filter::{LOG_FILTER, LogFilter};
 use format::{JsonWithNode, WithNode, WithoutDetails};
 pub(crate) use output::Output;
 use output::Sink;

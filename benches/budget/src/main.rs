@@ -9,9 +9,11 @@ mod allocations;
 mod calls;
 #[cfg(feature = "call")]
 mod pair;
+mod traced;
 
 use std::{env, error::Error};
 
+use arsenal_actors::with_waiting_times;
 use axum::http::Method;
 use in_process::ask;
 use tokio::runtime::Builder;
@@ -20,7 +22,14 @@ fn main() -> Result<(), Box<dyn Error>> {
     let words: Vec<String> = env::args().skip(1).collect();
     let [work, count] = words.as_slice() else { return Err("usage: budget WORK COUNT".into()) };
     let count: u32 = count.parse()?;
-    in_process::start_log(!work.ends_with("by hand"));
+    if work == "tracing" {
+        return traced::compare(count);
+    }
+    if work == "timed message" {
+        tracing::dispatcher::set_global_default(with_waiting_times(in_process::log()))?;
+    } else {
+        in_process::start_log(!work.ends_with("by hand"));
+    }
     // While time stands still, nothing runs but the work.
     let runtime = Builder::new_current_thread().enable_all().start_paused(true).build()?;
     let sent = runtime.block_on(async {
@@ -31,7 +40,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             #[cfg(feature = "call")]
             "call" => return calls::make(count).await,
             "message" => actors::messages(count).await,
-            "observed message" => plain::messages(count, true).await,
+            "observed message" | "timed message" => plain::messages(count, true).await,
             "bare message" => plain::messages(count, false).await,
             "actor" => actors::lives(count).await,
             "row" => actors::rows(count).await?,

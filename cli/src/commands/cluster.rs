@@ -7,7 +7,7 @@ use tokio::runtime::Runtime;
 
 use crate::{
     error::{Exit, Failure},
-    new::{self, NewCommand},
+    new::{self, NewCommand, ObserverFlags},
     settings::ServerFlags,
     top::{self, TopOptions},
 };
@@ -22,9 +22,21 @@ pub(crate) enum ClusterCommand {
         #[command(flatten)]
         server: ServerFlags,
     },
-    /// Writes a new program, or a new operation with its test
+    /// Writes a new program, or a new operation with its test, or adds Arsenal to a ractor program
     #[command(subcommand, mut_subcommand("app", new::with_features))]
-    New(NewCommand),
+    New(New),
+}
+
+/// The commands below `new`. Programs match on all variants of [`NewCommand`], so it gets no more.
+#[derive(Debug, Subcommand)]
+pub(crate) enum New {
+    #[command(flatten)]
+    Create(NewCommand),
+    /// Adds a dashboard for its actors to the ractor program in this folder
+    ///
+    /// The command adds the dependency, and `#[arsenal::observed]` to each actor in `src/`. It then says
+    /// where the one line in `main` goes. In a workspace, it changes all crates below the folder.
+    Observer(ObserverFlags),
 }
 
 /// Runs the command that was chosen; `None` if it is none of these.
@@ -36,8 +48,11 @@ pub(crate) fn run(matches: &ArgMatches, runtime: &Runtime) -> Option<Result<(), 
         ClusterCommand::New(command) => {
             let features =
                 matches.subcommand().map(|(_, new)| new::features(new)).unwrap_or_default();
-            let done =
-                new::run_with_features(&command, &features, Path::new("."), &mut io::stdout());
+            let (folder, output) = (Path::new("."), &mut io::stdout());
+            let done = match command {
+                New::Create(command) => new::run_with_features(&command, &features, folder, output),
+                New::Observer(flags) => new::add_observer(&flags, folder, output),
+            };
             done.map_err(|error| {
                 let exit = if error.exit_code() == 2 { Exit::Usage } else { Exit::Failed };
                 Failure::new(exit, error.to_string())

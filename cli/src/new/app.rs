@@ -18,18 +18,21 @@ use super::{
 use crate::saved;
 
 /// The features of the crate `arsenal` that a new program can have.
-pub(super) const FEATURES: [&str; 11] = [
+pub(super) const FEATURES: [&str; 14] = [
     "cli",
     "mcp",
     "tls",
     "swagger",
     "actors",
+    "history",
     "cluster",
     "node",
     "supervisor",
     "sandboxes",
     "simulation",
     "otel",
+    "demo",
+    "async-trait",
 ];
 
 /// Creates the crate with `cargo init`, which knows workspaces and version control, and returns the

@@ -6,6 +6,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use similar::TextDiff;
+
 use super::error::NewError;
 
 /// New and changed files.
@@ -56,19 +58,22 @@ impl Changes {
         self.0.iter().map(write).collect()
     }
 
-    /// Returns the new files, and the new lines of the changed ones.
+    /// True if no file changes.
+    pub(super) const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns the changes as a unified diff, which `git apply` and `patch -p1` take.
     pub(super) fn preview(&self, folder: &Path) -> Vec<String> {
-        let mut preview = Vec::new();
-        for Change { path, text, before } in &self.0 {
-            let heading = if before.is_some() { "would change" } else { "would create" };
-            preview.push(format!("{heading} {}", shown(path, folder)));
-            let mut old = before.iter().flat_map(|before| before.lines()).peekable();
-            // Lines are only added, so the others are the same in the same order.
-            let added = text.lines().filter(|line| old.next_if_eq(line).is_none());
-            preview.extend(added.map(|line| format!("  {line}").trim_end().to_owned()));
-            preview.push(String::new());
-        }
-        preview
+        let diff = |Change { path, text, before }: &Change| {
+            let path = shown(path, folder);
+            let old =
+                before.as_ref().map_or_else(|| String::from("/dev/null"), |_| format!("a/{path}"));
+            let diff = TextDiff::from_lines(before.as_deref().unwrap_or_default(), text);
+            let diff = diff.unified_diff().header(&old, &format!("b/{path}")).to_string();
+            diff.strip_suffix('\n').unwrap_or(&diff).to_owned()
+        };
+        self.0.iter().map(diff).collect()
     }
 }
 

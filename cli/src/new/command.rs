@@ -8,7 +8,7 @@ use std::{
 use arsenal_core::spec::Method;
 use clap::{Arg, ArgAction, ArgMatches, Args, Command, Subcommand, ValueEnum};
 
-use super::{app, error::NewError, operation};
+use super::{app, error::NewError, observer, operation};
 
 /// The commands below `arsenal new`.
 #[derive(Clone, Debug, Subcommand)]
@@ -49,7 +49,7 @@ pub struct OperationFlags {
     #[arg(long, value_name = "PATH_OR_URL")]
     pub arsenal: Option<String>,
 
-    /// Prints what would be written, and writes nothing
+    /// Prints the changes as a diff, and writes nothing
     #[arg(long)]
     pub dry_run: bool,
 }
@@ -67,6 +67,19 @@ pub struct AppFlags {
     /// Folder or Git address of Arsenal's repository [default: a copy nearby]
     #[arg(long, value_name = "PATH_OR_URL")]
     pub arsenal: Option<String>,
+}
+
+/// The flags of `arsenal new observer`.
+#[derive(Args, Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct ObserverFlags {
+    /// Folder or Git address of Arsenal's repository [default: a copy nearby]
+    #[arg(long, value_name = "PATH_OR_URL")]
+    pub arsenal: Option<String>,
+
+    /// Prints the changes as a diff, and writes nothing
+    #[arg(long)]
+    pub dry_run: bool,
 }
 
 /// The id of `--features`. It is no field of [`AppFlags`], which programs create with all its fields.
@@ -134,6 +147,23 @@ pub fn run_with_features(
         NewCommand::Operation(flags) => operation::create(flags, &folder)?,
         NewCommand::App(flags) => app::create(flags, features, &folder)?,
     };
+    print(&report, output)
+}
+
+/// Runs `arsenal new observer` in a folder.
+///
+/// # Errors
+/// As for [`run`].
+pub fn add_observer(
+    flags: &ObserverFlags,
+    folder: &Path,
+    output: &mut dyn Write,
+) -> Result<(), NewError> {
+    let folder = folder.canonicalize().map_err(NewError::at(folder))?;
+    print(&observer::add(flags, &folder)?, output)
+}
+
+fn print(report: &[String], output: &mut dyn Write) -> Result<(), NewError> {
     let report = report.join("\n") + "\n";
     match output.write_all(report.as_bytes()).and_then(|()| output.flush()) {
         // The reader needed no more, as in `arsenal new … | head -1`.

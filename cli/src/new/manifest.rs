@@ -106,6 +106,17 @@ pub(super) enum State {
     Without(Vec<&'static str>),
 }
 
+/// Features, each with another one that includes it.
+const INCLUDED: [(&str, &str); 7] = [
+    ("rt", "rt-multi-thread"),
+    ("actors", "history"),
+    ("actors", "node"),
+    ("actors", "supervisor"),
+    ("actors", "sandboxes"),
+    ("actors", "simulation"),
+    ("actors", "cluster"),
+];
+
 fn missing_features(
     needed: &[&'static str],
     entry: Option<&Value>,
@@ -116,7 +127,7 @@ fn missing_features(
         [entry, workspace].iter().flatten().filter_map(features).flatten().collect();
     let has = |name: &str| {
         present.iter().filter_map(Value::as_str).any(|present| {
-            present == name || present == "full" || (name == "rt" && present == "rt-multi-thread")
+            present == name || present == "full" || INCLUDED.contains(&(name, present))
         })
     };
     needed.iter().copied().filter(|name| !has(name)).collect()

@@ -1,5 +1,6 @@
-//! `arsenal new`: writes an operation with its test, or a whole program.
+//! `arsenal new`: writes an operation with its test, or a whole program, or adds Arsenal to a program with actors.
 
+mod actors;
 mod app;
 mod changes;
 mod command;
@@ -7,14 +8,19 @@ mod error;
 mod grammar;
 mod library;
 mod manifest;
+mod members;
 mod module;
 mod name;
+mod observer;
 mod operation;
 mod package_name;
 mod source;
 mod template;
 mod workspace;
 
-pub use command::{AppFlags, HttpMethod, NewCommand, OperationFlags, run, run_with_features};
+pub use command::{
+    AppFlags, HttpMethod, NewCommand, ObserverFlags, OperationFlags, add_observer, run,
+    run_with_features,
+};
 pub(crate) use command::{features, with_features};
 pub use error::NewError;

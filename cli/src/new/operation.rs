@@ -153,7 +153,7 @@ fn formatted(text: String, folder: &Path) -> String {
 
 /// Returns the manifest with the missing dependencies, and advice about what it cannot get
 /// automatically.
-fn with_dependencies(
+pub(super) fn with_dependencies(
     package: &Package,
     needed: &[Needed],
     source: impl Fn() -> Result<Source, NewError>,

@@ -178,7 +178,7 @@ mod tests {
 
         drop((patient, hasty));
         let before = asked.load(Ordering::Relaxed);
-        sleep(Duration::from_mins(1)).await;
+        sleep(Duration::from_secs(60)).await;
         assert_eq!(asked.load(Ordering::Relaxed), before);
     }
 
@@ -192,7 +192,7 @@ mod tests {
         tab.hear(&watch(2, "/half", 1_000));
         next(&mut tab).await;
         tab.hear("{\"end\":2}");
-        assert!(timeout(Duration::from_mins(1), tab.next()).await.is_err());
+        assert!(timeout(Duration::from_secs(60), tab.next()).await.is_err());
     }
 
     #[tokio::test]

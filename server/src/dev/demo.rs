@@ -8,6 +8,9 @@ use tokio::time::{Instant, sleep};
 
 use super::{client::NodeClient, plan::NodePlan};
 
+/// True if the program has the demo.
+pub(super) const IS_LINKED: bool = cfg!(all(feature = "demo", feature = "sandboxes"));
+
 /// The name of the demo sandbox.
 const DEMO: &str = "demo";
 
@@ -16,9 +19,6 @@ const KNOWN_WITHIN: Duration = Duration::from_secs(5);
 
 /// Creates the demo sandbox, unless the cluster still has one from its last run.
 pub(super) async fn start(node: &NodePlan, token: &Path) -> anyhow::Result<()> {
-    if cfg!(not(feature = "sandboxes")) {
-        bail!("it needs the feature `sandboxes`");
-    }
     let node = NodeClient::with_token(node, token)?;
     let until = Instant::now() + KNOWN_WITHIN;
     loop {
@@ -49,5 +49,8 @@ pub(super) async fn start(node: &NodePlan, token: &Path) -> anyhow::Result<()> {
 
 /// Starts processes with problems to find.
 pub(super) async fn make_trouble(node: &NodePlan, token: &Path) -> anyhow::Result<()> {
+    if !IS_LINKED {
+        bail!("they need the features `demo` and `sandboxes`");
+    }
     NodeClient::with_token(node, token)?.post::<Value>("/api/v1/trouble", json!({})).await.map(drop)
 }

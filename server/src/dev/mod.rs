@@ -12,8 +12,9 @@ mod session;
 mod shell;
 mod sign_in;
 mod summary;
-#[cfg(feature = "sandboxes")]
+#[cfg(all(feature = "demo", feature = "sandboxes"))]
 mod trouble;
+#[cfg(feature = "demo")]
 pub(crate) mod workload;
 
 pub(crate) use flags::DevFlags;

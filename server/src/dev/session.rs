@@ -57,7 +57,7 @@ async fn watch(plan: &Plan, cluster: &mut Cluster, flags: &DevFlags) -> anyhow::
     let Some(first) = plan.nodes.first() else { return anyhow!("a cluster has at least one node") };
     let token = plan.token();
     if is_ready
-        && cfg!(feature = "sandboxes")
+        && demo::IS_LINKED
         && !flags.no_demo
         && let Err(error) = demo::start(first, &token).await
     {

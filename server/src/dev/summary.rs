@@ -1,6 +1,6 @@
 //! The summary that is printed once the cluster runs. It ends with the address of the dashboard.
 
-use super::{plan::Plan, shell};
+use super::{demo, plan::Plan, shell};
 
 /// Returns the text; `page` is the address of the dashboard.
 pub(super) fn text(plan: &Plan, page: &str) -> String {
@@ -11,7 +11,7 @@ pub(super) fn text(plan: &Plan, page: &str) -> String {
     let program = shell::quoted(&plan.program.display().to_string());
     let http = plan.nodes.first().map_or_else(String::new, |node| node.http.to_string());
     let mut fault = String::new();
-    if cfg!(feature = "sandboxes") {
+    if demo::IS_LINKED {
         let request = format!(r#"http://{http}/api/v1/trouble --oauth2-bearer "$(cat {path})""#);
         fault = format!("  try a fault    curl -s -X POST {request}\n");
     }
@@ -30,7 +30,7 @@ Open the dashboard; this address signs you in once:
     )
 }
 
-#[cfg(feature = "sandboxes")]
+#[cfg(all(feature = "demo", feature = "sandboxes"))]
 #[cfg(test)]
 mod tests {
     use std::{path::Path, process::Command};

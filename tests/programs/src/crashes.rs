@@ -30,6 +30,13 @@ async fn child(name: Option<String>, supervisor: ActorCell) -> Result<ActorCell,
     Ok(Actor::spawn_linked(name, Crasher, (), supervisor).await?.0.get_cell())
 }
 
+/// Restarts the actor without a supervisor.
+pub async fn start_by_hand() {
+    while let Ok((_, ended)) = Actor::spawn(None, Crasher, ()).await {
+        drop(ended.await);
+    }
+}
+
 #[cfg(not(feature = "companions"))]
 pub async fn start() -> Outcome {
     struct Keeper;

@@ -123,6 +123,25 @@ where
     }
 }
 
+struct Spinner;
+
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
+#[arsenal::observed]
+impl Actor for Spinner {
+    type Msg = ();
+    type State = ();
+    type Arguments = ();
+
+    async fn pre_start(&self, _: ActorRef<()>, (): ()) -> Outcome {
+        Ok(())
+    }
+
+    async fn handle(&self, myself: ActorRef<()>, (): (), (): &mut ()) -> Outcome {
+        sleep(Duration::from_millis(50)).await;
+        Ok(myself.cast(())?)
+    }
+}
+
 /// Blocks the thread of the current runtime.
 pub async fn block() -> Outcome {
     let (blocker, _) = Actor::spawn(None, Blocker, ()).await?;
@@ -144,6 +163,9 @@ pub async fn start() -> Outcome {
 
     let (slow, _) = ActorRuntime::spawn_instant(Some("slow".into()), Slow::<u32>(PhantomData), ())?;
     (0..10_000).try_for_each(|number| slow.cast(number))?;
+
+    // Never idle, and yet no message waits. Only waiting times can tell.
+    Actor::spawn(None, Spinner, ()).await?.0.cast(())?;
 
     // Busy for half of the time, in step with Arsenal's clock.
     let (steady, _) = Actor::spawn(Some("steady".into()), Slow::<u8>(PhantomData), ()).await?;

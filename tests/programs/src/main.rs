@@ -16,27 +16,56 @@ macro_rules! message {
 mod crashes;
 mod factories;
 mod forms;
+mod guest;
 mod hangs;
+#[cfg(feature = "tls")]
+mod tls;
 
 use std::{env, future::pending};
 
 use ractor::ActorProcessingErr;
+use tracing_subscriber::util::SubscriberInitExt as _;
 
 type Outcome<T = ()> = Result<T, ActorProcessingErr>;
 
-#[tokio::main(flavor = "current_thread")]
+#[cfg_attr(not(feature = "node"), tokio::main(flavor = "current_thread"))]
+#[cfg_attr(feature = "node", tokio::main)]
 async fn main() -> Outcome {
-    tracing_subscriber::fmt().with_max_level(tracing::Level::TRACE).init();
-    arsenal::observe();
-    match env::args().nth(1).as_deref() {
-        Some("idle") => {}
-        Some("blocked") => hangs::block().await?,
-        _ => {
-            hangs::start().await?;
-            crashes::start().await?;
-            factories::start().await?;
-            forms::start().await?;
-        }
+    let has = |word: &str| env::args().any(|argument| argument == word);
+    #[cfg(feature = "tls")]
+    if has("provider") {
+        rustls::crypto::ring::default_provider().install_default().expect("it is the first");
+    }
+    #[cfg(not(feature = "node"))]
+    let filter = String::from("trace");
+    #[cfg(feature = "node")]
+    let filter = format!("debug,{}", arsenal::LOG_FILTER);
+    let log = tracing_subscriber::fmt().with_env_filter(filter).finish();
+    if has("waiting-times") {
+        arsenal::with_waiting_times(log).init();
+    } else if has("no-log") {
+        arsenal::waiting_times();
+    } else {
+        log.init();
+    }
+    if has("router") {
+        guest::in_a_router().await?;
+    } else {
+        arsenal::observe();
+    }
+    #[cfg(feature = "tls")]
+    if has("tls") {
+        tls::connect()?;
+    }
+    if has("blocked") {
+        hangs::block().await?;
+    } else if has("by-hand") {
+        crashes::start_by_hand().await;
+    } else if !has("idle") {
+        hangs::start().await?;
+        crashes::start().await?;
+        factories::start().await?;
+        forms::start().await?;
     }
     pending().await
 }

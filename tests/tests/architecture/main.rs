@@ -221,7 +221,7 @@ fn nobody_pays_for_what_they_do_not_use() {
 }
 
 /// The crates that each size compiles on Linux, ours included. A commit that needs more says why.
-const CRATES_MAX: [(&str, usize); 3] = [("", 99), ("actors", 185), ("cluster", 374)];
+const CRATES_MAX: [(&str, usize); 3] = [("", 102), ("actors", 184), ("cluster", 375)];
 
 #[test]
 fn no_size_compiles_more_crates_than_its_budget() {
@@ -233,6 +233,30 @@ fn no_size_compiles_more_crates_than_its_budget() {
             tree.lines().map(|line| line.split(' ').take(2).collect()).collect();
         assert!(crates.len() <= most, "the size `{features}` compiles {} crates", crates.len());
     }
+}
+
+/// Clippy checks the code of our own crates against the version that they declare.
+#[test]
+fn the_size_actors_asks_for_no_newer_compiler_than_the_workspace() {
+    let minor = |version: &str| version.split('.').nth(1).unwrap().parse::<u32>().unwrap();
+    let metadata: serde_json::Value =
+        serde_json::from_str(&cargo(&["metadata", "--format-version", "1"])).unwrap();
+    let arguments = "tree --package arsenal --features actors --edges normal,build --prefix none";
+    let tree = cargo(&arguments.split(' ').collect::<Vec<_>>());
+    let newer: Vec<String> = (metadata["packages"].as_array().unwrap().iter())
+        .filter(|package| package["rust_version"].as_str().is_some_and(|it| minor(it) > 88))
+        .map(|package| {
+            format!(
+                "{} v{}",
+                package["name"].as_str().unwrap(),
+                package["version"].as_str().unwrap()
+            )
+        })
+        .collect();
+    assert!(newer.iter().any(|it| it.starts_with("arsenal-server ")), "{newer:?}");
+    let linked: Vec<_> =
+        newer.iter().filter(|it| tree.lines().any(|line| line.starts_with(*it))).collect();
+    assert!(linked.is_empty(), "{linked:?}");
 }
 
 /// Asserts that a package without its default features depends on no package with these beginnings of names, not even

@@ -9,7 +9,7 @@ use crate::{recording::Arrival, trace::Carried};
 // leaves it there.
 thread_local! {
     /// The type of the message that was unboxed last.
-    static UNBOXED: Cell<TypeId> = const { Cell::new(TypeId::of::<()>()) };
+    static UNBOXED: Cell<Option<TypeId>> = const { Cell::new(None) };
     static ARRIVAL: Cell<Arrival> = const { Cell::new(Arrival::UNKNOWN) };
     static CONTEXT: Cell<Option<Box<Carried>>> = const { Cell::new(None) };
 }
@@ -18,7 +18,7 @@ impl Arrival {
     /// Returns the metadata of the message of this type that was unboxed just now.
     #[inline]
     pub(crate) fn of_last<M: 'static>() -> Self {
-        let is_of_it = UNBOXED.try_with(|of| of.get() == TypeId::of::<M>());
+        let is_of_it = UNBOXED.try_with(|of| of.get() == Some(TypeId::of::<M>()));
         if is_of_it.unwrap_or(false) {
             ARRIVAL.try_with(Cell::get).unwrap_or(Self::UNKNOWN)
         } else {
@@ -32,7 +32,7 @@ impl Arrival {
         if context.is_some() {
             CONTEXT.set(context);
         }
-        let _put = UNBOXED.try_with(|of| of.set(TypeId::of::<M>()));
+        let _put = UNBOXED.try_with(|of| of.set(Some(TypeId::of::<M>())));
         let _put = ARRIVAL.try_with(|arrival| arrival.set(self));
     }
 

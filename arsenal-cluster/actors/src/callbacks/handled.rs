@@ -164,7 +164,7 @@ where
             running.record.resumes();
         }
         waiting::begin();
-        let began = running.is_measured.then(Instant::now);
+        let began = running.is_measured.then(|| running.measures());
         let polled = handler.poll(cx);
         let took = began.map(|began| began.elapsed());
         drop(inside);
@@ -229,6 +229,15 @@ impl<'a> Running<'a> {
 
     fn not_yet(record: &'a Record) -> Self {
         Self { record, is_measured: false, has_waited: false, is_unfinished: false }
+    }
+
+    /// Returns the start of a poll that is measured.
+    #[cold]
+    fn measures(&self) -> Instant {
+        if !self.has_waited {
+            self.record.note_stamp();
+        }
+        Instant::now()
     }
 
     #[inline]

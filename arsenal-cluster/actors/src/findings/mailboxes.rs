@@ -19,14 +19,21 @@ struct Backlog {
     oldest_ms: u64,
     growth_per_s: Option<f64>,
     busy_share: f64,
+    /// The longest waiting time of the processes whose messages are not counted.
+    waited_ms: u64,
     /// The longest time without a break of the processes whose mailboxes are not measured.
     never_idle_ms: u64,
 }
 
 pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
     let behind = |trouble: &ProcessTrouble| {
-        matches!(trouble, ProcessTrouble::Behind { .. } | ProcessTrouble::NeverIdle { .. })
-            .then_some(())
+        matches!(
+            trouble,
+            ProcessTrouble::Behind { .. }
+                | ProcessTrouble::Late { .. }
+                | ProcessTrouble::NeverIdle { .. }
+        )
+        .then_some(())
     };
     let groups = grouped(facts, behind).into_iter();
     groups.map(|((kind, ()), group)| describe(kind, &group)).collect()
@@ -52,9 +59,12 @@ fn describe(kind: &str, group: &Group<'_>) -> Finding {
         }),
         ..about(FindingCode::MailboxGrowth, kind, group)
     };
-    if backlog.is_measured() {
+    if backlog.is_counted() {
         found.number("mailbox_depth", backlog.depth);
         found.number("oldest_message_ms", backlog.oldest_ms);
+    } else if backlog.waited_ms > 0 {
+        found.measure = Some(String::from("waited_ms"));
+        found.number("waited_ms", backlog.waited_ms);
     } else {
         let verb = if number == 1 { "is" } else { "are" };
         found.summary = format!("{} {verb} never idle", actors(number, kind));
@@ -76,7 +86,7 @@ fn describe(kind: &str, group: &Group<'_>) -> Finding {
         found.next.push(next::restart_process(&worst.pid));
     }
     if number > 1 {
-        let sort = if backlog.is_measured() { "mailbox_depth" } else { "busy" };
+        let sort = if backlog.is_counted() { "mailbox_depth" } else { "busy" };
         found.next.push(next::list_processes(kind, sort));
     }
     found
@@ -95,6 +105,9 @@ impl Backlog {
                 if let Some(growth) = growth_per_s {
                     *all.growth_per_s.get_or_insert_default() += growth;
                 }
+            } else if let ProcessTrouble::Late { waited_ms, busy_share } = unhealthy.trouble {
+                all.waited_ms = all.waited_ms.max(waited_ms);
+                all.busy_share = all.busy_share.max(busy_share);
             } else if let ProcessTrouble::NeverIdle { longest_ms, busy_share } = unhealthy.trouble {
                 all.never_idle_ms = all.never_idle_ms.max(longest_ms);
                 all.busy_share = all.busy_share.max(busy_share);
@@ -103,12 +116,16 @@ impl Backlog {
         all
     }
 
-    const fn is_measured(&self) -> bool {
-        self.depth > 0 || self.never_idle_ms == 0
+    const fn is_counted(&self) -> bool {
+        self.depth > 0 || (self.waited_ms == 0 && self.never_idle_ms == 0)
     }
 
     fn evidence(&self) -> String {
-        if !self.is_measured() {
+        if !self.is_counted() && self.waited_ms > 0 {
+            let time = span(self.waited_ms);
+            return format!("The last message had waited for {time}; how many wait is not known");
+        }
+        if !self.is_counted() {
             let time = span(self.never_idle_ms);
             return format!(
                 "One message has followed the other for {time}; the mailbox is not measured"

@@ -13,6 +13,7 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
         ProcessTrouble::Paused { .. } => Some(()),
         ProcessTrouble::Stuck { .. }
         | ProcessTrouble::Behind { .. }
+        | ProcessTrouble::Late { .. }
         | ProcessTrouble::NeverIdle { .. }
         | ProcessTrouble::Other => None,
     };
@@ -26,6 +27,7 @@ fn describe(kind: &str, group: &Group<'_>) -> Finding {
         ProcessTrouble::Paused { rest_ms } => rest_ms,
         ProcessTrouble::Stuck { .. }
         | ProcessTrouble::Behind { .. }
+        | ProcessTrouble::Late { .. }
         | ProcessTrouble::NeverIdle { .. }
         | ProcessTrouble::Other => 0,
     });

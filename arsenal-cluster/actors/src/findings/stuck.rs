@@ -29,6 +29,7 @@ fn stuck(trouble: &ProcessTrouble) -> Option<(Option<&str>, bool)> {
     match trouble {
         ProcessTrouble::Stuck { message, waits, .. } => Some((message.as_deref(), *waits)),
         ProcessTrouble::Behind { .. }
+        | ProcessTrouble::Late { .. }
         | ProcessTrouble::NeverIdle { .. }
         | ProcessTrouble::Paused { .. }
         | ProcessTrouble::Other => None,
@@ -40,6 +41,7 @@ fn describe(kind: &str, message: Option<&str>, waits: bool, group: &Group<'_>) -
     let longest = group.iter().map(|(_, unhealthy)| match unhealthy.trouble {
         ProcessTrouble::Stuck { longest_ms, .. } => longest_ms,
         ProcessTrouble::Behind { .. }
+        | ProcessTrouble::Late { .. }
         | ProcessTrouble::NeverIdle { .. }
         | ProcessTrouble::Paused { .. }
         | ProcessTrouble::Other => 0,

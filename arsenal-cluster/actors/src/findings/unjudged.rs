@@ -6,6 +6,8 @@ use super::Facts;
 use crate::process::ProcessTroubles;
 
 const OBSERVE: &str = "Put `#[arsenal::observed]` on the `impl Actor` of each type.";
+const MEASURE: &str = "For waiting times, wrap the `tracing` subscriber in `arsenal::with_waiting_times`, or call \
+                       `arsenal::waiting_times()` if there is none.";
 
 pub(super) fn list(facts: &Facts) -> Vec<NotJudged> {
     let sum = |of: fn(&ProcessTroubles) -> usize| -> usize {
@@ -34,9 +36,10 @@ pub(super) fn list(facts: &Facts) -> Vec<NotJudged> {
     if mailboxes > 0 {
         let summary =
             format!("Not measured: the waiting messages of {}", many(mailboxes as u64, "actor"));
-        let advice = "An actor that is never idle is still reported. To count its messages, derive \
-                      `ArsenalMessage` on their type, which needs the feature `cluster`.";
-        list.push(entry("mailboxes", mailboxes, summary, advice));
+        let why = facts.shares.values().find_map(|share| share.processes.why_uncounted.as_deref());
+        let advice =
+            format!("An actor that is never idle is still reported. {}", why.unwrap_or(MEASURE));
+        list.push(entry("mailboxes", mailboxes, summary, &advice));
     }
     list
 }

@@ -117,6 +117,20 @@ async fn an_actor_that_does_not_start_leaves_nothing_behind() {
 }
 
 #[tokio::test]
+async fn an_instant_child_has_its_record_before_its_start() {
+    let (supervisor, _) = Actor::spawn(None, Worker, Start::Well).await.unwrap();
+    let (child, start) =
+        Worker::spawn_linked_instant_instrumented(None, Worker, Start::Well, supervisor.get_cell())
+            .unwrap();
+    child.cast(Word::Say).unwrap();
+    let record = records::get(child.get_id().pid()).unwrap();
+    assert_eq!(record.depth(), Some(1));
+    start.await.unwrap().unwrap();
+    assert_eq!(record.supervisor(), Some(supervisor.get_id().pid()));
+    supervisor.stop(None);
+}
+
+#[tokio::test]
 async fn one_slow_message_is_not_taken_for_all_before_it() {
     let (worker, record) = worker().await;
     for _ in 0..50 {

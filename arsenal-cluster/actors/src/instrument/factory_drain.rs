@@ -1,6 +1,5 @@
 //! The lifecycle hooks that let operators drain a factory.
 
-use futures_util::future::{BoxFuture, FutureExt as _};
 use ractor::{
     ActorProcessingErr, ActorRef, ActorStatus, Message,
     factory::{FactoryLifecycleHooks, FactoryMessage, JobKey},
@@ -9,19 +8,34 @@ use ractor::{
 use super::CountedFactory;
 use crate::recording::Drain;
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl<K: JobKey, M: Message> FactoryLifecycleHooks<K, M> for CountedFactory {
+    #[cfg(feature = "async-trait")]
+    async fn on_factory_started(
+        &self,
+        factory: ActorRef<FactoryMessage<K, M>>,
+    ) -> Result<(), ActorProcessingErr> {
+        allow_drain(factory);
+        Ok(())
+    }
+
+    #[cfg(not(feature = "async-trait"))]
     fn on_factory_started(
         &self,
         factory: ActorRef<FactoryMessage<K, M>>,
-    ) -> BoxFuture<'_, Result<(), ActorProcessingErr>> {
-        let cell = factory.get_cell();
-        let tell = Box::new(move || {
-            // An error means that the factory has ended.
-            let _has_ended = factory.cast(FactoryMessage::DrainRequests);
-        });
-        let local = cell.get_id().pid();
-        Drain { has_ended: Box::new(move || cell.get_status() == ActorStatus::Stopped), tell }
-            .keep(local);
-        async { Ok(()) }.boxed()
+    ) -> futures_util::future::BoxFuture<'_, Result<(), ActorProcessingErr>> {
+        allow_drain(factory);
+        Box::pin(async { Ok(()) })
     }
+}
+
+fn allow_drain<K: JobKey, M: Message>(factory: ActorRef<FactoryMessage<K, M>>) {
+    let cell = factory.get_cell();
+    let tell = Box::new(move || {
+        // An error means that the factory has ended.
+        let _has_ended = factory.cast(FactoryMessage::DrainRequests);
+    });
+    let local = cell.get_id().pid();
+    Drain { has_ended: Box::new(move || cell.get_status() == ActorStatus::Stopped), tell }
+        .keep(local);
 }

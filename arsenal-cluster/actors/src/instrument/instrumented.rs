@@ -88,6 +88,7 @@ impl<A: Default> Default for Instrumented<A> {
     }
 }
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl<A: Actor> Actor for Instrumented<A> {
     type Msg = A::Msg;
     type State = A::State;
@@ -123,6 +124,29 @@ impl<A: Actor> Actor for Instrumented<A> {
         watched(Some(record), Callback::PostStop, self.actor.post_stop(myself, state)).await
     }
 
+    #[cfg(feature = "async-trait")]
+    async fn handle(
+        &self,
+        myself: ActorRef<A::Msg>,
+        message: A::Msg,
+        state: &mut A::State,
+    ) -> Result<(), ActorProcessingErr> {
+        let handle = |(myself, message, state)| self.actor.handle(myself, message, state);
+        let arrival = Arrival::of_last::<A::Msg>();
+        handled(self.counted.record(), arrival, (myself, message, state), handle).await
+    }
+
+    #[cfg(feature = "async-trait")]
+    async fn handle_serialized(
+        &self,
+        myself: ActorRef<A::Msg>,
+        message: SerializedMessage,
+        state: &mut A::State,
+    ) -> Result<(), ActorProcessingErr> {
+        self.actor.handle_serialized(myself, message, state).await
+    }
+
+    #[cfg(not(feature = "async-trait"))]
     #[expect(clippy::inline_always, reason = "what is spared for each message counts")]
     #[inline(always)]
     fn handle(
@@ -140,6 +164,7 @@ impl<A: Actor> Actor for Instrumented<A> {
         )
     }
 
+    #[cfg(not(feature = "async-trait"))]
     fn handle_serialized(
         &self,
         myself: ActorRef<A::Msg>,

@@ -53,6 +53,20 @@ pub trait SpawnInstrumented: Actor {
         early.begin(spawned.0.get_id().pid(), types);
         Ok(spawned)
     }
+
+    /// Does the same under a supervisor, like [`ActorRuntime::spawn_linked_instant`].
+    fn spawn_linked_instant_instrumented(
+        name: Option<String>,
+        handler: Self,
+        arguments: Self::Arguments,
+        supervisor: ActorCell,
+    ) -> Result<SpawnedInstantly<Self::Msg>, SpawnErr> {
+        let early = Arc::<Early>::default();
+        let handler = Instrumented::new(handler).below(&supervisor).with_early(&early);
+        let spawned = ActorRuntime::spawn_linked_instant(name, handler, arguments, supervisor)?;
+        early.begin(spawned.0.get_id().pid(), Types::of::<Self, Self::Msg, Self::State>());
+        Ok(spawned)
+    }
 }
 
 impl<A: Actor> SpawnInstrumented for A {}
@@ -76,6 +90,16 @@ pub trait SpawnInstrumentedLocal: ThreadLocalActor<State: 'static> {
         spawner: ThreadLocalActorSpawner,
     ) -> impl Future<Output = Result<Spawned<Self::Msg>, SpawnErr>> {
         InstrumentedLocal::<Self>::spawn_linked(name, arguments, supervisor, spawner)
+    }
+
+    /// Spawns an instrumented actor without waiting for its start, like [`ThreadLocalActor::spawn_instant`]. Messages
+    /// that are sent before the start are counted when they are taken.
+    fn spawn_local_instant_instrumented(
+        name: Option<String>,
+        arguments: Self::Arguments,
+        spawner: ThreadLocalActorSpawner,
+    ) -> Result<SpawnedInstantly<Self::Msg>, SpawnErr> {
+        InstrumentedLocal::<Self>::spawn_instant(name, arguments, spawner)
     }
 }
 

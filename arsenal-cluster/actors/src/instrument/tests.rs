@@ -97,7 +97,7 @@ async fn gone(actor: &ActorCell) {
 #[tokio::test]
 async fn messages_are_counted_where_they_are_sent_and_where_they_are_handled() {
     let (worker, record) = worker().await;
-    worker.cast(Order::Wait(Duration::from_mins(1))).unwrap();
+    worker.cast(Order::Wait(Duration::from_secs(60))).unwrap();
     until(|| record.counts().taken == 1).await;
     for _ in 0..5 {
         worker.cast(Order::Add).unwrap();
@@ -116,7 +116,7 @@ async fn a_handler_that_waits_is_known_with_its_time() {
     let home = NodeScope::simulated();
     let _at_home = home.enter();
     let (worker, record) = worker().await;
-    worker.cast(Order::Wait(Duration::from_mins(1))).unwrap();
+    worker.cast(Order::Wait(Duration::from_secs(60))).unwrap();
     worker.cast(Order::Add).unwrap();
     until(|| record.counts().taken == 1).await;
     tokio::task::yield_now().await;
@@ -125,10 +125,10 @@ async fn a_handler_that_waits_is_known_with_its_time() {
     assert!(handling.waits && handling.duration >= Duration::from_secs(5), "{handling:?}");
     let oldest = record.oldest(clock::nanos()).unwrap();
     assert!((4900..=5100).contains(&oldest.as_millis()), "{oldest:?}");
-    sleep(Duration::from_mins(1)).await;
+    sleep(Duration::from_secs(60)).await;
     assert_eq!((record.handling(clock::nanos()), record.depth()), (None, Some(0)));
     assert_eq!(record.oldest(clock::nanos()), None);
-    assert!(record.longest().unwrap() >= Duration::from_mins(1));
+    assert!(record.longest().unwrap() >= Duration::from_secs(60));
 }
 
 #[tokio::test]

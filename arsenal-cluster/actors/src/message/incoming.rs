@@ -97,8 +97,8 @@ fn unknown(
             format!("expected one of {}", names.join(", "))
         }
     };
-    let end = tagged.name.floor_char_boundary(NAME_BYTES_MAX);
-    let name = tagged.name.get(..end).unwrap_or_default();
+    let name =
+        (0..=NAME_BYTES_MAX).rev().find_map(|end| tagged.name.get(..end)).unwrap_or_default();
     MessageError::invalid("", format!("unknown message `{name}`; {hint}"))
 }
 

@@ -22,7 +22,7 @@ use crate::{
 
 /// The time limit for ending a process and all below it in order. After that, each of them ends by
 /// itself as soon as it can.
-const TREE_WITHIN: Duration = Duration::from_mins(1);
+const TREE_WITHIN: Duration = Duration::from_secs(60);
 
 /// The ways to end a process, together with all that it supervises.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

@@ -42,6 +42,8 @@ pub(crate) enum Symptom {
     OldestMessage,
     /// A handler has run for a long time.
     HandlingTime,
+    /// The last message had waited for a long time, and the mailbox is not counted.
+    Late,
     /// Messages follow each other without a break, and the mailbox is not measured.
     NeverIdle,
     /// The process is the latest of many restarts.
@@ -58,8 +60,7 @@ pub(crate) struct Vitals {
     pub(crate) mailbox_depth: u64,
     pub(crate) oldest_message_ms: u64,
     pub(crate) handling_ms: u64,
-    /// See [`never_idle_ms`].
-    pub(crate) never_idle_ms: u64,
+    pub(crate) uncounted: Uncounted,
     pub(crate) age_ms: u64,
     pub(crate) restarts: u32,
     /// Number of children that have just failed in a row.
@@ -67,6 +68,14 @@ pub(crate) struct Vitals {
     pub(crate) is_paused: bool,
     /// The values from which on these numbers count as problems.
     pub(crate) thresholds: ProcessThresholds,
+}
+
+/// The signs of a backlog in a mailbox that is not counted. Only the best that is known is set.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Uncounted {
+    pub(crate) waited_ms: u64,
+    /// The time without a break, if it spans more than one handler.
+    pub(crate) never_idle_ms: u64,
 }
 
 impl Vitals {
@@ -82,7 +91,12 @@ impl Vitals {
             mailbox_depth: counts.mailbox_depth.unwrap_or_default(),
             oldest_message_ms: counts.oldest_message_age_ms.unwrap_or_default(),
             handling_ms,
-            never_idle_ms: never_idle_ms(counts.mailbox_depth, counts.not_idle_ms, handling_ms),
+            uncounted: uncounted(
+                counts.mailbox_depth,
+                counts.waited_ms,
+                counts.not_idle_ms,
+                handling_ms,
+            ),
             age_ms: counts.age_ms,
             restarts: counts.restarts,
             burst_below,
@@ -100,10 +114,13 @@ impl Vitals {
             (Symptom::MailboxDepth, mailbox_depth.status(self.mailbox_depth)),
             (Symptom::OldestMessage, oldest_message_ms.status(self.oldest_message_ms)),
             (Symptom::HandlingTime, handling_ms.status(self.handling_ms)),
+            (Symptom::Late, oldest_message_ms.status(self.uncounted.waited_ms)),
             // Never critical: an actor that keeps sending to itself is never idle either.
             (
                 Symptom::NeverIdle,
-                oldest_message_ms.status(self.never_idle_ms).map(|_| HealthStatus::Warning),
+                oldest_message_ms
+                    .status(self.uncounted.never_idle_ms)
+                    .map(|_| HealthStatus::Warning),
             ),
             (Symptom::Restarts, failures_in_a_row.status(restarts.into())),
             (Symptom::ChildrenFailed, failures_in_a_row.status(self.burst_below.into())),
@@ -118,9 +135,17 @@ impl Vitals {
     }
 }
 
-/// Returns the time without a break, if it is the only sign of a backlog, and spans more than one handler.
-pub(crate) fn never_idle_ms(depth: Option<u64>, not_idle_ms: Option<u64>, handling_ms: u64) -> u64 {
-    not_idle_ms.filter(|ms| depth.is_none() && *ms > handling_ms).unwrap_or_default()
+pub(crate) fn uncounted(
+    depth: Option<u64>,
+    waited_ms: Option<u64>,
+    not_idle_ms: Option<u64>,
+    handling_ms: u64,
+) -> Uncounted {
+    match (depth, waited_ms, not_idle_ms) {
+        (None, Some(waited_ms), _) => Uncounted { waited_ms, never_idle_ms: 0 },
+        (None, None, Some(ms)) if ms > handling_ms => Uncounted { waited_ms: 0, never_idle_ms: ms },
+        _ => Uncounted::default(),
+    }
 }
 
 /// Judges a process by its counters and by the number of its children that have just failed in a
@@ -132,8 +157,8 @@ pub(crate) fn health(
 ) -> Health {
     let vitals = Vitals::of(counts, burst_below, thresholds);
     let reasons = vitals.symptoms().map(|(symptom, _)| reason(symptom, counts, vitals));
-    let unknown =
-        counts.mailbox_depth.is_none().then(|| String::from("its mailbox is not measured"));
+    let is_measured = counts.mailbox_depth.or(counts.waited_ms).is_some();
+    let unknown = (!is_measured).then(|| String::from("its mailbox is not measured"));
     Health { status: vitals.status(), reasons: reasons.chain(unknown).collect() }
 }
 
@@ -153,7 +178,12 @@ fn reason(symptom: Symptom, counts: &ProcessCounters, vitals: Vitals) -> String 
             let of = if Callback::named(what).is_some() { "" } else { "handler of " };
             format!("its {of}`{what}` has run for {} s and {how}", vitals.handling_ms / 1000)
         }
-        Symptom::NeverIdle => format!("it has not been idle for {} s", vitals.never_idle_ms / 1000),
+        Symptom::Late => {
+            format!("its last message had waited for {} s", vitals.uncounted.waited_ms / 1000)
+        }
+        Symptom::NeverIdle => {
+            format!("it has not been idle for {} s", vitals.uncounted.never_idle_ms / 1000)
+        }
         Symptom::Restarts => {
             let restarts = vitals.restarts;
             format!("it replaced a failed process: restart {restarts} under its supervisor")

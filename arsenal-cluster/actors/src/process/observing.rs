@@ -11,7 +11,7 @@ use super::{
     ActorHandle, ActorKey, HandlerTimes, Handling, HealthStatus, Process, ProcessCounters,
     ProcessKind, ProcessTable, Rates,
     handle::lineage,
-    health::{ProcessThresholds, Vitals, health, never_idle_ms},
+    health::{ProcessThresholds, Vitals, health, uncounted},
 };
 use crate::recording::{Counts, History, Record, clock, records, short_type};
 
@@ -48,11 +48,12 @@ impl Checkup {
     pub(super) fn vitals(&self, record: &Record) -> Vitals {
         let (depth, not_idle) = (record.depth(), record.not_idle(self.now));
         let handling_ms = record.handling(self.now).map_or(0, |handling| millis(handling.duration));
+        let waited_ms = record.waited().map(millis);
         Vitals {
             mailbox_depth: depth.unwrap_or_default(),
             oldest_message_ms: record.oldest(self.now).map_or(0, millis),
             handling_ms,
-            never_idle_ms: never_idle_ms(depth, not_idle.map(millis), handling_ms),
+            uncounted: uncounted(depth, waited_ms, not_idle.map(millis), handling_ms),
             age_ms: millis(Duration::from_nanos(self.now.saturating_sub(record.started_at))),
             restarts: record.restarts(),
             burst_below: self.bursts.get(&record.local).copied().unwrap_or_default(),
@@ -189,6 +190,7 @@ impl ProcessTable {
             mailbox_depth: depth,
             oldest_message_age_ms: record.oldest(now).map(millis),
             not_idle_ms: record.not_idle(now).map(millis),
+            waited_ms: record.waited().map(millis),
             sent: counts.sent,
             handled: counts.handled,
             rates: rates(now, counts, earlier, record.started_at),

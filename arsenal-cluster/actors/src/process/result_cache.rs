@@ -58,7 +58,11 @@ impl<T> ResultCache<T> {
     /// Frees the memory of expired results.
     pub(super) fn forget_old(&self) {
         let now = Instant::now();
-        let old: Vec<_> = self.found().extract_if(.., |_, found| found.good_until <= now).collect();
+        let mut found = self.found();
+        let old: BTreeMap<_, _>;
+        (old, *found) =
+            std::mem::take(&mut *found).into_iter().partition(|(_, it)| it.good_until <= now);
+        drop(found);
         // Dropped without the lock: the results may be large.
         drop(old);
     }

@@ -9,8 +9,8 @@ use super::{Health, ProcessId, ProcessSandbox, ProcessStatus, Rank};
 /// A process. Unknown values are absent, never zero.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
-    "pid", "name", "type", "health.status", "rank", "Waiting=counts.mailbox_depth",
-    "Handled=counts.handled", "Age=counts.started_at", "node",
+    "pid", "name", "ractor_name", "type", "health.status", "rank", "Waiting=counts.mailbox_depth",
+    "Waited=counts.waited_ms", "Handled=counts.handled", "Age=counts.started_at", "node",
 ]))]
 pub struct Process {
     /// The id of the process in the cluster.
@@ -77,6 +77,10 @@ pub struct ProcessCounters {
     /// idle.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub not_idle_ms: Option<u64>,
+    /// Time for which its last message had waited, in ms, accurate to 0.2 s; 0 if the process is idle. Known if the
+    /// program measures waiting times.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub waited_ms: Option<u64>,
     /// Number of messages sent to the process; known if the message type derives `ArsenalMessage`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sent: Option<u64>,

@@ -40,6 +40,7 @@ pub enum NoMessage {}
 
 impl Message for NoMessage {}
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl Actor for Supervisor {
     type Msg = NoMessage;
     type State = ChildEnded;

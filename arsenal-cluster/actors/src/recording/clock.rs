@@ -26,7 +26,7 @@ const TICK_NANOS: u64 = 100_000_000;
 const PHASE_STEP: u64 = 61_803_399;
 
 /// Time between the start of the clock and its first reading.
-const EARLIER: Duration = Duration::from_mins(1);
+const EARLIER: Duration = Duration::from_secs(60);
 
 /// Ticks of real time since the start of the clock.
 static TICKS: AtomicU32 = AtomicU32::new(0);
@@ -100,7 +100,12 @@ fn advance() {
 }
 
 fn exact_tick() -> u32 {
-    u32::try_from(nanos() / TICK_NANOS).unwrap_or(u32::MAX)
+    tick_of(nanos())
+}
+
+/// Returns the tick of a time in nanoseconds.
+pub(crate) fn tick_of(nanos: u64) -> u32 {
+    u32::try_from(nanos / TICK_NANOS).unwrap_or(u32::MAX)
 }
 
 /// Returns the start of the clock. It is in real time, even if the first caller is in a runtime

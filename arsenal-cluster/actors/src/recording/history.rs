@@ -19,7 +19,7 @@ pub(crate) const ENDS_MAX: usize = 1000;
 const LINEAGES_MAX: usize = 10_000;
 
 /// Maximum time between two failures of the same burst.
-const BURST_GAP: Duration = Duration::from_mins(1);
+const BURST_GAP: Duration = Duration::from_secs(60);
 
 static HISTORIES: LazyLock<DashMap<NodeScope, Arc<History>>> = LazyLock::new(DashMap::new);
 
@@ -235,7 +235,11 @@ impl History {
                 Some(known) => known.failed.saturating_sub(known.replaced),
                 None => u32::try_from(failures.len()).unwrap_or(u32::MAX),
             };
-            let burst = known.filter(|known| known.goes_on(now)).map_or(0, |known| known.burst);
+            let burst = match known {
+                Some(known) if known.goes_on(now) => known.burst,
+                None if supervisor.is_none() => succession(&failures, now),
+                Some(_) | None => 0,
+            };
             FailedLately { supervisor, actor, failures, unreplaced, burst }
         };
         kinds.into_iter().map(kind).collect()
@@ -375,6 +379,19 @@ impl StoredHistory {
             self.lineages.retain(|_, failures| failures.last_at > youngest);
         }
     }
+}
+
+/// Returns the length of the current burst among actors without a known supervisor, the latest first: each has started
+/// after the failure of the one before. This covers programs that restart by hand, and failures in `pre_start`.
+fn succession(failures: &[Arc<Ended>], now: u64) -> u32 {
+    let is_soon = |after: u64, at: u64| Duration::from_nanos(at.saturating_sub(after)) <= BURST_GAP;
+    if !failures.first().is_some_and(|last| is_soon(last.at, now)) {
+        return 0;
+    }
+    let pairs = failures.iter().zip(failures.iter().skip(1));
+    let follows =
+        pairs.take_while(|(next, one)| next.started_at >= one.at && is_soon(one.at, next.at));
+    u32::try_from(follows.count() + 1).unwrap_or(u32::MAX)
 }
 
 fn remember(ends: &mut VecDeque<Arc<Ended>>, ended: Ended) -> Arc<Ended> {

@@ -18,6 +18,7 @@ pub mod records;
 #[cfg(feature = "ractor")]
 mod screen;
 mod send_times;
+pub(crate) mod stamps;
 mod tasks;
 mod type_names;
 pub(crate) mod waiting;

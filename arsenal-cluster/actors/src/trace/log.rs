@@ -16,8 +16,8 @@ use super::event::Happened;
 pub(super) struct Log {
     most: usize,
     events: Mutex<Events>,
-    /// Number of events; the sender ends with the session.
-    count: watch::Sender<u64>,
+    /// Wakes the readers; it ends with the session.
+    changed: watch::Sender<()>,
 }
 
 #[derive(Debug, Default)]
@@ -29,7 +29,7 @@ struct Events {
 impl Log {
     pub(super) fn new(most: u32) -> Self {
         let most = usize::try_from(most).unwrap_or(usize::MAX);
-        Self { most, events: Mutex::default(), count: watch::Sender::new(0) }
+        Self { most, events: Mutex::default(), changed: watch::Sender::new(()) }
     }
 
     /// Adds an event if the log is open and has room. Returns false if the log is full.
@@ -44,7 +44,10 @@ impl Log {
             }
             events.list.len()
         };
-        self.count.send_modify(|told| *told = (*told).max(count as u64));
+        // Waking nobody would cost more than the event. A new reader looks at the events before it waits.
+        if self.changed.receiver_count() > 0 {
+            self.changed.send_replace(());
+        }
         count < self.most
     }
 
@@ -52,7 +55,7 @@ impl Log {
     pub(super) fn close(&self) {
         let was_open = !std::mem::replace(&mut self.events().is_closed, true);
         if was_open {
-            self.count.send_modify(|_| ());
+            self.changed.send_replace(());
         }
     }
 
@@ -75,8 +78,8 @@ impl Log {
         self.events().list.len() as u64
     }
 
-    pub(super) fn follow(&self) -> watch::Receiver<u64> {
-        self.count.subscribe()
+    pub(super) fn follow(&self) -> watch::Receiver<()> {
+        self.changed.subscribe()
     }
 
     fn events(&self) -> MutexGuard<'_, Events> {

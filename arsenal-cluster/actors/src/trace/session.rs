@@ -10,6 +10,7 @@ use arsenal_core::{
     name::NodeName,
     process::{Pattern, ProcessId},
 };
+use dashmap::DashMap;
 use tokio::sync::Notify;
 
 use super::{
@@ -52,7 +53,8 @@ pub struct Session {
 #[derive(Debug)]
 enum Scope {
     Process(u64),
-    Types(Pattern),
+    /// With the verdict for each type so far: shortening and matching a name costs more than an event.
+    Types(Pattern, DashMap<&'static str, bool>),
     Nothing,
 }
 
@@ -65,7 +67,7 @@ impl Session {
                 Scope::Process(pid.local)
             }
             Traced::Process { .. } => Scope::Nothing,
-            Traced::Type(pattern) => Scope::Types(Pattern::new(pattern.as_str())),
+            Traced::Type(pattern) => Scope::Types(Pattern::new(pattern.as_str()), DashMap::new()),
         };
         let began_at = clock::nanos();
         let ends_at = began_at.saturating_add(u64::from(plan.duration_ms) * 1_000_000);
@@ -92,7 +94,11 @@ impl Session {
     pub(super) fn covers(&self, actor: Actor) -> bool {
         match &self.scope {
             Scope::Process(local) => *local == actor.local,
-            Scope::Types(pattern) => pattern.matches(&short_type(actor.type_name)),
+            Scope::Types(pattern, verdicts) => {
+                let judge = || pattern.matches(&short_type(actor.type_name));
+                let known = verdicts.get(actor.type_name).map(|verdict| *verdict);
+                known.unwrap_or_else(|| *verdicts.entry(actor.type_name).or_insert_with(judge))
+            }
             Scope::Nothing => false,
         }
     }
@@ -101,12 +107,12 @@ impl Session {
     pub(super) fn process(&self) -> Option<u64> {
         match self.scope {
             Scope::Process(local) => Some(local),
-            Scope::Types(_) | Scope::Nothing => None,
+            Scope::Types(..) | Scope::Nothing => None,
         }
     }
 
     pub(super) fn is_on_types(&self) -> bool {
-        matches!(self.scope, Scope::Types(_))
+        matches!(self.scope, Scope::Types(..))
     }
 
     /// Records an event, unless the session is over.

@@ -25,15 +25,15 @@ impl Sessions {
         after: u64,
     ) -> Result<impl Stream<Item = TraceEvent> + Send + use<>, OperationError> {
         let session = self.get(id)?;
-        let count = session.log().follow();
-        let watch = Watch { session, count, after, taken: VecDeque::new() };
+        let changed = session.log().follow();
+        let watch = Watch { session, changed, after, taken: VecDeque::new() };
         Ok(stream::unfold(watch, async |mut watch| Some((watch.next().await?, watch))))
     }
 }
 
 struct Watch {
     session: Arc<Session>,
-    count: watch::Receiver<u64>,
+    changed: watch::Receiver<()>,
     /// Number of the last event that was returned.
     after: u64,
     taken: VecDeque<TraceEvent>,
@@ -46,7 +46,7 @@ impl Watch {
                 self.after = event.number;
                 return Some(event);
             }
-            self.count.borrow_and_update();
+            self.changed.borrow_and_update();
             // Checked before the events are read: once the session is over, nothing is added.
             let is_over = self.session.ended(clock::nanos()).is_some();
             self.taken = self.session.events_after(self.after, BATCH_MAX).into();
@@ -55,7 +55,7 @@ impl Watch {
                     return None;
                 }
                 let end = clock::instant_of(self.session.ends_at());
-                let _in_time = timeout_at(end, self.count.changed()).await;
+                let _in_time = timeout_at(end, self.changed.changed()).await;
             }
         }
     }

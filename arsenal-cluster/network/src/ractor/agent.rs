@@ -66,6 +66,7 @@ pub(super) fn announce_cluster(
 
 pub(super) struct Agent;
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl Actor for Agent {
     type Msg = AgentMessage;
     type State = Arc<Core>;

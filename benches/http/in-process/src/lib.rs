@@ -11,15 +11,19 @@ use tracing_subscriber::util::SubscriberInitExt as _;
 
 const BODY: &str = r#"{"name":"Blue bicycle","sku":"BIKE-0042","quantity":12,"price_cents":129900,"active":true,"category":"vehicles","tags":["new","two wheels","blue"],"notes":"Arrives in a box; the pedals are mounted by hand."}"#;
 
-/// Starts a log that writes nowhere, with spans at the level `info`. Arsenal wraps it as its program does.
-pub fn start_log(of_arsenal: bool) {
-    contract::observe();
-    let log = tracing_subscriber::fmt()
+/// Returns a log that writes nowhere, with spans at the level `info`.
+pub fn log() -> impl tracing::Subscriber + Send + Sync {
+    tracing_subscriber::fmt()
         .with_max_level(tracing::Level::INFO)
         .with_writer(std::io::sink)
         .with_ansi(false)
-        .finish();
-    if of_arsenal { SpansOnDemand::new(log).init() } else { log.init() }
+        .finish()
+}
+
+/// Starts that log. Arsenal wraps it as its program does.
+pub fn start_log(of_arsenal: bool) {
+    contract::observe();
+    if of_arsenal { SpansOnDemand::new(log()).init() } else { log().init() }
 }
 
 /// Sends one request, and reads its answer.

@@ -769,6 +769,10 @@ pub struct ProcessCounters {
     pub sent: Option<u64>,
     /// Time of the start (RFC 3339).
     pub started_at: String,
+    /// Time for which its last message had waited, in ms, accurate to 0.2 s; 0 if the process is
+    /// idle. Known if the program measures waiting times.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub waited_ms: Option<u64>,
 }
 
 /// The numbers of processes on a node.

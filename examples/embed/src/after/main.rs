@@ -24,7 +24,7 @@ const PACKERS: usize = 2;
 
 #[tokio::main]
 async fn main() -> anyhow::Result<()> {
-    tracing_subscriber::fmt().with_env_filter("info,ractor=off,ractor_cluster=error").init();
+    tracing_subscriber::fmt().with_env_filter(format!("info,{}", arsenal::LOG_FILTER)).init();
     let settings = Settings::parse();
     let server = nodes::serve(&settings).await?;
     let (tally, _) = Tally::spawn(Some(String::from("tally")), Tally, ()).await?;
@@ -37,7 +37,7 @@ async fn main() -> anyhow::Result<()> {
         connecting.spawn(nodes::keep_connected(server.clone(), peer));
     }
     let arsenal = Embedding::new(&settings.name, settings.http).node_server(server).start().await?;
-    let routes = routes::routes(tally).nest("/arsenal", arsenal.router());
+    let routes = routes::routes(tally).nest_service("/arsenal", arsenal.router());
     let routes = routes.into_make_service_with_connect_info::<SocketAddr>();
     let listener = TcpListener::bind(settings.http).await?;
     let leave = arsenal.leave();

@@ -39,6 +39,7 @@ struct Count {
     count: i64,
 }
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl Actor for Counter {
     type Msg = CounterMessage;
     type State = Count;

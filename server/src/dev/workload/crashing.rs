@@ -34,6 +34,7 @@ struct Crashes {
     fail_after: Duration,
 }
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl Actor for Crashing {
     type Msg = ();
     type State = Crashes;

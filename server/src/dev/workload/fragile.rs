@@ -30,6 +30,7 @@ pub enum FragileMessage {
     Panic,
 }
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl Actor for Fragile {
     type Msg = FragileMessage;
     type State = ();

@@ -52,6 +52,7 @@ struct Done {
     done: u64,
 }
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl Actor for Leaky {
     type Msg = LeakyMessage;
     type State = Done;

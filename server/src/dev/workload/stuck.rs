@@ -45,6 +45,7 @@ struct Hung {
     times: u64,
 }
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl Actor for Stuck {
     type Msg = StuckMessage;
     type State = Hung;

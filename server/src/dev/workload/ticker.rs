@@ -54,6 +54,7 @@ impl Work {
     }
 }
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl Actor for Ticker {
     type Msg = TickerMessage;
     type State = Work;

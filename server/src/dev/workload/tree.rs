@@ -53,6 +53,7 @@ struct Below {
     window_start: Instant,
 }
 
+#[cfg_attr(feature = "async-trait", ractor::async_trait)]
 impl Actor for Tree {
     type Msg = TreeMessage;
     type State = Below;

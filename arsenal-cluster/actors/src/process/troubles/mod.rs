@@ -39,9 +39,12 @@ pub struct ProcessTroubles {
     /// Number of processes without counters.
     #[serde(default)]
     pub unobserved: usize,
-    /// Number of processes with counters whose waiting messages are not counted.
+    /// Number of processes with counters whose mailboxes are not measured.
     #[serde(default)]
     pub uncounted: usize,
+    /// The reason for that, if the program has asked for waiting times.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub why_uncounted: Option<String>,
 }
 
 /// Processes of one type with the same problem.
@@ -83,6 +86,13 @@ pub enum ProcessTrouble {
         oldest_ms: u64,
         /// Recent growth of the mailboxes of the type, in messages per second, if known.
         growth_per_s: Option<f64>,
+        /// Share of its life for which the worst of the processes kept a thread busy, 0 to 1.
+        busy_share: f64,
+    },
+    /// Messages wait for a long time. They are not counted.
+    Late {
+        /// The longest time for which the last message of a process had waited, in ms.
+        waited_ms: u64,
         /// Share of its life for which the worst of the processes kept a thread busy, 0 to 1.
         busy_share: f64,
     },

@@ -11,10 +11,10 @@ use super::{
 use crate::{
     process::{
         HealthStatus, ProcessTable,
-        health::{Symptom, Vitals},
+        health::{Symptom, Uncounted, Vitals},
         observing::{Checkup, millis},
     },
-    recording::{Callback, Record, clock, records, short_type},
+    recording::{Callback, Record, clock, records, short_type, stamps},
 };
 
 /// The problem that stands for all symptoms of a process.
@@ -23,6 +23,7 @@ enum Kind {
     /// The message that the handler processes, and true if the handler is waiting.
     Stuck(Option<&'static str>, bool),
     Behind,
+    Late,
     NeverIdle,
     Paused,
 }
@@ -57,6 +58,9 @@ impl Kind {
         if has(Symptom::Paused) {
             return Some(Self::Paused);
         }
+        if has(Symptom::Late) {
+            return Some(Self::Late);
+        }
         if has(Symptom::NeverIdle) {
             return Some(Self::NeverIdle);
         }
@@ -68,7 +72,8 @@ impl Kind {
         match self {
             Self::Stuck(..) => vitals.handling_ms,
             Self::Behind => vitals.oldest_message_ms,
-            Self::NeverIdle => vitals.never_idle_ms,
+            Self::Late => vitals.uncounted.waited_ms,
+            Self::NeverIdle => vitals.uncounted.never_idle_ms,
             Self::Paused => {
                 let rest = |until: Instant| until.saturating_duration_since(Instant::now());
                 record.paused_until().map_or(0, |until| millis(rest(until)))
@@ -88,7 +93,8 @@ impl Group {
         self.count += 1;
         self.depth = self.depth.saturating_add(vitals.mailbox_depth);
         self.longest_ms = self.longest_ms.max(time_ms);
-        let number = vitals.handling_ms.max(vitals.mailbox_depth).max(vitals.never_idle_ms);
+        let Uncounted { waited_ms, never_idle_ms } = vitals.uncounted;
+        let number = vitals.handling_ms.max(vitals.mailbox_depth).max(waited_ms).max(never_idle_ms);
         self.worst.push((number, local));
         if self.worst.len() >= 4 * PROCESSES_NAMED_MAX {
             self.keep_worst();
@@ -102,7 +108,7 @@ impl Group {
 }
 
 impl ProcessTable {
-    /// Returns everything but the failures and these factories, whose workers are never idle for the same cause.
+    /// Returns everything but the failures and these factories, whose workers fall behind for the same cause.
     pub(super) fn unhealthy(&self, factories: &[FactoryBacklog]) -> ProcessTroubles {
         let is_explained = |record: &Record| {
             let mut pids = factories.iter().filter_map(|factory| factory.pid.as_ref());
@@ -117,14 +123,14 @@ impl ProcessTable {
                 return;
             }
             instrumented += 1;
-            uncounted += usize::from(record.depth().is_none());
+            uncounted += usize::from(record.depth().is_none() && record.waited().is_none());
             replies.look(self, record, checkup.now);
             let vitals = checkup.vitals(record);
             if vitals.mailbox_depth > 0 {
                 *waiting.entry(record.types.actor).or_default() += vitals.mailbox_depth;
             }
             if let Some(kind) = Kind::of(record, vitals, checkup.now)
-                && !(kind == Kind::NeverIdle && is_explained(record))
+                && !(matches!(kind, Kind::Late | Kind::NeverIdle) && is_explained(record))
             {
                 let group = groups.entry((record.types.actor, kind)).or_insert_with(Group::new);
                 group.add(record.local, vitals, kind.time_ms(record, vitals));
@@ -146,6 +152,7 @@ impl ProcessTable {
             waiting: replies.longest(),
             unobserved,
             uncounted,
+            why_uncounted: stamps::obstacle().filter(|_| uncounted > 0).map(String::from),
             ..ProcessTroubles::default()
         }
     }
@@ -170,6 +177,7 @@ impl ProcessTable {
                 growth_per_s: self.backlogs().growth(actor, waiting, checkup.now),
                 busy_share,
             },
+            Kind::Late => ProcessTrouble::Late { waited_ms: longest_ms, busy_share },
             Kind::NeverIdle => ProcessTrouble::NeverIdle { longest_ms, busy_share },
             Kind::Paused => ProcessTrouble::Paused { rest_ms: longest_ms },
         };

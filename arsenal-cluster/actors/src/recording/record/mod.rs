@@ -8,6 +8,7 @@ mod callbacks;
 mod identity;
 mod idleness;
 mod reading;
+mod waited;
 
 use std::{
     any::TypeId,
@@ -145,6 +146,8 @@ struct Own {
     /// The tick since which the actor has not been idle, and the last one that began between two handlers.
     busy_since: AtomicU32,
     gap_at: AtomicU32,
+    /// The ticks for which the last measured message had waited, plus one; zero if it had no stamp.
+    waited: AtomicU32,
 }
 
 /// Counters that senders write.

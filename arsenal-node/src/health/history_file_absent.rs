@@ -1,0 +1,34 @@
+//! Stands in for the file of the history in a program without the feature `history`.
+
+use std::{convert::Infallible, io, path::Path};
+
+use arsenal_health::history::Summary;
+
+/// There is never a value of this type.
+#[derive(Debug)]
+pub(super) struct HistoryFile {
+    never: Infallible,
+    pub(super) damage: Option<String>,
+}
+
+impl HistoryFile {
+    pub(super) fn inside(_: &Path) -> Option<Self> {
+        None
+    }
+
+    pub(super) fn read(&mut self, _: u32) -> io::Result<(Vec<Summary>, Vec<Summary>)> {
+        match self.never {}
+    }
+
+    pub(super) fn note(&self, _: &str) -> Option<String> {
+        match self.never {}
+    }
+
+    pub(super) fn set_note(&mut self, _: &str, _: String) -> io::Result<()> {
+        match self.never {}
+    }
+
+    pub(super) fn write(&mut self, _: Vec<Summary>, _: Vec<Summary>) -> io::Result<()> {
+        match self.never {}
+    }
+}
