@@ -10,7 +10,7 @@ use std::{fs, path::Path};
 pub(super) struct GroupMemory {
     /// The lowest limit of the group and of those above it.
     pub(super) limit: u64,
-    /// What the group with that limit uses, without caches of files.
+    /// The usage of the group with that limit, without caches of files.
     pub(super) used: u64,
 }
 

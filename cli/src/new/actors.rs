@@ -8,7 +8,7 @@ use crate::saved::line_ending;
 
 const TRAITS: [&str; 3] = ["Actor", "ThreadLocalActor", "Worker"];
 
-/// What a file has, apart from its tests.
+/// The actors and the `main` of a file, apart from its tests.
 #[derive(Debug, Default)]
 pub(super) struct Found {
     /// The keywords `impl` of the actors without the attribute.

@@ -27,7 +27,7 @@ struct Plan<'a> {
     actors: usize,
     /// The crates that have observed actors afterwards.
     crates: BTreeSet<&'a str>,
-    /// What the user has to do by hand.
+    /// The steps that are left to the user.
     notes: Vec<String>,
 }
 
