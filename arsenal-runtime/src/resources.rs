@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use arsenal_membership::Resources;
-use sysinfo::{IS_SUPPORTED_SYSTEM, Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System};
+use arsenal_node::health::{open_files_limit, own_process};
+use sysinfo::{IS_SUPPORTED_SYSTEM, Process, System};
 
 /// Samples the resource usage of this process only. CPU usage is measured between two samples, so
 /// the first sample has none.
@@ -21,11 +22,8 @@ impl Sampler {
 
     pub(crate) fn sample(&mut self) -> Resources {
         let Some(system) = &mut self.system else { return Resources::default() };
-        let pid = Pid::from_u32(std::process::id());
-        let what = ProcessRefreshKind::nothing().with_cpu().with_memory();
-        system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, what);
         let had_sampled = std::mem::replace(&mut self.has_sampled, true);
-        let process = system.process(pid);
+        let process = own_process(system);
         Resources {
             cpu_percent: process.filter(|_| had_sampled).map(Process::cpu_usage),
             memory_bytes: process.map(Process::memory),
@@ -46,14 +44,11 @@ pub(crate) struct Usage {
 /// Returns the current usage; `None` if the operating system is not supported.
 pub(crate) fn usage() -> Option<Usage> {
     let mut system = System::new();
-    let pid = Pid::from_u32(std::process::id());
-    let what = ProcessRefreshKind::nothing().with_cpu().with_memory();
-    system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, what);
-    let process = system.process(pid)?;
+    let process = own_process(&mut system)?;
     Some(Usage {
         cpu: Duration::from_millis(process.accumulated_cpu_time()),
         memory_bytes: process.memory(),
         open_files: process.open_files(),
-        open_files_max: process.open_files_limit(),
+        open_files_max: open_files_limit().and_then(|limit| usize::try_from(limit).ok()),
     })
 }

@@ -3,13 +3,10 @@
 use std::path::PathBuf;
 
 use arsenal_health::series::{Series, Values};
-use sysinfo::{
-    IS_SUPPORTED_SYSTEM, MemoryRefreshKind, Networks, Pid, Process, ProcessRefreshKind,
-    ProcessesToUpdate, System,
-};
+use sysinfo::{IS_SUPPORTED_SYSTEM, MemoryRefreshKind, Networks, Process, System};
 use tokio::time::Instant;
 
-use super::control_group::GroupMemory;
+use super::{control_group::GroupMemory, open_files_limit, own_process};
 
 /// Reads what the operating system knows. Values between two readings need a second one.
 #[derive(Debug)]
@@ -59,15 +56,12 @@ impl Machine {
 }
 
 fn read_process(system: &mut System, had_read: bool, values: &mut Values) {
-    let pid = Pid::from_u32(std::process::id());
-    let what = ProcessRefreshKind::nothing().with_cpu().with_memory();
-    system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, what);
-    let process = system.process(pid);
+    let process = own_process(system);
     let cpu = process.filter(|_| had_read).map(|process| process.cpu_usage().into());
     values.set(Series::CpuPercent, cpu);
     values.set(Series::MemoryBytes, process.map(|process| as_f64(process.memory())));
     let open = process.and_then(Process::open_files).map(|open| as_f64(open as u64));
-    let most = process.and_then(Process::open_files_limit).map(|most| as_f64(most as u64));
+    let most = open_files_limit().map(as_f64);
     values.set(Series::OpenFiles, open);
     let share = open.zip(most).map(|(open, most)| 100.0 * open / most.max(1.0));
     values.set(Series::OpenFilesPercent, share);

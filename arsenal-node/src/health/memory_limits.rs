@@ -1,8 +1,8 @@
 //! The memory that this process may use.
 
-use sysinfo::{MemoryRefreshKind, Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System};
+use sysinfo::{MemoryRefreshKind, Process, System};
 
-use super::control_group::GroupMemory;
+use super::{control_group::GroupMemory, own_process};
 
 /// Amounts of memory, in bytes.
 #[derive(Clone, Copy, Debug)]
@@ -18,13 +18,10 @@ impl MemoryLimits {
     pub fn read() -> Option<Self> {
         let mut system = System::new();
         system.refresh_memory_specifics(MemoryRefreshKind::nothing().with_ram());
-        let own = Pid::from_u32(std::process::id());
-        let what = ProcessRefreshKind::nothing().with_memory();
-        system.refresh_processes_specifics(ProcessesToUpdate::Some(&[own]), false, what);
         let machine = system.total_memory();
         let group = GroupMemory::read(machine).map(|group| group.limit);
         // Code, stacks and reserved heaps take much of an address space, but no memory.
-        let mapped = system.process(own).map_or(0, Process::virtual_memory);
+        let mapped = own_process(&mut system).map_or(0, Process::virtual_memory);
         let space = resource_limit().map(|limit| limit - mapped.min(limit / 2));
         let process = group.into_iter().chain(space).fold(machine, u64::min);
         (machine > 0).then_some(Self { machine, process })

@@ -12,6 +12,7 @@ mod machine;
 mod memory_limits;
 mod monitor;
 mod operations;
+mod own_process;
 mod pace;
 mod resources;
 mod sampling;
@@ -36,6 +37,7 @@ pub use self::{
     memory_limits::MemoryLimits,
     monitor::Monitor,
     operations::OperationTrouble,
+    own_process::{open_files_limit, own_process},
     pace::{SamplingRate, SamplingReason},
     resources::{Resource, ShortResource},
     sampling::{Probe, Totals},

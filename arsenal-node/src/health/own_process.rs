@@ -1,0 +1,45 @@
+//! Reads what the operating system knows about this process, and changes nothing of it.
+
+use std::sync::Once;
+
+use sysinfo::{Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System};
+
+/// Refreshes the CPU time and the memory of this process, and returns it.
+#[doc(hidden)]
+pub fn own_process(system: &mut System) -> Option<&Process> {
+    static FIRST: Once = Once::new();
+    let pid = Pid::from_u32(std::process::id());
+    let refresh = |system: &mut System| {
+        let what = ProcessRefreshKind::nothing().with_cpu().with_memory();
+        system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, what);
+    };
+    FIRST.call_once(|| keeping_files_limit(|| refresh(&mut System::new())));
+    refresh(system);
+    system.process(pid)
+}
+
+/// With its first reading, sysinfo 0.38 raises the limit of open files. That belongs to the program: its child processes
+/// inherit it, and `select` fails above 1,024.
+#[cfg(target_os = "linux")]
+fn keeping_files_limit(work: impl FnOnce()) {
+    use rustix::process::{Resource, getrlimit, setrlimit};
+    let limit = getrlimit(Resource::Nofile);
+    work();
+    if let Err(error) = setrlimit(Resource::Nofile, limit) {
+        tracing::debug!(%error, "the limit of open files stays raised");
+    }
+}
+
+#[cfg(not(target_os = "linux"))]
+fn keeping_files_limit(work: impl FnOnce()) {
+    work();
+}
+
+/// Returns the number of files that this process may have open. On macOS, sysinfo returns a constant.
+#[doc(hidden)]
+pub fn open_files_limit() -> Option<u64> {
+    #[cfg(unix)]
+    return rustix::process::getrlimit(rustix::process::Resource::Nofile).current;
+    #[cfg(not(unix))]
+    None
+}
