@@ -41,7 +41,7 @@ impl Actor for HasIt { type Msg = (); }
 impl actix::Actor for OfAnotherLibrary { type Context = (); }
 
 macro_rules! actor {
-    ($name:ident) => { impl Actor for $name { type Msg = (); } };
+    ($name:ident) => { $( impl Actor for $name { type Msg = (); } )* };
 }
 
 #[cfg(test)]
@@ -69,7 +69,12 @@ fn workspace(ractor: &str, ending: &str) -> TempDir {
         ("app/Cargo.toml", package("app", "kitchen = { path = \"../core\" }")),
         ("app/src/main.rs", String::from("use kitchen as _;\n\nfn main() {}\n")),
         ("core/Cargo.toml", package("kitchen", &format!("ractor = \"{ractor}\""))),
-        ("core/src/lib.rs", String::from("mod deep;\n")),
+        ("core/src/lib.rs", String::from("mod deep;\n#[cfg(test)]\nmod checks;\n")),
+        ("core/src/checks/mock.rs", String::from("impl Actor for Mock { type Msg = (); }\n")),
+        (
+            "core/src/deep/inner.rs",
+            String::from("#![cfg(test)]\nstruct A;\nimpl Actor for A { type Msg = (); }\n"),
+        ),
         ("core/src/deep/mod.rs", source(false, ending)),
     ] {
         let path = folder.path().join(file);
@@ -137,4 +142,29 @@ fn an_old_ractor_and_a_crate_without_actors_are_refused() {
     let none = observer(&folder.path().join("app"), false).unwrap_err();
     assert_eq!((none.exit_code(), none.to_string().contains("no crate here")), (2, true));
     assert_eq!(read(&folder, "core/src/deep/mod.rs"), source(false, "\n"));
+}
+
+#[test]
+fn a_crate_in_which_the_attribute_would_not_compile_is_left_to_the_user() {
+    for (dependency, reason) in [
+        ("old = { package = \"ractor\", version = \"0.14\" }", "has two versions of ractor"),
+        ("arsenal = { version = \"0.2\", optional = true }", "not in all builds"),
+    ] {
+        let folder = workspace("0.16", "\n");
+        let manifest = read(&folder, "core/Cargo.toml") + dependency;
+        fs::write(folder.path().join("core/Cargo.toml"), &manifest).unwrap();
+        let report = observer(folder.path(), false).unwrap();
+        assert!(report.contains(reason), "{report}");
+        assert_eq!(read(&folder, "core/Cargo.toml"), manifest);
+        assert_eq!(read(&folder, "core/src/deep/mod.rs"), source(false, "\n"));
+    }
+}
+
+#[test]
+fn a_library_with_the_attribute_behind_a_feature_gets_no_dependency() {
+    let folder = workspace("0.16", "\n");
+    let actor = "#[cfg_attr(feature = \"arsenal\", arsenal_actors::observed)]\nimpl Actor for A { type Msg = (); }";
+    fs::write(folder.path().join("core/src/deep/mod.rs"), actor).unwrap();
+    let report = observer(folder.path(), false).unwrap();
+    assert!(report.starts_with("Nothing to change."), "{report}");
 }

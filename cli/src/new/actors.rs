@@ -17,6 +17,8 @@ pub(super) struct Found {
     pub(super) observed: usize,
     /// The lines of the actors that a macro writes. Its callers may lack the dependency.
     pub(super) in_macros: Vec<usize>,
+    /// The modules for tests that have files of their own.
+    pub(super) test_modules: Vec<String>,
     /// The line of `fn main`.
     pub(super) main: Option<usize>,
 }
@@ -54,9 +56,14 @@ impl Found {
 
     fn search(&mut self, tokens: TokenStream, is_in_macro: bool) {
         let tokens: Vec<TokenTree> = tokens.into_iter().collect();
+        if tokens.windows(3).filter_map(inner_attribute).any(is_for_tests) {
+            return;
+        }
         for item in tokens.split_inclusive(|token| body_of(token).is_some() || is(token, ";")) {
             let attributes: Vec<&Group> = item.windows(2).filter_map(attribute).collect();
             if attributes.iter().any(|attribute| is_for_tests(attribute)) {
+                let module = after(item, "mod").filter(|_| item.last().and_then(body_of).is_none());
+                self.test_modules.extend(module.map(ToString::to_string));
                 continue;
             }
             if let Some(keyword) = actor(item, &attributes) {
@@ -72,8 +79,13 @@ impl Found {
             if let Some(name) = after(item, "fn").filter(|name| is(name, "main")) {
                 self.main = Some(name.span().start().line);
             }
-            if let Some(body) = item.last().and_then(body_of) {
-                self.search(body.stream(), is_in_macro || after(item, "macro_rules").is_some());
+            let is_macro = is_in_macro || item.windows(2).any(is_name_of_macro);
+            for token in item {
+                if let TokenTree::Group(group) = token
+                    && (is_macro || body_of(token).is_some())
+                {
+                    self.search(group.stream(), is_macro);
+                }
             }
         }
     }
@@ -99,6 +111,17 @@ fn attribute(pair: &[TokenTree]) -> Option<&Group> {
         [sign, TokenTree::Group(inner)] if is(sign, "#") => Some(inner),
         _ => None,
     }
+}
+
+fn inner_attribute(three: &[TokenTree]) -> Option<&Group> {
+    match three {
+        [sign, mark, TokenTree::Group(inner)] if is(sign, "#") && is(mark, "!") => Some(inner),
+        _ => None,
+    }
+}
+
+fn is_name_of_macro(pair: &[TokenTree]) -> bool {
+    matches!(pair, [TokenTree::Ident(_), mark] if is(mark, "!"))
 }
 
 fn is_for_tests(attribute: &Group) -> bool {

@@ -1,6 +1,7 @@
 //! The crates of a workspace, with their dependencies and their programs, as `cargo metadata` lists them.
 
 use std::{
+    collections::BTreeSet,
     fs,
     path::{Path, PathBuf},
 };
@@ -33,6 +34,16 @@ pub(super) struct Dependency {
     pub(super) rename: Option<String>,
     /// `None` unless it is for tests or for the build script.
     kind: Option<String>,
+    optional: bool,
+    /// The platforms that have it, if not all do.
+    target: Option<String>,
+}
+
+impl Dependency {
+    /// Returns true if all builds of the crate have it, under its own name.
+    pub(super) const fn is_plain(&self) -> bool {
+        !self.optional && self.target.is_none() && self.rename.is_none()
+    }
 }
 
 #[derive(Debug, Deserialize)]
@@ -57,6 +68,12 @@ impl Member {
         self.dependencies.iter().find(|it| it.name == name && it.kind.is_none())
     }
 
+    /// Returns true if the crate's own code has a package under several names, as for two of its versions.
+    pub(super) fn has_twice(&self, name: &str) -> bool {
+        let all = self.dependencies.iter().filter(|it| it.name == name && it.kind.is_none());
+        all.map(|it| &it.rename).collect::<BTreeSet<_>>().len() > 1
+    }
+
     /// Returns the files with the `main` of its programs.
     pub(super) fn programs(&self) -> impl Iterator<Item = &Path> {
         self.targets.iter().filter(|it| it.kind == ["bin"]).map(|it| it.src_path.as_path())
@@ -72,7 +89,9 @@ impl Member {
                 let entry = entry.map_err(NewError::at(&folder))?;
                 // Links are not followed: they may lead in a circle, or out of the crate.
                 match (entry.file_type().map_err(NewError::at(&folder))?, entry.path()) {
-                    (kind, path) if kind.is_dir() => folders.push(path),
+                    (kind, path) if kind.is_dir() && !path.join("Cargo.toml").exists() => {
+                        folders.push(path)
+                    }
                     (kind, path)
                         if kind.is_file() && path.extension().is_some_and(|it| it == "rs") =>
                     {

@@ -1,6 +1,10 @@
 //! `arsenal new observer`: the dependency and the attributes for a program that has actors.
 
-use std::{collections::BTreeSet, fs, path::Path};
+use std::{
+    collections::BTreeSet,
+    fs,
+    path::{Path, PathBuf},
+};
 
 use super::{
     actors::Found,
@@ -29,6 +33,23 @@ struct Plan<'a> {
     crates: BTreeSet<&'a str>,
     /// The steps that are left to the user.
     notes: Vec<String>,
+}
+
+/// A source file with its actors.
+struct File {
+    path: PathBuf,
+    source: String,
+    found: Found,
+}
+
+impl File {
+    /// Returns the paths of its modules for tests, without the ending `.rs`.
+    fn test_modules(&self) -> impl Iterator<Item = PathBuf> {
+        let is_root = ["lib.rs", "main.rs", "mod.rs"].iter().any(|name| self.path.ends_with(name));
+        let folder =
+            if is_root { self.path.with_file_name("") } else { self.path.with_extension("") };
+        self.found.test_modules.iter().map(move |name| folder.join(name))
+    }
 }
 
 /// Changes the crate of a folder, or all crates below it, and returns the text for the user.
@@ -68,43 +89,61 @@ Next, add this line to `main`, inside of the runtime. It prints the address of t
   arsenal::observe();";
 
 impl<'a> Plan<'a> {
-    /// Adds the attributes of a crate. Returns true if it has observed actors then.
+    /// Adds the attributes of a crate. Returns true if it needs the dependency for them.
     fn annotate(
         &mut self,
         member: &'a Member,
         ractor: &Dependency,
         folder: &Path,
     ) -> Result<bool, NewError> {
+        let files = self.read(member, folder)?;
+        let count = |of: fn(&Found) -> usize| files.iter().map(|it| of(&it.found)).sum::<usize>();
+        let missing = count(|found| found.bare() + found.in_macros.len());
+        if missing + count(|found| found.observed) == 0 {
+            return Ok(false);
+        }
         refuse_unknown_version(member, ractor)?;
+        self.crates.insert(&member.name);
+        if let Some(obstacle) = obstacle(member).filter(|_| missing > 0) {
+            let name = &member.name;
+            self.notes.push(format!("{name} {obstacle}; add its attributes by hand"));
+            return Ok(false);
+        }
         let attribute = match &ractor.rename {
             Some(name) => format!("#[arsenal::observed(ractor = {})]", name.replace('-', "_")),
             None => String::from("#[arsenal::observed]"),
         };
-        for path in member.sources()? {
+        for File { path, source, found } in files {
             let file = shown(&path, folder);
-            let source = fs::read_to_string(&path).map_err(|error| error.to_string());
-            let read = source
-                .and_then(|it| Ok((Found::read(&it).map_err(|error| error.to_string())?, it)));
-            let (found, source) = match read {
-                Ok(read) => read,
-                Err(error) => {
-                    self.notes
-                        .push(format!("{file} was left out, as it is not Rust in UTF-8: {error}"));
-                    continue;
-                }
-            };
             let by_hand = |line| {
                 format!("{file}:{line}: a macro writes this actor; add the attribute by hand")
             };
             self.notes.extend(found.in_macros.iter().map(by_hand));
-            if found.bare() + found.observed + found.in_macros.len() > 0 {
-                self.crates.insert(&member.name);
-            }
             self.actors += found.bare();
             let annotated = found.annotated(&source, &attribute);
             self.changes.change(path, source, annotated);
         }
-        Ok(self.crates.contains(member.name.as_str()))
+        Ok(missing > 0)
+    }
+
+    /// Reads the files of a crate, apart from those of its tests.
+    fn read(&mut self, member: &Member, folder: &Path) -> Result<Vec<File>, NewError> {
+        let mut files = Vec::new();
+        for path in member.sources()? {
+            let source = fs::read_to_string(&path).map_err(|error| error.to_string());
+            let read = source
+                .and_then(|it| Ok((Found::read(&it).map_err(|error| error.to_string())?, it)));
+            match read {
+                Ok((found, source)) => files.push(File { path, source, found }),
+                Err(error) => self.notes.push(format!(
+                    "{} was left out, as it is not Rust in UTF-8: {error}",
+                    shown(&path, folder)
+                )),
+            }
+        }
+        let tests: Vec<PathBuf> = files.iter().flat_map(File::test_modules).collect();
+        files.retain(|file| !tests.iter().any(|it| file.path.with_extension("").starts_with(it)));
+        Ok(files)
     }
 
     fn depend(
@@ -124,6 +163,15 @@ impl<'a> Plan<'a> {
         self.changes.change(path, package.manifest, manifest);
         Ok(())
     }
+}
+
+/// Returns the reason for which the plain attribute would not compile in a crate.
+fn obstacle(member: &Member) -> Option<&'static str> {
+    if member.has_twice("ractor") {
+        return Some("has two versions of ractor");
+    }
+    let unusual = member.dependency(NEEDED.name).filter(|it| !it.is_plain());
+    unusual.map(|_| "has `arsenal` under another name, or not in all builds")
 }
 
 fn refuse_unknown_version(member: &Member, ractor: &Dependency) -> Result<(), NewError> {
