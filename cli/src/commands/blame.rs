@@ -25,6 +25,9 @@ pub(crate) fn message(failure: &Failure, details: Option<&Details>) -> String {
     if let Some(suggestion) = &problem.suggestion {
         line(&format!("suggestion: {}", plain(suggestion)));
     }
+    if problem.suggestion.as_ref().is_some_and(|it| it.contains("Authorization")) {
+        line("`--token-file` does that; the server has the file `token` in its data directory");
+    }
     if problem.status >= 500 && !problem.request_id.is_empty() {
         line(&format!("request {} in the log", plain(&problem.request_id)));
     }

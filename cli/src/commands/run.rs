@@ -28,6 +28,9 @@ const WATCH_MIN: Duration = Duration::from_millis(200);
 /// The time that an answer may take beyond the time limit of its operation.
 const PATIENCE: Duration = Duration::from_secs(3);
 
+/// The tags of the built-in operations that name nodes, and that a program with actors and no cluster has.
+const OF_ACTORS: [&str; 6] = ["alert", "cluster", "health", "process", "supervisor", "trace"];
+
 /// The status of an answer without a body.
 const NO_CONTENT: u16 = 204;
 
@@ -243,7 +246,10 @@ impl Call<'_> {
         let now = now().duration_since(UNIX_EPOCH).ok().filter(|_| about.mode != SIMULATED);
         let now_ms = now.and_then(|now| i64::try_from(now.as_millis()).ok());
         let command = |next: &Tree| self.paste.suggested(next);
-        let reading = Reading { schema: schema.clone(), now_ms, command: &command };
+        let is_built_in = OF_ACTORS.contains(&self.operation.tag())
+            && self.paste.catalogue.get("cluster.findings").is_some_and(|it| !it.is_missing_there);
+        let is_alone = is_built_in && !self.details.has_cluster;
+        let reading = Reading { schema: schema.clone(), now_ms, is_alone, command: &command };
         self.flags.output.text(answer, &reading, screen)
     }
 

@@ -25,7 +25,9 @@ fn finding(row: &Tree, rows: &Rows<'_>, look: &Look<'_>) -> String {
         row.get(name).map(shown).unwrap_or_default()
     };
     let labelled = |label: &str, name: &str| {
-        Some(text(name)).filter(|text| !text.is_empty()).map(|text| format!("{label} {text}"))
+        Some(text(name))
+            .filter(|text| !text.is_empty() && !look.hides(name))
+            .map(|text| format!("{label} {text}"))
     };
     let place: Vec<String> =
         [labelled("on", "nodes"), labelled("began", "since")].into_iter().flatten().collect();

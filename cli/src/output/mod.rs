@@ -94,6 +94,8 @@ pub(crate) struct Reading<'a> {
     pub(crate) schema: Shown<'a>,
     /// The present in ms since 1970; `None` if the times of the answer are those of another clock.
     pub(crate) now_ms: Option<i64>,
+    /// True for a built-in answer of a program without a cluster: tables do not speak of its only node.
+    pub(crate) is_alone: bool,
     /// Returns the command for a suggested request.
     pub(crate) command: &'a dyn Fn(&Tree) -> Option<String>,
 }
@@ -107,12 +109,18 @@ struct Look<'a> {
     has_colors: bool,
     columns: &'a [String],
     now_ms: Option<i64>,
+    is_alone: bool,
     command: &'a dyn Fn(&Tree) -> Option<String>,
     /// The number of columns that did not fit into the terminal.
     hidden_columns: Cell<usize>,
 }
 
 impl Look<'_> {
+    /// Returns true for the path of a value that says something only in a cluster, if there is none.
+    fn hides(&self, path: &str) -> bool {
+        self.is_alone && ["node", "nodes", "looked_at.nodes", "looked_at.sandboxes"].contains(&path)
+    }
+
     /// Returns a text in the style of a heading.
     fn heading(&self, text: &str) -> String {
         self.styled(text, Style::new().bold())
@@ -167,6 +175,7 @@ impl OutputFlags {
             has_colors: screen.has_colors,
             columns: &self.columns,
             now_ms: reading.now_ms,
+            is_alone: reading.is_alone && self.columns.is_empty(),
             command: reading.command,
             hidden_columns: Cell::default(),
         };

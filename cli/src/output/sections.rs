@@ -99,6 +99,9 @@ struct Parts<'a, 'l> {
 
 impl<'a> Parts<'a, '_> {
     fn add(&mut self, path: &str, value: &Tree, schema: &Shown<'a>) {
+        if self.look.hides(path) && !is_table(value) {
+            return;
+        }
         let is_exact = !self.look.columns.is_empty();
         let is_schema = path.ends_with("_schema") && !is_exact && !self.look.is_wide;
         let (label, text) = match value {

@@ -54,7 +54,8 @@ fn fields(pairs: &[(String, String)], look: &Look<'_>) -> String {
 }
 
 fn table(rows: &Rows<'_>, look: &Look<'_>) -> String {
-    let columns = rows.columns(look);
+    let mut columns = rows.columns(look);
+    columns.retain(|column| !look.hides(&column.path));
     let is_declared = !rows.schema.columns().is_empty();
     let room = look.width.filter(|_| !look.is_wide && look.columns.is_empty());
     let is_sentence = |cell: &String| cell.width() > SENTENCE_MIN && cell.contains(' ');
@@ -101,8 +102,8 @@ fn records(columns: &[Column], count: usize, look: &Look<'_>) -> String {
     records.collect::<Vec<_>>().join("\n")
 }
 
-/// Removes the last columns and narrows the widest ones, until the table fits into a terminal. The first
-/// column is not narrowed: it is what people copy.
+/// Removes the empty and then the last columns and narrows the widest ones, until the table fits into a terminal. The
+/// first column is not narrowed: it is what people copy.
 fn fit(columns: &mut Vec<(&Column, usize)>, room: usize, is_declared: bool) {
     let kept = |index: usize, width: usize| {
         width.min(if index == 0 { room } else { ROOM_MIN.max(room * KEPT_PERCENT / 100) })
@@ -114,8 +115,10 @@ fn fit(columns: &mut Vec<(&Column, usize)>, room: usize, is_declared: bool) {
         let is_important = |column: &Column| {
             column.path.split('.').next().is_some_and(|first| IMPORTANT.contains(&first))
         };
+        let empty = columns.iter().rposition(|(it, _)| it.cells.iter().all(String::is_empty));
         let other = columns.iter().rposition(|(it, _)| is_declared || !is_important(it));
-        columns.remove(other.unwrap_or(columns.len() - 1));
+        let has_rows = columns.iter().any(|(it, _)| !it.cells.is_empty());
+        columns.remove(empty.filter(|_| has_rows).or(other).unwrap_or(columns.len() - 1));
     }
     let mut spare = (room + GAP).saturating_sub(needed(columns));
     for (index, (_, width)) in columns.iter_mut().enumerate() {

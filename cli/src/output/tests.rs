@@ -19,13 +19,27 @@ fn shown(
     flags: &str,
     width: Option<usize>,
 ) -> Result<String, Failure> {
+    shown_if_alone(false, schema, answer, flags, width)
+}
+
+fn shown_if_alone(
+    is_alone: bool,
+    schema: &Value,
+    answer: &str,
+    flags: &str,
+    width: Option<usize>,
+) -> Result<String, Failure> {
     let mut words = flags.split(' ');
     let output = Format::from_str(words.next().unwrap(), false).unwrap();
     let columns = words.map(str::to_owned).collect();
     let command =
         |next: &Tree| Some(format!("arsenal {} …", cell(next.get("operation")?).replace('.', " ")));
-    let reading =
-        Reading { schema: Shown::new(schema, schema), now_ms: Some(NOW_MS), command: &command };
+    let reading = Reading {
+        schema: Shown::new(schema, schema),
+        now_ms: Some(NOW_MS),
+        is_alone,
+        command: &command,
+    };
     let screen = Screen { width, is_repeated: true, ..Screen::default() };
     let flags = OutputFlags { output, columns, ..OutputFlags::default() };
     flags.text(&serde_json::from_str(answer).unwrap(), &reading, &screen)
@@ -65,6 +79,25 @@ fn built_in_answers_fit_and_look_as_reviewed() {
         }
         assert!(drawn == fs::read_to_string(&path).unwrap(), "{name}.txt differs:\n{drawn}");
         assert_eq!(drawn.lines().find(|line| width.is_some_and(|it| line.width() > it)), None);
+    }
+}
+
+#[test]
+fn tables_of_a_program_without_a_cluster_name_no_node() {
+    for (command, operation, word) in [
+        ("cluster findings", "cluster.findings", "(on "),
+        ("cluster findings", "cluster.findings", "looked_at.sandboxes"),
+        ("cluster health", "cluster.health", "nodes."),
+        ("process list", "process.list", "NODE"),
+    ] {
+        let schema =
+            Catalogue::built_in().get(operation).map(|it| it.answer_schema(&it.details())).unwrap();
+        let has_word = |is_alone| {
+            shown_if_alone(is_alone, &schema, &sample(command), "table", None)
+                .unwrap()
+                .contains(word)
+        };
+        assert_eq!([false, true].map(has_word), [true, false], "{word}");
     }
 }
 

@@ -55,7 +55,7 @@ pub struct SupervisionTrees {
 /// A process with all that it supervises. Unknown values are absent.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
-    "pid", "name", "type", "kind", "health.status", "restarts", "status",
+    "pid", "name", "ractor_name", "type", "kind", "health.status", "restarts", "status",
 ]))]
 pub struct SupervisedProcess {
     /// The id of the process in the cluster.
