@@ -33,7 +33,7 @@ pub(crate) fn warn_of_two_providers() {
         tracing::warn!(
             "rustls has two providers, `ring` and the `aws-lc-rs` of the node, so `ClientConfig::builder()` and \
              `ServerConfig::builder()` will panic; begin `main` with \
-             `rustls::crypto::ring::default_provider().install_default()`"
+             `rustls::crypto::aws_lc_rs::default_provider().install_default()`, or the same with `ring`"
         );
     }
 }

@@ -5,8 +5,10 @@ import contextlib
 import json
 import os
 import re
+import resource
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
@@ -258,6 +260,31 @@ class AnyRactor(unittest.TestCase):
             log = program.log().splitlines()
             self.assertEqual([line for line in log if "threshold" not in line], [])
 
+    @unittest.skipUnless(sys.platform == "linux", "it reads the limit of another process")
+    def test_the_limit_of_open_files_stays_that_of_the_program(self):
+        before = resource.getrlimit(resource.RLIMIT_NOFILE)
+        self.addCleanup(resource.setrlimit, resource.RLIMIT_NOFILE, before)
+        lowered = (512, before[1])
+        resource.setrlimit(resource.RLIMIT_NOFILE, lowered)
+        with running("idle") as program:
+            until(
+                "the process is measured",
+                lambda: program.ask("GET", "/health/history?series=memory_bytes")["series"],
+                lambda series: any(any(one["nodes"].get("troubled", [])) for one in series),
+            )
+            self.assertEqual(resource.prlimit(program.process.pid, resource.RLIMIT_NOFILE), lowered)
+
+    def test_the_history_does_not_claim_that_no_message_waits(self):
+        with running("by-hand") as program:
+
+            def known(name):
+                series = program.ask("GET", f"/health/history?series={name}")["series"]
+                values = [it for one in series for it in one["nodes"].get("troubled", [])]
+                return [it for it in values if it is not None]
+
+            until("the actors are measured", lambda: known("messages_per_s"))
+            self.assertEqual(known("mailbox_messages"), [])
+
     def test_waiting_times_need_no_subscriber(self):
         with running("no-log") as program:
             found = program.findings(TROUBLES)["mailbox_growth:Slow<u32>"]
@@ -329,7 +356,7 @@ class InANode(unittest.TestCase):
 
     def test_the_conflict_of_providers_is_named_and_its_cure_works(self):
         with running("router", "idle") as program:
-            self.assertIn("ring::default_provider().install_default()", program.log())
+            self.assertIn("::default_provider().install_default()", program.log())
         with running("router", "idle", "provider", "tls") as program:
             self.assertEqual(program.process.stderr.readline(), "connected\n")
             self.assertNotIn("two providers", program.log())

@@ -18,9 +18,13 @@ use self::stamping::Stamping;
 use crate::recording::stamps::ASKED;
 
 /// Parts of the names of layers that look up the id of a span behind the back of the outermost subscriber. They would
-/// not find a ticket. A boxed layer may be any of them.
-const LOOK_UP_IDS: [&str; 3] =
-    ["tracing_opentelemetry::", "tracing_error::", "Box<dyn tracing_subscriber::"];
+/// not find a ticket. A boxed layer or subscriber may have any of them.
+const LOOK_UP_IDS: [&str; 4] = [
+    "tracing_opentelemetry::",
+    "tracing_error::",
+    "dyn tracing_subscriber::layer::Layer",
+    "dyn tracing_core::subscriber::Subscriber",
+];
 
 /// Wraps the subscriber of a program, so that findings tell for how long the messages of observed actors wait.
 ///
@@ -33,7 +37,7 @@ const LOOK_UP_IDS: [&str; 3] =
 ///
 /// The subscriber gets the same spans and events as without it. But `Span::current()` is never disabled and has an id of
 /// its own, and the subscriber cannot be found by a downcast. So one with a layer of `tracing-opentelemetry` or
-/// `tracing-error`, or with a boxed layer, is returned as it is, and findings say so.
+/// `tracing-error`, with a boxed layer, or in a box, is returned as it is, and findings say so.
 ///
 /// It needs ractor's default feature `message_span_propogation`.
 pub fn with_waiting_times<S: Subscriber + Send + Sync>(subscriber: S) -> Dispatch {
