@@ -1,17 +1,17 @@
-//! Names the variants of a message by the `match` of its handler, or else by its `Debug`.
+//! Names the variants of a message by the `match` or `let` of its handler, or else by its `Debug`.
 
 use proc_macro2::{Ident, Span, TokenStream, TokenTree};
 use quote::{ToTokens as _, quote};
-use syn::{Block, Expr, ExprMatch, Item, ItemUse, Local, Pat, Path, Stmt, ext::IdentExt as _};
+use syn::{Attribute, Block, Expr, Item, ItemUse, Local, Pat, Path, Stmt, ext::IdentExt as _};
 
 /// Returns a closure from a message to its name. `argument` is the message, or the job that has it.
 pub(super) fn namer(body: &Block, argument: &Ident, is_job: bool) -> TokenStream {
     let mut search = Search { argument, is_job, imports: Vec::new() };
-    let arms = search.in_block(body).into_iter().flat_map(|found| &found.arms);
+    let arms = search.in_block(body).into_iter().flatten();
     let arms: Vec<_> = arms
-        .flat_map(|arm| {
-            let conditions = || arm.attrs.iter().filter(|attribute| attribute.path().is_ident("cfg"));
-            variants(&arm.pat).into_iter().filter_map(move |(path, fields)| {
+        .flat_map(|(attributes, pattern)| {
+            let conditions = || attributes.iter().filter(|attribute| attribute.path().is_ident("cfg"));
+            variants(pattern).into_iter().filter_map(move |(path, fields)| {
                 let (name, conditions) = (name_of(&path)?, conditions());
                 Some(quote!(#(#conditions)* #path #fields => ::core::option::Option::Some(#name.into()),))
             })
@@ -33,7 +33,10 @@ pub(super) fn namer(body: &Block, argument: &Ident, is_job: bool) -> TokenStream
     }
 }
 
-/// Looks for a `match` on the argument itself, among the statements that always run.
+/// The patterns that take a message apart, each with its attributes.
+type Arms<'a> = Vec<(&'a [Attribute], &'a Pat)>;
+
+/// Looks for a `match` or a `let` on the argument itself, among the statements that always run.
 struct Search<'a> {
     argument: &'a Ident,
     is_job: bool,
@@ -42,7 +45,7 @@ struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    fn in_block(&mut self, block: &'a Block) -> Option<&'a ExprMatch> {
+    fn in_block(&mut self, block: &'a Block) -> Option<Arms<'a>> {
         // Its patterns may name what only this block knows.
         let is_declared =
             |it: &Stmt| matches!(it, Stmt::Item(Item::Type(_) | Item::Const(_) | Item::Mod(_)));
@@ -60,6 +63,9 @@ impl<'a> Search<'a> {
                 Stmt::Local(local) if local.attrs.iter().any(|it| it.path().is_ident("cfg")) => {
                     (None, self.shadows(local))
                 }
+                Stmt::Local(local) if self.takes_apart(local) => {
+                    return Some(vec![(&[], &local.pat)]);
+                }
                 Stmt::Local(local) => {
                     (local.init.as_ref().map(|it| &*it.expr), self.shadows(local))
                 }
@@ -76,10 +82,11 @@ impl<'a> Search<'a> {
         None
     }
 
-    fn in_value(&mut self, value: &'a Expr) -> Option<&'a ExprMatch> {
+    fn in_value(&mut self, value: &'a Expr) -> Option<Arms<'a>> {
         match value {
             Expr::Match(found) if self.is_message(&found.expr) => {
-                found.attrs.iter().all(|it| !it.path().is_ident("cfg")).then_some(found)
+                let arms = found.arms.iter().map(|arm| (arm.attrs.as_slice(), &arm.pat));
+                found.attrs.iter().all(|it| !it.path().is_ident("cfg")).then(|| arms.collect())
             }
             Expr::Block(inner) if inner.attrs.is_empty() => self.in_block(&inner.block),
             Expr::Async(inner) => self.in_block(&inner.block),
@@ -99,6 +106,15 @@ impl<'a> Search<'a> {
             Expr::Reference(inner) => self.is_message(&inner.expr),
             _ => false,
         }
+    }
+
+    /// True for `let Type::Variant(…) = message;`, the usual way with an enum of one variant.
+    fn takes_apart(&self, local: &Local) -> bool {
+        matches!(local.pat, Pat::TupleStruct(_) | Pat::Struct(_))
+            && local
+                .init
+                .as_ref()
+                .is_some_and(|init| init.diverge.is_none() && self.is_message(&init.expr))
     }
 
     /// True if the name stands for something else after this. `#[async_trait]` writes `let message = message;`.
@@ -144,4 +160,28 @@ fn variants(pattern: &Pat) -> Vec<(Path, TokenStream)> {
 fn name_of(path: &Path) -> Option<String> {
     let name = path.segments.last()?.ident.unraw().to_string();
     (name.starts_with(char::is_uppercase) && name.contains(char::is_lowercase)).then_some(name)
+}
+
+#[cfg(test)]
+mod tests {
+    use syn::parse_quote;
+
+    use super::*;
+
+    #[test]
+    fn a_let_on_the_argument_names_its_variant() {
+        let names = |body: Block| {
+            namer(&body, &parse_quote!(message), false).to_string().contains("\"Reserve\"")
+        };
+        assert!(names(parse_quote!({
+            let Stock::Reserve(id, _) = message;
+        })));
+        assert!(!names(parse_quote!({
+            let Stock::Reserve(id, _) = another;
+        })));
+        assert!(!names(parse_quote!({
+            let message = decode(message);
+            let Stock::Reserve(id, _) = message;
+        })));
+    }
 }
