@@ -14,7 +14,8 @@ use arsenal_core::{
 use arsenal_node::{
     component::{Component, ComponentError},
     findings::{
-        Detector, Evidence, Finding, FindingCode, FindingLevel, Findings, Inspector, wording::span,
+        Detector, Evidence, Finding, FindingCode, FindingLevel, Findings, Inspector, NotJudged,
+        wording::span,
     },
     health::{Probe, Series, Thresholds, Totals, Values, as_f64},
 };
@@ -141,6 +142,8 @@ impl Probe for Host {
 struct Report {
     /// Set if the runtime has run no task for as long as a handler may take.
     blocked_ms: Option<u64>,
+    /// True if Arsenal was started outside of the runtime.
+    lacks_runtime: bool,
 }
 
 #[derive(Deserialize)]
@@ -151,10 +154,13 @@ struct Facts {
 #[async_trait]
 impl Inspector for Host {
     async fn report(&self, report: &mut Evidence) -> Result<bool, OperationError> {
+        if self.runtime.is_none() {
+            report.add(&Report { blocked_ms: None, lacks_runtime: true });
+        }
         let Errand::SentAt(at) = self.errand() else { return Ok(false) };
         let waits_ms = u64::try_from(at.elapsed().as_millis()).unwrap_or(u64::MAX);
         let blocked_ms = self.table.thresholds().handling_ms.status(waits_ms).map(|_| waits_ms);
-        report.add(&Report { blocked_ms });
+        report.add(&Report { blocked_ms, lacks_runtime: false });
         Ok(blocked_ms.is_some())
     }
 
@@ -166,6 +172,12 @@ impl Inspector for Host {
 /// Adds the finding that the runtime is blocked. It names the handlers that earlier detectors found busy.
 fn detect(evidence: &Evidence, found: &mut Findings) -> Result<(), OperationError> {
     for (node, report) in evidence.read::<Facts>()?.shares {
+        found.looked_at.not_judged.extend(report.lacks_runtime.then(|| NotJudged {
+            what: String::from("runtime"),
+            count: 0,
+            summary: String::from("Not measured: whether the runtime of the program is blocked"),
+            advice: String::from("Call `arsenal::observe()` inside of that runtime."),
+        }));
         let Some(blocked_ms) = report.blocked_ms else { continue };
         let busy = found.findings.iter().filter(|it| it.numbers.contains_key("blocked_threads"));
         let blockers: Vec<&str> = busy.filter_map(|it| it.actor_type.as_deref()).collect();

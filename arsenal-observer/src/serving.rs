@@ -46,9 +46,9 @@ impl Guest {
     ) -> Result<Self, StartError> {
         let Title { name, version } = Title::of_program();
         let settings = Settings::read(TABLE, flags, |name| env::var(name).ok())?;
-        let config = ServiceConfig::load(settings, name)?;
         // The default folder has only the token: several copies of the program would share it.
-        let is_chosen = folders::default_for(name).ok().as_ref() != Some(&config.data_dir);
+        let is_chosen = settings.has("data-dir");
+        let config = ServiceConfig::load(settings, name)?;
         let folder = is_chosen.then(|| config.data_dir.clone());
         if let Some(folder) = &folder {
             folders::create_data_dir(folder)?;

@@ -285,6 +285,11 @@ class AnyRactor(unittest.TestCase):
             until("the actors are measured", lambda: known("messages_per_s"))
             self.assertEqual(known("mailbox_messages"), [])
 
+    def test_it_says_that_it_does_not_see_the_runtime_from_outside(self):
+        with running("outside", "idle") as program:
+            unjudged = program.ask("GET", "/cluster/findings")["looked_at"]["not_judged"]
+            self.assertEqual([it["what"] for it in unjudged], ["actors", "runtime"])
+
     def test_waiting_times_need_no_subscriber(self):
         with running("no-log") as program:
             found = program.findings(TROUBLES)["mailbox_growth:Slow<u32>"]

@@ -49,7 +49,7 @@ pub struct LookedAt {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["summary", "advice"]))]
 pub struct NotJudged {
-    /// The kind of thing: `actors` or `mailboxes`.
+    /// The kind of thing: `actors`, `mailboxes` or `runtime`.
     pub what: String,
     /// Their number; 0 if none was seen at all.
     pub count: usize,

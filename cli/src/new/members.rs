@@ -90,7 +90,7 @@ impl Member {
                 // Links are not followed: they may lead in a circle, or out of the crate.
                 match (entry.file_type().map_err(NewError::at(&folder))?, entry.path()) {
                     (kind, path) if kind.is_dir() && !path.join("Cargo.toml").exists() => {
-                        folders.push(path)
+                        folders.push(path);
                     }
                     (kind, path)
                         if kind.is_file() && path.extension().is_some_and(|it| it == "rs") =>

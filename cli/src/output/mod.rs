@@ -28,6 +28,9 @@ pub(crate) use tree::Tree;
 use self::rows::Rows;
 use crate::{error::Failure, harmless::plain_lines};
 
+/// The paths of values that say something only in a cluster.
+const OF_CLUSTER: [&str; 4] = ["node", "nodes", "looked_at.nodes", "looked_at.sandboxes"];
+
 /// The format, the columns and the colours of a result.
 #[derive(Clone, Debug, Default, Args)]
 #[command(next_help_heading = "Output")]
@@ -109,16 +112,16 @@ struct Look<'a> {
     has_colors: bool,
     columns: &'a [String],
     now_ms: Option<i64>,
-    is_alone: bool,
+    /// The paths of the values that are left out.
+    hidden: &'static [&'static str],
     command: &'a dyn Fn(&Tree) -> Option<String>,
     /// The number of columns that did not fit into the terminal.
     hidden_columns: Cell<usize>,
 }
 
 impl Look<'_> {
-    /// Returns true for the path of a value that says something only in a cluster, if there is none.
     fn hides(&self, path: &str) -> bool {
-        self.is_alone && ["node", "nodes", "looked_at.nodes", "looked_at.sandboxes"].contains(&path)
+        self.hidden.contains(&path)
     }
 
     /// Returns a text in the style of a heading.
@@ -175,7 +178,7 @@ impl OutputFlags {
             has_colors: screen.has_colors,
             columns: &self.columns,
             now_ms: reading.now_ms,
-            is_alone: reading.is_alone && self.columns.is_empty(),
+            hidden: if reading.is_alone && self.columns.is_empty() { &OF_CLUSTER } else { &[] },
             command: reading.command,
             hidden_columns: Cell::default(),
         };

@@ -50,6 +50,8 @@ async fn main() -> Outcome {
     }
     if has("router") {
         guest::in_a_router().await?;
+    } else if has("outside") {
+        std::thread::spawn(arsenal::observe).join().expect("it does not panic");
     } else {
         arsenal::observe();
     }

@@ -172,11 +172,15 @@ fn reason(symptom: Symptom, counts: &ProcessCounters, vitals: Vitals) -> String 
         }
         Symptom::HandlingTime => {
             let handling = counts.handling.as_ref();
-            let what = handling.and_then(|one| one.message.as_deref()).unwrap_or("a message");
+            let what = handling.and_then(|one| one.message.as_deref());
             let waits = handling.is_some_and(|handling| handling.waits);
             let how = if waits { "waits" } else { "keeps a thread busy" };
-            let of = if Callback::named(what).is_some() { "" } else { "handler of " };
-            format!("its {of}`{what}` has run for {} s and {how}", vitals.handling_ms / 1000)
+            let what = match what {
+                Some(name) if Callback::named(name).is_some() => format!("`{name}`"),
+                Some(name) => format!("handler of `{name}`"),
+                None => String::from("handler"),
+            };
+            format!("its {what} has run for {} s and {how}", vitals.handling_ms / 1000)
         }
         Symptom::Late => {
             format!("its last message had waited for {} s", vitals.uncounted.waited_ms / 1000)

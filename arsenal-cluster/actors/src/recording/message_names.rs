@@ -10,7 +10,7 @@ use std::{
 
 use dashmap::DashMap;
 
-use super::Record;
+use super::{Arrival, Record};
 
 /// By the type of the message and its discriminant. The enums of the program bound it.
 static NAMES: LazyLock<DashMap<(TypeId, u16), &'static str>> = LazyLock::new(DashMap::new);
@@ -38,7 +38,9 @@ impl Record {
     fn name_new(&self, variant: u16, bit: u64, name: impl FnOnce() -> Option<String>) {
         self.named().fetch_or(bit, Relaxed);
         let key = (self.types.message_id, variant);
-        if !NAMES.contains_key(&key)
+        // All variants with a negative or huge discriminant share that number.
+        if variant != Arrival::NO_VARIANT
+            && !NAMES.contains_key(&key)
             && let Some(name) = name()
         {
             NAMES.entry(key).or_insert_with(|| name.leak());

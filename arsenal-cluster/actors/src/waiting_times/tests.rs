@@ -93,6 +93,6 @@ fn a_subscriber_with_a_boxed_layer_is_left_as_it_is() {
     let dispatch = with_waiting_times(Registry::default().with(fmt::layer().boxed()));
     assert!(dispatch.downcast_ref::<Registry>().is_some());
     assert!(dispatcher::with_default(&dispatch, Span::current).is_none());
-    let boxed: Box<dyn tracing::Subscriber + Send + Sync> = Box::new(Registry::default());
+    let boxed: Box<dyn Subscriber + Send + Sync> = Box::new(Registry::default());
     assert!(with_waiting_times(boxed).downcast_ref::<Registry>().is_some());
 }
