@@ -80,8 +80,8 @@ stage_install() {
 
 stage_tools() {
     local kept
-    # Without simulation; without sandboxes; without those and the supervisor, on which they stand.
-    for kept in sandboxes supervisor,arsenal-server/simulation simulation; do
+    # Without simulation; without sandboxes; without those and the supervisor, on which they stand; profiles alone.
+    for kept in sandboxes supervisor,arsenal-server/simulation simulation profiles; do
         cargo test "${locked[@]}" -p arsenal-cluster -p arsenal-operations -p arsenal-server --tests --no-fail-fast \
             --no-default-features --features "arsenal-server/demo,arsenal-server/$kept"
     done
@@ -122,7 +122,7 @@ stage_programs() {
     has_python || { skip "programs with each version of ractor" "Python 3.11"; return; }
     build_troubled
     wait_for_background
-    tests/programs/test_programs.py EachRactor AnyRactor
+    tests/programs/test_programs.py EachRactor Waits AnyRactor
 }
 
 # It compiles a whole node once more.
@@ -141,7 +141,7 @@ stage_heavy() {
     cargo_tool cargo-nextest
     install_readers
     by_apt nginx:nginx-light promtool:prometheus prometheus-alertmanager:prometheus-alertmanager \
-        systemd-analyze:systemd tmux:tmux ip:iproute2
+        systemd-analyze:systemd tmux:tmux ip:iproute2 go:golang-go
     build_programs
     heavy_tests 'not package(arsenal-compiler-tests)'
 }

@@ -4,7 +4,10 @@ use std::{
     any::{Any, TypeId},
     collections::BTreeMap,
     fmt,
-    sync::Arc,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
     time::{Duration, SystemTime},
 };
 
@@ -20,6 +23,7 @@ use crate::{
     membership::{Alone, Cluster, MembershipView, Mode},
     name::NodeName,
     principal::Principal,
+    profiling::PendingOperation,
     registry::Registry,
     request_id::RequestId,
     streams::{Closing, closed_by},
@@ -48,6 +52,8 @@ pub struct NodeParts {
     /// The kind of cluster that the node belongs to.
     pub mode: Mode,
     pub(crate) operations: OperationStates,
+    /// Set if the node has a profiler, which asks waiting operations.
+    pub(crate) notes_waits: AtomicBool,
     pub(crate) memory: Memory,
     pub(crate) runs: Runs,
     /// The permits for streams.
@@ -198,7 +204,7 @@ impl NodeParts {
         services: Services,
         mode: Mode,
     ) -> Self {
-        let operations = OperationStates::of(&registry);
+        let operations = OperationStates::of(&registry, mode == Mode::Simulated);
         let (memory, streams) = (Memory::default(), StreamPermits::default());
         Self {
             name,
@@ -207,6 +213,7 @@ impl NodeParts {
             services,
             mode,
             operations,
+            notes_waits: AtomicBool::new(false),
             memory,
             runs: Runs::default(),
             streams,
@@ -216,6 +223,18 @@ impl NodeParts {
             started_at: Instant::now(),
             virtual_clock: None,
         }
+    }
+
+    /// Makes the node note which operations wait, from now on.
+    #[doc(hidden)]
+    pub fn note_waits(&self) {
+        self.notes_waits.store(true, Ordering::Relaxed);
+    }
+
+    /// Returns the operations that wait, see [`Self::note_waits`].
+    #[doc(hidden)]
+    pub fn pending_operations(&self) -> Vec<Arc<PendingOperation>> {
+        self.operations.pending()
     }
 
     /// Sets the wall clock of the node to `now`; from then on it follows the clock of the runtime.

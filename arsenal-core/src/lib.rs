@@ -53,7 +53,8 @@ pub mod name;
 pub mod nearest;
 pub mod openapi;
 mod operation_name;
-mod own_crates;
+#[doc(hidden)]
+pub mod own_crates;
 mod ownership;
 mod pages;
 pub mod partition;
@@ -62,6 +63,8 @@ pub mod plain_text;
 pub mod prelude;
 pub mod principal;
 pub mod process;
+#[doc(hidden)]
+pub mod profiling;
 pub mod registry;
 mod rehearsal;
 pub mod request_id;

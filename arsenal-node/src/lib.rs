@@ -12,6 +12,7 @@ mod background;
 pub mod component;
 pub mod findings;
 pub mod health;
+pub mod memory;
 mod node;
 mod readable;
 mod settings;

@@ -76,7 +76,8 @@ impl Node {
         self.basics.blocking.run(work).await
     }
 
-    pub(crate) fn is_simulated(&self) -> bool {
+    /// True if its time is virtual.
+    pub fn is_simulated(&self) -> bool {
         self.basics.mode == Mode::Simulated
     }
 

@@ -1,4 +1,4 @@
-//! Puts the node together: processes, traces, history, findings and alerts.
+//! Puts the node together: processes, traces, profiles, history, findings and alerts.
 
 use std::{path::PathBuf, sync::Arc};
 
@@ -22,6 +22,8 @@ use arsenal_node::{
     findings::{ClusterClock, Inspection},
     health::Monitor,
 };
+#[cfg(feature = "profiles")]
+use arsenal_profiler::{Profiler, ProfilerSettings};
 use arsenal_service::{clock::now, equipment::Equipment, standalone};
 use tokio::runtime::Handle;
 
@@ -36,6 +38,11 @@ pub(crate) async fn assemble(
     equipment: Equipment,
     folder: Option<PathBuf>,
     runtime: Option<Handle>,
+    #[cfg_attr(
+        not(feature = "profiles"),
+        expect(unused_variables, reason = "a setting of that tool")
+    )]
+    is_always_on: bool,
 ) -> anyhow::Result<Arc<NodeParts>> {
     let name = NodeName::like(registry.program().map_or("", |(name, _)| name));
     let clock = WallClock::of_machine(now());
@@ -52,8 +59,16 @@ pub(crate) async fn assemble(
     }));
     let host = Arc::new(Host::new(Arc::clone(&table), runtime, clock));
     let monitor = Arc::new(Monitor::new(Arc::clone(&node), Arc::clone(&host) as _, folder));
-    let processes = ProcessInspector { table: Arc::clone(&table), resolve: Box::new(|_| {}) };
-    let inspectors = vec![Arc::new(processes) as _, Arc::clone(&host) as _];
+    let processes = ProcessInspector { table: Arc::clone(&table) };
+    #[cfg(feature = "profiles")]
+    let profiler =
+        Profiler::new(Arc::clone(&node), Arc::clone(&table), ProfilerSettings { is_always_on });
+    let inspectors = vec![
+        Arc::new(processes) as _,
+        Arc::clone(&host) as _,
+        #[cfg(feature = "profiles")]
+        profiler.inspector(),
+    ];
     let inspection = Arc::new(Inspection::new(Arc::clone(&monitor), inspectors, &["processes"]));
     let cluster_clock = Arc::new(ClusterClock::new(Arc::clone(&node)));
     let alerts = Arc::new(Alerts::new(Arc::clone(&inspection), Arc::clone(&cluster_clock)));
@@ -66,10 +81,18 @@ pub(crate) async fn assemble(
         .with(Arc::clone(&monitor))
         .with(Arc::clone(&inspection))
         .with(Arc::clone(&alerts));
+    #[cfg(feature = "profiles")]
+    let services = services.with(Arc::clone(&profiler));
     let parts = standalone::node(registry, equipment, services)?;
     let parts = Arc::new(parts.with_metrics(Arc::clone(&alerts) as _).with_metrics(monitor));
-    let components: Vec<Arc<dyn Component>> =
-        vec![host, inspection, alerts, Arc::new(TracingPart(traces))];
+    let components: Vec<Arc<dyn Component>> = vec![
+        host,
+        inspection,
+        alerts,
+        Arc::new(TracingPart(traces)),
+        #[cfg(feature = "profiles")]
+        profiler,
+    ];
     node.components().start(&parts, Handle::current(), components, Vec::new()).await?;
     Ok(parts)
 }

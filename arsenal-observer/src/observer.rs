@@ -48,6 +48,12 @@ impl Observer {
         Self { flags: self.flags.without("http").with("http", address.to_string()), ..self }
     }
 
+    /// Samples the CPU time all the time, so that a profile can show a moment of the last 15 minutes.
+    #[cfg(feature = "profiles")]
+    pub fn always_profile(self) -> Self {
+        Self { flags: self.flags.without("always-profile").with("always-profile", "true"), ..self }
+    }
+
     /// Adds the value for arguments `#[state] x: T` of operations. Each call gets a clone.
     pub fn state<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
         Self { program: self.program.state(value), ..self }

@@ -13,18 +13,20 @@ use arsenal_http::{
 };
 use arsenal_service::{
     StartError,
-    config::{ServiceConfig, TABLE},
+    config::{ALWAYS_PROFILE, SETTINGS, ServiceConfig, always_profiles},
     equipment::{Planned, Title},
     folders,
     guard::{Guarded, guard},
     server,
-    settings::{Flags, Settings},
+    settings::{Flags, Settings, Table},
     standalone,
 };
 use axum::Router;
 use tokio::{runtime::Handle, task::JoinSet};
 
 use crate::{Observing, assembly::assemble};
+
+const TABLE: Table = Table(&[SETTINGS, &[ALWAYS_PROFILE]]);
 
 /// Maximum number of HTTP connections. A guest shares the limit of open files with its program, and does not raise it.
 const CONNECTIONS_MAX: usize = 128;
@@ -45,7 +47,8 @@ impl Guest {
         host: Option<Handle>,
     ) -> Result<Self, StartError> {
         let Title { name, version } = Title::of_program();
-        let settings = Settings::read(TABLE, flags, |name| env::var(name).ok())?;
+        let mut settings = Settings::read(TABLE, flags, |name| env::var(name).ok())?;
+        let always_profiles = always_profiles(&mut settings, cfg!(feature = "profiles"));
         // The default folder has only the token: several copies of the program would share it.
         let is_chosen = settings.has("data-dir");
         let config = ServiceConfig::load(settings, name)?;
@@ -57,7 +60,8 @@ impl Guest {
         let registry = Registry::standalone_with(arsenal_operations::needs_no_cluster);
         let registry = registry.map_err(anyhow::Error::new)?.of_program(name, version);
         let equipment = planned.open(|| Ok(config.data_dir.clone())).await?;
-        let node = assemble(registry.without_commands(), equipment, folder, host).await?;
+        let node =
+            assemble(registry.without_commands(), equipment, folder, host, always_profiles).await?;
         Ok(Self { config, node, sessions, serving: JoinSet::new() })
     }
 

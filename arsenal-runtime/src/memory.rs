@@ -1,8 +1,5 @@
-//! Returns the memory of ended actors to the operating system.
-//!
-//! The allocator of glibc keeps freed memory in each of its arenas for as long as any memory above
-//! it is in use: after 50,000 actors, this is hundreds of megabytes. Other allocators return the
-//! memory by themselves.
+//! Decides when the memory of ended actors is returned to the operating system: after 50,000 actors, it is hundreds of
+//! megabytes.
 
 /// The minimum number of processes that must have ended since the last time. The search for memory
 /// to return takes some milliseconds.
@@ -21,18 +18,6 @@ impl HighWater {
         has_fallen
     }
 }
-
-/// Returns free memory to the operating system. This briefly blocks other threads that allocate
-/// memory, so it must not be called after every process that ends.
-#[cfg(all(target_os = "linux", target_env = "gnu"))]
-#[expect(unsafe_code, reason = "a function of C without requirements")]
-pub(crate) fn give_back() {
-    // SAFETY: it may be called at any time, from any thread.
-    unsafe { libc::malloc_trim(0) };
-}
-
-#[cfg(not(all(target_os = "linux", target_env = "gnu")))]
-pub(crate) fn give_back() {}
 
 #[cfg(test)]
 mod tests {

@@ -124,10 +124,12 @@
 //! | `mcp` | the operations as tools for agents |
 //! | `tls` | HTTPS, for the server and for commands |
 //! | `swagger` | Swagger UI at `/docs/swagger` |
-//! | `actors` | `mcp`; `observed`, `observe`, `with_waiting_times` and `factory_stats!`, for a program with any ractor from 0.14.2; the module `dashboard` |
+//! | `actors` | `observer` and `profiles` |
+//! | `observer` | `mcp`; `observed`, `observe`, `with_waiting_times` and `factory_stats!`, for a program with any ractor from 0.14.2; the module `dashboard` |
+//! | `profiles` | `observer`; profiles, and the lines at which handlers wait; the module `profiles` |
 //! | `history` | `actors`, and its history on disk |
-//! | `cluster` | `node` and the three tools below it |
-//! | `node` | the six above; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors`, `findings` and `network` |
+//! | `cluster` | `actors`, `node` and the three tools below it |
+//! | `node` | `cli`, `tls`, `swagger` and `observer`; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors`, `findings` and `network` |
 //! | `supervisor` | `node`, and children that run on any node; the module `supervisor` |
 //! | `sandboxes` | `supervisor`, and sandboxes; the module `sandboxes` |
 //! | `simulation` | `node`, and simulated clusters; the module `simulation` |
@@ -146,7 +148,7 @@ pub mod __private;
 #[cfg(feature = "node")]
 pub mod actors;
 pub mod answer;
-#[cfg(feature = "actors")]
+#[cfg(feature = "observer")]
 pub mod dashboard;
 pub mod error;
 #[cfg(feature = "node")]
@@ -161,6 +163,8 @@ mod manual;
 pub mod network;
 pub mod node;
 pub mod prelude;
+#[cfg(feature = "profiles")]
+pub mod profiles;
 #[cfg(feature = "sandboxes")]
 pub mod sandboxes;
 #[cfg(feature = "simulation")]
@@ -170,7 +174,7 @@ pub mod supervisor;
 pub mod telemetry;
 pub mod testing;
 
-#[cfg(feature = "actors")]
+#[cfg(feature = "observer")]
 #[doc(inline)]
 pub use arsenal_actors::{factory_stats, waiting_times, with_waiting_times};
 #[doc(inline)]
@@ -178,10 +182,10 @@ pub use arsenal_core::{context::NodeContext, name::NodeName, operations};
 /// The crates whose traits arguments and answers derive, in the version that Arsenal uses.
 #[doc(no_inline)]
 pub use arsenal_core::{schemars, serde};
-#[cfg(feature = "actors")]
+#[cfg(feature = "observer")]
 #[doc(inline)]
 pub use arsenal_macros::observed;
-#[cfg(feature = "actors")]
+#[cfg(feature = "observer")]
 #[doc(inline)]
 pub use arsenal_observer::{Observer, Observing, observe};
 #[cfg(feature = "node")]

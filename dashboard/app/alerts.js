@@ -70,7 +70,7 @@ export function alertsView() {
         ended,
         ({ id, fired_at_ms }) => `${id} ${fired_at_ms}`,
         (alert) => html`
-        <li><time>${() => when(alert.value.ended_at_ms ?? 0, now.value)}</time>${mark(() => "left", "ended")}<span>${() => prose(alert.value.finding.summary)}</span><span class="where">${() => (hasCluster ? list(alert.value.finding.nodes) : "")}</span><span class="since">lasted ${() => span((alert.value.ended_at_ms ?? 0) - Date.parse(alert.value.since))}</span></li>`,
+        <li><time>${() => when(alert.value.ended_at_ms ?? 0, now.value)}</time>${mark(() => "left", "ended")}<span>${() => prose(alert.value.finding.summary)}</span><span class="where">${() => (hasCluster ? list(alert.value.finding.nodes) : "")}</span><span class="since">lasted ${() => span((alert.value.ended_at_ms ?? 0) - Date.parse(alert.value.since))}, <a href=${() => link("profiles", { moment: new Date(alert.value.fired_at_ms).toISOString() })} title="The CPU profile of the moment at which it fired">what ran</a></span></li>`,
       )}</ol>
     </div>`;
 }

@@ -48,6 +48,7 @@ const ALL = [
   },
   { name: "operations", title: "Operations", sign: "M3.5 5.5L8 10l-4.5 4.5M10 15h6.5" },
   { name: "events", title: "Events", sign: `${dot(10, 10, 7)}M10 6v4l2.7 1.8` },
+  { name: "profiles", title: "Profiles", sign: "M3 4.5h14M3 8.2h8.5M14 8.2h3M3 11.9h5.5M3 15.6h2.5" },
   ...added(),
 ];
 const OF_CLUSTER = ["cluster", "registry", "lab", "events"];

@@ -2,7 +2,7 @@
 import { lookedAt, madeUp, Problem, poll, withQuery } from "./api.js";
 import { ago, clock } from "./format.js";
 import { findings as findingsNow, now, topology as topologyNow } from "./live.js";
-import { choose, OF_PAST, place } from "./place.js";
+import { choose, link, OF_PAST, place } from "./place.js";
 import { parted } from "./sandbox/nodes.js";
 import { hasCluster, WHOLE } from "./size.js";
 import { computed, html, onEnd, untracked } from "./view.js";
@@ -126,6 +126,7 @@ export function rewindBar() {
       <input type="range" ref=${focus} min=${-REMEMBERED_MS / SECOND} max="0" step="1" aria-label="Moment" aria-valuetext=${() => clock(past.value ?? 0)} .value=${() => String(since())} @input=${slide}>
       ${STEPS.slice(2).map((each) => step(each))}
       ${() => (first.value ? html`<button @click=${() => go(Date.parse(first.value ?? "") + SECOND)}>Go to ${clock(Date.parse(first.value) + SECOND)}</button>` : null)}
+      <a href=${() => link("profiles", { moment: atPast.value })} title="The CPU profile of this moment">What ran</a>
       <button class="now-again" @click=${back}>Back to now</button>
     </div>`;
 }

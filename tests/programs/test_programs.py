@@ -131,6 +131,7 @@ def running(*arguments, http="127.0.0.1:0", data=None):
             subprocess.Popen(
                 [TARGET / "debug/troubled", *arguments],
                 env=environment,
+                stdin=subprocess.PIPE,
                 stdout=log,
                 stderr=subprocess.PIPE,
                 text=True,
@@ -344,6 +345,58 @@ class AnyRactor(unittest.TestCase):
         )
         tree = cargo("tree", "companions", "--edges", "features,normal", "--prefix", "none")
         self.assertEqual(set(re.findall(r'^rustls feature "(.*)"', tree, re.M)), {"ring", "std"})
+
+
+class Waits(unittest.TestCase):
+    """The attribute on ractor 0.15, with each kind of debug information and of optimisation."""
+
+    WAYS = ("reply", "lock", "channel", "socket", "timer", "select", "blocked", "computing")
+    SOURCE = (HERE.parent / "src/places.rs").read_text().splitlines()
+
+    def stacks(self, features, *flags):
+        """Returns the stack of each way to wait, and checks that all handlers go on afterwards."""
+        cargo("rustc", features, "--", *(f"-C{flag}" for flag in flags))
+        ways = self.WAYS if sys.platform == "linux" else self.WAYS[:-2]
+        ids = {f"stuck_handler:Waiter<{index}>.Wait": way for index, way in enumerate(ways)}
+        with running("waits") as program:
+            found = until(
+                "each finding has a stack",
+                lambda: program.findings(set(ids)),
+                lambda found: all(
+                    it.get("stack", {}).get("waits", [{}])[0].get("frames") for it in found.values()
+                ),
+            )
+            program.process.stdin.close()
+            until(
+                "all handlers go on",
+                lambda: [row["counts"]["handled"] for row in program.processes()],
+                lambda handled: handled == [1] * len(self.WAYS),
+            )
+        return {way: found[name]["stack"] for name, way in ids.items()}
+
+    def line_of(self, comment):
+        return 1 + next(n for n, line in enumerate(self.SOURCE) if line.endswith(f"// {comment}"))
+
+    def test_each_wait_has_its_kind_and_its_line(self):
+        for features, level in [("v15,cluster", 0), ("v15,cluster", 3), ("v15,async-trait", 3)]:
+            stacks = self.stacks(features, f"opt-level={level}", "debuginfo=line-tables-only")
+            for way, stack in stacks.items():
+                with self.subTest(features=features, level=level, way=way):
+                    kind, wait = way.replace("select", "lock"), stack["waits"][0]
+                    places = [(it.get("file"), it.get("line")) for it in wait["frames"]]
+                    self.assertEqual(wait["kind"], kind, stack)
+                    self.assertEqual(places[0], ("tests/src/places.rs", self.line_of(kind)), stack)
+                    self.assertIn(("tests/src/places.rs", self.line_of("outer")), places)
+
+    def test_without_line_tables_there_are_functions_and_the_line_for_the_manifest(self):
+        stack = self.stacks("v15,cluster")["lock"]
+        self.assertEqual(stack["summary"], "waits for a lock in `troubled::places::for_lock`")
+        self.assertIn('debug = "line-tables-only"', stack["note"])
+
+    def test_a_stripped_program_has_offsets_and_its_build_id(self):
+        stack = self.stacks("v15,cluster", "strip=symbols")["lock"]
+        self.assertRegex(stack["note"], "stripped.*build id: [0-9a-f]{16}")
+        self.assertTrue(any("program+0x" in it["function"] for it in stack["waits"][0]["frames"]))
 
 
 class InANode(unittest.TestCase):

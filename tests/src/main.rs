@@ -10,16 +10,19 @@ mod count;
 mod echo;
 mod fault;
 mod greedy;
+mod hashing;
 mod named;
 mod note;
 mod panicking;
 mod passing;
 mod place;
+mod places;
 mod relay;
 mod shop;
 mod slow;
 mod stubborn;
 mod ticks;
+mod waiting;
 
 fn main() -> std::process::ExitCode {
     arsenal_server::run()

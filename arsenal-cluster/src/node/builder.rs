@@ -49,12 +49,14 @@ struct ToolSettings {
     sandbox_launcher: Option<Arc<dyn SandboxLauncher>>,
     #[cfg(feature = "simulation")]
     simulated_nodes: Option<MakeBuilder<NodeBuilder>>,
+    #[cfg(feature = "profiles")]
+    profiler: arsenal_profiler::ProfilerSettings,
 }
 
 impl ToolSettings {
     /// Returns the tools of a node: each is one entry here.
     #[cfg_attr(
-        not(any(feature = "supervisor", feature = "simulation")),
+        not(any(feature = "supervisor", feature = "simulation", feature = "profiles")),
         expect(clippy::unused_self, reason = "only tools have settings")
     )]
     fn into_tools(self) -> Vec<AddTool> {
@@ -65,8 +67,23 @@ impl ToolSettings {
             Box::new(|node| arsenal_sandbox::install(node, self.sandbox_launcher)),
             #[cfg(feature = "simulation")]
             Box::new(|node| arsenal_simulation::install(node, self.simulated_nodes)),
+            #[cfg(feature = "profiles")]
+            Box::new(move |node| install_profiler(node, self.profiler)),
         ]
     }
+}
+
+/// Adds the profiler, which knows no cluster: programs without one have it, too.
+#[cfg(feature = "profiles")]
+fn install_profiler(
+    assembly: &mut arsenal_runtime::start::Assembly,
+    settings: arsenal_profiler::ProfilerSettings,
+) {
+    let (node, table) = (Arc::clone(assembly.base()), Arc::clone(assembly.node.processes()));
+    let profiler = arsenal_profiler::Profiler::new(node, table, settings);
+    assembly.provide(&profiler);
+    assembly.inspectors.push(profiler.inspector());
+    assembly.components.push(profiler);
 }
 
 /// Adds a value for the operations of a node.
@@ -271,6 +288,14 @@ impl NodeBuilder {
     #[must_use]
     pub fn simulated_nodes(mut self, make: MakeBuilder<Self>) -> Self {
         self.tools.simulated_nodes = Some(make);
+        self
+    }
+
+    /// Samples the CPU time of the process all the time, so that `profile.create` can show the last 15 minutes.
+    #[cfg(feature = "profiles")]
+    #[must_use]
+    pub const fn always_profile(mut self) -> Self {
+        self.tools.profiler.is_always_on = true;
         self
     }
 

@@ -18,8 +18,8 @@ mod tests;
 use std::{
     fmt,
     pin::Pin,
-    sync::Arc,
-    task::{Context, Poll, ready},
+    sync::{Arc, atomic::Ordering},
+    task::{Context, Poll, Waker, ready},
 };
 
 use futures_util::future::BoxFuture;
@@ -41,6 +41,7 @@ use crate::{
     context::{NodeContext, NodeParts},
     error::{Code, Failure, OperationError},
     membership::CallError,
+    profiling::PendingOperation,
     spec::{Answers, OperationSpec},
     telemetry::Run,
 };
@@ -79,6 +80,7 @@ pub(crate) fn start_function(
 ) -> Execution {
     let run = Run::execution(spec, &mut context, &arguments);
     let deadline = context.invocation.deadline;
+    let _labelled = run.state().map(|state| state.label.enter());
     let (permit, begun) = match enter(spec, run.node()) {
         // Decoding runs code of the user's types, so it is guarded like the function itself.
         Ok(permit) => run.in_span(|| match spec.answers {
@@ -130,9 +132,9 @@ impl Future for Execution {
     fn poll(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Self::Output> {
         let Self { watched, running } = &mut *self;
         match watched {
-            Watched::Remembered(node) => running.poll(node, cx),
+            Watched::Remembered(node) => running.poll(node, None, cx),
             Watched::Run(run) => {
-                let outcome = ready!(run.in_span(|| running.poll(run.node(), cx)));
+                let outcome = ready!(run.in_span(|| running.poll_labelled(run, cx)));
                 run.end(&outcome);
                 Poll::Ready(outcome)
             }
@@ -168,6 +170,8 @@ struct Running {
     deadline: Instant,
     /// Created when the function first waits, because most answers are ready at once.
     timer: Option<Pin<Box<Sleep>>>,
+    /// Created at the same time, if the node has a profiler.
+    pending: Option<Arc<PendingOperation>>,
     /// Held while the function runs.
     permit: Option<Permit>,
     begun: Begun,
@@ -185,12 +189,33 @@ impl Running {
         begun: Begun,
     ) -> Self {
         let has_ended = begun.is_err();
-        Self { spec, deadline, timer: None, permit, begun, has_ended }
+        Self { spec, deadline, timer: None, pending: None, permit, begun, has_ended }
     }
 
+    /// Polls the function so that a profiler sees it.
+    fn poll_labelled(
+        &mut self,
+        run: &Run,
+        cx: &mut Context<'_>,
+    ) -> Poll<Result<Reply, OperationError>> {
+        let state = run.state();
+        let _labelled = state.map(|state| state.label.enter());
+        let probe = self.pending.as_ref().and_then(|pending| pending.waiter.probe(cx.waker()));
+        let polled = self.poll(run.node(), probe.as_ref(), cx);
+        if let (Poll::Pending, Some(state)) = (&polled, state)
+            && run.node().notes_waits.load(Ordering::Relaxed)
+        {
+            let add = || state.pending.add(self.spec, state.label);
+            self.pending.get_or_insert_with(add).waiter.set_task(cx.waker());
+        }
+        polled
+    }
+
+    /// Polls the function, with the waker of a probe if there is one, and then its deadline.
     fn poll(
         &mut self,
         node: &NodeParts,
+        probe: Option<&Waker>,
         cx: &mut Context<'_>,
     ) -> Poll<Result<Reply, OperationError>> {
         let future = match &mut self.begun {
@@ -203,7 +228,8 @@ impl Running {
             self.release(node);
             return Poll::Ready(Err(timed_out(node)));
         }
-        match guarded(node, self.spec, || Ok(future.as_mut().poll(cx))) {
+        let mut own = Context::from_waker(probe.unwrap_or_else(|| cx.waker()));
+        match guarded(node, self.spec, || Ok(future.as_mut().poll(&mut own))) {
             Ok(Poll::Pending) => {}
             Ok(Poll::Ready(outcome)) => {
                 self.end();
@@ -228,6 +254,9 @@ impl Running {
     fn end(&mut self) {
         self.has_ended = true;
         self.permit = None;
+        if let Some(pending) = self.pending.take() {
+            pending.waiter.clear();
+        }
     }
 
     /// Drops a function that still waits. This runs user code, too.

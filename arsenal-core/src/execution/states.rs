@@ -1,10 +1,11 @@
 //! The state that a node keeps for each of its operations, in addition to the operation's constant.
 
-use std::ptr;
+use std::{ptr, sync::Arc};
 
 use super::admission::Admission;
 use crate::{
     hooks::{Hooks, OperationHooks},
+    profiling::{Label, PendingOperation, PendingOperations, Subject},
     registry::Registry,
     spec::OperationSpec,
     telemetry::OperationMetrics,
@@ -16,14 +17,18 @@ pub(crate) struct OperationState {
     pub(super) admission: Admission,
     pub(crate) metrics: OperationMetrics,
     pub(crate) hooks: OperationHooks,
+    pub(super) label: Label,
+    pub(super) pending: PendingOperations,
 }
 
 impl OperationState {
-    fn new(spec: &'static OperationSpec) -> Self {
+    fn new(spec: &'static OperationSpec, is_simulated: bool) -> Self {
         Self {
             admission: Admission::new(&spec.limits),
             metrics: OperationMetrics::new(spec),
             hooks: OperationHooks::default(),
+            label: Label::of(Subject::Operation(spec.name)).simulated(is_simulated),
+            pending: PendingOperations::default(),
         }
     }
 }
@@ -38,8 +43,10 @@ pub(crate) struct StateIndex(usize);
 pub(crate) struct OperationStates(Vec<(usize, OperationState)>);
 
 impl OperationStates {
-    pub(crate) fn of(registry: &Registry) -> Self {
-        let state = |spec: &&'static OperationSpec| (address(spec), OperationState::new(spec));
+    pub(crate) fn of(registry: &Registry, is_simulated: bool) -> Self {
+        let state = |spec: &&'static OperationSpec| {
+            (address(spec), OperationState::new(spec, is_simulated))
+        };
         let mut states: Vec<_> = registry.operations().iter().map(state).collect();
         states.sort_by_key(|(address, _)| *address);
         Self(states)
@@ -52,6 +59,10 @@ impl OperationStates {
                 state.hooks = hooks.of(spec);
             }
         }
+    }
+
+    pub(crate) fn pending(&self) -> Vec<Arc<PendingOperation>> {
+        self.0.iter().flat_map(|(_, state)| state.pending.all()).collect()
     }
 
     /// Returns the state of an operation; `None` if the node's registry does not contain it.

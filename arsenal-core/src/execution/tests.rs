@@ -1,9 +1,6 @@
 //! Limits and idempotency keys, with a paused clock.
 
-use std::{
-    sync::atomic::{AtomicU32, Ordering},
-    time::Duration,
-};
+use std::{sync::atomic::AtomicU32, time::Duration};
 
 use futures_util::FutureExt as _;
 use serde_json::{Value, json};

@@ -7,10 +7,16 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{context::NodeParts, execution::panic_text, health::Health, membership::Mode};
+use arsenal_core::{
+    context::NodeParts,
+    execution::panic_text,
+    health::Health,
+    membership::Mode,
+    profiling::{Label, Subject},
+};
 use futures_util::{
     FutureExt as _,
-    future::{Either, pending, select},
+    future::{Either, pending, poll_fn, select},
 };
 use tokio::{
     sync::{oneshot, watch},
@@ -132,7 +138,16 @@ impl Supervised {
         first_start: FirstStart,
     ) -> impl Future<Output = ()> + Send + use<> {
         let (shown, wishes) = (UntilStopped(Arc::clone(self)), self.wish.subscribe());
-        async move { shown.0.supervise(parts, wishes, first_start).await }
+        let label = Label::of(Subject::Component(self.component.name()));
+        let label = label.simulated(parts.mode == Mode::Simulated);
+        async move {
+            let mut life = pin!(shown.0.supervise(parts, wishes, first_start));
+            poll_fn(|cx| {
+                let _labelled = label.enter();
+                life.as_mut().poll(cx)
+            })
+            .await;
+        }
     }
 
     async fn supervise(

@@ -69,6 +69,11 @@ pub trait Inspector: Send + Sync + 'static {
 
     /// Returns the function that turns the evidence into findings.
     fn detector(&self) -> Detector;
+
+    /// Returns a function that adds to the findings of all detectors.
+    fn annotator(&self) -> Option<Detector> {
+        None
+    }
 }
 
 /// Returns the findings of these detectors and of the node's own, the critical ones first. Among findings of the same
@@ -143,6 +148,9 @@ impl Inspection {
         };
         facts.set("shares", &reports.data);
         let mut found = detect(&facts, self.inspectors.iter().map(|it| it.detector()))?;
+        for annotate in self.inspectors.iter().filter_map(|inspector| inspector.annotator()) {
+            annotate(&facts, &mut found)?;
+        }
 
         // A program without a cluster lacks some of the operations.
         for finding in found.findings.iter_mut().filter(|_| context.registry().is_standalone()) {

@@ -17,6 +17,7 @@ mod operation;
 mod own;
 mod report;
 mod rewind;
+mod stack;
 pub mod time;
 mod tools;
 mod verdict;
@@ -30,6 +31,7 @@ pub use self::{
     inspection::{Detector, Inspection, Inspector, detect},
     measured::{amount, title},
     model::{Finding, FindingCode, FindingLevel, Findings, LookedAt, NextOperation, NotJudged},
+    stack::{StackFrame, Wait, WaitKind, WaitStack},
     verdict::{ClusterHealth, HealthReason, HealthVerdict},
 };
 

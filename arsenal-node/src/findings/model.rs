@@ -12,6 +12,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Number, Value};
 
+use super::WaitStack;
+
 /// The problems of the cluster, and the scope of the check.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[expect(clippy::struct_field_names, reason = "the list is what the path is called")]
@@ -102,6 +104,9 @@ pub struct Finding {
     /// Rust type of the affected actors, without its modules.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub actor_type: Option<String>,
+    /// The line at which the first of the handlers, or one run of the operation, waits.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stack: Option<WaitStack>,
     /// Operations that show more or help, the best first.
     pub next: Vec<NextOperation>,
 }
@@ -319,6 +324,7 @@ impl Finding {
             advice: String::new(),
             processes: Vec::new(),
             actor_type: None,
+            stack: None,
             next: Vec::new(),
         }
     }

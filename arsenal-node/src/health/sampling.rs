@@ -113,9 +113,13 @@ impl Counters {
         runtime: Option<&RuntimeMetrics>,
     ) -> Self {
         let mut read = Self { probed, ..Self::default() };
-        for OperationReading { runs, faults, durations, .. } in operations {
+        for OperationReading { spec, runs, faults, durations, .. } in operations {
             read.runs += runs;
             read.faults += faults;
+            // These take long on purpose, such as the recording of a profile.
+            if spec.is_long() || spec.is_internal && spec.timeout > Duration::from_secs(60) {
+                continue;
+            }
             for (bound, count) in durations {
                 // A little below the bound, which belongs to the bucket.
                 let nanos = u64::try_from(bound.as_nanos()).unwrap_or(u64::MAX);

@@ -2,12 +2,10 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use arsenal_actors::process::WaitingProcess;
 use arsenal_core::{
     context::NodeContext, error::OperationError, health::Threshold, membership::NodeStatus,
-    name::NodeName, process::ProcessName,
+    name::NodeName,
 };
-use arsenal_directory::Scope;
 use arsenal_membership::{
     partitions::{LinkSelection, Partitions},
     topology::NodeInfo,
@@ -109,17 +107,6 @@ impl Inspector for ClusterInspector {
 
     fn detector(&self) -> Detector {
         super::detect
-    }
-}
-
-/// Replaces the name that a handler waits for with the process that has it.
-pub(crate) fn resolve(node: &ClusterNode, waiting: &mut WaitingProcess) {
-    let Some((scope, name)) = waiting.waits_for.split_once('\n') else { return };
-    let (Ok(scope), Ok(name)) = (scope.parse::<Scope>(), name.parse::<ProcessName>()) else {
-        return;
-    };
-    if let Some((process, _)) = node.directory().names().first(&scope, &name) {
-        waiting.waits_for = process.to_string();
     }
 }
 

@@ -18,7 +18,7 @@ pub use arsenal_actors::findings::TopBy;
 use arsenal_core::error::OperationError;
 use arsenal_node::findings::{Evidence, Finding, FindingCode, FindingLevel, Findings};
 
-pub(crate) use self::inspector::{ClusterInspector, resolve};
+pub(crate) use self::inspector::ClusterInspector;
 use self::inspector::{Facts, Report};
 
 /// Adds the findings of all detectors of this crate.

@@ -15,7 +15,7 @@ use arsenal_directory::Scope;
 use tokio::{task::spawn_blocking, time::Instant};
 
 use super::ClusterNode;
-use crate::memory::{HighWater, give_back};
+use crate::memory::HighWater;
 
 /// The pause after a count, as a multiple of its duration.
 const PAUSE_PER_COUNT: u32 = 200;
@@ -89,7 +89,7 @@ impl Counting {
         state.last = Some(LastCount { begun, took, instrumented });
         drop(state);
         if have_many_ended && !processes.is_shared() {
-            give_back();
+            arsenal_node::memory::give_back();
         }
     }
 

@@ -14,7 +14,7 @@ use arsenal_node::{
 
 use super::Config;
 use crate::{
-    findings::{ClusterInspector, resolve},
+    findings::ClusterInspector,
     node::{ClusterNode, Refresh, Supervision, Tool, Tools},
     voters::{RecordKind, Voters},
 };
@@ -76,6 +76,11 @@ impl Assembly {
         assembly
     }
 
+    /// Returns the part of the node that knows no cluster.
+    pub fn base(&self) -> &Arc<arsenal_node::Node> {
+        &self.node.base
+    }
+
     /// Lets operations find a handle by its type. That also keeps it for as long as the node has operations.
     pub fn provide<T: Send + Sync + 'static>(&mut self, handle: &Arc<T>) {
         self.services = take(&mut self.services).with(Arc::clone(handle));
@@ -99,9 +104,7 @@ impl Assembly {
         let (base, folder) = (Arc::clone(&node.base), self.data_folder.clone());
         let monitor = Arc::new(Monitor::new(base, Arc::clone(&node) as _, folder));
         let mut inspectors = take(&mut self.inspectors);
-        let (table, of_names) = (Arc::clone(node.processes()), Arc::clone(&node));
-        let resolve = Box::new(move |waiting: &mut _| resolve(&of_names, waiting));
-        inspectors.insert(0, Arc::new(ProcessInspector { table, resolve }));
+        inspectors.insert(0, Arc::new(ProcessInspector { table: Arc::clone(node.processes()) }));
         inspectors.insert(0, Arc::new(ClusterInspector { node, voters: Arc::clone(&voters) }));
         let inspection = Arc::new(Inspection::new(Arc::clone(&monitor), inspectors, &["refresh"]));
         let alerts = Arc::new(Alerts::new(Arc::clone(&inspection), Arc::clone(&cluster_clock)));

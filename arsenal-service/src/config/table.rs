@@ -1,9 +1,15 @@
 //! The settings that every program has.
 
-use crate::settings::{Setting, Table};
+use crate::settings::{Setting, Settings, Table, values::switch};
 
 /// All settings of a program without a cluster.
 pub const TABLE: Table = Table(&[SETTINGS]);
+
+/// A setting of the programs that have a profiler.
+pub const ALWAYS_PROFILE: Setting = Setting::switch(
+    "always-profile",
+    "Sample the CPU time 19 times a second, so that a profile can show a moment of the last 15 minutes",
+);
 
 /// The settings that every program has.
 pub const SETTINGS: &[Setting] = &[
@@ -84,3 +90,13 @@ pub const SETTINGS: &[Setting] = &[
     Setting::one("log-format", "FORMAT", "Log format: text or json [default: text]"),
     Setting::one("log-file", "FILE", "Log file; SIGHUP reopens it [default: standard error]"),
 ];
+
+/// Reads [`ALWAYS_PROFILE`], which only a program with a profiler may set.
+pub fn always_profiles(settings: &mut Settings, has_profiler: bool) -> bool {
+    let is_on = switch(settings, "always-profile");
+    if is_on && !has_profiler {
+        let name = settings.spelled("always-profile");
+        settings.refuse(format!("{name}: this program lacks the feature `profiles`"));
+    }
+    is_on
+}

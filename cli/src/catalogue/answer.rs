@@ -7,6 +7,9 @@ use serde_json::{Map, Value};
 /// The extension of a type whose values are saved as files.
 const DOCUMENT: &str = "x-arsenal-document";
 
+/// The extension of a type that carries a file, as `text` or as `base64`.
+const FILE: &str = "x-arsenal-file";
+
 /// Keywords that printing ignores, and that make up most of a schema.
 const IGNORED: [&str; 10] = [
     "description",
@@ -55,6 +58,11 @@ impl AnswerSchema {
 /// Returns true if an answer is a document, which is saved and read back.
 pub(crate) fn is_document(schema: &Shown<'_>) -> bool {
     schema.keyword(DOCUMENT) == Some(&Value::Bool(true))
+}
+
+/// Returns true if an answer carries a file, whose content is printed.
+pub(crate) fn is_file(schema: &Shown<'_>) -> bool {
+    schema.keyword(FILE) == Some(&Value::Bool(true))
 }
 
 /// Returns a schema without these keywords, whose references point below `$defs`. Adds their names to `wanted`.

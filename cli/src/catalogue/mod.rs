@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 use arsenal_core::registry::Registry;
 
-pub(crate) use answer::is_document;
+pub(crate) use answer::{is_document, is_file};
 pub(crate) use cache::{Cache, now};
 pub(crate) use kind::Kind;
 pub(crate) use operation::{Details, Operation, Parameter, Place};

@@ -16,9 +16,9 @@ use super::{
     report::report, stream,
 };
 use crate::{
-    catalogue::{Catalogue, Details, Operation, is_document, now},
+    catalogue::{Catalogue, Details, Operation, is_document, is_file, now},
     error::{Exit, Failure},
-    output::{Format, Reading, Screen, Tree, any, say, write},
+    output::{Format, Reading, Screen, Tree, any, say, write, write_file},
     waiting::{self, unless_interrupted},
 };
 
@@ -29,7 +29,8 @@ const WATCH_MIN: Duration = Duration::from_millis(200);
 const PATIENCE: Duration = Duration::from_secs(3);
 
 /// The tags of the built-in operations that name nodes, and that a program with actors and no cluster has.
-const OF_ACTORS: [&str; 6] = ["alert", "cluster", "health", "process", "supervisor", "trace"];
+const OF_ACTORS: [&str; 7] =
+    ["alert", "cluster", "health", "process", "profile", "supervisor", "trace"];
 
 /// The status of an answer without a body.
 const NO_CONTENT: u16 = 204;
@@ -195,6 +196,9 @@ impl Call<'_> {
             return Ok(());
         };
         let screen = Screen::of(&flags.output);
+        if is_for_people && is_file(schema) {
+            return write_file(answer, &screen);
+        }
         let printed = self.text(answer, schema, about, &screen).and_then(|it| write(&it, &screen));
         let has_changed = self.details.effect() != Effect::Reads && !flags.request.dry_run;
         match printed {

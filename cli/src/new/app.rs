@@ -18,12 +18,14 @@ use super::{
 use crate::saved;
 
 /// The features of the crate `arsenal` that a new program can have.
-pub(super) const FEATURES: [&str; 14] = [
+pub(super) const FEATURES: [&str; 16] = [
     "cli",
     "mcp",
     "tls",
     "swagger",
     "actors",
+    "observer",
+    "profiles",
     "history",
     "cluster",
     "node",
@@ -168,6 +170,10 @@ const PROFILE: &str = r#"
 [profile.dev.package."*"]
 debug = false
 incremental = false
+
+# With these, panics, findings and profiles name files and lines. They make the file larger, but not the code slower.
+[profile.release]
+debug = "line-tables-only"
 "#;
 
 /// The first steps, which are the same in every size.

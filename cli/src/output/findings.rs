@@ -2,7 +2,7 @@
 
 use anstyle::AnsiColor;
 
-use super::{Look, line::cell, rows::Rows, tree::Tree, units::readable};
+use super::{Look, line::cell, rows::Rows, stack, tree::Tree, units::readable};
 use crate::{harmless::plain, help::wrapped};
 
 /// The fields by which a finding is recognised.
@@ -42,6 +42,8 @@ fn finding(row: &Tree, rows: &Rows<'_>, look: &Look<'_>) -> String {
     let room = look.width.map_or(usize::MAX, |width| width.saturating_sub(INDENT));
     let texts = texts.iter().filter(|text| !text.is_empty());
     let mut lines: Vec<String> = texts.flat_map(|text| wrapped(text, room)).collect();
+    lines
+        .extend(row.get("stack").and_then(|it| stack::lines(it, look.is_wide)).unwrap_or_default());
     // A command is never broken, so that it can be copied.
     let next = row.get("next").and_then(Tree::items).unwrap_or_default();
     for one in next.iter().take(if look.is_wide { usize::MAX } else { 1 }) {

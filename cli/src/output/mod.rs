@@ -2,12 +2,14 @@
 //! know goes to standard error.
 
 mod columns;
+mod file;
 mod findings;
 mod formats;
 mod line;
 mod rows;
 mod screen;
 mod sections;
+mod stack;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -20,6 +22,7 @@ use anstyle::Style;
 use arsenal_core::answer::Shown;
 use clap::{Args, ValueEnum};
 
+pub(crate) use file::write_file;
 pub(crate) use line::cell;
 pub(crate) use rows::{any, is_empty, listed};
 pub(crate) use screen::{Screen, say, write, write_bytes};

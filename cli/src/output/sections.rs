@@ -7,6 +7,7 @@ use super::{
     columns::last_name,
     line::cell,
     rows::{Rows, data, is_table},
+    stack,
     tree::Tree,
     units::{readable, without_unit},
 };
@@ -103,6 +104,11 @@ impl<'a> Parts<'a, '_> {
             return;
         }
         let is_exact = !self.look.columns.is_empty();
+        if let Some(lines) =
+            stack::lines(value, self.look.is_wide).filter(|_| path == "stack" && !is_exact)
+        {
+            return self.tables.push(Section::Text(lines.join("\n")));
+        }
         let is_schema = path.ends_with("_schema") && !is_exact && !self.look.is_wide;
         let (label, text) = match value {
             Tree::Object(_) if is_schema => (path, String::from("a JSON Schema; `-o json` has it")),

@@ -146,6 +146,15 @@ pub(super) struct Process {
     pub counts: Option<Counts>,
     pub health: Option<Health>,
     pub ancestors: Vec<Ancestor>,
+    pub stack: Stack,
+}
+
+/// The place at which a handler waits.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Stack {
+    pub summary: String,
+    pub note: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]

@@ -1,11 +1,14 @@
 /** Files that the browser saves and opens. */
 
-/** Saves a value as a JSON file. @param {string} name @param {unknown} value */
-export function saveAs(name, value) {
-  const address = URL.createObjectURL(new Blob([`${JSON.stringify(value, null, 2)}\n`], { type: "application/json" }));
+/** Saves a file. @param {string} name @param {BlobPart} content @param {string} type */
+export function save(name, content, type) {
+  const address = URL.createObjectURL(new Blob([content], { type }));
   Object.assign(document.createElement("a"), { href: address, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(address), 10_000);
 }
+
+/** Saves a value as a JSON file. @param {string} name @param {unknown} value */
+export const saveAs = (name, value) => save(name, `${JSON.stringify(value, null, 2)}\n`, "application/json");
 
 const SIZE_MAX = 1_000_000; // a definition has some kilobytes; a larger file is another one
 

@@ -21,6 +21,7 @@ const PAGES = {
   Supervision: /on purpose/,
   Traces: /None yet/,
   Operations: /process\.list|findings/,
+  Profiles: /None yet/,
 };
 /** Names and paths of operations, such as `cluster.findings`, are the same in all programs, and ractor has a feature `cluster`. */
 const OF_CLUSTER = /.*(?<![/\w]|feature )(nodes?|clusters?|quorum|voters?|sandbox(es)?|simulated)\b(?![./]\w).*/gi;

@@ -7,6 +7,7 @@ import "./names.test.mjs";
 import "./children.test.mjs";
 import "./sandboxes.test.mjs";
 import "./health.test.mjs";
+import "./profiles.test.mjs";
 import "./forms.test.mjs";
 import "./docs.test.mjs";
 import "./actors.test.mjs";

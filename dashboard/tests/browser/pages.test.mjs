@@ -20,6 +20,7 @@ const PAGES = {
   lab: { title: "Lab", real: /sandbox/i, simulated: /sandbox/i },
   operations: { title: "Operations", real: /resolve_partition/, simulated: /resolve_partition/ },
   events: { title: "Events", real: /is up|was created/, simulated: /is up|was created/ },
+  profiles: { title: "Profiles", real: /where the time goes/, simulated: /where the time goes/ },
 };
 
 /** @param {Page} page @param {string} title @param {RegExp} shown */

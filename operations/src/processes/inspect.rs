@@ -15,5 +15,12 @@ pub async fn inspect_process(
     /// The id or name of the process; `name@node` if several nodes have the name.
     pid: ProcessAddress,
 ) -> Result<ProcessDetail, OperationError> {
-    detail(&context, &pid).await
+    let detail = detail(&context, &pid).await?;
+    #[cfg(feature = "profiles")]
+    if detail.process.counts.as_ref().is_some_and(|counters| counters.handling.is_some()) {
+        let stack =
+            arsenal_profiler::waiting::stack_of_process(&context, &detail.process.pid).await;
+        return Ok(ProcessDetail { stack, ..detail });
+    }
+    Ok(detail)
 }

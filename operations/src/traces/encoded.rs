@@ -16,7 +16,7 @@ pub struct Encoded<T> {
 }
 
 impl<T: Serialize> Encoded<T> {
-    pub(super) fn new(value: &T) -> Result<Self, OperationError> {
+    pub(crate) fn new(value: &T) -> Result<Self, OperationError> {
         let json = to_raw_value(value);
         let json = json.map_err(|error| OperationError::internal().because(error))?;
         Ok(Self { json, of: PhantomData })

@@ -112,6 +112,7 @@ const NODE: &[Setting] = &[
         "Maximum number of actors that sandboxes, children and operations start on this node \
          [default: one for each 32 KiB of memory]",
     ),
+    arsenal_service::config::ALWAYS_PROFILE,
     Setting::one(
         "simulate",
         "NUMBER",

@@ -12,6 +12,7 @@ use arsenal_cluster::{membership::Zone, network::ClusterName, node::NodeBuilder}
 use arsenal_core::name::NodeName;
 use http::Uri;
 
+use arsenal_service::config::always_profiles;
 use arsenal_service::{
     config::ServiceConfig,
     settings::{Flags, Settings},
@@ -62,6 +63,8 @@ pub(crate) struct ServeConfig {
     pub(crate) labels: Vec<(Zone, Zone)>,
     /// True if operators may cut links of the node temporarily.
     pub(crate) allows_faults: bool,
+    /// True if the node samples its CPU time all the time.
+    pub(crate) always_profiles: bool,
     /// The programs that may run in sandboxes, besides this one, and folders with such programs.
     pub(crate) sandbox_programs: Vec<PathBuf>,
     /// Maximum number of actors that are started through the node; `None` to derive it from the memory.
@@ -112,6 +115,7 @@ impl ServeConfig {
             zone: settings.one("zone", ZONE, |text| text.parse().ok()),
             labels: settings.list("label", LABEL, label),
             allows_faults: switch(settings, "allow-faults"),
+            always_profiles: always_profiles(settings, cfg!(feature = "profiles")),
             sandbox_programs: settings.list("sandbox-program", PATH, path),
             actors_max: settings.one("max-actors", "a number of actors, at least 1", |text| {
                 text.parse().ok().filter(|most| *most > 0)
@@ -148,6 +152,10 @@ impl ServeConfig {
     pub(crate) fn equip(&self, mut builder: NodeBuilder) -> NodeBuilder {
         if self.is_observer {
             builder = builder.observer();
+        }
+        #[cfg(feature = "profiles")]
+        if self.always_profiles {
+            builder = builder.always_profile();
         }
         if self.allows_faults {
             builder = builder.allow_faults();

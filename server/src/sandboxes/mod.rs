@@ -193,6 +193,9 @@ fn flags(config: &ServeConfig, data_dir: &Path) -> Vec<String> {
     if config.allows_faults {
         flags.push(String::from("--allow-faults"));
     }
+    if config.always_profiles {
+        flags.push(String::from("--always-profile"));
+    }
     if config.service.is_insecure_bind {
         flags.push(String::from("--insecure-bind"));
     }

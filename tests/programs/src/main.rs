@@ -18,8 +18,12 @@ mod factories;
 mod forms;
 mod guest;
 mod hangs;
+#[path = "../../src/places.rs"]
+#[rustfmt::skip]
+mod places;
 #[cfg(feature = "tls")]
 mod tls;
+mod waits;
 
 use std::{env, future::pending};
 
@@ -61,6 +65,8 @@ async fn main() -> Outcome {
     }
     if has("blocked") {
         hangs::block().await?;
+    } else if has("waits") {
+        waits::start();
     } else if has("by-hand") {
         crashes::start_by_hand().await;
     } else if !has("idle") {

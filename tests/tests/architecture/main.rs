@@ -15,7 +15,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 32] = [
+const OURS: [(&str, &[&str]); 35] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
@@ -25,6 +25,8 @@ const OURS: [(&str, &[&str]); 32] = [
     ("arsenal-health", &[]),
     ("arsenal-http", &["arsenal-core"]),
     ("arsenal-node", &["arsenal-core", "arsenal-health", "arsenal-macros"]),
+    ("arsenal-stacks", &["arsenal-core"]),
+    ("arsenal-profiler", &["arsenal-actors", "arsenal-core", "arsenal-node", "arsenal-stacks"]),
     (
         "arsenal-runtime",
         &[
@@ -80,6 +82,7 @@ const OURS: [(&str, &[&str]); 32] = [
             "arsenal-membership",
             "arsenal-network",
             "arsenal-node",
+            "arsenal-profiler",
             "arsenal-runtime",
             "arsenal-sandbox",
             "arsenal-simulation",
@@ -97,6 +100,7 @@ const OURS: [(&str, &[&str]); 32] = [
             "arsenal-cluster",
             "arsenal-core",
             "arsenal-node",
+            "arsenal-profiler",
             "arsenal-runtime",
             "arsenal-sandbox",
             "arsenal-supervisor",
@@ -113,6 +117,7 @@ const OURS: [(&str, &[&str]); 32] = [
             "arsenal-mcp",
             "arsenal-node",
             "arsenal-operations",
+            "arsenal-profiler",
             "arsenal-service",
         ],
     ),
@@ -140,6 +145,7 @@ const OURS: [(&str, &[&str]); 32] = [
             "arsenal-dashboard",
             "arsenal-macros",
             "arsenal-observer",
+            "arsenal-profiler",
             "arsenal-server",
             "arsenal-service",
         ],
@@ -149,6 +155,7 @@ const OURS: [(&str, &[&str]); 32] = [
     ("greeter", &["arsenal"]),
     ("notes", &["arsenal"]),
     ("own-component", &["arsenal"]),
+    ("slow-shop", &["arsenal"]),
     ("arsenal-compiler-tests", &[]),
     ("arsenal-service-tests", &["arsenal-core", "arsenal-service"]),
     ("arsenal-test-support", &[]),
@@ -216,8 +223,9 @@ fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal-actors", &of_members);
     assert_needs_none("arsenal-operations --features processes", &of_members);
     assert_needs_none("arsenal-http", &["ractor", "openraft", "chitchat", "rustls"]);
-    let tools = ["arsenal-supervisor", "arsenal-sandbox", "arsenal-simulation"];
+    let tools = ["arsenal-supervisor", "arsenal-sandbox", "arsenal-simulation", "arsenal-stacks"];
     assert_needs_none("arsenal-server", &tools);
+    assert_needs_none("arsenal --features observer", &["arsenal-stacks", "backtrace"]);
 }
 
 /// The crates that each size compiles on Linux, ours included. A commit that needs more says why.

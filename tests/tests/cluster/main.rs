@@ -81,6 +81,8 @@ mod pictures;
 #[cfg(test)]
 mod processes;
 #[cfg(test)]
+mod profiles;
+#[cfg(test)]
 mod proxy;
 #[cfg(test)]
 mod released;

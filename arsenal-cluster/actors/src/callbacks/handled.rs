@@ -4,10 +4,12 @@
 use std::{
     fmt::Display,
     pin::Pin,
-    task::{Context, Poll, ready},
+    task::{Context, Poll, Waker, ready},
+    thread,
     time::Duration,
 };
 
+use arsenal_core::profiling::{Label, note_thread};
 use pin_project_lite::pin_project;
 use tokio::time::Instant;
 
@@ -55,11 +57,13 @@ struct Running<'a> {
 /// Data that most messages do not need, and that is therefore behind a pointer.
 struct Special<'a, P>(Option<Box<Steps<'a, P>>>);
 
-/// Data of a message that is held back or traced.
+/// Data of a message that is held back, traced or probed.
 struct Steps<'a, P> {
     /// The work that precedes the handler.
     preparation: Option<Pin<Box<P>>>,
     traced: Option<Handling<'a>>,
+    /// The waker for this poll, if a profiler has asked where the handler waits.
+    probe: Option<Waker>,
 }
 
 /// A handler that is ready to run.
@@ -103,7 +107,7 @@ fn handled_specially<G: Given, F>(
 ) -> Handled<'_, F, impl Future<Output = Option<Prepared<'_, F>>>> {
     let carried = arrival.take_context();
     let preparation = Some(Box::pin(prepared(record, arrival, carried, given, handle)));
-    let special = Special(Some(Box::new(Steps { preparation, traced: None })));
+    let special = Special(Some(Box::new(Steps { preparation, traced: None, probe: None })));
     Handled { handler: None, running: Running::not_yet(record), special }
 }
 
@@ -144,28 +148,35 @@ where
     #[inline(always)]
     fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<F::Output> {
         let mut this = self.project();
-        let mut inside = None;
+        let running = this.running;
+        if running.has_waited {
+            running.record.resumes();
+            if running.record.is(Flag::Probed) {
+                this.special.begin_probe(running.record, cx.waker());
+            }
+        }
+        let (mut inside, mut probe) = (None, None);
         if let Some(steps) = &mut this.special.0 {
             if let Some(preparation) = &mut steps.preparation {
                 let prepared = ready!(preparation.as_mut().poll(cx));
                 steps.preparation = None;
-                let Some(Prepared { handler, running, traced }) = prepared else {
+                let Some(Prepared { handler, running: begun, traced }) = prepared else {
                     return Poll::Ready(Ok(()));
                 };
                 this.handler.set(Some(handler));
-                *this.running = running;
+                *running = begun;
                 steps.traced = traced;
             }
             inside = steps.traced.as_ref().map(Handling::enter);
+            probe = steps.probe.as_ref();
         }
         let handler = this.handler.as_pin_mut().expect("polled after completion");
-        let running = this.running;
-        if running.has_waited {
-            running.record.resumes();
-        }
         waiting::begin();
         let began = running.is_measured.then(|| running.measures());
-        let polled = handler.poll(cx);
+        // Without a guard, which would cost more. ractor polls a handler from no other labelled code.
+        running.record.label_of_handler().set();
+        let polled = handler.poll(&mut Context::from_waker(probe.unwrap_or_else(|| cx.waker())));
+        Label::NONE.set();
         let took = began.map(|began| began.elapsed());
         drop(inside);
         // Created separately in each case: a copy of the whole value would wait until its parts are
@@ -185,7 +196,7 @@ where
                 Poll::Ready(Err(error))
             }
             Poll::Pending => {
-                running.waits(took);
+                running.waits(took, cx.waker(), this.special.end_probe());
                 Poll::Pending
             }
         }
@@ -194,6 +205,19 @@ where
 
 impl<P> Special<'_, P> {
     const NONE: Self = Self(None);
+
+    #[cold]
+    #[inline(never)]
+    fn begin_probe(&mut self, record: &Record, task: &Waker) {
+        let nothing = || Box::new(Steps { preparation: None, traced: None, probe: None });
+        self.0.get_or_insert_with(nothing).probe = record.take_probe(task);
+    }
+
+    /// Drops the waker of a probe, which delivers its answer. Returns true if there was one.
+    #[inline]
+    fn end_probe(&mut self) -> bool {
+        self.0.as_mut().is_some_and(|steps| steps.probe.take().is_some())
+    }
 
     #[inline]
     pub(crate) fn ended(&mut self, error: Option<&dyn Display>) {
@@ -234,6 +258,7 @@ impl<'a> Running<'a> {
     /// Returns the start of a poll that is measured.
     #[cold]
     fn measures(&self) -> Instant {
+        note_thread();
         if !self.has_waited {
             self.record.note_stamp();
         }
@@ -250,15 +275,21 @@ impl<'a> Running<'a> {
 
     #[cold]
     fn broken_off(&mut self) {
+        if thread::panicking() {
+            Label::NONE.set();
+        }
         self.record.ended(self.is_measured, self.has_waited, None);
         self.record.note_panic();
     }
 
-    fn waits(&mut self, took: Option<Duration>) {
+    fn waits(&mut self, took: Option<Duration>, task: &Waker, was_probed: bool) {
         if !self.is_unfinished {
             return;
         }
-        self.record.waits_for(waiting::last());
+        if !self.record.is(Flag::HasTask) {
+            self.record.set_task(task);
+        }
+        self.record.waits_for(waiting::last(), was_probed);
         if !self.has_waited || took.is_some() {
             self.record.waits(!self.has_waited, took);
             self.has_waited = true;

@@ -34,6 +34,7 @@ pub(crate) fn end(record: &Record) {
         quota.release();
     }
     record.show_nothing();
+    record.forget_task();
     // Neither a regular end nor a failure was recorded, so the actor was killed.
     let end = record.end().unwrap_or(End::Killed);
     trace::stopped(record, &end);

@@ -2,7 +2,7 @@
 
 use std::{
     pin::Pin,
-    task::{Context, Poll},
+    task::{Context, Poll, Waker},
     thread,
 };
 
@@ -10,7 +10,7 @@ use pin_project_lite::pin_project;
 
 use super::Failure;
 use crate::recording::{
-    Callback, End, Record,
+    Callback, End, Flag, Record,
     panics::{self, Panicked, shortened},
     waiting,
 };
@@ -45,12 +45,17 @@ impl<T, F: Future<Output = Result<T, Failure>>> Future for Watched<'_, F> {
 
     fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<F::Output> {
         let this = self.project();
-        if let Some(running) = this.running {
-            running.resumes();
-        }
-        let polled = this.work.poll(cx);
+        let running = this.running.as_ref();
+        let _labelled = running.map(|running| running.record.label_of(running.callback).enter());
+        let probe = running.and_then(|running| running.resumes(cx.waker()));
+        let waker = probe.as_ref().unwrap_or_else(|| cx.waker());
+        let polled = this.work.poll(&mut Context::from_waker(waker));
         match &polled {
-            Poll::Pending => this.running.iter_mut().for_each(Running::waits),
+            Poll::Pending => {
+                if let Some(running) = this.running {
+                    running.waits(cx.waker(), probe.is_some());
+                }
+            }
             Poll::Ready(outcome) => {
                 if let Some(running) = this.running.take() {
                     running.ends(outcome.as_ref().err());
@@ -62,16 +67,20 @@ impl<T, F: Future<Output = Result<T, Failure>>> Future for Watched<'_, F> {
 }
 
 impl Running<'_> {
-    fn resumes(&self) {
+    /// Records a poll. Returns the waker of a probe, if there is one.
+    fn resumes(&self, task: &Waker) -> Option<Waker> {
         waiting::begin();
-        if self.has_waited {
-            self.record.resumes();
+        if !self.has_waited {
+            return None;
         }
+        self.record.resumes();
+        self.record.is(Flag::Probed).then(|| self.record.take_probe(task))?
     }
 
-    fn waits(&mut self) {
-        self.record.waits_for(waiting::last());
+    fn waits(&mut self, task: &Waker, was_probed: bool) {
+        self.record.waits_for(waiting::last(), was_probed);
         if !self.has_waited {
+            self.record.set_task(task);
             self.record.waits(true, None);
             self.has_waited = true;
         }
@@ -88,6 +97,9 @@ impl Running<'_> {
 
 impl Drop for Running<'_> {
     fn drop(&mut self) {
+        if self.has_waited {
+            self.record.forget_task();
+        }
         self.record.end_callback();
         self.record.note_panic();
     }

@@ -7,7 +7,7 @@ use arsenal_node::findings::{Detector, Evidence, Inspector};
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 
-use crate::process::{ProcessQuery, ProcessTable, ProcessTroubles, SortKey, WaitingProcess};
+use crate::process::{ProcessQuery, ProcessTable, ProcessTroubles, SortKey};
 
 /// Number of actors in each remembered list.
 const TOP: u32 = 10;
@@ -54,15 +54,12 @@ pub(super) struct Report {
 pub struct ProcessInspector {
     /// The processes.
     pub table: Arc<ProcessTable>,
-    /// Replaces the name that a handler waits for with the process that has it.
-    pub resolve: Box<dyn Fn(&mut WaitingProcess) + Send + Sync>,
 }
 
 #[async_trait]
 impl Inspector for ProcessInspector {
     async fn report(&self, report: &mut Evidence) -> Result<bool, OperationError> {
-        let mut processes = self.table.troubles().await?;
-        processes.waiting.iter_mut().for_each(&self.resolve);
+        let processes = self.table.troubles().await?;
         let ProcessTroubles { unhealthy, failed, factories, .. } = &processes;
         let is_calm = unhealthy.is_empty() && failed.is_empty() && factories.is_empty();
         report.add(&Report { processes });

@@ -113,5 +113,5 @@ fn advice(waits: bool, worst: Option<&UnhealthyProcess>) -> String {
         }
         Some(_) | None => "",
     };
-    format!("Read its code: something that it awaits does not complete.{remedy}")
+    format!("Something that it awaits does not complete.{remedy}")
 }

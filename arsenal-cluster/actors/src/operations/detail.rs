@@ -6,6 +6,7 @@ use arsenal_core::{
     error::OperationError,
     process::{ProcessAddress, ProcessId},
 };
+use arsenal_node::findings::WaitStack;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -29,6 +30,9 @@ pub struct ProcessDetail {
     /// The data shown in lists.
     #[serde(flatten)]
     pub process: Process,
+    /// The line at which its handler waits, if that has run for a second.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stack: Option<WaitStack>,
     /// The supervisor of the process, the supervisor of that supervisor, and so on.
     pub ancestors: Vec<Ancestor>,
     /// The children of the process, in the order in which they started; at most 100.
@@ -144,6 +148,7 @@ fn all_of(table: &ProcessTable, cell: &dyn ActorHandle) -> ProcessDetail {
     child_pids.truncate(CHILDREN_MAX);
     ProcessDetail {
         process: table.row(cell),
+        stack: None,
         ancestors: ancestors(table, cell),
         child_pids,
         children_omitted: (omitted > 0).then_some(omitted),

@@ -4,13 +4,16 @@ use std::{fmt, sync::OnceLock};
 
 use arsenal_core::error::OperationError;
 
-use super::ProcessName;
+use super::{ProcessId, ProcessName};
 
 /// The names of a cluster, as one node looks them up for its own processes.
 #[doc(hidden)]
 pub trait ClusterNames: Send + Sync + 'static {
     /// Returns the process of this node that got the name while it was running.
     fn local(&self, name: &ProcessName) -> Option<u64>;
+
+    /// Returns the process on any node that gets the messages to a name.
+    fn first(&self, scope: &str, name: &str) -> Option<ProcessId>;
 
     /// Returns the error for a name that should have a process and has none at the moment.
     fn missing(&self, name: &ProcessName) -> Option<OperationError>;

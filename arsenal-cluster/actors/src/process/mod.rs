@@ -21,6 +21,7 @@ mod named;
 mod names;
 mod observing;
 mod position;
+mod profiling;
 mod query;
 mod ranking;
 mod result_cache;

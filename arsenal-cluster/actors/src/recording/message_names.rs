@@ -10,20 +10,22 @@ use std::{
 
 use dashmap::DashMap;
 
-use super::{Arrival, Record};
+use super::{Arrival, Record, Types};
 
 /// By the type of the message and its discriminant. The enums of the program bound it.
 static NAMES: LazyLock<DashMap<(TypeId, u16), &'static str>> = LazyLock::new(DashMap::new);
 
-impl Record {
+impl Types {
     /// Returns the name of a variant of the actor's messages, if it is known.
     pub(crate) fn message_name(&self, variant: u16) -> Option<&'static str> {
-        match self.types.message_spec {
+        match self.message_spec {
             Some(spec) => spec.variants.get(usize::from(variant)).map(|one| one.name),
-            None => NAMES.get(&(self.types.message_id, variant)).map(|name| *name),
+            None => NAMES.get(&(self.message_id, variant)).map(|name| *name),
         }
     }
+}
 
+impl Record {
     /// Asks for the name of a variant, unless it is known or the actor has asked before.
     #[inline]
     pub(crate) fn name_message(&self, variant: u16, name: impl FnOnce() -> Option<String>) {

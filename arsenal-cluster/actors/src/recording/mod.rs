@@ -9,6 +9,7 @@ mod drains;
 mod histogram;
 mod history;
 mod jobs;
+mod labels;
 mod message_names;
 mod node_scope;
 pub(crate) mod panics;
@@ -30,6 +31,7 @@ pub use self::{
     control::Disturbance,
     history::{End, Ended, FailedLately, History, News},
     jobs::{FactoryCounters, JobEvent, factory_counters},
+    labels::message_of,
     node_scope::{InNodeScope, NodeScope},
     panics::shortened,
     quota::ActorQuota,

@@ -44,7 +44,7 @@ impl NodeScope {
 
     /// True if the node is simulated, so that its time is virtual.
     #[inline]
-    pub(crate) fn is_simulated(self) -> bool {
+    pub fn is_simulated(self) -> bool {
         self != Self::REAL
     }
 

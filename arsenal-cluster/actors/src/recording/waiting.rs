@@ -21,7 +21,7 @@ use pin_project_lite::pin_project;
 /// number for a place in [`ELSEWHERE`].
 type Callee = u64;
 
-const NOBODY: Callee = 0;
+pub(super) const NOBODY: Callee = 0;
 
 /// The recipients of running calls that name no actor of this process.
 static ELSEWHERE: LazyLock<DashMap<u64, Arc<str>>> = LazyLock::new(DashMap::new);

@@ -119,7 +119,7 @@ impl Carried {
             context: Context::new(),
             parent: None,
             is_continued: false,
-            message: record.message_name(arrival.variant),
+            message: record.types.message_name(arrival.variant),
             sent_at: None,
             payload: None,
             reply: None,

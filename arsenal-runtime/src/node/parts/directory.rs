@@ -14,7 +14,7 @@ use arsenal_core::{
     health::Health,
     membership::{CallError, NodeStatus},
     name::NodeName,
-    process::ProcessName,
+    process::{ProcessId, ProcessName},
 };
 use arsenal_directory::{
     Directory, Host, Scope, Told, VoterList,
@@ -123,6 +123,11 @@ impl ClusterNames for NamesOfNode {
     fn local(&self, name: &ProcessName) -> Option<u64> {
         let entry = self.0.upgrade()?.directory().names().own_entry(&Scope::default(), name)?;
         Some(entry.process.local)
+    }
+
+    fn first(&self, scope: &str, name: &str) -> Option<ProcessId> {
+        let (scope, name) = (scope.parse().ok()?, name.parse().ok()?);
+        Some(self.0.upgrade()?.directory().names().first(&scope, &name)?.0)
     }
 
     fn missing(&self, name: &ProcessName) -> Option<OperationError> {

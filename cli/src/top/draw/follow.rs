@@ -8,9 +8,9 @@ use ratatui::{
 
 use super::{
     super::{
-        answers::{Counts, Process},
+        answers::{Counts, Process, Stack},
         model::{Followed, Model},
-        text::{cut, fill},
+        text::{cut, fill, wrap},
         words::{self, Level, UNKNOWN},
     },
     pen::{BOLD, FAINT, Pen},
@@ -31,6 +31,12 @@ pub(super) fn draw(pen: &mut Pen<'_>, model: &Model, followed: &Followed) {
         pen.line(Span::styled(cut(&text, columns), pen.theme.of(Level::Critical)), false);
     } else {
         pen.line(cut(&doing(process), columns), false);
+        let Stack { summary, note } = &process.stack;
+        if !summary.is_empty() {
+            for line in wrap(&format!("It {summary}. {note}"), columns) {
+                pen.line(line, false);
+            }
+        }
     }
     let health = process.health.clone().unwrap_or_default();
     for reason in health.reasons.iter().take(3) {

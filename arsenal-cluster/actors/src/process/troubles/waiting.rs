@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     process::{ProcessId, ProcessTable, observing::millis},
-    recording::{Record, WaitsFor, short_type},
+    recording::{Record, short_type},
 };
 
 /// Maximum number of handlers that a node reports, those that wait for longest.
@@ -29,7 +29,7 @@ pub struct WaitingProcess {
     pub message: Option<String>,
     /// Time since when it waits, in ms.
     pub for_ms: u64,
-    /// The process that is to reply: its id, or its scope and name with a line break between them.
+    /// The process that is to reply: its id. Older nodes may give a scope and a name, with a line break between them.
     pub waits_for: String,
 }
 
@@ -40,18 +40,15 @@ pub(super) struct Waiting(Vec<WaitingProcess>);
 impl Waiting {
     pub(super) fn look(&mut self, table: &ProcessTable, record: &Record, now: u64) {
         let Some((callee, time)) = record.waits_for_reply(now) else { return };
-        if time < WAITS_MIN {
+        let Some(callee) = (time >= WAITS_MIN).then(|| table.process_of(&callee)).flatten() else {
             return;
-        }
+        };
         self.0.push(WaitingProcess {
             pid: table.id(record.local),
             actor_type: short_type(record.types.actor).into_owned(),
             message: record.handling(now).and_then(|one| one.message).map(str::to_owned),
             for_ms: millis(time),
-            waits_for: match callee {
-                WaitsFor::Actor(local) => table.id(local).to_string(),
-                WaitsFor::Recipient(recipient) => recipient.to_string(),
-            },
+            waits_for: callee.to_string(),
         });
         if self.0.len() >= 2 * WAITING_MAX {
             self.keep_longest();

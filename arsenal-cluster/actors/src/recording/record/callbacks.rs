@@ -17,7 +17,7 @@ pub enum Callback {
 }
 
 impl Callback {
-    const ALL: [Self; 4] =
+    pub(crate) const ALL: [Self; 4] =
         [Self::PreStart, Self::PostStart, Self::HandleSupervisorEvt, Self::PostStop];
 
     /// Returns the name of the function. It stands where a handler has the name of its message.

@@ -7,6 +7,7 @@
 mod callbacks;
 mod identity;
 mod idleness;
+mod probing;
 mod reading;
 mod waited;
 
@@ -23,13 +24,15 @@ use std::{
     time::Duration,
 };
 
+use arsenal_core::profiling::{Label, Waiter};
+
 pub use self::{
     callbacks::Callback,
     reading::{Counts, Handling},
 };
 use super::{
     all_handlers, clock, control::Control, histogram::Histogram, history::End,
-    node_scope::NodeScope, quota::ActorQuota, send_times::SendTimes,
+    node_scope::NodeScope, quota::ActorQuota, send_times::SendTimes, waiting,
 };
 use crate::specs::{MessageSpec, StateSpec, message_spec, state_spec};
 
@@ -62,6 +65,8 @@ pub struct Record {
     name: OnceLock<Box<str>>,
     end: OnceLock<Box<End>>,
     control: OnceLock<Box<Control>>,
+    /// Created when a handler or a callback first waits.
+    waiter: OnceLock<Box<Waiter>>,
     #[cfg(feature = "ractor")]
     pub(super) screen: OnceLock<Box<dyn super::Screen>>,
     /// The quota that the actor counts in.
@@ -122,6 +127,8 @@ struct Own {
     ended_at: AtomicU32,
     /// The tick in which a handler or a callback that had waited was polled again, plus one; zero while it waits.
     resumed_at: AtomicU32,
+    /// The label of the actor, without a message.
+    label: Label,
     /// One bit for each variant of the messages whose name was asked for.
     named: AtomicU64,
     /// Time at which the running handler first had to wait, in nanoseconds; zero if it has not
@@ -177,6 +184,10 @@ pub enum Flag {
     Screened = 8,
     /// Messages are delayed or dropped, to test the program.
     Disturbed = 16,
+    /// A profiler asks where the handler waits.
+    Probed = 32,
+    /// The record knows the task of the actor.
+    HasTask = 64,
 }
 
 impl Arrival {
@@ -217,12 +228,14 @@ impl fmt::Debug for Record {
 
 impl Record {
     pub(crate) fn new(local: u64, types: Types) -> Self {
-        let own = Own::default();
+        let home = NodeScope::current();
+        let label = if local == NOBODY { Label::NONE } else { types.label().with_instance(local) };
+        let own = Own { label: label.simulated(home.is_simulated()), ..Own::default() };
         own.measured_at.store(NEVER, Relaxed);
         own.ended_at.store(NEVER, Relaxed);
         Self {
             local,
-            home: NodeScope::current(),
+            home,
             started_at: clock::nanos(),
             types,
             supervisor: AtomicU64::new(NOBODY),
@@ -232,6 +245,7 @@ impl Record {
             name: OnceLock::new(),
             end: OnceLock::new(),
             control: OnceLock::new(),
+            waiter: OnceLock::new(),
             #[cfg(feature = "ractor")]
             screen: OnceLock::new(),
             quota: OnceLock::new(),
@@ -297,10 +311,13 @@ impl Record {
         self.count_durations(own.last_nanos.load(Relaxed), times);
     }
 
-    /// Records the receiver of the call that the running handler waits for.
+    /// Records the receiver of the call that the running handler waits for. The poll of a probe sends no call, and the
+    /// handler still waits for the earlier one.
     #[inline]
-    pub(crate) fn waits_for(&self, callee: u64) {
-        self.own.waits_for.store(callee, Relaxed);
+    pub(crate) fn waits_for(&self, callee: u64, was_probed: bool) {
+        if !was_probed || callee != waiting::NOBODY {
+            self.own.waits_for.store(callee, Relaxed);
+        }
         self.own.resumed_at.store(0, Relaxed);
     }
 

@@ -9,7 +9,7 @@ use super::Record;
 use crate::recording::{WaitsFor, clock, waiting};
 
 /// The duration of one poll from which on a handler that has waited before counts as keeping its thread busy.
-const BLOCKS_FROM: Duration = Duration::from_secs(1);
+pub(super) const BLOCKS_FROM: Duration = Duration::from_secs(1);
 
 /// The counters of a record at one moment.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -84,7 +84,7 @@ impl Record {
         let (message, tick) = if taken == handled {
             self.callback().map(|(callback, tick)| (Some(callback.name()), tick))?
         } else {
-            (self.message_name(own.variant.load(Relaxed)), own.measured_at.load(Relaxed))
+            (self.types.message_name(own.variant.load(Relaxed)), own.measured_at.load(Relaxed))
         };
         let since = if waits_since == 0 { clock::nanos_of(tick) } else { waits_since };
         let until_now = |since: u64| Duration::from_nanos(now.saturating_sub(since));

@@ -1,0 +1,173 @@
+//! Leaves out the frames that only carry a task from the start of its thread to the code that it runs.
+
+use std::collections::BTreeMap;
+
+use arsenal_stacks::{Program, Stack, Symbol};
+
+use super::{
+    names::{function_path, split_at_package},
+    origin::{is_fetched, is_own, is_standard, module_of_file},
+};
+
+/// The modules that set labels. What is outside of them is the same for all work.
+const WRAPPERS: [&str; 2] = ["arsenal_actors::callbacks", "arsenal_core::execution"];
+
+/// The beginnings of the modules whose functions only pass a call on.
+const CARRIERS: &str = "core::future core::pin core::ops core::panic core::task core::hint std::panic std::rt \
+    std::sys::backtrace std::thread::local std::thread::lifecycle alloc::boxed __rust_try tokio::runtime tokio::task \
+    tokio::loom tokio::util tokio::macros futures_core futures_util::future tracing::instrument tracing::span \
+    arsenal_actors::callbacks arsenal_actors::observed arsenal_actors::instrument arsenal_core::execution \
+    arsenal_core::telemetry::run arsenal_core::telemetry::span";
+
+/// A function in a stack.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Call {
+    pub(crate) function: String,
+    pub(crate) file: Option<String>,
+    pub(crate) line: Option<u32>,
+    pub(crate) is_own: bool,
+    /// The path of the function, or of its file if it was inlined.
+    pub(super) module: String,
+    is_inlined: bool,
+    /// True for an inlined closure or block, which belongs to the function around it.
+    is_part: bool,
+    is_carrier: bool,
+}
+
+/// The functions at some addresses, the outermost first.
+#[derive(Debug, Default)]
+pub(crate) struct Symbols {
+    calls: BTreeMap<usize, Vec<Call>>,
+    /// True if code outside of the standard library has lines.
+    has_lines: bool,
+}
+
+impl Symbols {
+    pub(crate) fn add(&mut self, symbols: &BTreeMap<usize, Vec<Symbol>>) {
+        let mut files = symbols.values().flatten().filter_map(|symbol| symbol.file.as_deref());
+        self.has_lines |=
+            files.any(|file| file.rsplit('.').next() == Some("rs") && !is_fetched(file));
+        for (address, symbols) in symbols {
+            let calls = symbols.iter().map(|symbol| Call::new(symbol, self.has_lines));
+            self.calls.insert(*address, calls.collect());
+        }
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.calls.len()
+    }
+
+    /// Returns the addresses of these stacks that are not known, sorted.
+    pub(crate) fn missing<'a, I: IntoIterator<Item = &'a Stack>>(&self, stacks: I) -> Vec<usize> {
+        let all = stacks.into_iter().flat_map(|stack| stack.addresses.iter().copied());
+        let missing = all.filter(|address| !self.calls.contains_key(address));
+        missing.collect::<std::collections::BTreeSet<_>>().into_iter().collect()
+    }
+
+    /// Returns all calls of a stack below the wrapper of its handler and above the profiler, the outermost first.
+    pub(crate) fn calls(&self, stack: &Stack) -> Vec<&Call> {
+        let all = stack.addresses.iter().rev().filter_map(|address| self.calls.get(address));
+        let all: Vec<&Call> = all.flatten().collect();
+        let is_wrapper = |call: &&Call| WRAPPERS.iter().any(|it| call.module.starts_with(it));
+        let first_of = |test: fn(&&Call) -> bool| all.iter().position(test);
+        let start = match stack.label.subject() {
+            Some(_) => first_of(is_wrapper).or_else(|| first_of(|call| call.is_own)),
+            None => None,
+        };
+        // The C library and the standard library start each thread.
+        let start = start
+            .or_else(|| first_of(|call| call.module.contains("::") && !is_standard(&call.module)));
+        let calls = all.into_iter().skip(start.unwrap_or(0));
+        calls.take_while(|call| !call.takes_the_stack()).collect()
+    }
+
+    /// Returns the calls that people read. The function that was running stays in any case.
+    pub(crate) fn folded(calls: &[&Call]) -> Vec<Call> {
+        let running = calls.iter().rposition(|call| !call.is_inlined);
+        let mut folded: Vec<Call> = Vec::new();
+        for (index, call) in calls.iter().enumerate() {
+            let is_noise = call.is_carrier || call.is_inlined && is_standard(&call.module);
+            if is_noise && Some(index) != running {
+                continue;
+            }
+            match folded.last_mut() {
+                Some(outer) if outer.contains(call) => outer.line = call.line.or(outer.line),
+                Some(_) | None => folded.push((*call).clone()),
+            }
+        }
+        folded
+    }
+
+    /// Returns what the names lack, and how to get it.
+    pub(crate) fn note(&self, program: impl FnOnce() -> Program) -> Option<String> {
+        if self.has_lines || self.calls.is_empty() {
+            return None;
+        }
+        let program = program();
+        Some(if program.is_stripped {
+            let id = program.build_id.as_deref().unwrap_or("none");
+            format!(
+                "The program is stripped, so its functions are offsets (build id: {id}). For names and lines, set \
+                 `strip = false` and `debug = \"line-tables-only\"` under `[profile.release]` in Cargo.toml."
+            )
+        } else if program.is_replaced {
+            String::from("The file of the program was replaced. Restart it to see files and lines.")
+        } else {
+            String::from(
+                "The program has no line tables. For files and lines, add `debug = \"line-tables-only\"` under \
+                 `[profile.release]` in Cargo.toml.",
+            )
+        })
+    }
+}
+
+impl Call {
+    fn new(symbol: &Symbol, has_lines: bool) -> Self {
+        let path = function_path(&symbol.name);
+        let (file, has_modules) = (symbol.file.as_deref(), path.contains("::"));
+        let of_file = file.filter(|_| symbol.is_inlined && !has_modules).map(module_of_file);
+        let module = of_file.as_ref().unwrap_or(&path).clone();
+        let is_own = is_own(&module, file, has_lines);
+        let is_async_fn = symbol.name.starts_with("{async_fn");
+        let function = match of_file {
+            // Line tables have no name for it.
+            Some(_) if path.is_empty() => {
+                let kind = if is_async_fn { "async fn" } else { "block" };
+                format!(
+                    "{kind} in {}",
+                    file.and_then(|it| it.rsplit('/').next()).unwrap_or_default()
+                )
+            }
+            Some(module) if !is_own => format!("{module}::{path}"),
+            Some(_) | None => path.clone(),
+        };
+        Self {
+            function,
+            file: file.map(|file| split_at_package(file).1.to_owned()),
+            line: symbol.line,
+            is_own,
+            is_inlined: symbol.is_inlined,
+            is_part: path.is_empty() && !is_async_fn,
+            is_carrier: !is_own && CARRIERS.split_whitespace().any(|it| module.starts_with(it)),
+            module,
+        }
+    }
+
+    /// True if the other call is a closure or a block of this function, or this function again.
+    fn contains(&self, inner: &Self) -> bool {
+        self.file == inner.file
+            && (inner.is_part || self.function == inner.function && !inner.is_inlined)
+    }
+
+    /// True for the probe and for the allocator, whose calls are no part of the program.
+    fn takes_the_stack(&self) -> bool {
+        let own = ["arsenal_stacks::probe", "arsenal_stacks::allocator", "arsenal_stacks::trace"];
+        let allocator = ["__rust_alloc", "__rust_realloc"];
+        own.iter().any(|module| self.module.starts_with(module))
+            || allocator.iter().any(|name| self.function.contains(name))
+    }
+}
+
+#[cfg(test)]
+#[path = "folding_tests.rs"]
+mod tests;

@@ -1,0 +1,126 @@
+//! Merges the shares of nodes into one profile.
+//!
+//! A wait for a reply goes on with the waits of the callee. The nodes sample independently, so this is by shares: if
+//! the callee waited for as long as the caller did, all of the caller's time goes on there.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use arsenal_core::process::ProcessId;
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Builder, Frame, NodeProfile, Profile, ProfileSummary,
+    builder::{small_stacks, without_functions},
+};
+
+/// Maximum number of actors in one stack.
+const CHAIN_MAX: usize = 8;
+
+/// A part of a wait is followed into a callee if it is at least one of this many. That bounds the stacks of one wait.
+const PARTS_MAX: u64 = 50;
+
+/// What one node has recorded.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Share {
+    pub(crate) about: NodeProfile,
+    pub(crate) notes: Vec<String>,
+    pub(crate) frames: Vec<Frame>,
+    pub(crate) rows: Vec<Row>,
+}
+
+/// A stack of a share.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct Row {
+    pub(crate) frames: Vec<usize>,
+    pub(crate) value: u64,
+    /// The process that waits, and the one that it waits for.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) pid: Option<ProcessId>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) callee: Option<ProcessId>,
+    /// True if the profile is narrowed to others, and this only continues their stacks.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_aside: bool,
+}
+
+struct Joining<'a> {
+    by_process: BTreeMap<&'a ProcessId, Vec<(&'a Share, &'a Row)>>,
+    builder: Builder,
+    /// The processes of the stack so far.
+    chain: Vec<&'a ProcessId>,
+    /// The smallest value that is followed.
+    least: u64,
+}
+
+/// Returns the profile of these shares. `summary` gets their nodes and notes.
+pub(crate) fn merge(mut summary: ProfileSummary, shares: &[Share]) -> Profile {
+    let rows = || shares.iter().flat_map(|share| share.rows.iter().map(move |row| (share, row)));
+    let mut joining = Joining {
+        by_process: BTreeMap::new(),
+        builder: Builder::default(),
+        chain: Vec::new(),
+        least: 0,
+    };
+    for (share, row) in rows() {
+        if let Some(pid) = &row.pid {
+            joining.by_process.entry(pid).or_default().push((share, row));
+        }
+    }
+    for (share, row) in rows().filter(|(_, row)| !row.is_aside) {
+        joining.least = row.value / PARTS_MAX;
+        joining.add(&share.frames_of(row), row, row.value);
+    }
+    summary.nodes = shares.iter().map(|share| share.about.clone()).collect();
+    summary.notes = shares.iter().flat_map(|share| share.notes.clone()).collect();
+    summary.notes.sort();
+    summary.notes.dedup();
+    joining.builder.finish(summary)
+}
+
+impl<'a> Joining<'a> {
+    /// Adds a stack that ends with `last`.
+    fn add(&mut self, frames: &[&'a Frame], last: &'a Row, value: u64) {
+        let length = self.chain.len();
+        self.chain.extend(&last.pid);
+        let callee =
+            last.callee.as_ref().filter(|pid| length < CHAIN_MAX && !self.chain.contains(pid));
+        let waits = callee.and_then(|pid| self.by_process.get(pid)).cloned().unwrap_or_default();
+        let whole = waits.iter().map(|(_, row)| row.value).sum::<u64>().max(last.value).max(1);
+        let mut rest = value;
+        for (share, row) in waits {
+            let part = u128::from(value) * u128::from(row.value) / u128::from(whole);
+            let part = u64::try_from(part).unwrap_or(rest);
+            if part > self.least {
+                self.add(&[frames, &share.frames_of(row)].concat(), row, part);
+                rest -= part;
+            }
+        }
+        self.builder.add(frames.iter().copied(), rest);
+        self.chain.truncate(length);
+    }
+}
+
+impl Share {
+    fn frames_of(&self, row: &Row) -> Vec<&Frame> {
+        row.frames.iter().filter_map(|index| self.frames.get(*index)).collect()
+    }
+
+    /// Keeps this many of the largest rows, like [`Profile::shortened`].
+    pub(super) fn shortened(&self, most: usize) -> Self {
+        let mut all: Vec<&Row> = self.rows.iter().collect();
+        all.sort_by_key(|row| Reverse(row.value));
+        let (mut builder, small) = (Builder::default(), small_stacks());
+        let (mut rows, mut cut) = (Vec::new(), BTreeMap::<Vec<usize>, u64>::new());
+        for row in all {
+            if rows.len() < most {
+                rows.push(Row { frames: builder.indexes(self.frames_of(row)), ..row.clone() });
+            } else if !row.is_aside {
+                let frames = builder.indexes(without_functions(self.frames_of(row), &small));
+                *cut.entry(frames).or_default() += row.value;
+            }
+        }
+        rows.extend(cut.into_iter().map(|(frames, value)| Row { frames, value, ..Row::default() }));
+        let (about, notes) = (self.about.clone(), self.notes.clone());
+        Self { about, notes, frames: builder.into_frames(), rows }
+    }
+}

@@ -1,0 +1,30 @@
+//! Systems on which threads cannot be sampled. Waits and allocations need nothing of this.
+
+use std::collections::BTreeMap;
+
+use crate::{Program, Recording, Stack, Symbol, Unavailable};
+
+/// A reader that finds nothing here.
+#[derive(Debug, Default)]
+pub struct SleepingThreads(());
+
+impl SleepingThreads {
+    /// Returns no stacks.
+    pub fn stacks(&mut self) -> Vec<Stack> {
+        Vec::new()
+    }
+}
+
+/// Fails with [`Unavailable::System`].
+pub fn record_cpu(_rate_hz: u32) -> Result<Recording, Unavailable> {
+    Err(Unavailable::System)
+}
+
+/// Returns nothing about the program.
+pub fn program() -> Program {
+    Program::default()
+}
+
+pub(crate) fn functions(_addresses: &[usize]) -> BTreeMap<usize, Symbol> {
+    BTreeMap::new()
+}

@@ -1,0 +1,68 @@
+//! Addresses → functions, files and lines.
+
+use std::{collections::BTreeMap, ptr};
+
+use crate::system;
+
+/// A function at an address.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Symbol {
+    /// The name. With line tables alone, that of an inlined function lacks its modules.
+    pub name: String,
+    /// The source file, if the code has line tables.
+    pub file: Option<String>,
+    /// The line in that file.
+    pub line: Option<u32>,
+    /// True if the code is part of the function before it.
+    pub is_inlined: bool,
+    /// True if the name is only that of a library, or an offset in the program.
+    pub is_nameless: bool,
+}
+
+/// The file of the running program.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Program {
+    /// Its build id, in hexadecimal.
+    pub build_id: Option<String>,
+    /// True if it has no table of symbols.
+    pub is_stripped: bool,
+    /// True if the file was deleted or replaced since the start, so that its line tables cannot be opened.
+    pub is_replaced: bool,
+}
+
+/// Returns the functions at each address, the outermost first. `addresses` must be sorted.
+///
+/// Reads the debug information, which takes up to seconds and tens of megabytes. They are freed at the end.
+pub fn resolve(addresses: &[usize]) -> BTreeMap<usize, Vec<Symbol>> {
+    let mut outer = system::functions(addresses);
+    let all = addresses.iter().map(|address| (*address, symbols(*address, outer.remove(address))));
+    let all = all.collect();
+    backtrace::clear_symbol_cache();
+    all
+}
+
+fn symbols(address: usize, outer: Option<Symbol>) -> Vec<Symbol> {
+    let mut symbols = Vec::new();
+    // It takes the address for a return address, and subtracts one.
+    backtrace::resolve(ptr::without_provenance_mut(address.saturating_add(1)), |symbol| {
+        symbols.extend(symbol.name().map(|name| Symbol {
+            name: format!("{name:#}"),
+            file: symbol.filename().map(|file| file.to_string_lossy().replace('\\', "/")),
+            line: symbol.lineno().filter(|line| *line > 0),
+            is_inlined: true,
+            is_nameless: false,
+        }));
+    });
+    symbols.reverse();
+    let Some(first) = symbols.first_mut() else {
+        let unknown =
+            || Symbol { name: "[unknown]".into(), is_nameless: true, ..Symbol::default() };
+        return vec![outer.unwrap_or_else(unknown)];
+    };
+    first.is_inlined = false;
+    // Line tables name a function without its modules; the table of symbols has them.
+    if let Some(outer) = outer.filter(|outer| !outer.is_nameless) {
+        first.name = outer.name;
+    }
+    symbols
+}

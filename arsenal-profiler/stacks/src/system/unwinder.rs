@@ -1,0 +1,184 @@
+//! Finds the calls in a copy of a stack, by the unwind tables that each program has for panics.
+
+use std::{borrow::Cow, ops::Range};
+
+use arsenal_core::profiling::Label;
+use framehop::{
+    CacheNative, ExplicitModuleSectionInfo, MayAllocateDuringUnwind, UnwindRegsNative,
+    Unwinder as _, UnwinderNative,
+};
+
+use super::{
+    memory,
+    modules::{Module, modules},
+};
+use crate::{FRAMES_MAX, Stack};
+
+/// The largest copy. Only the pages that a stack fills are ever touched.
+const STACK_BYTES_MAX: usize = 256 << 10;
+
+/// The bytes below the stack pointer that a function may use.
+const RED_ZONE: u64 = 128;
+
+/// The distance from the stack pointer within which an unknown frame pointer is searched.
+const SEARCHED_BYTES: u64 = 4096;
+
+/// The encoding of a 32-bit offset from the place of that offset, which all linkers use.
+const RELATIVE_I32: u8 = 0x1b;
+
+type Bytes = Cow<'static, [u8]>;
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct Registers {
+    pub(super) ip: u64,
+    pub(super) sp: u64,
+    pub(super) fp: u64,
+    /// The return address, on processors that have a register for it.
+    #[cfg_attr(target_arch = "x86_64", expect(dead_code, reason = "it has none"))]
+    pub(super) link: u64,
+}
+
+/// The memory of a stack. It may hold secrets, so it has no `Debug` and stays in this module.
+pub(super) struct StackCopy {
+    label: Label,
+    registers: Registers,
+    bytes: Box<[u8]>,
+    length: usize,
+}
+
+/// The unwind tables of the modules that were loaded at its creation.
+pub(super) struct Unwinder {
+    tables: UnwinderNative<Bytes, MayAllocateDuringUnwind>,
+    cache: CacheNative<MayAllocateDuringUnwind>,
+    modules: Vec<Range<u64>>,
+}
+
+impl Default for StackCopy {
+    fn default() -> Self {
+        let bytes = vec![0; STACK_BYTES_MAX].into_boxed_slice();
+        Self { label: Label::NONE, registers: Registers::default(), bytes, length: 0 }
+    }
+}
+
+impl StackCopy {
+    /// Copies a stack, up to `end` if that is above it. May be called in a signal handler.
+    pub(super) fn read(&mut self, label: Label, registers: Registers, end: u64) {
+        (self.label, self.registers) = (label, registers);
+        let start = self.start();
+        let length = usize::try_from(end.wrapping_sub(start)).unwrap_or(usize::MAX);
+        let room = self.bytes.get_mut(..length.min(STACK_BYTES_MAX)).unwrap_or_default();
+        self.length = memory::read(start, room);
+    }
+
+    const fn start(&self) -> u64 {
+        self.registers.sp.saturating_sub(RED_ZONE)
+    }
+
+    fn word(&self, address: u64) -> Option<u64> {
+        let offset = usize::try_from(address.checked_sub(self.start())?).ok()?;
+        Some(u64::from_ne_bytes(*self.bytes.get(offset..self.length)?.first_chunk()?))
+    }
+}
+
+impl Unwinder {
+    pub(super) fn new() -> Self {
+        let (mut tables, modules) = (UnwinderNative::new(), modules());
+        for module in &modules {
+            if let Some(sections) = sections(module) {
+                let (name, range) = (String::new(), module.range());
+                tables.add_module(framehop::Module::new(name, range, module.base, sections));
+            }
+        }
+        let modules = modules.iter().map(Module::range).collect();
+        Self { tables, cache: CacheNative::new(), modules }
+    }
+
+    pub(super) fn unwind(&mut self, copy: &StackCopy) -> Stack {
+        self.unwind_from(copy, copy.registers)
+    }
+
+    /// Unwinds without the frame pointer, which the kernel does not show of a sleeping thread. Functions of the standard
+    /// library need it, so each place that looks like a frame is tried. The remains of an earlier call can add a frame.
+    pub(super) fn unwind_by_search(&mut self, copy: &StackCopy) -> Stack {
+        let registers = copy.registers;
+        // Not zero, which stands for the start of a thread.
+        let mut best = self.unwind_from(copy, Registers { fp: 1, ..registers });
+        if best.is_complete {
+            return best;
+        }
+        for fp in (registers.sp..registers.sp.saturating_add(SEARCHED_BYTES)).step_by(8) {
+            if copy.word(fp + 8).is_some_and(|address| self.is_in_module(address)) {
+                let tried = self.unwind_from(copy, Registers { fp, ..registers });
+                if tried.is_complete && tried.addresses.len() > best.addresses.len() {
+                    best = tried;
+                }
+            }
+        }
+        best
+    }
+
+    fn unwind_from(&mut self, copy: &StackCopy, registers: Registers) -> Stack {
+        let mut read = |address| copy.word(address).ok_or(());
+        let mut frames =
+            self.tables.iter_frames(registers.ip, registers.into(), &mut self.cache, &mut read);
+        let mut addresses = Vec::new();
+        let is_complete = loop {
+            let address = match frames.next() {
+                Ok(Some(frame)) if addresses.len() < FRAMES_MAX => frame.address_for_lookup(),
+                Ok(None) => break addresses.len() > 1,
+                Ok(Some(_)) | Err(_) => break false,
+            };
+            // A wrong step reads any word of the stack as an address, which must not get into a profile.
+            if !self.modules.iter().any(|range| range.contains(&address)) {
+                break false;
+            }
+            addresses.extend(usize::try_from(address));
+        };
+        Stack { label: copy.label, addresses: addresses.into(), is_complete }
+    }
+
+    fn is_in_module(&self, address: u64) -> bool {
+        self.modules.iter().any(|range| range.contains(&address))
+    }
+}
+
+fn sections(module: &Module) -> Option<ExplicitModuleSectionInfo<Bytes>> {
+    let index_at = module.eh_frame_hdr.clone()?;
+    let index = bytes(module, &index_at)?;
+    let [_version, RELATIVE_I32, _, _, offset @ ..] = *index.first_chunk::<8>()? else {
+        return None;
+    };
+    let start = (index_at.start + 4).checked_add_signed(i32::from_ne_bytes(offset).into())?;
+    // Nothing in memory has the length of the tables.
+    let tables_at = start..module.end_of_segment(start)?;
+    Some(ExplicitModuleSectionInfo {
+        eh_frame: Some(bytes(module, &tables_at)?),
+        eh_frame_svma: Some(tables_at),
+        eh_frame_hdr: Some(index),
+        eh_frame_hdr_svma: Some(index_at),
+        ..ExplicitModuleSectionInfo::default()
+    })
+}
+
+/// Returns a part of a module. That of a library is copied, because it may be unloaded.
+fn bytes(module: &Module, part: &Range<u64>) -> Option<Bytes> {
+    module.constant(part).map(Cow::Borrowed).or_else(|| {
+        let mut copy = vec![0; usize::try_from(part.end.checked_sub(part.start)?).ok()?];
+        let length = memory::read(module.base.wrapping_add(part.start), &mut copy);
+        (length == copy.len()).then_some(Cow::Owned(copy))
+    })
+}
+
+impl From<Registers> for UnwindRegsNative {
+    #[cfg(target_arch = "x86_64")]
+    fn from(registers: Registers) -> Self {
+        Self::new(registers.ip, registers.sp, registers.fp)
+    }
+
+    #[cfg(target_arch = "aarch64")]
+    fn from(registers: Registers) -> Self {
+        // Return addresses may be signed in the bits above the 48 of an address.
+        let mask = framehop::aarch64::PtrAuthMask(u64::MAX >> 16);
+        Self::new_with_ptr_auth_mask(mask, registers.link, registers.sp, registers.fp)
+    }
+}

@@ -1,0 +1,71 @@
+//! `GET /api/v1/profiles/{id}/comparison`
+
+use arsenal_core::{
+    error::{Violation, ViolationPlace},
+    prelude::*,
+};
+use arsenal_node::Node;
+use arsenal_profiler::{
+    Profiler,
+    profile::{Profile, ProfileComparison, ProfileView, compare},
+};
+
+/// The two sides of a comparison.
+#[derive(Debug, Parameters)]
+pub struct ProfileSides {
+    /// Only the part of this node.
+    pub of_node: Option<NodeName>,
+    /// The profile to compare with.
+    #[param(length(max = 200), values = "profile.list")]
+    pub baseline: Option<String>,
+    /// Only the part of this node in the baseline. Without `baseline`, its part of the same profile.
+    pub baseline_node: Option<NodeName>,
+}
+
+impl ProfileSides {
+    /// Returns the profile, and the baseline if one is named.
+    pub(super) async fn read(
+        self,
+        context: &NodeContext,
+        id: &str,
+    ) -> Result<(Profile, Option<Profile>), OperationError> {
+        let profiler = Profiler::of(context)?;
+        let profile = profiler.read(context, id, self.of_node).await?;
+        if self.baseline.is_none() && self.baseline_node.is_none() {
+            return Ok((profile, None));
+        }
+        let baseline =
+            profiler.read(context, self.baseline.as_deref().unwrap_or(id), self.baseline_node);
+        Ok((profile, Some(baseline.await?)))
+    }
+}
+
+/// Compares a profile with another one, or one of its nodes with another.
+///
+/// The shares of actors and functions are compared, so duration and load may differ.
+#[operation(
+    get,
+    "/api/v1/profiles/{id}/comparison",
+    tag = "profile",
+    timeout = "15s",
+    concurrency = 4
+)]
+pub async fn compare_profile(
+    context: NodeContext,
+    /// The profile.
+    #[param(length(max = 200), values = "profile.list")]
+    id: String,
+    /// The parts to compare.
+    #[param(flatten)]
+    sides: ProfileSides,
+    /// The way in which they are read.
+    #[param(flatten)]
+    view: ProfileView,
+) -> Result<ProfileComparison, OperationError> {
+    let (profile, Some(baseline)) = sides.read(&context, &id).await? else {
+        let violation =
+            Violation::of(ViolationPlace::Query, "baseline", "is required without `baseline_node`");
+        return Err(OperationError::invalid_input([violation]));
+    };
+    Node::of(&context)?.run_blocking(move || compare(&profile, &baseline, view)).await?
+}

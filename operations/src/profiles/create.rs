@@ -1,0 +1,30 @@
+//! `POST /api/v1/profiles`
+
+use arsenal_core::prelude::*;
+use arsenal_node::Node;
+use arsenal_profiler::{
+    Plan, Profiler,
+    profile::{FUNCTIONS_SHOWN, ProfileReport, ProfileView},
+};
+
+/// Records where the CPU time, the waits or the allocations of nodes go, and returns the top functions.
+///
+/// Each stack begins with its node, the type of its actor and the message. A node that cannot take the profile, or ends
+/// meanwhile, is listed under `failures`. The node that receives the request keeps its last 16 profiles in memory.
+#[operation(post, "/api/v1/profiles", tag = "profile", long, timeout = "4m", concurrency = 4, partition = any)]
+pub async fn create_profile(
+    context: NodeContext,
+    /// The kind, the time and the subject.
+    #[param(flatten)]
+    plan: Plan,
+    /// Only these nodes; by default, all.
+    #[param(length(min = 1, max = 1000))]
+    nodes: Option<Vec<NodeName>>,
+    /// A title for lists, such as `before the fix`.
+    #[param(length(min = 1, max = 100))]
+    title: Option<String>,
+) -> Result<ProfileReport, OperationError> {
+    let profile = Profiler::of(&context)?.create(&context, plan, nodes, title).await?;
+    let view = ProfileView { own_code: false, limit: FUNCTIONS_SHOWN };
+    Node::of(&context)?.run_blocking(move || profile.report(view)).await
+}

@@ -1,0 +1,29 @@
+//! `POST /api/v1/profile-imports`
+
+use arsenal_core::prelude::*;
+use arsenal_profiler::{
+    Profiler,
+    profile::{Profile, ProfileSummary},
+};
+
+/// Keeps a profile that `profile.stacks` has returned, under a new id.
+///
+/// So a profile from before a restart, or from another cluster, can be the baseline of a comparison.
+#[operation(
+    post,
+    "/api/v1/profile-imports",
+    name = "profile.import",
+    status = 201,
+    partition = any,
+    timeout = "15s",
+    body_limit = "16MiB",
+    concurrency = 2
+)]
+pub async fn import_profile(
+    context: NodeContext,
+    /// The profile.
+    #[param(body)]
+    profile: Profile,
+) -> Result<ProfileSummary, OperationError> {
+    Profiler::of(&context)?.import(profile).await
+}

@@ -1,0 +1,25 @@
+//! `GET /api/v1/profiles/{id}`
+
+use arsenal_core::prelude::*;
+use arsenal_node::Node;
+use arsenal_profiler::{
+    Profiler,
+    profile::{ProfileReport, ProfileView},
+};
+
+/// Shows the actors and the functions with the largest parts of a profile.
+#[operation(get, "/api/v1/profiles/{id}", tag = "profile", timeout = "15s", concurrency = 8)]
+pub async fn inspect_profile(
+    context: NodeContext,
+    /// The profile.
+    #[param(length(max = 200), values = "profile.list")]
+    id: String,
+    /// Only the part of this node.
+    of_node: Option<NodeName>,
+    /// The way in which it is read.
+    #[param(flatten)]
+    view: ProfileView,
+) -> Result<ProfileReport, OperationError> {
+    let profile = Profiler::of(&context)?.read(&context, &id, of_node).await?;
+    Node::of(&context)?.run_blocking(move || profile.report(view)).await
+}

@@ -1,0 +1,16 @@
+//! `GET /api/v1/profiles`
+
+use arsenal_core::prelude::*;
+use arsenal_profiler::{Profiler, profile::ProfileSummary};
+
+/// Lists the profiles that the nodes keep, the newest first.
+#[operation(get, "/api/v1/profiles", tag = "profile", target = all_nodes, gather = newest_first)]
+pub async fn list_profiles(context: NodeContext) -> Result<Vec<ProfileSummary>, OperationError> {
+    Ok(Profiler::of(&context)?.list())
+}
+
+fn newest_first(answers: Vec<NodeAnswer<Vec<ProfileSummary>>>) -> Vec<ProfileSummary> {
+    let mut all: Vec<ProfileSummary> = answers.into_iter().flat_map(|node| node.answer).collect();
+    all.sort_by(|one, other| other.started_at.cmp(&one.started_at));
+    all
+}

@@ -1,0 +1,27 @@
+//! `GET /api/v1/profiles/{id}/stacks`
+
+use arsenal_core::prelude::*;
+use arsenal_node::Node;
+use arsenal_profiler::{Profiler, profile::Profile};
+
+use crate::traces::Encoded;
+
+/// Returns a whole profile as JSON, which `profile.import` reads again.
+///
+/// This may be megabytes. `profile.inspect` has the top functions.
+#[operation(
+    get,
+    "/api/v1/profiles/{id}/stacks",
+    name = "profile.stacks",
+    timeout = "15s",
+    concurrency = 4
+)]
+pub async fn profile_stacks(
+    context: NodeContext,
+    /// The profile.
+    #[param(length(max = 200), values = "profile.list")]
+    id: String,
+) -> Result<Encoded<Profile>, OperationError> {
+    let profile = Profiler::of(&context)?.read(&context, &id, None).await?;
+    Node::of(&context)?.run_blocking(move || Encoded::new(&profile)).await?
+}
