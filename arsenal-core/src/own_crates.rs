@@ -1,7 +1,7 @@
 //! Tells the operations and types of Arsenal from those of a program.
 
-/// The crates of Arsenal that have operations, types in their schemas, or code that runs in a node.
-const OWN_CRATES: [&str; 22] = [
+/// The crates of Arsenal that have operations, or types in their schemas.
+const OWN_CRATES: [&str; 16] = [
     "arsenal_core",
     "arsenal_actors",
     "arsenal_membership",
@@ -18,12 +18,6 @@ const OWN_CRATES: [&str; 22] = [
     "arsenal_dashboard",
     "arsenal_server",
     "arsenal_profiler",
-    "arsenal_stacks",
-    "arsenal_http",
-    "arsenal_service",
-    "arsenal_observer",
-    "arsenal_mcp",
-    "arsenal_client",
 ];
 
 /// Returns true if a crate, or the package of that name, is part of Arsenal.

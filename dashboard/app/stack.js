@@ -6,7 +6,7 @@ import { html } from "./view.js";
 /** @typedef {import("./types.d.ts").WaitStack} WaitStack */
 
 /** @type {Record<string, string>} */
-const DOING = { blocked: "blocks its thread", computing: "computes", other: "waits" };
+const DOING = { blocked: "blocks its thread", computing: "computes", unknown: "waits" };
 
 /** @param {import("./types.d.ts").StackFrame} frame */
 const frameRow = ({ function: name, file, line, is_own }) =>

@@ -379,7 +379,8 @@ class Waits(unittest.TestCase):
 
     def test_each_wait_has_its_kind_and_its_line(self):
         for features, level in [("v15,cluster", 0), ("v15,cluster", 3), ("v15,async-trait", 3)]:
-            stacks = self.stacks(features, f"opt-level={level}", "debuginfo=line-tables-only")
+            flags = f"opt-level={level}", "debuginfo=line-tables-only", "strip=none"
+            stacks = self.stacks(features, *flags)
             for way, stack in stacks.items():
                 with self.subTest(features=features, level=level, way=way):
                     kind, wait = way.replace("select", "lock"), stack["waits"][0]

@@ -3,7 +3,6 @@
 //! `tests/programs` has this file, too.
 
 use std::{
-    future,
     hint::black_box,
     io,
     sync::atomic::{AtomicBool, Ordering::Relaxed},
@@ -11,12 +10,10 @@ use std::{
 };
 
 use tokio::{
-    net::{TcpListener, TcpStream},
+    net::TcpListener,
     sync::{Mutex, mpsc, oneshot},
     time::sleep,
 };
-
-type Boxed<'a, T> = std::pin::Pin<Box<dyn future::Future<Output = T> + Send + 'a>>;
 
 static IS_RELEASED: AtomicBool = AtomicBool::new(false);
 
@@ -29,7 +26,7 @@ pub(crate) fn release() {
 
 /// Waits in the named way until the release.
 pub(crate) async fn wait(how: &str) -> io::Result<()> {
-    let boxed: Boxed<'_, io::Result<()>> = Box::pin(choose(how));
+    let boxed = Box::pin(choose(how));
     boxed.await // outer
 }
 
@@ -51,16 +48,16 @@ async fn choose(how: &str) -> io::Result<()> {
 }
 
 /// Does something in another task after the release.
-fn later(work: Boxed<'static, ()>) {
+fn later(work: impl FnOnce() + Send + 'static) {
     tokio::runtime::Handle::current().spawn(async {
         for_timer().await;
-        work.await;
+        work();
     });
 }
 
 async fn for_reply() {
     let (sender, reply) = oneshot::channel();
-    later(Box::pin(async { sender.send(7).expect("it still waits") }));
+    later(move || sender.send(7).expect("it still waits"));
     let number = reply.await; // reply
     assert_eq!(number, Ok(7));
 }
@@ -68,17 +65,17 @@ async fn for_reply() {
 async fn for_lock() {
     let lock = std::sync::Arc::new(Mutex::new(0));
     let mut held = lock.clone().try_lock_owned().expect("it is new");
-    later(Box::pin(async move {
+    later(move || {
         *held = 7;
         drop(held);
-    }));
+    });
     let number = *lock.lock().await; // lock
     assert_eq!(number, 7);
 }
 
 async fn for_channel() {
     let (sender, mut queue) = mpsc::channel(1);
-    later(Box::pin(async move { sender.try_send(7).expect("it still waits") }));
+    later(move || sender.try_send(7).expect("it still waits"));
     let number = queue.recv().await; // channel
     assert_eq!(number, Some(7));
 }
@@ -86,7 +83,7 @@ async fn for_channel() {
 async fn for_socket() -> io::Result<()> {
     let listener = TcpListener::bind("127.0.0.1:0").await?;
     let address = listener.local_addr()?;
-    later(Box::pin(async move { drop(TcpStream::connect(address).await) }));
+    later(move || drop(std::net::TcpStream::connect(address)));
     listener.accept().await.map(drop) // socket
 }
 

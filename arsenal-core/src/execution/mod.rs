@@ -9,6 +9,7 @@ mod begin;
 mod guard;
 mod idempotency;
 mod long;
+mod pending;
 mod rate;
 mod states;
 mod stream;
@@ -32,6 +33,8 @@ pub use guard::panic_text;
 pub(crate) use idempotency::Memory;
 use idempotency::run_once;
 pub(crate) use long::{Missing, Record, RunId, Runs};
+#[doc(hidden)]
+pub use pending::PendingOperation;
 pub(crate) use states::{OperationState, OperationStates, StateIndex};
 pub(crate) use stream::{StreamPermit, StreamPermits};
 
@@ -41,7 +44,6 @@ use crate::{
     context::{NodeContext, NodeParts},
     error::{Code, Failure, OperationError},
     membership::CallError,
-    profiling::PendingOperation,
     spec::{Answers, OperationSpec},
     telemetry::Run,
 };

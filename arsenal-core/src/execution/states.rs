@@ -2,10 +2,13 @@
 
 use std::{ptr, sync::Arc};
 
-use super::admission::Admission;
+use super::{
+    admission::Admission,
+    pending::{PendingOperation, PendingOperations},
+};
 use crate::{
     hooks::{Hooks, OperationHooks},
-    profiling::{Label, PendingOperation, PendingOperations, Subject},
+    profiling::{Label, Subject},
     registry::Registry,
     spec::OperationSpec,
     telemetry::OperationMetrics,

@@ -3,15 +3,12 @@
 //! The profiler itself is a tool (`arsenal-profiler`). Without it, nobody reads any of this.
 
 mod label;
-mod operations;
 mod subjects;
 mod threads;
 mod waiter;
 
-pub(crate) use self::operations::PendingOperations;
 pub use self::{
     label::{Label, Labelled},
-    operations::PendingOperation,
     subjects::Subject,
     threads::{LabelledThread, labelled_threads, note_thread},
     waiter::{Probe, Waiter},

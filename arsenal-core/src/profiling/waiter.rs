@@ -50,8 +50,15 @@ impl Waiter {
     pub fn ask(&self, probe: Box<dyn Probe>) -> Option<Waker> {
         let mut state = self.0.lock().ignore_poison();
         let task = state.task.clone()?;
-        state.probe = Some(probe);
+        let earlier = state.probe.replace(probe);
+        drop((state, earlier));
         Some(task)
+    }
+
+    /// Takes back a question that was not answered.
+    pub fn withdraw(&self) {
+        let probe = self.0.lock().ignore_poison().probe.take();
+        drop(probe);
     }
 
     /// Takes the question, and returns the waker for the next poll.

@@ -59,7 +59,7 @@ pub enum WaitKind {
     Computing,
     /// Something else.
     #[serde(other)]
-    Other,
+    Unknown,
 }
 
 /// A function in a stack.
@@ -90,7 +90,7 @@ impl WaitKind {
             Self::Notification => "notification",
             Self::Blocked => "blocked",
             Self::Computing => "computing",
-            Self::Other => "other",
+            Self::Unknown => "unknown",
         }
     }
 }

@@ -10,14 +10,18 @@ use super::{
 };
 
 /// The modules that set labels. What is outside of them is the same for all work.
-const WRAPPERS: [&str; 2] = ["arsenal_actors::callbacks", "arsenal_core::execution"];
+const WRAPPERS: [&str; 3] = [
+    "arsenal_actors::callbacks",
+    "arsenal_core::execution",
+    "arsenal_node::component::supervision",
+];
 
 /// The beginnings of the modules whose functions only pass a call on.
 const CARRIERS: &str = "core::future core::pin core::ops core::panic core::task core::hint std::panic std::rt \
     std::sys::backtrace std::thread::local std::thread::lifecycle alloc::boxed __rust_try tokio::runtime tokio::task \
     tokio::loom tokio::util tokio::macros futures_core futures_util::future tracing::instrument tracing::span \
     arsenal_actors::callbacks arsenal_actors::observed arsenal_actors::instrument arsenal_core::execution \
-    arsenal_core::telemetry::run arsenal_core::telemetry::span";
+    arsenal_core::telemetry::run arsenal_core::telemetry::span arsenal_node::component::supervision";
 
 /// A function in a stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,7 +35,6 @@ pub(crate) struct Call {
     is_inlined: bool,
     /// True for an inlined closure or block, which belongs to the function around it.
     is_part: bool,
-    is_carrier: bool,
 }
 
 /// The functions at some addresses, the outermost first.
@@ -86,7 +89,7 @@ impl Symbols {
         let running = calls.iter().rposition(|call| !call.is_inlined);
         let mut folded: Vec<Call> = Vec::new();
         for (index, call) in calls.iter().enumerate() {
-            let is_noise = call.is_carrier || call.is_inlined && is_standard(&call.module);
+            let is_noise = call.is_carrier() || call.is_inlined && is_standard(&call.module);
             if is_noise && Some(index) != running {
                 continue;
             }
@@ -110,8 +113,10 @@ impl Symbols {
                 "The program is stripped, so its functions are offsets (build id: {id}). For names and lines, set \
                  `strip = false` and `debug = \"line-tables-only\"` under `[profile.release]` in Cargo.toml."
             )
-        } else if program.is_replaced {
+        } else if program.is_replaced && program.has_lines {
             String::from("The file of the program was replaced. Restart it to see files and lines.")
+        } else if program.has_lines {
+            return None;
         } else {
             String::from(
                 "The program has no line tables. For files and lines, add `debug = \"line-tables-only\"` under \
@@ -148,9 +153,12 @@ impl Call {
             is_own,
             is_inlined: symbol.is_inlined,
             is_part: path.is_empty() && !is_async_fn,
-            is_carrier: !is_own && CARRIERS.split_whitespace().any(|it| module.starts_with(it)),
             module,
         }
+    }
+
+    fn is_carrier(&self) -> bool {
+        !self.is_own && CARRIERS.split_whitespace().any(|it| self.module.starts_with(it))
     }
 
     /// True if the other call is a closure or a block of this function, or this function again.

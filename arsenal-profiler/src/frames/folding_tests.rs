@@ -1,3 +1,5 @@
+//! Stacks as the compiler names them with and without line tables.
+
 use arsenal_core::profiling::{Label, Subject};
 use arsenal_node::findings::WaitKind;
 
@@ -81,7 +83,7 @@ fn without_line_tables_names_tell_the_program_from_its_libraries() {
     assert_eq!(wait_kind(&symbols.calls(&stack)), WaitKind::Channel, "not the lock inside of it");
     assert!(symbols.note(Program::default).unwrap().contains("debug = \"line-tables-only\""));
     let stripped =
-        Program { build_id: Some("c0ffee".into()), is_stripped: true, is_replaced: false };
+        Program { build_id: Some("c0ffee".into()), is_stripped: true, ..Program::default() };
     assert!(symbols.note(|| stripped).unwrap().contains("c0ffee"));
 }
 

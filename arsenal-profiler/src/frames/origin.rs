@@ -9,8 +9,13 @@ const FETCHED: [&str; 6] =
     ["/registry/src/", "/git/checkouts/", "/vendor/", "/rustc/", "/rustlib/", "/rust/deps/"];
 
 /// The beginnings of the names of libraries, for programs without line tables.
-const LIBRARIES: &str = "alloc async_trait aws_lc axum backtrace bytes core dashmap futures h2 hashbrown http hyper mio \
-    parking_lot ractor regex reqwest rustls serde std tokio tonic tower tracing __rustc";
+const LIBRARIES: &str = "alloc async_trait aws_lc axum backtrace bytes chitchat core dashmap framehop futures gimli h2 \
+    hashbrown http hyper mio openraft parking_lot ractor redb regex reqwest rustls serde std sysinfo tokio tonic tower \
+    tracing zlib_rs __rustc";
+
+/// The crates of Arsenal that have no operations.
+const FURTHER_CRATES: &str =
+    "arsenal_client arsenal_http arsenal_mcp arsenal_observer arsenal_service arsenal_stacks";
 
 /// The demo stands for the code of a user.
 const DEMO: &str = "arsenal_server::demo";
@@ -45,7 +50,7 @@ pub(super) fn is_own(module: &str, file: Option<&str>, has_lines: bool) -> bool 
     if module.starts_with(DEMO) {
         return true;
     }
-    if is_own_crate(name) {
+    if is_own_crate(name) || FURTHER_CRATES.split(' ').any(|it| it == name) {
         return false;
     }
     if let Some(file) = file {

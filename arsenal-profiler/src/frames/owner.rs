@@ -14,7 +14,7 @@ pub(crate) fn owner_frames(label: Label) -> Vec<Frame> {
         }
         Some(Subject::Operation(name)) => vec![Frame::new(FrameKind::Operation, name)],
         Some(Subject::Component(name)) => vec![Frame::new(FrameKind::Component, name)],
-        None => vec![Frame::new(FrameKind::Other, "other")],
+        None => vec![Frame::new(FrameKind::Unlabelled, "other")],
     }
 }
 

@@ -23,5 +23,5 @@ pub(crate) fn wait_kind(calls: &[&Call]) -> WaitKind {
         let found = KINDS.iter().find(|(_, parts)| parts.iter().any(|part| module.contains(part)));
         found.map(|(kind, _)| *kind)
     };
-    calls.iter().skip(below).find_map(kind).unwrap_or(WaitKind::Other)
+    calls.iter().skip(below).find_map(kind).unwrap_or(WaitKind::Unknown)
 }

@@ -13,8 +13,13 @@ use super::Builder;
 /// Maximum number of frames of a stack from a file.
 const DEPTH_MAX: usize = 1024;
 
+/// Maximum size of the names in all stacks from a file, which an export writes out, and of its summary, of which a list
+/// has 16.
+const TEXT_BYTES_MAX: usize = 128 << 20;
+const SUMMARY_BYTES_MAX: usize = 40 << 10;
+
 /// Maximum value of a stack from a file, so that sums stay exact in JavaScript and never overflow.
-const VALUE_MAX: u64 = 1 << 44;
+const VALUE_MAX: u64 = 1 << 42;
 
 /// The thing that a profile measures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -79,7 +84,7 @@ pub struct ProfileSummary {
 
 /// The part of one node in a profile.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[schemars(transform = columns(["node", "samples", "CPU time=cpu_ms", "rate_hz", "incomplete", "lost"]))]
+#[schemars(transform = columns(["node", "samples", "CPU time=cpu_ms", "Hz=rate_hz", "incomplete", "lost"]))]
 pub struct NodeProfile {
     /// The node.
     pub node: NodeName,
@@ -87,7 +92,7 @@ pub struct NodeProfile {
     pub samples: u64,
     /// Number of these that do not reach the start of their thread.
     pub incomplete: u64,
-    /// Number of further samples, for which there was no room.
+    /// Number of further samples for which there was no room, or whose waits had ended when they were asked.
     pub lost: u64,
     /// The CPU time of its whole process; only for the kind `cpu`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -148,7 +153,7 @@ pub enum FrameKind {
     Wait,
     /// Work that belongs to none of these: the runtime, other tasks and other threads.
     #[serde(other)]
-    Other,
+    Unlabelled,
 }
 
 /// A stack, and its part of the whole.
@@ -246,7 +251,22 @@ impl Profile {
         let violations = self.stacks.iter().enumerate().filter_map(|(index, stack)| {
             Some(Violation::of_body("stacks", format!("stack {index} {}", mistake(stack)?)))
         });
-        let violations: Vec<Violation> = violations.collect();
+        let mut violations: Vec<Violation> = violations.collect();
+        let length = |frame: &Frame| frame.name.len() + frame.file.as_ref().map_or(0, String::len);
+        let named = self
+            .stacks
+            .iter()
+            .flat_map(|stack| &stack.frames)
+            .filter_map(|it| self.frames.get(*it));
+        if named.map(length).sum::<usize>() > TEXT_BYTES_MAX {
+            violations.push(Violation::of_body(
+                "stacks",
+                "must be at most 128 MiB with their names written out",
+            ));
+        }
+        if serde_json::to_vec(&self.summary).is_ok_and(|json| json.len() > SUMMARY_BYTES_MAX) {
+            violations.push(Violation::of_body("summary", "must be at most 40 KiB"));
+        }
         if violations.is_empty() { Ok(()) } else { Err(OperationError::invalid_input(violations)) }
     }
 }

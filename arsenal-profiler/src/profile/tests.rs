@@ -1,3 +1,5 @@
+//! Tables, joined waits, comparisons and files of small profiles.
+
 use super::*;
 
 const VIEW: ProfileView = ProfileView { own_code: false, limit: 10 };
@@ -172,7 +174,10 @@ fn names_stay_text_in_each_format() {
 }
 
 #[test]
-fn a_file_with_a_missing_frame_is_refused() {
+fn a_file_with_a_missing_frame_or_too_much_text_is_refused() {
+    let mut long = profile(1, &[(&["a"; 1000].join(";"), 5)]);
+    long.frames[3].name = "x".repeat(1 << 20);
+    assert!(long.check().unwrap_err().violations()[0].message.contains("128 MiB"));
     let mut broken = profile(1, &[("a;Till;Pay", 5)]);
     assert!(broken.check().is_ok());
     broken.frames.pop();

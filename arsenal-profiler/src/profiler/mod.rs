@@ -53,7 +53,7 @@ impl Profiler {
         let history = (settings.is_always_on && !node.is_simulated()).then(Arc::default);
         let looking = Arc::new(Looking::new(Arc::clone(&node), Arc::clone(&table)));
         let inspector = Arc::new(WaitInspector::new(Arc::clone(&looking), history.is_some()));
-        let recorder = Recorder { node, table, history };
+        let recorder = Recorder { node, table, history, naming: Arc::default() };
         Arc::new(Self {
             recorder,
             looking,
@@ -87,7 +87,7 @@ impl Component for Profiler {
 
     async fn start(&self, parts: &Arc<NodeParts>) -> Result<(), ComponentError> {
         parts.note_waits();
-        self.inspector.parts.get_or_init(|| Arc::downgrade(parts));
+        self.looking.parts.get_or_init(|| Arc::downgrade(parts));
         *self.obstacle.lock().ignore_poison() = None;
         Ok(())
     }

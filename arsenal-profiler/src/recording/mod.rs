@@ -12,7 +12,7 @@ use std::sync::Arc;
 use arsenal_actors::process::ProcessTable;
 use arsenal_core::{context::NodeParts, error::OperationError};
 use arsenal_node::{Node, memory::give_back};
-use arsenal_stacks::{Unavailable, record_allocations, record_cpu};
+use arsenal_stacks::{Unavailable, record_allocations, record_cpu, unreadable_threads};
 
 pub(crate) use self::history::History;
 pub use self::plan::{DURATION_MS_MAX, Plan};
@@ -26,6 +26,8 @@ pub(crate) struct Recorder {
     pub(crate) table: Arc<ProcessTable>,
     /// `None` unless the node samples all the time.
     pub(crate) history: Option<Arc<History>>,
+    /// Held while a share gets its names. Several would only wait for each other, on threads that others need.
+    pub(crate) naming: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl Recorder {
@@ -44,22 +46,29 @@ impl Recorder {
             (ProfileKind::Cpu, Some(at)) => self.read_history(at, plan.duration(), &mut tally)?,
             (ProfileKind::Cpu, None) => {
                 let recording = record_cpu(plan.rate_hz).map_err(|why| self.refusal(why))?;
-                samples::record(recording, plan.duration(), &mut tally).await;
+                samples::record(&recording, plan.duration(), &mut tally).await;
+                samples::finish_cpu(&recording, &mut tally).await;
             }
             (ProfileKind::Allocations, _) => {
                 let recording =
                     record_allocations().map_err(|why: Unavailable| self.refusal(why))?;
-                samples::record(recording, plan.duration(), &mut tally).await;
+                samples::record(&recording, plan.duration(), &mut tally).await;
             }
             (ProfileKind::Waits, _) => {
-                tally = waits::record(self, parts, plan.duration(), tally).await?
+                tally = waits::record(self, parts, plan.duration(), tally).await?;
             }
             (ProfileKind::Busy, _) => tally = busy::record(self, plan.duration(), tally).await?,
         }
         let (name, kind, is_real) =
             (self.node.name().clone(), plan.kind, !self.node.is_simulated());
+        let turn = Arc::clone(&self.naming).lock_owned().await;
         let share = move || {
-            let packed = Packed::of_share(&tally.into_share(name, kind));
+            let mut share = tally.into_share(name, kind);
+            if is_real && matches!(kind, ProfileKind::Cpu | ProfileKind::Waits) {
+                share.notes.extend(unreadable_threads());
+            }
+            let packed = Packed::of_share(&share);
+            drop((share, turn));
             if is_real {
                 give_back();
             }

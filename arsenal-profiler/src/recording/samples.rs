@@ -2,19 +2,35 @@
 
 use std::time::Duration;
 
-use arsenal_stacks::{Recording, Samples};
-use tokio::time::{Instant, sleep_until};
+use arsenal_stacks::{Recording, Samples, flush_cpu};
+use tokio::time::{Instant, sleep, sleep_until};
 
 use super::Tally;
 
 /// Short, because the sandbox of an actor is known only while it runs.
 const TAKE_EVERY: Duration = Duration::from_millis(250);
 
-pub(super) async fn record(recording: Recording, duration: Duration, tally: &mut Tally) {
+const FLUSH_EVERY: Duration = Duration::from_millis(2);
+const FLUSH_LOOKS_MAX: u32 = 100;
+
+pub(super) async fn record(recording: &Recording, duration: Duration, tally: &mut Tally) {
     let end = Instant::now() + duration;
     while Instant::now() < end {
         sleep_until(end.min(Instant::now() + TAKE_EVERY)).await;
         tally.add_samples(&recording.take());
+    }
+}
+
+/// Adds the samples of CPU time that the sampler still has. Each of its rounds brings some CPU time, its own at least.
+pub(super) async fn finish_cpu(recording: &Recording, tally: &mut Tally) {
+    flush_cpu();
+    let before = tally.cpu_nanos;
+    for _ in 0..FLUSH_LOOKS_MAX {
+        sleep(FLUSH_EVERY).await;
+        tally.add_samples(&recording.take());
+        if tally.cpu_nanos > before {
+            return;
+        }
     }
 }
 

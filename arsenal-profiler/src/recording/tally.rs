@@ -55,6 +55,10 @@ impl Tally {
         Self { table, filter, sums, samples: 0, incomplete: 0, lost: 0, cpu_nanos: 0, sampled: 0 }
     }
 
+    pub(super) const fn takes_all(&self) -> bool {
+        self.filter.takes_all()
+    }
+
     /// True if the profile is about this work.
     pub(super) fn takes(&self, label: Label) -> bool {
         self.filter.takes_all() || self.filter.takes(label, self.sandbox(label).as_ref())
@@ -126,7 +130,7 @@ impl Tally {
                 (self.cpu_nanos / 1000).saturating_sub(rows.iter().map(|row| row.value).sum());
             let rest = [
                 root,
-                Frame::new(FrameKind::Other, "other"),
+                Frame::new(FrameKind::Unlabelled, "other"),
                 Frame::new(FrameKind::Function, "[not sampled]"),
             ];
             rows.push(Row { frames: builder.indexes(&rest), value, ..Row::default() });
@@ -179,7 +183,7 @@ impl Entry {
         let waits = waits.map(|calls| (reason(seen, &calls, callee.is_some()), calls));
         // The time counts once, and a timer beside something else is its time limit.
         let first = waits.min_by_key(|(kind, _)| *kind == WaitKind::Timer);
-        let (kind, calls) = first.unwrap_or((WaitKind::Other, Vec::new()));
+        let (kind, calls) = first.unwrap_or((WaitKind::Unknown, Vec::new()));
         let mut folded = Symbols::folded(&calls);
         // The kind of the wait stands for all but the first function of the library.
         if let Some(own) = folded.iter().rposition(|call| call.is_own) {

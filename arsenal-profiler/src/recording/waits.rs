@@ -6,6 +6,8 @@ use arsenal_actors::recording::{clock, records};
 use arsenal_core::{
     context::NodeParts,
     error::OperationError,
+    execution::PendingOperation,
+    own_crates::is_own_crate,
     profiling::{Label, Subject},
 };
 use arsenal_stacks::{SleepingThreads, Stack};
@@ -43,10 +45,11 @@ pub(super) async fn record(
         let pause = Duration::from_millis(pause).max(searched * PAUSE_PER_SEARCH);
         sleep_until(end.min(last + pause)).await;
         let (now, operations) = (Instant::now(), parts.pending_operations());
-        // The operations that take this profile wait, too.
-        let operations =
-            operations.into_iter().filter(|it| it.spec.tag != "profile").map(Pending::Operation);
-        let operations = operations.collect();
+        // Those of Arsenal wait for this profile, or for the next answer to a dashboard. They count only if they are named.
+        let is_wanted = |it: &Arc<PendingOperation>| {
+            !is_own_crate(it.spec.source.package) || !tally.takes_all()
+        };
+        let operations = operations.into_iter().filter(is_wanted).map(Pending::Operation).collect();
         let search = move || {
             let found = find(&tally, operations, &mut threads, round);
             (found, tally, threads)
@@ -114,12 +117,23 @@ async fn ask(Found { chosen, blocked }: Found, nanos: u64, tally: &mut Tally) {
         entry.wait = Some((Seen::Blocking, record.map(|it| tally.table.id(it.local)), None));
         tally.add(entry, nanos);
     }
-    let labels: Vec<Label> = chosen.iter().map(|(pending, _)| pending.label()).collect();
-    let answers = join_all(chosen.iter().map(|(pending, _)| pending.ask())).await;
-    for (((pending, weight), label), stacks) in chosen.iter().zip(labels).zip(answers) {
-        let Some(stacks) = stacks else { continue };
-        let pid = pending.record().map(|record| tally.table.id(record.local));
-        let callee = pending.record().and_then(|record| tally.table.callee(record));
+    let table = Arc::clone(&tally.table);
+    let ask = async |(pending, weight): &(Pending, u64)| {
+        let (label, stacks) = (pending.label(), pending.ask().await?);
+        let pid = pending.record().map(|record| table.id(record.local));
+        Some((
+            label,
+            stacks,
+            pid,
+            pending.record().and_then(|record| table.callee(record)),
+            *weight,
+        ))
+    };
+    for answer in join_all(chosen.iter().map(ask)).await {
+        let Some((label, stacks, pid, callee, weight)) = answer else {
+            tally.lost += 1;
+            continue;
+        };
         let mut stacks = stacks.into_iter().map(|stack| Stack { label, ..stack });
         let nothing = || Stack { label, addresses: Arc::default(), is_complete: true };
         let mut entry = tally.entry(stacks.next().unwrap_or_else(nothing));
@@ -127,6 +141,6 @@ async fn ask(Found { chosen, blocked }: Found, nanos: u64, tally: &mut Tally) {
         // `select!` polls its branches in any order.
         entry.beside.sort();
         entry.wait = Some((Seen::Awaiting, pid, callee));
-        tally.add(entry, nanos.saturating_mul(*weight) / 1000);
+        tally.add(entry, nanos.saturating_mul(weight) / 1000);
     }
 }

@@ -55,10 +55,10 @@ fn phrase(wait: &Wait) -> String {
     let what = match wait.kind {
         WaitKind::Blocked => String::from("blocks its thread"),
         WaitKind::Computing => String::from("computes"),
-        WaitKind::Other if wait.frames.is_empty() => {
+        WaitKind::Unknown if wait.frames.is_empty() => {
             return String::from("shows no line: it was not polled, or nothing can wake it");
         }
-        WaitKind::Other => String::from("waits"),
+        WaitKind::Unknown => String::from("waits"),
         kind => format!("waits for a {}", kind.as_str()),
     };
     let Some(frame) = wait.frames.first() else { return what };

@@ -2,7 +2,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    sync::{Arc, Mutex, OnceLock, Weak},
+    sync::{Arc, Mutex, Weak},
     time::Duration,
 };
 
@@ -14,9 +14,8 @@ use arsenal_core::{
     context::NodeParts, error::OperationError, locks::IgnorePoison as _, name::NodeName,
     profiling::Label,
 };
-use arsenal_node::{
-    findings::{Detector, Evidence, Finding, FindingCode, Findings, Inspector, Wait, WaitStack},
-    health::{Monitor, Series},
+use arsenal_node::findings::{
+    Detector, Evidence, Finding, FindingCode, Findings, Inspector, Wait, WaitStack,
 };
 use async_trait::async_trait;
 use serde::Deserialize;
@@ -42,15 +41,11 @@ const FRESH_FOR: Duration = Duration::from_secs(5);
 /// The time that a report waits for the first stack of a handler. The findings of all nodes wait for it.
 const FIRST_LOOK_MAX: Duration = Duration::from_millis(400);
 
-/// The use of memory from which on no names are searched unasked, in percent.
-const MEMORY_SHORT: f64 = 90.0;
-
 /// The profiler as a source of findings. It follows the inspector of processes, whose report and findings it reads.
 #[derive(Debug)]
 pub(crate) struct WaitInspector {
     looking: Arc<Looking>,
     abilities: Abilities,
-    pub(crate) parts: OnceLock<Weak<NodeParts>>,
     last: Arc<Mutex<Option<Look>>>,
     /// Lets one look run at a time.
     turn: Arc<Semaphore>,
@@ -81,7 +76,7 @@ impl WaitInspector {
         let samples_cpu = cfg!(target_os = "linux") && !looking.node.is_simulated();
         let abilities = Abilities { samples_cpu, keeps_history };
         let turn = Arc::new(Semaphore::new(1));
-        Self { looking, abilities, parts: OnceLock::new(), last: Arc::default(), turn }
+        Self { looking, abilities, last: Arc::default(), turn }
     }
 
     /// Returns the stuck handlers, the worst of each group first, and the operations that have used half of their time.
@@ -104,8 +99,7 @@ impl WaitInspector {
     }
 
     /// Begins a look if one is due, and waits a moment for it if there is something new.
-    async fn refresh(&self, wanted: Vec<Pending>) {
-        let of: BTreeSet<(Label, u64)> = wanted.iter().map(Pending::identity).collect();
+    async fn refresh(&self, wanted: Vec<Pending>, of: BTreeSet<(Label, u64)>) {
         let (is_new, is_old) = match &*self.last.lock().ignore_poison() {
             Some(last) => (!of.is_subset(&last.of), last.at.elapsed() >= FRESH_FOR),
             None => (true, true),
@@ -127,7 +121,7 @@ impl WaitInspector {
 impl Inspector for WaitInspector {
     async fn report(&self, report: &mut Evidence) -> Result<bool, OperationError> {
         // A probe is a poll that the seed of a simulation does not know.
-        let parts = self.parts.get().and_then(Weak::upgrade);
+        let parts = self.looking.parts.get().and_then(Weak::upgrade);
         let Some(parts) = parts.filter(|_| !self.looking.node.is_simulated()) else {
             return Ok(false);
         };
@@ -136,13 +130,16 @@ impl Inspector for WaitInspector {
             *self.last.lock().ignore_poison() = None;
             return Ok(false);
         }
-        let monitor = parts.services.get::<Arc<Monitor>>();
-        let memory = monitor.and_then(|monitor| monitor.last_measured(Series::MemoryPercent));
-        if !memory.is_some_and(|percent| percent >= MEMORY_SHORT) {
-            self.refresh(wanted).await;
-        }
+        let of: BTreeSet<(Label, u64)> = wanted.iter().map(Pending::identity).collect();
+        self.refresh(wanted, of.clone()).await;
         if let Some(last) = &*self.last.lock().ignore_poison() {
-            report.set("stacks", &last.waits);
+            // An actor may have gone on to another handler since.
+            let same: BTreeSet<u64> =
+                last.of.intersection(&of).map(|(label, _)| label.instance()).collect();
+            let is_same = |local| same.contains(&Label::NONE.with_instance(local).instance());
+            let mut waits = last.waits.clone();
+            waits.waits.retain(|wait| wait.pid.as_ref().is_none_or(|pid| is_same(pid.local)));
+            report.set("stacks", &waits);
         }
         Ok(false)
     }

@@ -1,15 +1,19 @@
 //! Takes the stacks of a few handlers, and names their frames.
 
-use std::{sync::Arc, time::Duration};
+use std::{
+    sync::{Arc, OnceLock, Weak},
+    time::Duration,
+};
 
 use arsenal_actors::process::ProcessTable;
-use arsenal_core::{error::OperationError, profiling::Label};
+use arsenal_core::{context::NodeParts, error::OperationError, profiling::Label};
 use arsenal_node::{
     Node,
     findings::{StackFrame, Wait, WaitKind},
+    health::{Monitor, Series},
     memory::give_back,
 };
-use arsenal_stacks::{SleepingThreads, Stack, program, record_cpu, resolve};
+use arsenal_stacks::{SleepingThreads, Stack, program, record_cpu, resolve, unreadable_threads};
 use futures_util::future::join_all;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -30,6 +34,9 @@ const RATE_HZ: u32 = 99;
 const LOOKS_MAX: u32 = 8;
 const LOOK_EVERY: Duration = Duration::from_millis(60);
 
+/// The use of memory from which on no names are searched, in percent.
+const MEMORY_SHORT: f64 = 90.0;
+
 /// The waits of some handlers of one node.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
@@ -46,6 +53,8 @@ pub(crate) struct NodeWaits {
 pub(crate) struct Looking {
     pub(super) node: Arc<Node>,
     pub(super) table: Arc<ProcessTable>,
+    /// Set when the node has started.
+    pub(crate) parts: OnceLock<Weak<NodeParts>>,
     /// Held during a search for names, so that there is one at a time.
     symbols: Arc<Mutex<Symbols>>,
 }
@@ -54,20 +63,24 @@ type Stacks = Vec<(Seen, Stack)>;
 
 impl Looking {
     pub(crate) fn new(node: Arc<Node>, table: Arc<ProcessTable>) -> Self {
-        Self { node, table, symbols: Arc::default() }
+        Self { node, table, parts: OnceLock::new(), symbols: Arc::default() }
     }
 
     /// Returns where each of them waits. The first look at some code may take seconds.
     pub(super) async fn look(&self, all: Vec<Pending>) -> Result<NodeWaits, OperationError> {
-        let (stacks, problem) = self.stacks(&all).await?;
+        let (stacks, mut problem) = self.stacks(&all).await?;
         let (mut symbols, table) =
             (Arc::clone(&self.symbols).lock_owned().await, Arc::clone(&self.table));
+        let is_memory_short = self.memory_percent().is_some_and(|percent| percent >= MEMORY_SHORT);
         let name = move || {
             if symbols.len() > ADDRESSES_MAX {
                 *symbols = Symbols::default();
             }
             let missing = symbols.missing(stacks.iter().flatten().map(|(_, stack)| stack));
-            if !missing.is_empty() {
+            if !missing.is_empty() && is_memory_short {
+                problem =
+                    Some(String::from("Memory is short, so the names of functions are not read."));
+            } else if !missing.is_empty() {
                 symbols.add(&resolve(&missing));
                 give_back();
             }
@@ -77,6 +90,15 @@ impl Looking {
             NodeWaits { waits: waits.collect(), note: problem.or_else(|| symbols.note(program)) }
         };
         self.node.run_blocking(name).await
+    }
+
+    fn memory_percent(&self) -> Option<f64> {
+        self.parts
+            .get()?
+            .upgrade()?
+            .services
+            .get::<Arc<Monitor>>()?
+            .last_measured(Series::MemoryPercent)
     }
 
     /// Returns the stacks of each, and the reason why some have none.
@@ -113,6 +135,9 @@ impl Looking {
         if has_all(&found) {
             return Ok((found, None));
         }
+        if let Some(why) = unreadable_threads() {
+            return Ok((found, Some(why)));
+        }
         let recording = match record_cpu(RATE_HZ) {
             Ok(recording) => recording,
             Err(why) => {
@@ -143,7 +168,7 @@ fn waits_of(
     let unknown = Wait {
         pid: pending.record().map(|record| table.id(record.local)),
         handler: handler_name(pending.label()),
-        kind: WaitKind::Other,
+        kind: WaitKind::Unknown,
         callee: None,
         frames: Vec::new(),
     };
@@ -154,6 +179,10 @@ fn waits_of(
         Wait { kind, callee, frames: own_first(Symbols::folded(&calls)), ..unknown.clone() }
     };
     let mut waits: Vec<Wait> = stacks.iter().map(wait).collect();
+    let is_elsewhere = !waits.is_empty() && waits.iter().all(|wait| wait.kind != WaitKind::Reply);
+    if let Some(record) = pending.record().filter(|_| is_elsewhere && callee.is_some()) {
+        record.forget_callee();
+    }
     // A timer beside something else is its time limit.
     waits.sort_by_key(|wait| wait.kind == WaitKind::Timer);
     waits.dedup();

@@ -3,7 +3,7 @@
 use std::{sync::Arc, time::Duration};
 
 use arsenal_actors::recording::{Record, clock};
-use arsenal_core::profiling::{Label, PendingOperation};
+use arsenal_core::{execution::PendingOperation, profiling::Label};
 use arsenal_node::findings::WaitKind;
 use arsenal_stacks::{Stack, probe};
 use tokio::{sync::oneshot, time::timeout};
@@ -61,18 +61,34 @@ impl Pending {
         }
     }
 
-    /// Wakes it, and returns a stack for each thing that it waits for; `None` if it was not polled, or has ended.
+    /// Wakes it, and returns a stack for each thing that it waits for, which may be none, as for `pending()`. Returns
+    /// `None` if it was not polled, or has ended.
     pub(crate) async fn ask(&self) -> Option<Vec<Stack>> {
         let (identity, (answer, answered)) = (self.identity(), oneshot::channel());
-        // Nobody waits for a late answer.
-        let probe = probe(move |stacks| drop(answer.send(stacks)));
+        let asked = self.clone();
+        let probe = probe(move |stacks| {
+            // It may have ended in this poll, or before, so that the next handler answers.
+            let is_same = asked.identity() == identity && asked.waits();
+            drop(answer.send(is_same.then_some(stacks)));
+        });
+        let _withdrawn = Withdrawal(self);
         match self {
             Self::Handler(record) => record.ask(probe),
             Self::Operation(operation) => operation.waiter.ask(probe)?.wake(),
         }
-        let stacks = timeout(ANSWERS_WITHIN, answered).await.ok()?.ok()?;
-        // Some futures keep no waker, such as `pending()`.
-        (!stacks.is_empty() || self.waits() && self.identity() == identity).then_some(stacks)
+        timeout(ANSWERS_WITHIN, answered).await.ok()?.ok()?
+    }
+}
+
+/// Guard: takes back a probe that was not answered. It refers to what it asks, which would otherwise never be freed.
+struct Withdrawal<'a>(&'a Pending);
+
+impl Drop for Withdrawal<'_> {
+    fn drop(&mut self) {
+        match self.0 {
+            Pending::Handler(record) => record.withdraw(),
+            Pending::Operation(operation) => operation.waiter.withdraw(),
+        }
     }
 }
 
@@ -82,7 +98,7 @@ pub(crate) fn reason(seen: Seen, calls: &[&Call], has_called: bool) -> WaitKind 
         Seen::Blocking => WaitKind::Blocked,
         Seen::Running => WaitKind::Computing,
         Seen::Awaiting => Some(wait_kind(calls))
-            .filter(|kind| *kind != WaitKind::Other || !has_called)
+            .filter(|kind| *kind != WaitKind::Unknown || !has_called)
             .unwrap_or(WaitKind::Reply),
     }
 }

@@ -28,7 +28,7 @@ pub use self::{
     probe::probe,
     recording::{Recording, Sample, Samples},
     symbols::{Program, Symbol, resolve},
-    system::{SleepingThreads, program, record_cpu},
+    system::{SleepingThreads, flush_cpu, program, record_cpu, unreadable_threads},
 };
 
 /// Maximum number of frames of a stack. The outer ones are left out.

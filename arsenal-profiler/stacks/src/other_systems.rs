@@ -20,6 +20,14 @@ pub fn record_cpu(_rate_hz: u32) -> Result<Recording, Unavailable> {
     Err(Unavailable::System)
 }
 
+/// Does nothing.
+pub fn flush_cpu() {}
+
+/// Returns why the stacks of threads cannot be read.
+pub fn unreadable_threads() -> Option<String> {
+    Some(String::from("Handlers that block their threads are seen only on Linux."))
+}
+
 /// Returns nothing about the program.
 pub fn program() -> Program {
     Program::default()

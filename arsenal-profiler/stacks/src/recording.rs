@@ -45,20 +45,26 @@ pub struct Recording {
 
 /// The readers of one kind of samples.
 pub(crate) struct Source {
-    /// By id: the rate that a reader wants, and its samples.
-    readers: Mutex<BTreeMap<u64, (u32, Samples)>>,
+    readers: Mutex<BTreeMap<u64, Reader>>,
     has_readers: AtomicBool,
     next_id: AtomicU64,
     /// Samples that are lost for all readers, until they are told.
     lost: AtomicU64,
 }
 
+pub(crate) struct Reader {
+    pub(crate) rate_hz: u32,
+    pub(crate) samples: Samples,
+    /// The progress towards the next sample that it gets, and the weight of those that it did not get.
+    skipped: (u32, u64),
+}
+
 impl Recording {
     /// Returns the samples since the last call.
     pub fn take(&self) -> Samples {
         let (mut readers, lost) = (self.source.readers(), self.source.lost.swap(0, Relaxed));
-        readers.values_mut().for_each(|(_, samples)| samples.lost += lost);
-        readers.get_mut(&self.id).map(|(_, samples)| take(samples)).unwrap_or_default()
+        readers.values_mut().for_each(|reader| reader.samples.lost += lost);
+        readers.get_mut(&self.id).map(|reader| take(&mut reader.samples)).unwrap_or_default()
     }
 }
 
@@ -80,12 +86,12 @@ impl Source {
         }
     }
 
-    pub(crate) fn record(&'static self, rate: u32) -> Recording {
+    pub(crate) fn record(&'static self, rate_hz: u32) -> Recording {
         let (mut readers, id) = (self.readers(), self.next_id.fetch_add(1, Relaxed));
         if readers.is_empty() {
             self.lost.store(0, Relaxed);
         }
-        readers.insert(id, (rate, Samples::default()));
+        readers.insert(id, Reader { rate_hz, samples: Samples::default(), skipped: (0, 0) });
         self.has_readers.store(true, Relaxed);
         Recording { source: self, id }
     }
@@ -98,7 +104,7 @@ impl Source {
     /// Passes a sample on unless that would mean to wait: the lock may be held by the thread that allocates.
     pub(crate) fn offer(&self, sample: &Sample) {
         match self.readers.try_lock() {
-            Ok(mut readers) => readers.values_mut().for_each(|(_, samples)| samples.add(sample)),
+            Ok(mut readers) => readers.values_mut().for_each(|reader| reader.add(sample.clone())),
             Err(_) => self.lose(),
         }
     }
@@ -108,17 +114,29 @@ impl Source {
         self.lost.fetch_add(1, Relaxed);
     }
 
-    pub(crate) fn readers(&self) -> MutexGuard<'_, BTreeMap<u64, (u32, Samples)>> {
+    pub(crate) fn readers(&self) -> MutexGuard<'_, BTreeMap<u64, Reader>> {
         self.readers.lock().ignore_poison()
     }
 }
 
-impl Samples {
-    pub(crate) fn add(&mut self, sample: &Sample) {
-        if self.all.len() < WAITING_MAX {
-            self.all.push(sample.clone());
+impl Reader {
+    /// Adds only as many samples of a higher rate as it has asked for, each with the weight of those before it.
+    #[cfg_attr(not(target_os = "linux"), expect(dead_code, reason = "only for CPU time"))]
+    pub(crate) fn add_thinned(&mut self, sample: &Sample, rate_hz: u32) {
+        let (progress, weight) =
+            (self.skipped.0 + self.rate_hz, self.skipped.1.saturating_add(sample.weight));
+        self.skipped = (progress, weight);
+        if progress >= rate_hz {
+            self.skipped = (progress % rate_hz.max(1), 0);
+            self.add(Sample { stack: sample.stack.clone(), weight });
+        }
+    }
+
+    fn add(&mut self, sample: Sample) {
+        if self.samples.all.len() < WAITING_MAX {
+            self.samples.all.push(sample);
         } else {
-            self.lost += 1;
+            self.samples.lost += 1;
         }
     }
 }
@@ -126,5 +144,24 @@ impl Samples {
 impl fmt::Debug for Recording {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.debug_tuple("Recording").field(&self.id).finish()
+    }
+}
+
+#[cfg(test)]
+#[cfg(target_os = "linux")]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reader_gets_its_own_rate_and_the_whole_weight() {
+        let mut reader = Reader { rate_hz: 19, samples: Samples::default(), skipped: (0, 0) };
+        let stack = Stack {
+            label: arsenal_core::profiling::Label::NONE,
+            addresses: [].into(),
+            is_complete: true,
+        };
+        (0..99).for_each(|_| reader.add_thinned(&Sample { stack: stack.clone(), weight: 10 }, 99));
+        let all = reader.samples.all;
+        assert_eq!((all.len(), all.iter().map(|sample| sample.weight).sum()), (19, 990_u64));
     }
 }

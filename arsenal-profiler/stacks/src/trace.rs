@@ -12,7 +12,7 @@ pub(crate) fn own_stack() -> Stack {
         addresses.extend(frame.ip().addr().checked_sub(1));
         addresses.len() < FRAMES_MAX
     });
-    let is_complete = addresses.len() < FRAMES_MAX;
+    let is_complete = (2..FRAMES_MAX).contains(&addresses.len());
     Stack { label: Label::current(), addresses: addresses.into(), is_complete }
 }
 

@@ -59,7 +59,7 @@ fn recordings_neither_end_nor_hang_the_process() {
     record_for(Duration::from_secs(number("ARSENAL_STORM_SECONDS", 1)));
     yield_the_signal();
     IS_OVER.store(true, Relaxed);
-    threads.into_iter().for_each(|thread| thread.join().unwrap());
+    for thread in threads { thread.join().unwrap(); }
 }
 
 fn record_for(time: Duration) {
@@ -117,7 +117,7 @@ fn allocate() {
 }
 
 fn unwind() {
-    black_box(Backtrace::force_capture());
+    drop(black_box(Backtrace::force_capture()));
     assert!(panic::catch_unwind(|| panic::resume_unwind(Box::new(()))).is_err());
 }
 

@@ -1,11 +1,6 @@
 //! Tests that profiles find the faults of the shop.
 
 #![cfg(target_os = "linux")]
-#![expect(
-    clippy::unwrap_used,
-    clippy::indexing_slicing,
-    reason = "a test fails if something is missing"
-)]
 
 use std::{
     fs,

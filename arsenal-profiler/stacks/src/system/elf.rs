@@ -21,6 +21,7 @@ pub fn program() -> Program {
     let described = with_program(|elf| Program {
         build_id: elf.build_id().ok().flatten().map(hexadecimal),
         is_stripped: elf.symbols().next().is_none(),
+        has_lines: elf.section_by_name(".debug_line").is_some(),
         is_replaced,
     });
     described.unwrap_or_default()

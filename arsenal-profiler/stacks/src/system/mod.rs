@@ -15,4 +15,9 @@ mod timers;
 mod unwinder;
 
 pub(crate) use self::elf::functions;
-pub use self::{elf::program, sampler::record_cpu, sleeping::SleepingThreads};
+pub use self::{
+    elf::program,
+    memory::unreadable_threads,
+    sampler::{flush_cpu, record_cpu},
+    sleeping::SleepingThreads,
+};

@@ -65,6 +65,14 @@ impl Module {
         self.base.wrapping_add(start)..self.base.wrapping_add(end)
     }
 
+    /// Returns the addresses of its code in memory.
+    pub(super) fn code(&self) -> impl Iterator<Item = Range<u64>> {
+        let code = self.segments.iter().filter(|(_, flags)| flags & libc::PF_X != 0);
+        code.map(|(range, _)| {
+            self.base.wrapping_add(range.start)..self.base.wrapping_add(range.end)
+        })
+    }
+
     /// Returns the end of the segment that has this address.
     pub(super) fn end_of_segment(&self, address: u64) -> Option<u64> {
         self.segments.iter().find(|(range, _)| range.contains(&address)).map(|(range, _)| range.end)

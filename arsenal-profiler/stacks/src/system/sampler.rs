@@ -26,7 +26,7 @@ const MODULES_EVERY: Duration = Duration::from_secs(60);
 
 static SAMPLER: Mutex<Option<JoinHandle<()>>> = Mutex::new(None);
 
-/// Samples each thread this often in a second of its CPU time, or more often if another recording asks for that.
+/// Samples each thread this often in a second of its CPU time.
 ///
 /// # Errors
 ///
@@ -34,7 +34,8 @@ static SAMPLER: Mutex<Option<JoinHandle<()>>> = Mutex::new(None);
 pub fn record_cpu(rate_hz: u32) -> Result<Recording, Unavailable> {
     let mut sampler = SAMPLER.lock().ignore_poison();
     timers::check().map_err(Unavailable::Refused)?;
-    memory::open();
+    // Without it, samples still have their labels.
+    drop(memory::open());
     signal::install()?;
     let recording = CPU.record(rate_hz);
     if let Some(running) = sampler.as_ref().filter(|thread| !thread.is_finished()) {
@@ -44,6 +45,13 @@ pub fn record_cpu(rate_hz: u32) -> Result<Recording, Unavailable> {
         *sampler = Some(spawned.map_err(Unavailable::Refused)?);
     }
     Ok(recording)
+}
+
+/// Makes the sampler pass on what it has, soon.
+pub fn flush_cpu() {
+    if let Some(sampler) = SAMPLER.lock().ignore_poison().as_ref() {
+        sampler.thread().unpark();
+    }
 }
 
 fn run() {
@@ -63,7 +71,7 @@ fn run() {
 }
 
 fn wanted_rate() -> Option<u32> {
-    CPU.readers().values().map(|(rate_hz, _)| *rate_hz).max()
+    CPU.readers().values().map(|reader| reader.rate_hz).max()
 }
 
 /// Samples until another rate is wanted, or the modules are due.
@@ -90,9 +98,9 @@ fn sample(buffers: &Buffers, rate_hz: u32, cpu_before: &mut u64) {
             samples.push(Sample { stack: unwinder.unwind(&buffer.copy), weight });
         });
         let cpu = cpu_nanos();
-        for (_, waiting) in CPU.readers().values_mut() {
-            samples.iter().for_each(|sample| waiting.add(sample));
-            waiting.cpu_nanos += cpu.saturating_sub(*cpu_before);
+        for reader in CPU.readers().values_mut() {
+            for sample in &samples { reader.add_thinned(sample, rate_hz); }
+            reader.samples.cpu_nanos += cpu.saturating_sub(*cpu_before);
         }
         *cpu_before = cpu;
     }

@@ -36,6 +36,9 @@ pub(super) fn install() -> Result<(), Unavailable> {
     action.sa_sigaction = own_handler();
     // On the alternate stack, because the thread may be near the end of its own.
     action.sa_flags = libc::SA_SIGINFO | libc::SA_RESTART | libc::SA_ONSTACK;
+    // That stack has no room for a second signal.
+    // SAFETY: it only writes to the mask.
+    unsafe { libc::sigfillset(&raw mut action.sa_mask) };
     // SAFETY: the handler has the signature of `SA_SIGINFO`, and keeps the rules at the top of this file.
     match unsafe { libc::sigaction(libc::SIGPROF, &raw const action, ptr::null_mut()) } {
         0 => Ok(()),

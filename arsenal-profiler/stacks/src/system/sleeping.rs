@@ -17,7 +17,7 @@ pub struct SleepingThreads(Option<Box<(Unwinder, StackCopy)>>);
 impl SleepingThreads {
     /// Returns the stacks of all threads that have a label and wait in the kernel.
     pub fn stacks(&mut self) -> Vec<Stack> {
-        memory::open();
+        drop(memory::open());
         labelled_threads().into_iter().filter_map(|thread| self.stack(thread)).collect()
     }
 

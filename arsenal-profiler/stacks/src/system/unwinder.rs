@@ -50,7 +50,7 @@ pub(super) struct StackCopy {
 pub(super) struct Unwinder {
     tables: UnwinderNative<Bytes, MayAllocateDuringUnwind>,
     cache: CacheNative<MayAllocateDuringUnwind>,
-    modules: Vec<Range<u64>>,
+    code: Vec<Range<u64>>,
 }
 
 impl Default for StackCopy {
@@ -89,8 +89,8 @@ impl Unwinder {
                 tables.add_module(framehop::Module::new(name, range, module.base, sections));
             }
         }
-        let modules = modules.iter().map(Module::range).collect();
-        Self { tables, cache: CacheNative::new(), modules }
+        let code = modules.iter().flat_map(Module::code).collect();
+        Self { tables, cache: CacheNative::new(), code }
     }
 
     pub(super) fn unwind(&mut self, copy: &StackCopy) -> Stack {
@@ -107,9 +107,17 @@ impl Unwinder {
             return best;
         }
         for fp in (registers.sp..registers.sp.saturating_add(SEARCHED_BYTES)).step_by(8) {
-            if copy.word(fp + 8).is_some_and(|address| self.is_in_module(address)) {
-                let tried = self.unwind_from(copy, Registers { fp, ..registers });
-                if tried.is_complete && tried.addresses.len() > best.addresses.len() {
+            let Some(ip) = copy.word(fp + 8).filter(|address| self.is_code(*address)) else {
+                continue;
+            };
+            // On AArch64 the innermost return address may be unknown, too. Then the search begins at the frame.
+            let from_frame = Registers { ip, sp: fp + 16, fp: copy.word(fp).unwrap_or(1), link: 0 };
+            let from_frame = cfg!(target_arch = "aarch64").then_some(from_frame);
+            for start in [Registers { fp, ..registers }].into_iter().chain(from_frame) {
+                let tried = self.unwind_from(copy, start);
+                if (tried.is_complete, tried.addresses.len())
+                    > (best.is_complete, best.addresses.len())
+                {
                     best = tried;
                 }
             }
@@ -129,7 +137,7 @@ impl Unwinder {
                 Ok(Some(_)) | Err(_) => break false,
             };
             // A wrong step reads any word of the stack as an address, which must not get into a profile.
-            if !self.modules.iter().any(|range| range.contains(&address)) {
+            if !self.code.iter().any(|range| range.contains(&address)) {
                 break false;
             }
             addresses.extend(usize::try_from(address));
@@ -137,8 +145,8 @@ impl Unwinder {
         Stack { label: copy.label, addresses: addresses.into(), is_complete }
     }
 
-    fn is_in_module(&self, address: u64) -> bool {
-        self.modules.iter().any(|range| range.contains(&address))
+    fn is_code(&self, address: u64) -> bool {
+        self.code.iter().any(|range| range.contains(&address))
     }
 }
 

@@ -49,7 +49,7 @@ fn actors_with_the_same_code_are_told_apart_and_the_parts_add_up() {
     let sum = |start: &str| {
         stacks.iter().filter(|it| it.0.starts_with(start)).map(|it| it.1).sum::<u64>()
     };
-    let (heavy, light) = (sum("b;Hasher<3>;Hash;"), sum("b;Hasher<1>;Hash;"));
+    let (heavy, light) = (sum("b;Hasher<3>;hash;"), sum("b;Hasher<1>;hash;"));
     // Five standard errors of 400 samples.
     assert!((64..86).contains(&(100 * heavy / (heavy + light))), "{stacks:#?}");
     let node = &report["nodes"][0];
@@ -67,7 +67,7 @@ fn actors_with_the_same_code_are_told_apart_and_the_parts_add_up() {
     let narrowed = record_enough(a, &json!({ "type": "Hasher<1>" }));
     assert_eq!(
         narrowed["owners"],
-        json!([{ "name": "Hasher<1>.Hash", "kind": "actor", "share_percent": 100.0 }])
+        json!([{ "name": "Hasher<1>.hash", "kind": "actor", "share_percent": 100.0 }])
     );
     let baseline = narrowed["id"].as_str().unwrap();
     let compared = a.get(&address(&report, &format!("/comparison?baseline={baseline}"))).ok(200);
@@ -104,7 +104,7 @@ fn files_are_read_by_pprof_and_by_the_node_itself() {
     let pprof = |flag| Command::new("go").args(["tool", "pprof", flag]).arg(&file).output();
     let Ok(tags) = pprof("-tags") else { return skip("the export for pprof", "go") };
     let tags = String::from_utf8_lossy(&[tags.stdout, tags.stderr].concat()).into_owned();
-    for word in ["node:", "sandbox:", "trial", "actor:", "Hasher<3>", "message:", "Hash\n"] {
+    for word in ["node:", "sandbox:", "trial", "actor:", "Hasher<3>", "message:", "hash\n"] {
         assert!(tags.contains(word), "{word}: {tags}");
     }
     let top = String::from_utf8(pprof("-top").unwrap().stdout).unwrap();

@@ -102,7 +102,13 @@ fn a_chain_over_three_nodes_is_one_stack() {
     let pids = [("a", "one"), ("b", "two"), ("c", "three")]
         .map(|(node, name)| start(a, node, "waiting", name));
     until("all nodes know the names", || {
-        let knows = |(node, name)| cluster.node(node).get(&format!("/api/v1/registry/{name}")).status == 200;
+        let knows = |(node, name)| {
+            cluster
+                .node(node)
+                .get(&format!("/api/v1/registry?node={node}"))
+                .text()
+                .contains(&format!("\"{name}\""))
+        };
         [("a", "two"), ("b", "three")].into_iter().all(knows).then_some(()).ok_or_else(String::new)
     });
     begin(a, "one", "two three lock");

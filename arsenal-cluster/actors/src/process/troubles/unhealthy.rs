@@ -124,7 +124,7 @@ impl ProcessTable {
             }
             instrumented += 1;
             uncounted += usize::from(record.depth().is_none() && record.waited().is_none());
-            replies.look(self, record, checkup.now);
+            replies.look(record, checkup.now);
             let vitals = checkup.vitals(record);
             if vitals.mailbox_depth > 0 {
                 *waiting.entry(record.types.actor).or_default() += vitals.mailbox_depth;
@@ -149,7 +149,7 @@ impl ProcessTable {
         ProcessTroubles {
             processes: instrumented + unobserved,
             unhealthy: told.collect(),
-            waiting: replies.longest(),
+            waiting: replies.longest(self),
             unobserved,
             uncounted,
             why_uncounted: stamps::obstacle().filter(|_| uncounted > 0).map(String::from),

@@ -1,13 +1,13 @@
 //! Handlers that wait for the replies of other processes. Those that wait for each other wait for ever.
 
-use std::{cmp::Reverse, time::Duration};
+use std::{cmp::Reverse, sync::Arc, time::Duration};
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     process::{ProcessId, ProcessTable, observing::millis},
-    recording::{Record, short_type},
+    recording::{Record, WaitsFor, short_type},
 };
 
 /// Maximum number of handlers that a node reports, those that wait for longest.
@@ -35,33 +35,38 @@ pub struct WaitingProcess {
 
 /// The handlers that wait, while a node looks at its processes.
 #[derive(Debug, Default)]
-pub(super) struct Waiting(Vec<WaitingProcess>);
+pub(super) struct Waiting(Vec<(Duration, Arc<Record>, Option<&'static str>, WaitsFor)>);
 
 impl Waiting {
-    pub(super) fn look(&mut self, table: &ProcessTable, record: &Record, now: u64) {
+    pub(super) fn look(&mut self, record: &Arc<Record>, now: u64) {
         let Some((callee, time)) = record.waits_for_reply(now) else { return };
-        let Some(callee) = (time >= WAITS_MIN).then(|| table.process_of(&callee)).flatten() else {
+        if time < WAITS_MIN {
             return;
-        };
-        self.0.push(WaitingProcess {
-            pid: table.id(record.local),
-            actor_type: short_type(record.types.actor).into_owned(),
-            message: record.handling(now).and_then(|one| one.message).map(str::to_owned),
-            for_ms: millis(time),
-            waits_for: callee.to_string(),
-        });
+        }
+        let message = record.handling(now).and_then(|one| one.message);
+        self.0.push((time, Arc::clone(record), message, callee));
         if self.0.len() >= 2 * WAITING_MAX {
             self.keep_longest();
         }
     }
 
-    pub(super) fn longest(mut self) -> Vec<WaitingProcess> {
+    /// Looks up the names that were called. That takes a lock, so it comes after the walk over the records.
+    pub(super) fn longest(mut self, table: &ProcessTable) -> Vec<WaitingProcess> {
         self.keep_longest();
-        self.0
+        let told = self.0.into_iter().filter_map(|(time, record, message, callee)| {
+            Some(WaitingProcess {
+                pid: table.id(record.local),
+                actor_type: short_type(record.types.actor).into_owned(),
+                message: message.map(str::to_owned),
+                for_ms: millis(time),
+                waits_for: table.process_of(&callee)?.to_string(),
+            })
+        });
+        told.collect()
     }
 
     fn keep_longest(&mut self) {
-        self.0.sort_by_key(|waiting| Reverse(waiting.for_ms));
+        self.0.sort_by_key(|(time, ..)| Reverse(millis(*time)));
         self.0.truncate(WAITING_MAX);
     }
 }

@@ -42,6 +42,16 @@ impl Record {
         }
     }
 
+    /// Takes back a probe that was not answered, so that it meets no later handler.
+    pub fn withdraw(&self) {
+        self.waiter.get().into_iter().for_each(|waiter| waiter.withdraw());
+    }
+
+    /// Forgets whose reply the handler waits for: it has come in the poll of a probe, which keeps the callee.
+    pub fn forget_callee(&self) {
+        self.own.waits_for.store(crate::recording::waiting::NOBODY, Relaxed);
+    }
+
     /// Notes the task that polls the actor.
     #[cold]
     pub(crate) fn set_task(&self, task: &Waker) {

@@ -4,8 +4,11 @@ use std::sync::{Arc, Mutex, Weak};
 
 use tokio::time::Instant;
 
-use super::{Label, Waiter};
-use crate::{locks::IgnorePoison as _, spec::OperationSpec};
+use crate::{
+    locks::IgnorePoison as _,
+    profiling::{Label, Waiter},
+    spec::OperationSpec,
+};
 
 /// An invocation that has had to wait, and has not ended.
 #[derive(Debug)]
