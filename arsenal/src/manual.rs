@@ -26,6 +26,7 @@ pages! {
     Embedding: "docs/embedding.md",
     Health: "docs/health.md",
     NamesAndSupervision: "docs/names-and-supervision.md",
+    Profiles: "docs/profiles.md",
     Service: "docs/service.md",
     WritingOperations: "docs/writing-operations.md",
 }

@@ -12,8 +12,6 @@ pub mod horde;
 pub mod operations;
 #[cfg(feature = "processes")]
 pub mod processes;
-#[cfg(feature = "profiles")]
-pub mod profiles;
 #[cfg(feature = "cluster")]
 pub mod registry;
 #[cfg(feature = "simulation")]

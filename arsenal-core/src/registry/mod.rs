@@ -27,6 +27,9 @@ use crate::{
     spec::{OperationSpec, Registration, Target, Version},
 };
 
+/// The tags of built-in operations that came after a release in which programs could use them.
+const LATER_TAGS: [&str; 1] = ["profile"];
+
 /// The catalogue of operations. It cannot be changed or removed at run time.
 #[derive(Clone, Debug, Default)]
 pub struct Registry {
@@ -52,8 +55,10 @@ impl Registry {
     /// Returns all operations that the linker kept, in no order and without checks. For programs that
     /// only describe them: a node checks them when it starts.
     pub fn linked() -> impl Iterator<Item = &'static OperationSpec> {
-        let has_runs = registered().any(OperationSpec::is_long);
-        registered().filter(move |spec| has_runs || !is_for_runs(spec))
+        let mut all: Vec<_> = registered().collect();
+        give_way(&mut all);
+        let has_runs = all.iter().any(|spec| spec.is_long());
+        all.into_iter().filter(move |spec| has_runs || !is_for_runs(spec))
     }
 
     /// Creates a catalogue of these operations. If one is long, it also has those that follow its runs.
@@ -203,6 +208,15 @@ impl Registry {
                 .collect::<Vec<_>>()
         };
         RegistryError::unless_empty(self.operations.iter().flat_map(missing).collect())
+    }
+}
+
+/// Removes the built-in operations with a later tag that the program uses, so that it still starts.
+fn give_way(all: &mut Vec<&'static OperationSpec>) {
+    for tag in LATER_TAGS {
+        if all.iter().any(|spec| spec.tag == tag && !spec.is_built_in()) {
+            all.retain(|spec| spec.tag != tag || !spec.is_built_in() || spec.is_internal);
+        }
     }
 }
 

@@ -187,3 +187,19 @@ fn a_missing_state_names_operation_type_and_place() {
         assert!(error.contains(expected), "{error}");
     }
 }
+
+#[test]
+fn a_program_keeps_a_tag_that_built_in_operations_got_later() {
+    let of = |package, name, path| {
+        let spec = operation(name, Method::Get, path);
+        OperationSpec { source: Source { package, ..spec.source }, ..spec }
+    };
+    let names = |specs| {
+        let mut all = leaked(specs);
+        super::give_way(&mut all);
+        all.iter().map(|spec| spec.path).collect::<Vec<_>>()
+    };
+    let built_in = || of("arsenal-operations", "profile.list", "/built-in");
+    assert_eq!(names(vec![built_in(), of("shop", "user.list", "/own")]), ["/built-in", "/own"]);
+    assert_eq!(names(vec![built_in(), of("shop", "profile.list", "/own")]), ["/own"]);
+}

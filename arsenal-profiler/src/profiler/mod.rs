@@ -35,7 +35,7 @@ pub struct ProfilerSettings {
     pub is_always_on: bool,
 }
 
-/// The profiler of a node, and its component `profiler`.
+/// The profiler of a node, and its component `stack-sampler`.
 #[derive(Debug)]
 pub struct Profiler {
     recorder: Recorder,
@@ -82,7 +82,7 @@ impl Profiler {
 #[async_trait]
 impl Component for Profiler {
     fn name(&self) -> &'static str {
-        "profiler"
+        "stack-sampler"
     }
 
     async fn start(&self, parts: &Arc<NodeParts>) -> Result<(), ComponentError> {

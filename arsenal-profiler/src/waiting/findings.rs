@@ -12,7 +12,7 @@ use arsenal_actors::{
 };
 use arsenal_core::{
     context::NodeParts, error::OperationError, locks::IgnorePoison as _, name::NodeName,
-    profiling::Label,
+    profiling::Label, spec::OperationSpec,
 };
 use arsenal_node::findings::{
     Detector, Evidence, Finding, FindingCode, Findings, Inspector, Wait, WaitStack,
@@ -145,7 +145,14 @@ impl Inspector for WaitInspector {
     }
 
     fn observe(&self, facts: &mut Evidence) {
-        facts.set("profiler", &self.abilities);
+        // A program may have operations of its own with the tag `profile`, and then has none of ours.
+        let parts = self.looking.parts.get().and_then(Weak::upgrade);
+        if parts
+            .and_then(|parts| parts.registry.get("profile.create"))
+            .is_some_and(OperationSpec::is_built_in)
+        {
+            facts.set("profiler", &self.abilities);
+        }
     }
 
     fn detector(&self) -> Detector {

@@ -35,7 +35,7 @@ pub(super) fn offers(finding: &Finding, abilities: Abilities) -> Vec<NextOperati
         let mut body = body.clone();
         body.insert("kind".into(), kind.as_str().into());
         body.extend(at.map(|at| (String::from("at"), Value::from(at.as_str()))));
-        NextOperation::new(label, "profile.create", "POST", "/profiles", Some(body))
+        NextOperation::new(label, "profile.create", "POST", "/cluster/profiles", Some(body))
     };
     let (waits, computes) = suspects(finding);
     let mut offers = Vec::new();

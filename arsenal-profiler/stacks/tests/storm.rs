@@ -59,7 +59,9 @@ fn recordings_neither_end_nor_hang_the_process() {
     record_for(Duration::from_secs(number("ARSENAL_STORM_SECONDS", 1)));
     yield_the_signal();
     IS_OVER.store(true, Relaxed);
-    for thread in threads { thread.join().unwrap(); }
+    for thread in threads {
+        thread.join().unwrap();
+    }
 }
 
 fn record_for(time: Duration) {

@@ -15,7 +15,7 @@ import { computed, each, html, untracked } from "../view.js";
 export function profilesPage() {
   const id = computed(() => place.value.query.profile);
   /** @type {ReturnType<typeof poll<{ data: Summary[] }>>} */
-  const profiles = poll(() => "/api/v1/profiles", 5000);
+  const profiles = poll(() => "/api/v1/cluster/profiles", 5000);
   const all = () => profiles.data.value?.data ?? [];
   const isMissing = computed(() => profiles.problem.value?.document.status === 404);
   const page = () => html`
@@ -33,7 +33,7 @@ export function profilesPage() {
         return chosen ? untracked(() => result(chosen, all)) : explain();
       }}
     </section>`;
-  return html`${() => (isMissing.value ? html`<h1>Profiles</h1><p class="empty">This program was built without the feature <code>profiles</code>.</p>` : untracked(page))}`;
+  return html`${() => (isMissing.value ? html`<h1>Profiles</h1><p class="empty">This program was built without the feature <code>profiles</code>, or has operations of its own with the tag <code>profile</code>.</p>` : untracked(page))}`;
 }
 
 const explain = () => html`

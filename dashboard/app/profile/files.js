@@ -6,7 +6,7 @@ import { save } from "../sandbox/files.js";
 import { refusal } from "../session.js";
 import { cell, html } from "../view.js";
 
-const IMPORTS = "/api/v1/profile-imports";
+const IMPORTS = "/api/v1/cluster/profile-imports";
 
 /** @param {unknown} error */
 const asProblem = (error) => (error instanceof Problem ? error : new Problem({ detail: String(error) }));

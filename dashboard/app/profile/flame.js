@@ -41,7 +41,9 @@ function place(zoomed, width) {
 function fillOf(box, tree) {
   if (tree.totalBefore !== undefined) {
     const change = changeOf(box, tree);
-    return Math.abs(change) < 0.05 ? ["faint", 0.16] : [change > 0 ? "critical" : "node-1", 0.1 + Math.abs(change) * 0.45];
+    return Math.abs(change) < 0.05
+      ? ["faint", 0.16]
+      : [change > 0 ? "critical" : "node-1", 0.1 + Math.abs(change) * 0.45];
   }
   const kind = box.frame?.kind;
   if (kind === "function") return box.frame?.is_own ? ["node-1", 0.42] : ["faint", 0.18];
@@ -86,7 +88,12 @@ function paint(canvas, placed, width, tree, matches) {
 function stepFrom(key, box) {
   const siblings = box.parent ? below(box.parent) : [box];
   const at = siblings.indexOf(box);
-  const steps = { ArrowUp: box.parent, ArrowDown: below(box)[0], ArrowLeft: siblings[at - 1], ArrowRight: siblings[at + 1] };
+  const steps = {
+    ArrowUp: box.parent,
+    ArrowDown: below(box)[0],
+    ArrowLeft: siblings[at - 1],
+    ArrowRight: siblings[at + 1],
+  };
   return key in steps ? (steps[/** @type {keyof typeof steps} */ (key)] ?? box) : undefined;
 }
 
@@ -116,7 +123,9 @@ export function flame({ tree, matches, describe, showCallers }) {
     });
   };
   const at = (/** @type {MouseEvent} */ { offsetX, offsetY }) =>
-    placed.peek().find(({ box, x, width }) => box.depth === Math.floor(offsetY / ROW) && x <= offsetX && offsetX < x + width)?.box;
+    placed
+      .peek()
+      .find(({ box, x, width }) => box.depth === Math.floor(offsetY / ROW) && x <= offsetX && offsetX < x + width)?.box;
   const outline = () => placed.value.find(({ box }) => box === chosen.value);
   /** @type {HTMLElement | undefined} */
   let frame;

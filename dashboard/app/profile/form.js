@@ -18,8 +18,16 @@ const query = () => place.value.query;
 /** The request, from the address: findings and *Rewind* lead here with their choices. */
 function request() {
   const { kind = "cpu", seconds = "10", nodes, type, sandbox, operation, moment } = query();
-  const body = { kind, duration_ms: Number(seconds) * 1000, nodes: nodes?.split(","), type, sandbox, operation, at: moment };
-  return { method: "POST", path: "/api/v1/profiles", body };
+  const body = {
+    kind,
+    duration_ms: Number(seconds) * 1000,
+    nodes: nodes?.split(","),
+    type,
+    sandbox,
+    operation,
+    at: moment,
+  };
+  return { method: "POST", path: "/api/v1/cluster/profiles", body };
 }
 
 /** A choice that narrows the profile. @param {string} name @param {string} label @param {string} all @param {() => Iterable<string>} known */
@@ -46,16 +54,20 @@ export function recordForm(again) {
         run.value = last;
         last = (await call({ method: "GET", path }, { signal: stop.signal })).data;
       }
-      if (last.state === "succeeded") location.hash = link("profiles", { profile: /** @type {any} */ (last.result).id });
+      if (last.state === "succeeded")
+        location.hash = link("profiles", { profile: /** @type {any} */ (last.result).id });
       else if (last.state !== "cancelled") problem.value = new Problem(/** @type {any} */ (last.error));
     } catch (error) {
-      if (!stop.signal.aborted) problem.value = error instanceof Problem ? error : new Problem({ detail: String(error) });
+      if (!stop.signal.aborted)
+        problem.value = error instanceof Problem ? error : new Problem({ detail: String(error) });
     }
     run.value = undefined;
     again();
   };
   const cancel = () =>
-    call({ method: "POST", path: `${RUNS}/${encodeURIComponent(run.peek()?.id ?? "")}/cancel` }).catch((error) => (problem.value = error));
+    call({ method: "POST", path: `${RUNS}/${encodeURIComponent(run.peek()?.id ?? "")}/cancel` }).catch(
+      (error) => (problem.value = error),
+    );
   const kind = () => query().kind ?? "cpu";
   const seconds = () => Number(query().seconds ?? 10);
   return html`

@@ -17,7 +17,7 @@ import { amount, nameOfProfile, shareOf } from "./words.js";
  */
 
 const query = () => place.value.query;
-const pathOf = (/** @type {string} */ id) => `/api/v1/profiles/${encodeURIComponent(id)}`;
+const pathOf = (/** @type {string} */ id) => `/api/v1/cluster/profiles/${encodeURIComponent(id)}`;
 
 /**
  * Reads a path once, and again if it changes: a profile never does.
@@ -34,7 +34,9 @@ function read(path, problem) {
     onEnd(() => stop.abort());
     call({ method: "GET", path: wanted.value }, { signal: stop.signal }).then(
       (answer) => (data.value = answer.data),
-      (error) => stop.signal.aborted || (problem.value = error instanceof Problem ? error : new Problem({ detail: String(error) })),
+      (error) =>
+        stop.signal.aborted ||
+        (problem.value = error instanceof Problem ? error : new Problem({ detail: String(error) })),
     );
   });
   return data;
@@ -56,15 +58,25 @@ export function result(id, all) {
   const other = read(() => sides.value.baseline && `${pathOf(sides.value.baseline)}/stacks`, problem);
   const view = () => ({ own_code: reading.value.isOwnOnly, limit: 15 });
   /** @type {import("../view.js").Cell<import("../types.d.ts").ProfileReport | undefined>} */
-  const report = read(() => (isCompared.value ? undefined : withQuery(path, { of_node: sides.value.of_node, ...view() })), problem);
+  const report = read(
+    () => (isCompared.value ? undefined : withQuery(path, { of_node: sides.value.of_node, ...view() })),
+    problem,
+  );
   /** @type {import("../view.js").Cell<import("../types.d.ts").ProfileComparison | undefined>} */
-  const comparison = read(() => (isCompared.value ? withQuery(`${path}/comparison`, { ...sides.value, ...view() }) : undefined), problem);
+  const comparison = read(
+    () => (isCompared.value ? withQuery(`${path}/comparison`, { ...sides.value, ...view() }) : undefined),
+    problem,
+  );
   return html`
     <div class="trace-page profile">
       <header>
         <a class="back" href=${() => link("profiles")}>‹ All profiles</a>
         <h1><bdi>${() => (profile.value ? nameOfProfile(profile.value.summary) : "Profile")}</bdi></h1>
-        ${downloads(path, () => sides.value, () => profile.value)}
+        ${downloads(
+          path,
+          () => sides.value,
+          () => profile.value,
+        )}
       </header>
       ${() => (problem.value ? trouble(problem.value) : profile.value ? null : html`<p class="empty waiting">Loading …</p>`)}
       ${() => {
@@ -85,7 +97,8 @@ export function result(id, all) {
 
 /** What the profile covers, and what it lacks. @param {Summary} summary */
 function standing({ started_at, duration_ms, nodes, failures, notes = [], kind }) {
-  const sum = (/** @type {"samples" | "incomplete" | "lost"} */ name) => nodes.reduce((all, node) => all + node[name], 0);
+  const sum = (/** @type {"samples" | "incomplete" | "lost"} */ name) =>
+    nodes.reduce((all, node) => all + node[name], 0);
   const parts = [
     `${span(duration_ms)} from ${clock(started_at)}`,
     hasCluster && many(nodes.length, "node"),
@@ -138,10 +151,15 @@ function graph(summary, tree, all) {
  */
 function select(label, options) {
   const all = steady(options);
-  const isChosen = (/** @type {Record<string, string | undefined>} */ own) => Object.keys(own).every((name) => (query()[name] ?? "") === own[name]);
+  const isChosen = (/** @type {Record<string, string | undefined>} */ own) =>
+    Object.keys(own).every((name) => (query()[name] ?? "") === own[name]);
   /** @param {any} event */
   const change = ({ target }) =>
-    choose(Object.fromEntries(Object.entries(all.peek()[target.selectedIndex]?.[1] ?? {}).map(([name, value]) => [name, value || undefined])));
+    choose(
+      Object.fromEntries(
+        Object.entries(all.peek()[target.selectedIndex]?.[1] ?? {}).map(([name, value]) => [name, value || undefined]),
+      ),
+    );
   return html`<select aria-label=${label} hidden=${() => all.value.length < 2} @change=${change}>${() => all.value.map(([text, own]) => html`<option .selected=${() => isChosen(own)}>${text}</option>`)}</select>`;
 }
 
@@ -161,16 +179,26 @@ const baselineChoice = ({ id, kind, nodes }, all) =>
     ["Compare with …", { baseline: "", against: "" }],
     ...all()
       .filter((each) => each.kind === kind && each.id !== id)
-      .map((each) => /** @type {Option} */ ([`${nameOfProfile(each)}, ${clock(each.started_at)}`, { baseline: each.id, against: "" }])),
-    ...(nodes.length > 1 ? nodes : []).map(({ node }) => /** @type {Option} */ ([`Node ${node}`, { baseline: "", against: node }])),
+      .map(
+        (each) =>
+          /** @type {Option} */ ([
+            `${nameOfProfile(each)}, ${clock(each.started_at)}`,
+            { baseline: each.id, against: "" },
+          ]),
+      ),
+    ...(nodes.length > 1 ? nodes : []).map(
+      ({ node }) => /** @type {Option} */ ([`Node ${node}`, { baseline: "", against: node }]),
+    ),
   ]);
 
 /** @param {string} name */
-const callers = (name) => html`<a data-row title="Show its callers" href=${() => link("profiles", { ...query(), callers: name })}><bdi>${name}</bdi></a>`;
+const callers = (name) =>
+  html`<a data-row title="Show its callers" href=${() => link("profiles", { ...query(), callers: name })}><bdi>${name}</bdi></a>`;
 
 /** @param {import("../types.d.ts").ProfileReport} report */
 function functions({ functions, owners, kind }) {
-  const number = (/** @type {number} */ percent) => html`<td class="number" data-bar --share=${percent / 100}>${percent.toFixed(1)} %</td>`;
+  const number = (/** @type {number} */ percent) =>
+    html`<td class="number" data-bar --share=${percent / 100}>${percent.toFixed(1)} %</td>`;
   if (functions.length === 0)
     return owners.length === 0
       ? null

@@ -15,8 +15,16 @@ async function keep(title, hash) {
     { frames: [1, 2, 3, 5], value: (100 - hash) * 1000 },
   ];
   const nodes = ["a", "b"].map((node) => ({ node, samples: 1000, incomplete: 0, lost: 0 }));
-  const summary = { id: "", kind: "cpu", title, started_at: new Date().toISOString(), duration_ms: 1000, nodes, failures: [] };
-  return (await cluster.call("POST", "/api/v1/profile-imports", { summary, frames, stacks })).id;
+  const summary = {
+    id: "",
+    kind: "cpu",
+    title,
+    started_at: new Date().toISOString(),
+    duration_ms: 1000,
+    nodes,
+    failures: [],
+  };
+  return (await cluster.call("POST", "/api/v1/cluster/profile-imports", { summary, frames, stacks })).id;
 }
 
 scene("a flame graph is zoomed, searched, split and compared with the keyboard", {}, async (page) => {
@@ -50,17 +58,26 @@ scene("a flame graph is zoomed, searched, split and compared with the keyboard",
   await page.getByLabel("Nodes in the graph").selectOption("Only b");
   await baseline.selectOption("Node a");
   await page.getByText("rose from 0 % to 80 %").waitFor();
-  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "SVG" }).click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "SVG" }).click(),
+  ]);
   const svg = readFileSync(await download.path(), "utf8");
   const titles = await page.evaluate(
-    (text) => [...new DOMParser().parseFromString(text, "image/svg+xml").querySelectorAll("g > title")].map((it) => it.textContent),
+    (text) =>
+      [...new DOMParser().parseFromString(text, "image/svg+xml").querySelectorAll("g > title")].map(
+        (it) => it.textContent,
+      ),
     svg,
   );
   assert.ok(titles.includes("<b>memcpy</b>: 20 %, against 100 %"), String(titles));
 });
 
 scene("a stuck handler shows where it waits, and a profile of waits has it", { isSignedIn: true }, async (page) => {
-  const { pid } = await cluster.call("POST", "/api/v1/processes", { blueprint: "stuck", arguments: { hang_ms: 600_000 } });
+  const { pid } = await cluster.call("POST", "/api/v1/processes", {
+    blueprint: "stuck",
+    arguments: { hang_ms: 600_000 },
+  });
   try {
     await page.goto(`/#/now?actor=${pid}`);
     await page.locator(".drawer .stack").getByText("waits for a timer").waitFor();
@@ -71,6 +88,10 @@ scene("a stuck handler shows where it waits, and a profile of waits has it", { i
     await page.getByRole("row", { name: /100.0 %.*Stuck::handle timer/ }).waitFor();
   } finally {
     await cluster.call("DELETE", `/api/v1/processes/${pid}?mode=kill`);
-    await until("the finding goes", async () => (await cluster.call("GET", "/api/v1/cluster/findings")).findings.every((/** @type {any} */ it) => it.code !== "stuck_handler"));
+    await until("the finding goes", async () =>
+      (await cluster.call("GET", "/api/v1/cluster/findings")).findings.every(
+        (/** @type {any} */ it) => it.code !== "stuck_handler",
+      ),
+    );
   }
 });

@@ -33,8 +33,8 @@ fn each_kind_of_profile_has_its_fault_at_the_top() {
     let bearer =
         format!("Bearer {}", fs::read_to_string(folder.path().join("token")).unwrap().trim());
     let top = |kind: &str, actor: &str| {
-        let start =
-            ureq::post(format!("{address}/api/v1/profiles")).header("authorization", &bearer);
+        let start = ureq::post(format!("{address}/api/v1/cluster/profiles"))
+            .header("authorization", &bearer);
         let plan = json!({ "kind": kind, "type": actor, "duration_ms": 2000 });
         let run: Value = start.send_json(plan).unwrap().body_mut().read_json().unwrap();
         let get = |path: String| -> Value {
@@ -44,7 +44,7 @@ fn each_kind_of_profile_has_its_fault_at_the_top() {
         };
         let run = get(format!("operations/runs/{}?wait_ms=30000", run["id"].as_str().unwrap()));
         let id = run["result"]["id"].as_str().expect("the profile has succeeded");
-        get(format!("profiles/{id}?own_code=true"))["functions"].clone()
+        get(format!("cluster/profiles/{id}?own_code=true"))["functions"].clone()
     };
     assert_eq!(top("cpu", "*")[0]["function"], "slow_shop::catalogue::best_discount");
     assert_eq!(

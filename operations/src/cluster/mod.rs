@@ -21,6 +21,8 @@ pub mod nodes;
 pub mod partitions;
 #[cfg(feature = "processes")]
 pub mod processes;
+#[cfg(feature = "profiles")]
+pub mod profiles;
 #[cfg(feature = "cluster")]
 pub mod round_trips;
 #[cfg(feature = "sandboxes")]

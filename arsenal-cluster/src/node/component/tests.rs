@@ -206,7 +206,7 @@ async fn components_come_and_go_while_the_node_runs() {
         "supervisor",
         "sandboxes",
         "simulations",
-        "profiler",
+        "stack-sampler",
         "health",
         "alerts",
         "tracing",
@@ -216,7 +216,7 @@ async fn components_come_and_go_while_the_node_runs() {
         "supervisor" => cfg!(feature = "supervisor"),
         "sandboxes" => cfg!(feature = "sandboxes"),
         "simulations" => cfg!(feature = "simulation"),
-        "profiler" => cfg!(feature = "profiles"),
+        "stack-sampler" => cfg!(feature = "profiles"),
         _ => true,
     };
     let built_in: Vec<_> = built_in.into_iter().filter(is_linked).collect();

@@ -31,7 +31,9 @@ pub(super) fn draw(profile: &Profile, baseline: Option<&Profile>) -> String {
     // Nodes are compared with each other, too, so a comparison has no level for them.
     let skipped = usize::from(baseline.is_some());
     tree.add(profile, skipped, |branch| &mut branch.value);
-    if let Some(baseline) = baseline { tree.add(baseline, skipped, |branch| &mut branch.baseline); }
+    if let Some(baseline) = baseline {
+        tree.add(baseline, skipped, |branch| &mut branch.baseline);
+    }
     let totals = (profile.total(), baseline.map(Profile::total));
     let (mut boxes, mut rows, mut next) = (String::new(), 1, vec![("all", 0, 0, 0)]);
     while let Some((title, index, depth, mut before)) = next.pop() {

@@ -99,7 +99,9 @@ fn sample(buffers: &Buffers, rate_hz: u32, cpu_before: &mut u64) {
         });
         let cpu = cpu_nanos();
         for reader in CPU.readers().values_mut() {
-            for sample in &samples { reader.add_thinned(sample, rate_hz); }
+            for sample in &samples {
+                reader.add_thinned(sample, rate_hz);
+            }
             reader.samples.cpu_nanos += cpu.saturating_sub(*cpu_before);
         }
         *cpu_before = cpu;

@@ -3,12 +3,45 @@
 use super::*;
 
 impl Client {
+    /// Cancels a long operation, and waits until it has stopped.
+    ///
+    /// The caller also needs the role of that operation. What the function has done by then stays
+    /// done. If the run ends by itself first, the answer is a conflict.
+    ///
+    /// `POST /api/v1/operations/runs/{id}/cancel`
+    #[inline]
+    pub fn operation_cancel_run(&self, id: impl Display) -> Call<OperationRun> {
+        Call::json(
+            self,
+            Request::new(Method::POST, "/api/v1/operations/runs/{id}/cancel")
+                .path("id", id),
+        )
+    }
+
     /// Shows an operation with the schemas of its parameters and its response.
     ///
     /// `GET /api/v1/operations/{name}`
     #[inline]
     pub fn operation_inspect(&self, name: impl Display) -> Call<OperationDetail> {
         Call::json(self, Request::get("/api/v1/operations/{name}").path("name", name))
+    }
+
+    /// Shows the progress of a long operation, and its result once it has one.
+    ///
+    /// The caller needs the role of that operation. To follow a run, repeat the request with
+    /// `wait_ms` until its state is neither `running` nor `cancelling`.
+    ///
+    /// `GET /api/v1/operations/runs/{id}`
+    #[inline]
+    pub fn operation_inspect_run(
+        &self,
+        id: impl Display,
+        query: &OperationInspectRunQuery,
+    ) -> Call<OperationRun> {
+        Call::json(
+            self,
+            Request::get("/api/v1/operations/runs/{id}").path("id", id).query_of(query),
+        )
     }
 
     /// Lists the operations of this node.
@@ -24,6 +57,27 @@ impl Client {
     ) -> Call<Page<OperationInfo>> {
         Call::json(self, Request::get("/api/v1/operations").query_of(query))
     }
+
+    /// Lists the long operations that run, and those that have ended in the last hour.
+    ///
+    /// The list has only the runs of operations that the caller may start.
+    ///
+    /// `GET /api/v1/operations/runs`
+    #[inline]
+    pub fn operation_list_runs(
+        &self,
+        query: &OperationListRunsQuery,
+    ) -> Call<OperationRuns> {
+        Call::json(self, Request::get("/api/v1/operations/runs").query_of(query))
+    }
+}
+
+/// The query of [`Client::operation_inspect_run`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct OperationInspectRunQuery {
+    /// The longest time to wait for the end of the run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub wait_ms: Option<u64>,
 }
 
 /// The query of [`Client::operation_list`].
@@ -49,6 +103,20 @@ pub struct OperationListQuery {
     /// The `next_cursor` of the previous page.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
+}
+
+/// The query of [`Client::operation_list_runs`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct OperationListRunsQuery {
+    /// Only the runs of this operation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub operation: Option<String>,
+    /// Only the runs in this state.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub state: Option<OperationRunState>,
+    /// Maximum number of runs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u64>,
 }
 
 /// An operation with its schemas.
@@ -138,4 +206,48 @@ pub struct OperationRate {
     pub count: u32,
     /// The time in ms.
     pub per_ms: u64,
+}
+
+/// One run of a long operation.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct OperationRun {
+    /// The time from the start until now, or until the end; absent if the run is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub elapsed_ms: Option<u64>,
+    /// The reason why the run has failed or is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub error: Option<crate::Problem>,
+    /// The id, for `operation.inspect_run` and `operation.cancel_run`.
+    pub id: String,
+    /// The operation; absent if the run is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub operation: Option<String>,
+    /// The last report of the function.
+    pub progress: OperationRunProgress,
+    /// Says whether the function ran; absent until the run has ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ran: Option<Ran>,
+    /// The answer of the function, once it has returned one. A cancelled run may have one, too.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub result: Option<Value>,
+    /// The time of the start (RFC 3339); absent if the run is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub started_at: Option<String>,
+    /// The caller that started the run; absent if the run is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub started_by: Option<String>,
+    /// The state.
+    pub state: OperationRunState,
+}
+
+/// Runs of long operations.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct OperationRuns {
+    /// The runs, the newest first, without their results and errors.
+    pub items: Vec<OperationRun>,
+    /// Number of all runs that match.
+    pub total: u64,
+    /// The servers that did not answer, so that their runs are missing.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub unanswered: Vec<String>,
 }

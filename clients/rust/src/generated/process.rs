@@ -656,6 +656,9 @@ pub struct ProcessDetail {
     /// The sandbox that the process belongs to; absent if it belongs to none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<ProcessSandbox>,
+    /// The line at which its handler waits, if that has run for a second.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stack: Option<WaitStack>,
     /// The blueprint and arguments that the process was started from; absent if it was not started
     /// from a blueprint.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -271,6 +271,9 @@ pub struct Finding {
     /// Start of the problem, as far as known (RFC 3339).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<String>,
+    /// The line at which the first of the handlers, or one run of the operation, waits.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stack: Option<WaitStack>,
     /// Short description of the problem.
     pub summary: String,
     /// Rust type of the affected actors, without its modules.
@@ -646,6 +649,44 @@ pub enum NodeStatus {
 texts! {
     NodeStatus { Up = "up", Suspect = "suspect", Down = "down", Partitioned =
     "partitioned", Left = "left", }
+}
+
+/// The progress of a run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct OperationRunProgress {
+    /// Number of parts of the work that are done.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub done: Option<u64>,
+    /// The current step, for people.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub step: Option<String>,
+    /// Number of all parts, if it is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub total: Option<u64>,
+}
+
+/// The state of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum OperationRunState {
+    /// The function runs.
+    Running,
+    /// The function was asked to stop, and still runs.
+    Cancelling,
+    /// The function has returned its result.
+    Succeeded,
+    /// The function has returned an error, has panicked or has reached its time limit.
+    Failed,
+    /// The function has stopped early, because it was asked to.
+    Cancelled,
+    /// The server that had the run has ended or does not answer, so the outcome is unknown.
+    Lost,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    OperationRunState { Running = "running", Cancelling = "cancelling", Succeeded =
+    "succeeded", Failed = "failed", Cancelled = "cancelled", Lost = "lost", }
 }
 
 /// The direction of a sorted list.
@@ -1092,6 +1133,21 @@ texts! {
     "age", Children = "children", ChildrenFailed = "children_failed", }
 }
 
+/// A function in a stack.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct StackFrame {
+    /// Its file, from the folder of its package; absent without line tables.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
+    /// The name of the function.
+    pub function: String,
+    /// True for code of the program, false for that of a library.
+    pub is_own: bool,
+    /// The line of its `.await` or of its call.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub line: Option<u32>,
+}
+
 /// A tracing session, with the nodes on which the request failed.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TraceOnNodes {
@@ -1174,6 +1230,25 @@ texts! {
     Minority = "minority", Unstable = "unstable", SplitBrain = "split_brain", }
 }
 
+/// The location of a value in a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ViolationPlace {
+    /// A segment of the path.
+    Path,
+    /// The query.
+    Query,
+    /// A header.
+    Header,
+    /// The body.
+    Body,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    ViolationPlace { Path = "path", Query = "query", Header = "header", Body = "body", }
+}
+
 /// A voter list.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct VoterList {
@@ -1182,4 +1257,69 @@ pub struct VoterList {
     pub version: u64,
     /// The voters.
     pub voters: Vec<String>,
+}
+
+/// One thing that a handler or an operation waits for.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Wait {
+    /// The process that is to reply, if it is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub callee: Option<String>,
+    /// The functions of the program, from the one that waits to the handler; then those of the
+    /// library that it waits in.
+    pub frames: Vec<StackFrame>,
+    /// The type of the actor with its message, such as `Till.Pay`, or the name of the operation.
+    pub handler: String,
+    /// The kind of thing.
+    pub kind: WaitKind,
+    /// The process; absent for an operation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pid: Option<String>,
+}
+
+/// The kind of thing that code waits for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum WaitKind {
+    /// The reply to a call, or another channel for one value.
+    Reply,
+    /// A mutex, a read-write lock or a semaphore.
+    Lock,
+    /// A value from a channel, or room in it.
+    Channel,
+    /// A socket or a pipe.
+    Socket,
+    /// A sleep, an interval or a time limit.
+    Timer,
+    /// The end of another task.
+    Task,
+    /// A notification.
+    Notification,
+    /// Its thread sleeps in a call that blocks.
+    Blocked,
+    /// Its thread runs.
+    Computing,
+    /// Something else.
+    Unknown,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    WaitKind { Reply = "reply", Lock = "lock", Channel = "channel", Socket = "socket",
+    Timer = "timer", Task = "task", Notification = "notification", Blocked = "blocked",
+    Computing = "computing", Unknown = "unknown", }
+}
+
+/// The place at which a handler or an operation waits, through all actors whose replies it
+/// waits for.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct WaitStack {
+    /// What the stack lacks, and how to get it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
+    /// The waits in one sentence, without its subject; empty if none is known.
+    pub summary: String,
+    /// The waits of the handler, then those of the actor whose reply it waits for, and so on. A
+    /// handler has several in a `select!` or under a time limit.
+    pub waits: Vec<Wait>,
 }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::harness::{Client, until};
 
-const PROFILES: &str = "/api/v1/profiles";
+const PROFILES: &str = "/api/v1/cluster/profiles";
 
 fn start(on: &Client, node: &str, blueprint: &str, name: &str) -> String {
     let body = json!({ "blueprint": blueprint, "name": name, "node": node });

@@ -1,4 +1,4 @@
-//! `GET /api/v1/profiles/{id}`
+//! `GET /api/v1/cluster/profiles/{id}`
 
 use arsenal_core::prelude::*;
 use arsenal_node::Node;
@@ -8,7 +8,13 @@ use arsenal_profiler::{
 };
 
 /// Shows the actors and the functions with the largest parts of a profile.
-#[operation(get, "/api/v1/profiles/{id}", tag = "profile", timeout = "15s", concurrency = 8)]
+#[operation(
+    get,
+    "/api/v1/cluster/profiles/{id}",
+    tag = "profile",
+    timeout = "15s",
+    concurrency = 8
+)]
 pub async fn inspect_profile(
     context: NodeContext,
     /// The profile.

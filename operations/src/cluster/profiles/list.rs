@@ -1,10 +1,10 @@
-//! `GET /api/v1/profiles`
+//! `GET /api/v1/cluster/profiles`
 
 use arsenal_core::prelude::*;
 use arsenal_profiler::{Profiler, profile::ProfileSummary};
 
 /// Lists the profiles that the nodes keep, the newest first.
-#[operation(get, "/api/v1/profiles", tag = "profile", target = all_nodes, gather = newest_first)]
+#[operation(get, "/api/v1/cluster/profiles", tag = "profile", target = all_nodes, gather = newest_first)]
 pub async fn list_profiles(context: NodeContext) -> Result<Vec<ProfileSummary>, OperationError> {
     Ok(Profiler::of(&context)?.list())
 }

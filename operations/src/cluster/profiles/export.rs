@@ -1,4 +1,4 @@
-//! `GET /api/v1/profiles/{id}/export`
+//! `GET /api/v1/cluster/profiles/{id}/export`
 
 use arsenal_core::prelude::*;
 use arsenal_node::Node;
@@ -9,7 +9,13 @@ use super::compare::ProfileSides;
 /// Exports a profile as a flame graph, as folded stacks, or for pprof.
 ///
 /// With a baseline, the flame graph shows the differences in colour; the other formats ignore it.
-#[operation(get, "/api/v1/profiles/{id}/export", tag = "profile", timeout = "30s", concurrency = 2)]
+#[operation(
+    get,
+    "/api/v1/cluster/profiles/{id}/export",
+    tag = "profile",
+    timeout = "30s",
+    concurrency = 2
+)]
 pub async fn export_profile(
     context: NodeContext,
     /// The profile.

@@ -1,4 +1,4 @@
-//! `GET /api/v1/profiles/{id}/stacks`
+//! `GET /api/v1/cluster/profiles/{id}/stacks`
 
 use arsenal_core::prelude::*;
 use arsenal_node::Node;
@@ -11,7 +11,7 @@ use crate::traces::Encoded;
 /// This may be megabytes. `profile.inspect` has the top functions.
 #[operation(
     get,
-    "/api/v1/profiles/{id}/stacks",
+    "/api/v1/cluster/profiles/{id}/stacks",
     name = "profile.stacks",
     timeout = "15s",
     concurrency = 4

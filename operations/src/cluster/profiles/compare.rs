@@ -1,4 +1,4 @@
-//! `GET /api/v1/profiles/{id}/comparison`
+//! `GET /api/v1/cluster/profiles/{id}/comparison`
 
 use arsenal_core::{
     error::{Violation, ViolationPlace},
@@ -45,7 +45,7 @@ impl ProfileSides {
 /// The shares of actors and functions are compared, so duration and load may differ.
 #[operation(
     get,
-    "/api/v1/profiles/{id}/comparison",
+    "/api/v1/cluster/profiles/{id}/comparison",
     tag = "profile",
     timeout = "15s",
     concurrency = 4

@@ -1,4 +1,4 @@
-//! `POST /api/v1/profile-imports`
+//! `POST /api/v1/cluster/profile-imports`
 
 use arsenal_core::prelude::*;
 use arsenal_profiler::{
@@ -11,7 +11,7 @@ use arsenal_profiler::{
 /// So a profile from before a restart, or from another cluster, can be the baseline of a comparison.
 #[operation(
     post,
-    "/api/v1/profile-imports",
+    "/api/v1/cluster/profile-imports",
     name = "profile.import",
     status = 201,
     partition = any,

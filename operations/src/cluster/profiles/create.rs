@@ -1,4 +1,4 @@
-//! `POST /api/v1/profiles`
+//! `POST /api/v1/cluster/profiles`
 
 use arsenal_core::prelude::*;
 use arsenal_node::Node;
@@ -11,7 +11,7 @@ use arsenal_profiler::{
 ///
 /// Each stack begins with its node, the type of its actor and the message. A node that cannot take the profile, or ends
 /// meanwhile, is listed under `failures`. The node that receives the request keeps its last 16 profiles in memory.
-#[operation(post, "/api/v1/profiles", tag = "profile", long, timeout = "4m", concurrency = 4, partition = any)]
+#[operation(post, "/api/v1/cluster/profiles", tag = "profile", long, timeout = "4m", concurrency = 4, partition = any)]
 pub async fn create_profile(
     context: NodeContext,
     /// The kind, the time and the subject.

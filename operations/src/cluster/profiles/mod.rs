@@ -1,4 +1,4 @@
-//! `/api/v1/profiles…`: where the time of nodes goes.
+//! `/api/v1/cluster/profiles…`: where the time of nodes goes.
 
 pub mod compare;
 pub mod create;

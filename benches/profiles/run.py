@@ -1,0 +1,161 @@
+#!/usr/bin/env python3
+"""Measures the accuracy and the cost of profiles. See README.md."""
+
+import contextlib
+import json
+import re
+import shutil
+import statistics
+import subprocess
+import tempfile
+import time
+import urllib.request
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+PROGRAM = Path(__file__).resolve().parents[2] / "target/release/arsenal-under-test"
+PROFILES = "/cluster/profiles"
+FIRST_PORT = 4620
+
+
+class Node:
+    def __init__(self, process: subprocess.Popen[bytes], port: int, token: Path) -> None:
+        self.pid, self.port, self.token = process.pid, port, token
+
+    def ask(self, method: str, path: str, body: object = None) -> Any:
+        headers = {
+            "Authorization": f"Bearer {self.token.read_text().strip()}",
+            "Content-Type": "application/json",
+        }
+        data = None if body is None else json.dumps(body).encode()
+        address = f"http://127.0.0.1:{self.port}/api/v1{path}"
+        request = urllib.request.Request(address, data, headers, method=method)
+        with urllib.request.urlopen(request, timeout=90) as answer:
+            return json.load(answer)
+
+    def begin(self, **plan: object) -> str:
+        return str(self.ask("POST", PROFILES, plan)["id"])
+
+    def result(self, run: str) -> Any:
+        while (last := self.ask("GET", f"/operations/runs/{run}?wait_ms=20000"))["state"] == "running":
+            pass
+        return last["result"]
+
+    def cpu_seconds(self) -> float:
+        threads = Path(f"/proc/{self.pid}/task").glob("*/schedstat")
+        return sum(int(it.read_text().split()[0]) for it in threads) / 1e9
+
+    def private_mib(self) -> float:
+        status = Path(f"/proc/{self.pid}/status").read_text()
+        return int(status.split("RssAnon:")[1].split()[0]) / 1024
+
+    def messages_per_cpu_second(self, seconds: float) -> float:
+        def read() -> tuple[int, float]:
+            return self.ask("GET", "/processes/a")["counts"]["handled"], self.cpu_seconds()
+
+        handled, cpu = read()
+        time.sleep(seconds)
+        handled_after, cpu_after = read()
+        return (handled_after - handled) / (cpu_after - cpu)
+
+
+@contextlib.contextmanager
+def cluster(names: str) -> Iterator[Node]:
+    """Starts a node for each letter, each with a pair of computing actors. Yields the first."""
+    with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as stack:
+        token, secret, nodes = Path(folder, "token"), Path(folder, "secret"), []
+        for file in token, secret:
+            file.touch(0o600)
+            file.write_text(file.name * 8)
+        for number, name in enumerate(names):
+            port = FIRST_PORT + 2 * number
+            line = f"""serve --name {name} --http 127.0.0.1:{port} --listen 127.0.0.1:{port + 1}
+                --join 127.0.0.1:{FIRST_PORT + 1} --voters {",".join(names)} --log error
+                --data-dir {folder}/{name} --token-file {token} --secret-file {secret}"""
+            process = stack.enter_context(subprocess.Popen([PROGRAM, *line.split()]))
+            stack.callback(process.kill)
+            nodes.append(Node(process, port, token))
+        for name, node in zip(names, nodes, strict=True):
+            start_load(node, name)
+        yield nodes[0]
+
+
+def start_load(node: Node, name: str) -> None:
+    end = time.monotonic() + 60
+    while True:
+        try:
+            node.ask("POST", "/processes", {"blueprint": "hashing", "name": name, "node": name})
+            return
+        except OSError:
+            if time.monotonic() > end:
+                raise
+            time.sleep(0.2)
+
+
+def accuracy(node: Node) -> None:
+    shares, samples, incomplete = [], 0, 0
+    for _ in range(5):
+        report = node.result(node.begin(duration_ms=20_000))
+        owners = {it["name"]: it["share_percent"] for it in report["owners"]}
+        heavy, light = owners["Hasher<3>.hash"], owners["Hasher<1>.hash"]
+        shares.append(round(100 * heavy / (heavy + light), 1))
+        samples += report["nodes"][0]["samples"]
+        incomplete += report["nodes"][0]["incomplete"]
+    print(f"share of the type with 75 %: median {statistics.median(shares)} of {shares}")
+    print(f"complete stacks: {samples - incomplete} of {samples}")
+
+
+def beside_perf(node: Node) -> None:
+    with tempfile.NamedTemporaryFile() as data:
+        run = node.begin(duration_ms=20_000)
+        record = f"perf record -q -e cpu-clock -F 997 -p {node.pid} -o {data.name} -- sleep 20"
+        subprocess.run(record.split(), check=True)
+        ours = node.result(run)["functions"][:5]
+        report = f"perf report -q --stdio --sort symbol -i {data.name}"
+        lines = subprocess.run(report.split(), check=True, capture_output=True, text=True).stdout
+    theirs = re.findall(r"([\d.]+)%\s+\[.\] (\S+)", lines)
+    for own, (percent, name) in zip(ours, theirs, strict=False):
+        print(f"{own['self_percent']:5.1f} % {own['function']:40} perf: {percent:>5} % {name}")
+
+
+def cost(node: Node, rate_hz: int) -> None:
+    """Compares the work for each second of CPU time with and without a profile, in turns."""
+    ratios = []
+    for _ in range(20):
+        without = node.messages_per_cpu_second(2)
+        run = node.begin(duration_ms=2600, rate_hz=rate_hz)
+        time.sleep(0.2)
+        ratios.append(without / node.messages_per_cpu_second(2))
+        rate = node.result(run)["nodes"][0]["rate_hz"]
+    low, median, high = statistics.quantiles(ratios)
+    print(f"CPU time with ÷ without, {rate} Hz: {median:.3f} (quartiles {low:.3f} to {high:.3f})")
+
+
+def end(node: Node, what: str) -> None:
+    before, times = node.private_mib(), []
+    for _ in range(5):
+        begun = time.monotonic()
+        report = node.result(node.begin(duration_ms=5000))
+        times.append(round(time.monotonic() - begun - 5, 2))
+        assert not report["failures"], report["failures"]
+    print(f"{what}: the result comes {times} s after the end")
+    print(f"private memory: {before:.1f} MiB before, {node.private_mib():.1f} MiB after")
+
+
+def main() -> None:
+    with cluster("a") as node:
+        end(node, "one node")
+        accuracy(node)
+        if shutil.which("perf"):
+            beside_perf(node)
+        else:
+            print("not compared with perf: it is not installed")
+        cost(node, 99)
+        cost(node, 999)
+    with cluster("abcde") as node:
+        end(node, "five busy nodes")
+
+
+if __name__ == "__main__":
+    main()

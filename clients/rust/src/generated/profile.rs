@@ -1,0 +1,482 @@
+//! The operations `profile.*` and their types.
+
+use super::*;
+
+impl Client {
+    /// Compares a profile with another one, or one of its nodes with another.
+    ///
+    /// The shares of actors and functions are compared, so duration and load may differ.
+    ///
+    /// `GET /api/v1/cluster/profiles/{id}/comparison`
+    #[inline]
+    pub fn profile_compare(
+        &self,
+        id: impl Display,
+        query: &ProfileCompareQuery,
+    ) -> Call<ProfileComparison> {
+        Call::json(
+            self,
+            Request::get("/api/v1/cluster/profiles/{id}/comparison")
+                .path("id", id)
+                .query_of(query),
+        )
+    }
+
+    /// Records where the CPU time, the waits or the allocations of nodes go, and returns the top
+    /// functions.
+    ///
+    /// Each stack begins with its node, the type of its actor and the message. A node that cannot
+    /// take the profile, or ends meanwhile, is listed under `failures`. The node that receives the
+    /// request keeps its last 16 profiles in memory.
+    ///
+    /// `POST /api/v1/cluster/profiles`
+    #[inline]
+    pub fn profile_create(&self, body: &ProfileCreateBody) -> Call<Value> {
+        Call::json(
+            self,
+            Request::new(Method::POST, "/api/v1/cluster/profiles").json_of(body),
+        )
+    }
+
+    /// Exports a profile as a flame graph, as folded stacks, or for pprof.
+    ///
+    /// With a baseline, the flame graph shows the differences in colour; the other formats ignore
+    /// it.
+    ///
+    /// `GET /api/v1/cluster/profiles/{id}/export`
+    #[inline]
+    pub fn profile_export(
+        &self,
+        id: impl Display,
+        query: &ProfileExportQuery,
+    ) -> Call<ProfileFile> {
+        Call::json(
+            self,
+            Request::get("/api/v1/cluster/profiles/{id}/export")
+                .path("id", id)
+                .query_of(query),
+        )
+    }
+
+    /// Keeps a profile that `profile.stacks` has returned, under a new id.
+    ///
+    /// So a profile from before a restart, or from another cluster, can be the baseline of a
+    /// comparison.
+    ///
+    /// `POST /api/v1/cluster/profile-imports`
+    #[inline]
+    pub fn profile_import(&self, body: &ProfileImportBody) -> Call<ProfileSummary> {
+        Call::json(
+            self,
+            Request::new(Method::POST, "/api/v1/cluster/profile-imports").json_of(body),
+        )
+    }
+
+    /// Shows the actors and the functions with the largest parts of a profile.
+    ///
+    /// `GET /api/v1/cluster/profiles/{id}`
+    #[inline]
+    pub fn profile_inspect(
+        &self,
+        id: impl Display,
+        query: &ProfileInspectQuery,
+    ) -> Call<ProfileReport> {
+        Call::json(
+            self,
+            Request::get("/api/v1/cluster/profiles/{id}").path("id", id).query_of(query),
+        )
+    }
+
+    /// Lists the profiles that the nodes keep, the newest first.
+    ///
+    /// `GET /api/v1/cluster/profiles`
+    #[inline]
+    pub fn profile_list(&self) -> Call<Gathered<Vec<ProfileSummary>>> {
+        Call::json(self, Request::get("/api/v1/cluster/profiles"))
+    }
+
+    /// Returns a whole profile as JSON, which `profile.import` reads again.
+    ///
+    /// This may be megabytes. `profile.inspect` has the top functions.
+    ///
+    /// `GET /api/v1/cluster/profiles/{id}/stacks`
+    #[inline]
+    pub fn profile_stacks(&self, id: impl Display) -> Call<Profile> {
+        Call::json(
+            self,
+            Request::get("/api/v1/cluster/profiles/{id}/stacks").path("id", id),
+        )
+    }
+}
+
+/// The query of [`Client::profile_compare`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ProfileCompareQuery {
+    /// Only the part of this node.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub of_node: Option<String>,
+    /// The profile to compare with.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub baseline: Option<String>,
+    /// Only the part of this node in the baseline. Without `baseline`, its part of the same
+    /// profile.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub baseline_node: Option<String>,
+    /// Counts the part of a library for the function of the program that has called it. Always so
+    /// for waits.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub own_code: bool,
+    /// Maximum number of rows in each table.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u32>,
+}
+
+/// The body of [`Client::profile_create`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ProfileCreateBody {
+    /// For `cpu`: the time around this moment of the last 15 minutes (RFC 3339), from nodes with
+    /// `--always-profile`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub at: Option<String>,
+    /// The time to record, in ms; at most one minute.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub duration_ms: Option<u32>,
+    /// The thing to measure.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kind: Option<ProfileKind>,
+    /// Only these nodes; by default, all.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub nodes: Option<Vec<String>>,
+    /// Only the operation with this name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub operation: Option<String>,
+    /// For `cpu`: the samples in each second of a thread's CPU time. The kernel takes at most one
+    /// in each of its ticks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rate_hz: Option<u32>,
+    /// Only the actors of the sandbox with this id or name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sandbox: Option<String>,
+    /// A title for lists, such as `before the fix`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// Only actors of this type: a substring, or the whole name with `*` as wildcard.
+    #[serde(rename = "type")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub type_: Option<String>,
+}
+
+/// The query of [`Client::profile_export`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ProfileExportQuery {
+    /// The format of the file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub format: Option<ProfileFormat>,
+    /// Only the part of this node.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub of_node: Option<String>,
+    /// The profile to compare with.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub baseline: Option<String>,
+    /// Only the part of this node in the baseline. Without `baseline`, its part of the same
+    /// profile.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub baseline_node: Option<String>,
+}
+
+/// The body of [`Client::profile_import`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ProfileImportBody {}
+/// The query of [`Client::profile_inspect`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ProfileInspectQuery {
+    /// Only the part of this node.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub of_node: Option<String>,
+    /// Counts the part of a library for the function of the program that has called it. Always so
+    /// for waits.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub own_code: bool,
+    /// Maximum number of rows in each table.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u32>,
+}
+
+/// The part of one node in a profile.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct NodeProfile {
+    /// The build id of its program, if that is stripped.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub build_id: Option<String>,
+    /// The CPU time of its whole process; only for the kind `cpu`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cpu_ms: Option<u64>,
+    /// Number of these that do not reach the start of their thread.
+    pub incomplete: u64,
+    /// Number of further samples for which there was no room, or whose waits had ended when they
+    /// were asked.
+    pub lost: u64,
+    /// The node.
+    pub node: String,
+    /// The rate that was reached, in samples for each second of that time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rate_hz: Option<u64>,
+    /// Number of samples in its stacks.
+    pub samples: u64,
+}
+
+/// A profile with all its stacks.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Profile {
+    /// The frames of all stacks, each once.
+    pub frames: Vec<ProfileFrame>,
+    /// The stacks.
+    pub stacks: Vec<ProfileStack>,
+    /// Its description.
+    pub summary: ProfileSummary,
+}
+
+/// The shares of a function or of an owner in two profiles.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ProfileChange {
+    /// Its part of the baseline; for a function, without those that it calls.
+    pub baseline_percent: f64,
+    /// The difference, in points.
+    pub change_points: f64,
+    /// False if the difference is too small for the number of samples.
+    pub is_significant: bool,
+    /// The kind of thing.
+    pub kind: ProfileFrameKind,
+    /// The name. That of a function that waits ends with the kind of the wait.
+    pub name: String,
+    /// Its part of the profile.
+    pub share_percent: f64,
+}
+
+/// The differences between a profile and its baseline.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ProfileComparison {
+    /// The actors, operations and functions whose shares differ most.
+    pub changes: Vec<ProfileChange>,
+    /// The main differences, as sentences.
+    pub summary: String,
+}
+
+/// A file. The command line writes its content.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ProfileFile {
+    /// Its content in Base64, if that is no text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub base64: Option<String>,
+    /// Its media type.
+    pub media_type: String,
+    /// A name for the file.
+    pub name: String,
+    /// Its content, if that is text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub text: Option<String>,
+}
+
+/// The format of an exported profile.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ProfileFormat {
+    /// A flame graph that needs nothing but a browser.
+    Svg,
+    /// One line for each stack, for speedscope and other tools for flame graphs.
+    Folded,
+    /// For `go tool pprof` and Pyroscope, with labels.
+    Pprof,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    ProfileFormat { Svg = "svg", Folded = "folded", Pprof = "pprof", }
+}
+
+/// One level of a stack.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ProfileFrame {
+    /// The file of a function, from the folder of its package.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
+    /// True for a function of the program, false for one of a library.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_own: Option<bool>,
+    /// The kind of thing that it names.
+    pub kind: ProfileFrameKind,
+    /// The line in that file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub line: Option<u32>,
+    /// The name.
+    pub name: String,
+}
+
+/// The kind of thing that a frame names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ProfileFrameKind {
+    /// A node.
+    Node,
+    /// A sandbox.
+    Sandbox,
+    /// The type of a supervisor.
+    Supervisor,
+    /// The type of an actor.
+    Actor,
+    /// A message, or a callback.
+    Message,
+    /// An operation.
+    Operation,
+    /// A component of a node.
+    Component,
+    /// A function.
+    Function,
+    /// The kind of thing that a function waits for.
+    Wait,
+    /// Work that belongs to none of these: the runtime, other tasks and other threads.
+    Unlabelled,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    ProfileFrameKind { Node = "node", Sandbox = "sandbox", Supervisor = "supervisor",
+    Actor = "actor", Message = "message", Operation = "operation", Component =
+    "component", Function = "function", Wait = "wait", Unlabelled = "unlabelled", }
+}
+
+/// The part of a function.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ProfileFunction {
+    /// The name.
+    pub function: String,
+    /// True for a function of the program.
+    pub is_own: bool,
+    /// The file and the line with the largest part.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub place: Option<String>,
+    /// Its part without the functions that it calls.
+    pub self_percent: f64,
+    /// Its part with them.
+    pub total_percent: f64,
+    /// The kind of thing that it waits for at this line.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub waits_for: Option<String>,
+}
+
+/// The thing that a profile measures.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ProfileKind {
+    /// The functions that use CPU time. Needs Linux.
+    Cpu,
+    /// The lines at which handlers and operations wait, or block their threads.
+    Waits,
+    /// The time for which actors keep threads busy, by supervision path, from their counters.
+    Busy,
+    /// The functions that allocate memory. Needs the allocator of Arsenal.
+    Allocations,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    ProfileKind { Cpu = "cpu", Waits = "waits", Busy = "busy", Allocations =
+    "allocations", }
+}
+
+/// The part of a type of actors with one message, of an operation, or of a component.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ProfileOwner {
+    /// The kind of thing.
+    pub kind: ProfileFrameKind,
+    /// The name, such as `Till.Pay`.
+    pub name: String,
+    /// Its part of the whole.
+    pub share_percent: f64,
+}
+
+/// A profile as tables.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ProfileReport {
+    /// The length of that time.
+    pub duration_ms: u64,
+    /// The nodes whose stacks are missing.
+    pub failures: Vec<crate::NodeFailure>,
+    /// The functions with the largest parts of their own.
+    pub functions: Vec<ProfileFunction>,
+    /// The id. It begins with the node that keeps the profile.
+    pub id: String,
+    /// The thing that it measures.
+    pub kind: ProfileKind,
+    /// The nodes whose stacks it has.
+    pub nodes: Vec<NodeProfile>,
+    /// What the stacks lack, and how to get it.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub notes: Vec<String>,
+    /// The operation to which it is narrowed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub operation: Option<String>,
+    /// The actors, operations and components with the largest parts.
+    pub owners: Vec<ProfileOwner>,
+    /// The sandbox to which it is narrowed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sandbox: Option<String>,
+    /// The start of the time that it covers (RFC 3339).
+    pub started_at: String,
+    /// The title that it was given.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// The sum of all stacks of the kind `allocations`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub total_bytes: Option<u64>,
+    /// The sum of all stacks; absent for the kind `allocations`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub total_ms: Option<u64>,
+    /// The type of actors to which it is narrowed.
+    #[serde(rename = "type")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub type_: Option<String>,
+}
+
+/// A stack, and its part of the whole.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ProfileStack {
+    /// Indexes into the frames of the profile: the node first, the function that ran or the wait
+    /// last.
+    pub frames: Vec<u64>,
+    /// Microseconds; bytes for the kind `allocations`.
+    pub value: u64,
+}
+
+/// The description of a profile.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ProfileSummary {
+    /// The length of that time.
+    pub duration_ms: u64,
+    /// The nodes whose stacks are missing.
+    pub failures: Vec<crate::NodeFailure>,
+    /// The id. It begins with the node that keeps the profile.
+    pub id: String,
+    /// The thing that it measures.
+    pub kind: ProfileKind,
+    /// The nodes whose stacks it has.
+    pub nodes: Vec<NodeProfile>,
+    /// What the stacks lack, and how to get it.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub notes: Vec<String>,
+    /// The operation to which it is narrowed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub operation: Option<String>,
+    /// The sandbox to which it is narrowed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sandbox: Option<String>,
+    /// The start of the time that it covers (RFC 3339).
+    pub started_at: String,
+    /// The title that it was given.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// The type of actors to which it is narrowed.
+    #[serde(rename = "type")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub type_: Option<String>,
+}
