@@ -38,7 +38,8 @@ class Node:
         return str(self.ask("POST", PROFILES, plan)["id"])
 
     def result(self, run: str) -> Any:
-        while (last := self.ask("GET", f"/operations/runs/{run}?wait_ms=20000"))["state"] == "running":
+        path = f"/operations/runs/{run}?wait_ms=20000"
+        while (last := self.ask("GET", path))["state"] == "running":
             pass
         return last["result"]
 

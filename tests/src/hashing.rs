@@ -50,7 +50,7 @@ impl<const UNITS: u32> Actor for Hasher<UNITS> {
     ) -> Result<(), ActorProcessingErr> {
         let steps = u64::from(*steps * UNITS);
         black_box([
-            first(16 * steps),
+            first(32 * steps),
             second(11 * steps),
             third(7 * steps),
             fourth(4 * steps),

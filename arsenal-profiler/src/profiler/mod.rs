@@ -2,6 +2,7 @@
 
 mod creating;
 mod operations;
+mod stack;
 mod store;
 
 use std::sync::{Arc, Mutex};
@@ -21,6 +22,7 @@ use arsenal_node::{
 };
 use async_trait::async_trait;
 
+pub use self::stack::stack_of_process;
 use self::store::Store;
 use crate::{
     profile::ProfileSummary,

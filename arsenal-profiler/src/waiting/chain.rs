@@ -8,10 +8,10 @@ use arsenal_node::findings::{Wait, WaitKind, WaitStack};
 use super::looking::NodeWaits;
 
 /// Maximum number of handlers in a stack.
-pub(super) const HANDLERS_MAX: usize = 8;
+pub(crate) const HANDLERS_MAX: usize = 8;
 
 /// Returns the stack that begins with the first handler that passes the test; `None` if there is none.
-pub(super) fn chain(nodes: &[&NodeWaits], is_first: impl Fn(&Wait) -> bool) -> Option<WaitStack> {
+pub(crate) fn chain(nodes: &[&NodeWaits], is_first: impl Fn(&Wait) -> bool) -> Option<WaitStack> {
     let mut step = handler(nodes, is_first);
     let (mut waits, mut note, mut summary) = (Vec::<Wait>::new(), None, String::new());
     for _ in 0..HANDLERS_MAX {

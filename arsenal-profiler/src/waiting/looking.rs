@@ -42,17 +42,17 @@ const MEMORY_SHORT: f64 = 90.0;
 #[serde(default)]
 pub(crate) struct NodeWaits {
     /// The waits. Those of one handler follow each other, the most telling one first.
-    pub(super) waits: Vec<Wait>,
+    pub(crate) waits: Vec<Wait>,
     /// What they lack, and how to get it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) note: Option<String>,
+    pub(crate) note: Option<String>,
 }
 
 /// The reader of the waits of a node.
 #[derive(Debug)]
 pub(crate) struct Looking {
-    pub(super) node: Arc<Node>,
-    pub(super) table: Arc<ProcessTable>,
+    pub(crate) node: Arc<Node>,
+    pub(crate) table: Arc<ProcessTable>,
     /// Set when the node has started.
     pub(crate) parts: OnceLock<Weak<NodeParts>>,
     /// Held during a search for names, so that there is one at a time.
@@ -67,7 +67,7 @@ impl Looking {
     }
 
     /// Returns where each of them waits. The first look at some code may take seconds.
-    pub(super) async fn look(&self, all: Vec<Pending>) -> Result<NodeWaits, OperationError> {
+    pub(crate) async fn look(&self, all: Vec<Pending>) -> Result<NodeWaits, OperationError> {
         let (stacks, mut problem) = self.stacks(&all).await?;
         let (mut symbols, table) =
             (Arc::clone(&self.symbols).lock_owned().await, Arc::clone(&self.table));

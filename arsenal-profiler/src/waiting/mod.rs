@@ -4,12 +4,11 @@ mod chain;
 mod findings;
 mod looking;
 mod offers;
-mod operations;
 mod pending;
 
-pub use self::operations::stack_of_process;
 pub(crate) use self::{
+    chain::{HANDLERS_MAX, chain},
     findings::WaitInspector,
-    looking::Looking,
+    looking::{Looking, NodeWaits},
     pending::{Pending, Seen, reason},
 };

@@ -19,7 +19,7 @@ pub async fn inspect_process(
     #[cfg(feature = "profiles")]
     if detail.process.counts.as_ref().is_some_and(|counters| counters.handling.is_some()) {
         let stack =
-            arsenal_profiler::waiting::stack_of_process(&context, &detail.process.pid).await;
+            arsenal_profiler::stack_of_process(&context, &detail.process.pid).await;
         return Ok(ProcessDetail { stack, ..detail });
     }
     Ok(detail)

@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_profiler::{
     Profiler,
-    profile::{Profile, ProfileSummary},
+    profile::{Frame, Profile, ProfileStack, ProfileSummary},
 };
 
 /// Keeps a profile that `profile.stacks` has returned, under a new id.
@@ -21,9 +21,12 @@ use arsenal_profiler::{
 )]
 pub async fn import_profile(
     context: NodeContext,
-    /// The profile.
-    #[param(body)]
-    profile: Profile,
+    /// Its description.
+    summary: ProfileSummary,
+    /// The frames of all stacks, each once.
+    frames: Vec<Frame>,
+    /// The stacks.
+    stacks: Vec<ProfileStack>,
 ) -> Result<ProfileSummary, OperationError> {
-    Profiler::of(&context)?.import(profile).await
+    Profiler::of(&context)?.import(Profile { summary, frames, stacks }).await
 }

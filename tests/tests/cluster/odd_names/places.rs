@@ -22,7 +22,20 @@ pub(super) struct Place {
     pub(super) read_and_remove: fn(&Client, &str, &Value),
 }
 
-pub(super) const PLACES: [Place; 11] = [
+pub(super) const PLACES: [Place; 12] = [
+    Place {
+        inputs: &["profile.import frames.name"],
+        create: |node, name| {
+            let summary = json!({ "id": "", "kind": "cpu", "started_at": "2026-01-01T00:00:00Z", "duration_ms": 1, "nodes": [], "failures": [] });
+            let (frames, stacks) = (json!([{ "kind": "function", "name": name }]), json!([{ "frames": [0], "value": 1 }]));
+            node.post("/api/v1/cluster/profile-imports", &json!({ "summary": summary, "frames": frames, "stacks": stacks }))
+        },
+        list: None,
+        read_and_remove: |node, name, profile| {
+            let report = node.get(&at("/api/v1/cluster/profiles", text(&profile["id"]))).ok(200);
+            assert_eq!(report["functions"][0]["function"], name);
+        },
+    },
     Place {
         inputs: &["supervisor.start_child name"],
         create: |node, name| node.post(CHILDREN, &json!({ "name": name, "blueprint": "counter" })),

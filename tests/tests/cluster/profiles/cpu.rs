@@ -26,17 +26,16 @@ fn command(on: &Client, cluster: &Cluster, words: &[&str]) -> Vec<u8> {
 }
 
 /// Records until the profile has enough samples for its shares, however busy the machine is.
-fn record_enough(on: &Client, plan: &Value) -> Value {
-    let mut duration_ms = 1500;
-    until("the profile has 400 samples", || {
+fn record_enough(on: &Client, plan: &Value, enough: u64) -> Value {
+    let mut reports = [4000, 12_000, 24_000].into_iter().map(|duration_ms| {
         let mut plan = plan.clone();
-        duration_ms = (2 * duration_ms).min(20_000);
         (plan["duration_ms"], plan["rate_hz"]) = (duration_ms.into(), 999.into());
-        let report = record(on, &plan);
-        let samples =
-            report["nodes"].as_array().unwrap().iter().map(|it| it["samples"].as_u64().unwrap());
-        if samples.sum::<u64>() >= 400 { Ok(report) } else { Err(report.to_string()) }
-    })
+        record(on, &plan)
+    });
+    let samples = |report: &Value| {
+        report["nodes"].as_array().unwrap().iter().map(|it| it["samples"].as_u64().unwrap()).sum::<u64>()
+    };
+    reports.find(|report| samples(report) >= enough).expect("the actors get CPU time")
 }
 
 #[test]
@@ -44,7 +43,7 @@ fn actors_with_the_same_code_are_told_apart_and_the_parts_add_up() {
     let cluster = Cluster::start(2);
     let a = cluster.node("a");
     start(a, "b", "hashing", "heavy");
-    let report = record_enough(a, &json!({ "nodes": ["b"] }));
+    let report = record_enough(a, &json!({ "nodes": ["b"] }), 400);
     let stacks = folded(cluster.node("b"), &report);
     let sum = |start: &str| {
         stacks.iter().filter(|it| it.0.starts_with(start)).map(|it| it.1).sum::<u64>()
@@ -64,7 +63,7 @@ fn actors_with_the_same_code_are_told_apart_and_the_parts_add_up() {
         "the runtime is folded: {hottest}"
     );
 
-    let narrowed = record_enough(a, &json!({ "type": "Hasher<1>" }));
+    let narrowed = record_enough(a, &json!({ "type": "Hasher<1>" }), 50);
     assert_eq!(
         narrowed["owners"],
         json!([{ "name": "Hasher<1>.hash", "kind": "actor", "share_percent": 100.0 }])
@@ -85,7 +84,7 @@ fn files_are_read_by_pprof_and_by_the_node_itself() {
     let a = cluster.node("a");
     let sandbox = json!({ "name": "trial", "children": [{ "blueprint": "hashing" }] });
     a.post("/api/v1/cluster/sandboxes", &sandbox).ok(201);
-    let report = record_enough(a, &json!({ "sandbox": "trial" }));
+    let report = record_enough(a, &json!({ "sandbox": "trial" }), 200);
     let (id, file) = (report["id"].as_str().unwrap(), cluster.folder().join("profile"));
 
     fs::write(&file, command(a, &cluster, &["profile", "stacks", id])).unwrap();

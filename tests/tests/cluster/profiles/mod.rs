@@ -5,7 +5,7 @@ mod waits;
 
 use serde_json::{Value, json};
 
-use crate::harness::{Client, until};
+use crate::harness::Client;
 
 const PROFILES: &str = "/api/v1/cluster/profiles";
 
@@ -20,11 +20,10 @@ fn begin(on: &Client, plan: &Value) -> String {
     format!("/api/v1/operations/runs/{}?wait_ms=1000", run["id"].as_str().unwrap())
 }
 
+/// Waits for the end of a run, which its time limit bounds.
 fn ended(on: &Client, run: &str) -> Value {
-    until("the profile ends", || {
-        let run = on.request("GET", run).with_token().send().ok(200);
-        if run["state"] == "running" { Err(run.to_string()) } else { Ok(run) }
-    })
+    let mut looks = std::iter::repeat_with(|| on.request("GET", run).with_token().send().ok(200));
+    looks.find(|run| run["state"] != "running").unwrap()
 }
 
 /// Returns the report of a new profile.

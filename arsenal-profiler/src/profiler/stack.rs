@@ -10,12 +10,8 @@ use arsenal_core::{
 use arsenal_node::findings::{Wait, WaitStack};
 use tokio::time::{Instant, timeout_at};
 
-use super::{
-    Pending,
-    chain::{HANDLERS_MAX, chain},
-    looking::NodeWaits,
-};
-use crate::Profiler;
+use super::Profiler;
+use crate::waiting::{HANDLERS_MAX, NodeWaits, Pending, chain};
 
 /// A handler that has run for less is about to end, and not worth a search for names.
 const RUNS_MIN: Duration = Duration::from_secs(1);
