@@ -2,7 +2,10 @@
 
 use std::time::Duration;
 
-use arsenal_cluster::{handle::Handle, prelude::*};
+use arsenal_cluster::{
+    handle::{Handle, Recipient},
+    prelude::*,
+};
 use ractor::{Actor, ActorProcessingErr, ActorRef, RpcReplyPort};
 
 use crate::places;
@@ -17,7 +20,7 @@ fn waiting() -> Child {
 #[derive(ArsenalMessage, Debug)]
 #[message(json, cluster)]
 enum WaitingMessage {
-    /// Words: it calls the process with the first name, which calls the next one; the last word is the way to wait.
+    /// Words: it calls the process with the first id, which calls the next one; the last word is the way to wait.
     Begin(String),
     /// The same, with a reply.
     Pass(String, RpcReplyPort<bool>),
@@ -48,9 +51,10 @@ impl Actor for Waiting {
             WaitingMessage::Begin(words) => (words, None),
             WaitingMessage::Pass(words, reply) => (words, Some(reply)),
         };
-        if let Some((name, rest)) = words.split_once(' ') {
-            let (next, pass) =
-                (Handle::named(name.parse()?), |port| WaitingMessage::Pass(rest.into(), port));
+        if let Some((pid, rest)) = words.split_once(' ') {
+            let (next, pass) = (Handle::new(Recipient::Process(pid.parse()?)), |port| {
+                WaitingMessage::Pass(rest.into(), port)
+            });
             next.call(pass, Duration::from_hours(1)).await?; // call
         } else {
             places::wait(&words).await?;

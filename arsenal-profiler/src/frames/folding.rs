@@ -130,7 +130,9 @@ impl Call {
     fn new(symbol: &Symbol, has_lines: bool) -> Self {
         let path = function_path(&symbol.name);
         let (file, has_modules) = (symbol.file.as_deref(), path.contains("::"));
-        let of_file = file.filter(|it| symbol.is_inlined && !has_modules && it.rsplit('.').next() == Some("rs")).map(module_of_file);
+        let of_file = file
+            .filter(|it| symbol.is_inlined && !has_modules && it.rsplit('.').next() == Some("rs"))
+            .map(module_of_file);
         let module = of_file.as_ref().unwrap_or(&path).clone();
         let is_own = is_own(&module, file, has_lines);
         let is_async_fn = symbol.name.starts_with("{async_fn");

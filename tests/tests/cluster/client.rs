@@ -5,9 +5,9 @@ use std::{collections::BTreeSet, fs};
 use arsenal_client::{
     Call, Client, Error, Method, Request, Run, RunStatus,
     types::{
-        Change, ChildRequestInput, ClusterEvent, ClusterEventsQuery, ProcessListQuery, Sandbox,
-        SandboxCreateBody, SandboxLoadBody, SandboxReportQuery, SimulationCreateBody,
-        SupervisorStartChildBody, TraceCreateBody,
+        Change, ChildRequestInput, ClusterEvent, ClusterEventsQuery, ProcessListQuery,
+        ProfileCompareQuery, Sandbox, SandboxCreateBody, SandboxLoadBody, SandboxReportQuery,
+        SimulationCreateBody, SupervisorStartChildBody, TraceCreateBody,
     },
 };
 use futures_util::StreamExt as _;
@@ -162,8 +162,18 @@ async fn run_load(client: &Client, sandbox: &Sandbox) {
     client.sandbox_report(&sandbox.id, &until_done).await.unwrap();
 }
 
+/// Returns the ids of the run and of its profile.
+async fn record_profile(client: &Client) -> (String, String) {
+    let plan = serde_json::from_value(json!({ "kind": "busy", "duration_ms": 100 })).unwrap();
+    let run = client.profile_create(&plan).await.unwrap().value["id"].as_str().unwrap().to_owned();
+    let query = serde_json::from_value(json!({ "wait_ms": 30_000 })).unwrap();
+    let result = client.operation_inspect_run(&run, &query).await.unwrap().value.result.unwrap();
+    (run, result["id"].as_str().unwrap().to_owned())
+}
+
 #[test]
 #[expect(clippy::default_trait_access, reason = "the types are named like the functions")]
+#[expect(clippy::too_many_lines, reason = "one line for each operation")]
 fn every_answer_has_its_type() {
     with_client(async |client| {
         let sandbox = create_counters(&client, 3).await;
@@ -176,6 +186,10 @@ fn every_answer_has_its_type() {
         let client = client.with_mode("cluster").unwrap();
         let names = client.registry_list(&Default::default()).await.unwrap().value.data.items;
         let name = &names.first().expect("the processes have names").name;
+
+        let (run, profile) = record_profile(&client).await;
+        let compared =
+            ProfileCompareQuery { baseline: Some(profile.clone()), ..Default::default() };
 
         let called = read! { client:
             alert_list(&Default::default()),
@@ -200,6 +214,13 @@ fn every_answer_has_its_type() {
             node_inspect("b"),
             operation_inspect("process.list"),
             operation_list(&Default::default()),
+            operation_inspect_run(&run, &Default::default()),
+            operation_list_runs(&Default::default()),
+            profile_compare(&profile, &compared),
+            profile_export(&profile, &Default::default()),
+            profile_inspect(&profile, &Default::default()),
+            profile_list(),
+            profile_stacks(&profile),
             process_failures(&Default::default()),
             process_find(name),
             process_inspect(name),

@@ -27,14 +27,17 @@ pub(super) const PLACES: [Place; 12] = [
         inputs: &["profile.import frames.name"],
         create: |node, name| {
             let summary = json!({ "id": "", "kind": "cpu", "started_at": "2026-01-01T00:00:00Z", "duration_ms": 1, "nodes": [], "failures": [] });
-            let (frames, stacks) = (json!([{ "kind": "function", "name": name }]), json!([{ "frames": [0], "value": 1 }]));
-            node.post("/api/v1/cluster/profile-imports", &json!({ "summary": summary, "frames": frames, "stacks": stacks }))
+            let (frames, stacks) = (
+                json!([{ "kind": "function", "name": name }]),
+                json!([{ "frames": [0], "value": 1 }]),
+            );
+            let body = json!({ "summary": summary, "frames": frames, "stacks": stacks });
+            let kept = node.post("/api/v1/cluster/profile-imports", &body).ok(201);
+            // It is read at once, because a node keeps only its last profiles.
+            node.get(&at("/api/v1/cluster/profiles", text(&kept["id"])))
         },
         list: None,
-        read_and_remove: |node, name, profile| {
-            let report = node.get(&at("/api/v1/cluster/profiles", text(&profile["id"]))).ok(200);
-            assert_eq!(report["functions"][0]["function"], name);
-        },
+        read_and_remove: |_, name, report| assert_eq!(report["functions"][0]["function"], name),
     },
     Place {
         inputs: &["supervisor.start_child name"],

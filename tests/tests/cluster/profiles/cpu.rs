@@ -33,7 +33,12 @@ fn record_enough(on: &Client, plan: &Value, enough: u64) -> Value {
         record(on, &plan)
     });
     let samples = |report: &Value| {
-        report["nodes"].as_array().unwrap().iter().map(|it| it["samples"].as_u64().unwrap()).sum::<u64>()
+        report["nodes"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|it| it["samples"].as_u64().unwrap())
+            .sum::<u64>()
     };
     reports.find(|report| samples(report) >= enough).expect("the actors get CPU time")
 }

@@ -101,17 +101,7 @@ fn a_chain_over_three_nodes_is_one_stack() {
     lower_threshold(a);
     let pids = [("a", "one"), ("b", "two"), ("c", "three")]
         .map(|(node, name)| start(a, node, "waiting", name));
-    until("all nodes know the names", || {
-        let knows = |(node, name)| {
-            cluster
-                .node(node)
-                .get(&format!("/api/v1/registry?node={node}"))
-                .text()
-                .contains(&format!("\"{name}\""))
-        };
-        [("a", "two"), ("b", "three")].into_iter().all(knows).then_some(()).ok_or_else(String::new)
-    });
-    begin(a, "one", "two three lock");
+    begin(a, "one", &format!("{} {} lock", pids[1], pids[2]));
     let call = line_of(WAITING, "call");
     let expected = json!([
         [pids[0], "reply", call],
@@ -157,7 +147,7 @@ fn a_deadlock_names_its_lines_and_stays_one_when_it_is_probed() {
     let a = cluster.node("a");
     lower_threshold(a);
     let pid = start(a, "a", "waiting", "one");
-    begin(a, "one", "one lock");
+    begin(a, "one", &format!("{pid} lock"));
     let finding = stack_of_finding(a, |finding| finding["code"] == "deadlock");
     let ending = format!("tests/src/waiting.rs:{}) → {pid}", line_of(WAITING, "call"));
     assert!(finding["stack"]["summary"].as_str().unwrap().ends_with(&ending), "{finding}");
