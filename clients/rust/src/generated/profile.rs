@@ -185,8 +185,16 @@ pub struct ProfileExportQuery {
 }
 
 /// The body of [`Client::profile_import`].
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct ProfileImportBody {}
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct ProfileImportBody {
+    /// The frames of all stacks, each once.
+    pub frames: Vec<ProfileFrame>,
+    /// The stacks.
+    pub stacks: Vec<ProfileStack>,
+    /// Its description.
+    pub summary: ProfileSummary,
+}
+
 /// The query of [`Client::profile_inspect`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ProfileInspectQuery {
