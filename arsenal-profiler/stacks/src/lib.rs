@@ -5,6 +5,7 @@
 //! memory.
 
 mod allocator;
+mod names;
 mod probe;
 mod recording;
 mod symbols;
@@ -25,9 +26,10 @@ use arsenal_core::profiling::Label;
 
 pub use self::{
     allocator::{Allocator, record_allocations},
+    names::{Program, Symbol},
     probe::probe,
     recording::{Recording, Sample, Samples},
-    symbols::{Program, Symbol, resolve},
+    symbols::resolve,
     system::{SleepingThreads, flush_cpu, program, record_cpu, unreadable_threads},
 };
 
