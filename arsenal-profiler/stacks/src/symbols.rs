@@ -1,6 +1,6 @@
 //! Addresses → functions, files and lines.
 
-use std::{collections::BTreeMap, ptr};
+use std::{collections::BTreeMap, path::Path, ptr};
 
 use crate::{Symbol, system};
 
@@ -21,7 +21,7 @@ fn symbols(address: usize, outer: Option<Symbol>) -> Vec<Symbol> {
     backtrace::resolve(ptr::without_provenance_mut(address.saturating_add(1)), |symbol| {
         symbols.extend(symbol.name().map(|name| Symbol {
             name: format!("{name:#}"),
-            file: symbol.filename().map(|file| file.to_string_lossy().replace('\\', "/")),
+            file: symbol.filename().map(plain_path),
             line: symbol.lineno().filter(|line| *line > 0),
             is_inlined: true,
             is_nameless: false,
@@ -39,4 +39,17 @@ fn symbols(address: usize, outer: Option<Symbol>) -> Vec<Symbol> {
         first.name = outer.name;
     }
     symbols
+}
+
+/// Returns a path with `/`, and without the `..` that `#[path]` leaves in it.
+fn plain_path(file: &Path) -> String {
+    let (file, mut parts) = (file.to_string_lossy(), Vec::new());
+    for part in file.split(['/', '\\']) {
+        if part == ".." && parts.last().is_some_and(|last| !["", ".", ".."].contains(last)) {
+            parts.pop();
+        } else {
+            parts.push(part);
+        }
+    }
+    parts.join("/")
 }

@@ -5,9 +5,10 @@ use std::{collections::BTreeSet, fs};
 use arsenal_client::{
     Call, Client, Error, Method, Request, Run, RunStatus,
     types::{
-        Change, ChildRequestInput, ClusterEvent, ClusterEventsQuery, ProcessListQuery,
-        ProfileCompareQuery, Sandbox, SandboxCreateBody, SandboxLoadBody, SandboxReportQuery,
-        SimulationCreateBody, SupervisorStartChildBody, TraceCreateBody,
+        Change, ChildRequestInput, ClusterEvent, ClusterEventsQuery, OperationInspectRunQuery,
+        ProcessListQuery, ProfileCompareQuery, ProfileCreateBody, ProfileKind, Sandbox,
+        SandboxCreateBody, SandboxLoadBody, SandboxReportQuery, SimulationCreateBody,
+        SupervisorStartChildBody, TraceCreateBody,
     },
 };
 use futures_util::StreamExt as _;
@@ -164,9 +165,13 @@ async fn run_load(client: &Client, sandbox: &Sandbox) {
 
 /// Returns the ids of the run and of its profile.
 async fn record_profile(client: &Client) -> (String, String) {
-    let plan = serde_json::from_value(json!({ "kind": "busy", "duration_ms": 100 })).unwrap();
+    let plan = ProfileCreateBody {
+        kind: Some(ProfileKind::Busy),
+        duration_ms: Some(100),
+        ..Default::default()
+    };
     let run = client.profile_create(&plan).await.unwrap().value["id"].as_str().unwrap().to_owned();
-    let query = serde_json::from_value(json!({ "wait_ms": 30_000 })).unwrap();
+    let query = OperationInspectRunQuery { wait_ms: Some(30_000) };
     let result = client.operation_inspect_run(&run, &query).await.unwrap().value.result.unwrap();
     (run, result["id"].as_str().unwrap().to_owned())
 }
