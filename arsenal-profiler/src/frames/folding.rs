@@ -21,7 +21,8 @@ const CARRIERS: &str = "core::future core::pin core::ops core::panic core::task 
     std::sys::backtrace std::thread::local std::thread::lifecycle alloc::boxed __rust_try tokio::runtime tokio::task \
     tokio::loom tokio::util tokio::macros futures_core futures_util::future tracing::instrument tracing::span \
     arsenal_actors::callbacks arsenal_actors::observed arsenal_actors::instrument arsenal_core::execution \
-    arsenal_core::telemetry::run arsenal_core::telemetry::span arsenal_node::component::supervision";
+    arsenal_core::telemetry::run arsenal_core::telemetry::span \
+    ractor::actor::ActorRuntime ractor::actor::actor_cell::ActorPortSet arsenal_node::component::supervision";
 
 /// A function in a stack.
 #[derive(Clone, Debug, PartialEq, Eq)]

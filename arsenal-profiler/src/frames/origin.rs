@@ -18,7 +18,7 @@ const FURTHER_CRATES: &str =
     "arsenal_client arsenal_http arsenal_mcp arsenal_observer arsenal_service arsenal_stacks";
 
 /// The demo stands for the code of a user.
-const DEMO: &str = "arsenal_server::demo";
+const DEMO: &str = "arsenal_server::dev::workload";
 
 /// Returns the module of a source file, such as `tokio::sync::mutex`.
 pub(super) fn module_of_file(file: &str) -> String {

@@ -15,9 +15,14 @@ const RUNS = "/api/v1/operations/runs";
 
 const query = () => place.value.query;
 
-/** The request, from the address: findings and *Rewind* lead here with their choices. */
+/** The choices of the form. They are in the address: findings and *Rewind* lead here with theirs. */
+function choices() {
+  const { kind, seconds, nodes, type, sandbox, operation, moment } = query();
+  return { kind, seconds, nodes, type, sandbox, operation, moment };
+}
+
 function request() {
-  const { kind = "cpu", seconds = "10", nodes, type, sandbox, operation, moment } = query();
+  const { kind = "cpu", seconds = "10", nodes, type, sandbox, operation, moment } = choices();
   const body = {
     kind,
     duration_ms: Number(seconds) * 1000,
@@ -55,7 +60,7 @@ export function recordForm(again) {
         last = (await call({ method: "GET", path }, { signal: stop.signal })).data;
       }
       if (last.state === "succeeded")
-        location.hash = link("profiles", { profile: /** @type {any} */ (last.result).id });
+        location.hash = link("profiles", { ...choices(), profile: /** @type {any} */ (last.result).id });
       else if (last.state !== "cancelled") problem.value = new Problem(/** @type {any} */ (last.error));
     } catch (error) {
       if (!stop.signal.aborted)
