@@ -138,7 +138,9 @@ fn a_chain_over_three_nodes_is_one_stack() {
     );
 
     a.post("/api/v1/test/releases", &json!({})).ok(200);
-    pids.iter().for_each(|pid| until_handled(a, pid));
+    for pid in &pids {
+        until_handled(a, pid);
+    }
 }
 
 #[test]
