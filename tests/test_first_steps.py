@@ -68,7 +68,7 @@ def main():
 
 def environment(work):
     """Returns the environment of a new user, in which build scripts find no C compiler."""
-    of_checks = ("ARSENAL_", "CARGO_TARGET_DIR", "CARGO_INCREMENTAL", "RUSTC_WRAPPER")
+    of_checks = ("ARSENAL_", "CARGO_TARGET_DIR", "CARGO_INCREMENTAL", "MALLOC_", "RUSTC_WRAPPER")
     kept = {name: value for name, value in os.environ.items() if not name.startswith(of_checks)}
     own = {
         "XDG_STATE_HOME": str(work / "state"),
