@@ -85,6 +85,8 @@ stage_tools() {
         cargo test "${locked[@]}" -p arsenal-cluster -p arsenal-operations -p arsenal-server --tests --no-fail-fast \
             --no-default-features --features "arsenal-server/demo,arsenal-server/$kept"
     done
+    # The attribute without profiles.
+    cargo test "${locked[@]}" -p arsenal --features observer --doc
 }
 
 stage_lint() {

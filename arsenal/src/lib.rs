@@ -89,7 +89,7 @@
 //! `cluster`, the module `actors` also counts mailboxes, shows states and starts actors on other nodes.
 //!
 //! ```no_run
-//! # #[cfg(feature = "actors")]
+//! # #[cfg(feature = "observer")]
 //! # mod kitchen {
 //! use ractor::{Actor, ActorProcessingErr, ActorRef};
 //!

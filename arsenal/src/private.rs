@@ -5,7 +5,7 @@
 pub use arsenal_cluster;
 pub use arsenal_core;
 
-#[cfg(all(feature = "actors", not(feature = "node")))]
+#[cfg(all(feature = "observer", not(feature = "node")))]
 pub use arsenal_actors::__private::observed;
 
 // With `crate = path`, an expansion takes this crate itself for its root.
