@@ -6,7 +6,7 @@ use std::{
     alloc::{GlobalAlloc, Layout, System},
     cell::Cell,
     hint::black_box,
-    ptr,
+    sync::atomic::{AtomicU64, Ordering::Relaxed},
 };
 
 use crate::{Recording, Sample, Unavailable, recording::Source, trace::own_stack};
@@ -15,6 +15,12 @@ use crate::{Recording, Sample, Unavailable, recording::Source, trace::own_stack}
 const DISTANCE: f64 = 512.0 * 1024.0;
 
 static ALLOCATIONS: Source = Source::new();
+
+/// The seed of the next thread. With equal seeds, short threads would all have a sample at the same byte, or none.
+static NEXT_SEED: AtomicU64 = AtomicU64::new(0);
+
+/// 2⁶⁴ divided by the golden ratio.
+const SEED_STEP: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// The state of a thread. It has no destructor, so that its first use allocates nothing.
 #[derive(Clone, Copy)]
@@ -99,7 +105,7 @@ fn count_down(state: &Cell<Countdown>, bytes: usize) {
         return;
     }
     if countdown.random == 0 {
-        countdown = Countdown::from(ptr::from_ref(state).addr() as u64);
+        countdown = Countdown::from(NEXT_SEED.fetch_add(SEED_STEP, Relaxed));
     }
     if let Some(bytes) = countdown.bytes.checked_sub(bytes) {
         return state.set(Countdown { bytes, ..countdown });
@@ -135,4 +141,21 @@ impl From<u64> for Countdown {
 fn weight(bytes: usize) -> u64 {
     let bytes = bytes as f64;
     (bytes / -(-bytes / DISTANCE).exp_m1()) as u64
+}
+
+#[cfg(test)]
+mod tests {
+    use std::thread;
+
+    use super::*;
+
+    #[test]
+    fn short_threads_get_their_share_of_samples() {
+        let recording = ALLOCATIONS.record(0);
+        for _ in 0..1000 {
+            thread::spawn(|| count(100_000)).join().unwrap();
+        }
+        let bytes: u64 = recording.take().all.iter().map(|sample| sample.weight).sum();
+        assert!((80_000_000..120_000_000).contains(&bytes), "{bytes}");
+    }
 }

@@ -1,6 +1,6 @@
 //! Systems on which threads cannot be sampled. Waits and allocations need nothing of this.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, ops::Range};
 
 use crate::{Program, Recording, Stack, Symbol, Unavailable};
 
@@ -36,6 +36,10 @@ pub fn program() -> Program {
 /// Returns false.
 pub fn is_replaced() -> bool {
     false
+}
+
+pub(crate) fn replaced_files() -> Vec<Range<usize>> {
+    Vec::new()
 }
 
 pub(crate) fn functions(_addresses: &[usize]) -> BTreeMap<usize, Symbol> {

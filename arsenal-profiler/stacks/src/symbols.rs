@@ -6,12 +6,18 @@ use crate::{Symbol, system};
 
 /// Returns the functions at each address, the outermost first. `addresses` must be sorted.
 ///
-/// Reads the debug information, which takes up to seconds and tens of megabytes. They are freed at the end. It finds the
-/// program by its first path, so the lines are those of another file if the program [was replaced](crate::is_replaced).
+/// Reads the debug information, which takes up to seconds and tens of megabytes. They are freed at the end. It finds
+/// files by their first paths, so a program or library that was replaced has no lines.
 pub fn resolve(addresses: &[usize]) -> BTreeMap<usize, Vec<Symbol>> {
-    let mut outer = system::functions(addresses);
-    let all = addresses.iter().map(|address| (*address, symbols(*address, outer.remove(address))));
-    let all = all.collect();
+    let (mut outer, replaced) = (system::functions(addresses), system::replaced_files());
+    let symbols_at = |address: &usize| {
+        if replaced.iter().any(|file| file.contains(address)) {
+            vec![outer.remove(address).unwrap_or_else(unknown)]
+        } else {
+            symbols(*address, outer.remove(address))
+        }
+    };
+    let all = addresses.iter().copied().zip(addresses.iter().map(symbols_at)).collect();
     backtrace::clear_symbol_cache();
     all
 }

@@ -1,6 +1,6 @@
 //! Reads the table of symbols of the program.
 
-use std::{collections::BTreeMap, fmt::Write as _, fs, path::PathBuf, sync::OnceLock};
+use std::{collections::BTreeMap, fmt::Write as _, fs, ops::Range, path::PathBuf, sync::OnceLock};
 
 use backtrace::SymbolName;
 use object::{
@@ -30,6 +30,16 @@ pub fn is_replaced() -> bool {
     static FIRST: OnceLock<PathBuf> = OnceLock::new();
     fs::read_link(PROGRAM)
         .is_ok_and(|path| !path.exists() || *FIRST.get_or_init(|| path.clone()) != path)
+}
+
+/// Returns the addresses of the files that were deleted or replaced since they were loaded, as by an upgrade.
+pub(crate) fn replaced_files() -> Vec<Range<usize>> {
+    let maps = fs::read("/proc/self/maps").unwrap_or_default();
+    let range = |line: &str| {
+        let (start, end) = line.strip_suffix(" (deleted)")?.split_once(' ')?.0.split_once('-')?;
+        Some(usize::from_str_radix(start, 16).ok()?..usize::from_str_radix(end, 16).ok()?)
+    };
+    String::from_utf8_lossy(&maps).lines().filter_map(range).collect()
 }
 
 /// Returns the function at each of the sorted addresses, or else what is known about its place.

@@ -15,7 +15,7 @@ mod sleeping;
 mod timers;
 mod unwinder;
 
-pub(crate) use self::elf::functions;
+pub(crate) use self::elf::{functions, replaced_files};
 pub use self::{
     elf::{is_replaced, program},
     memory::unreadable_threads,

@@ -22,6 +22,9 @@ use crate::{Unavailable, recording::Source};
 /// The readers of CPU samples.
 pub(super) static CPU: Source = Source::new();
 
+/// More than the handler needs of a stack, also in a debug build.
+const HANDLER_BYTES: u64 = 4096;
+
 /// Installs the handler, unless it is there.
 pub(super) fn install() -> Result<(), Unavailable> {
     match installed() {
@@ -34,9 +37,12 @@ pub(super) fn install() -> Result<(), Unavailable> {
     }
     let mut action = no_action();
     action.sa_sigaction = own_handler();
-    // On the alternate stack, because the thread may be near the end of its own.
-    action.sa_flags = libc::SA_SIGINFO | libc::SA_RESTART | libc::SA_ONSTACK;
-    // That stack has no room for a second signal.
+    action.sa_flags = libc::SA_SIGINFO | libc::SA_RESTART;
+    // The thread may be near the end of its own stack.
+    if fits_on_alternate_stack() {
+        action.sa_flags |= libc::SA_ONSTACK;
+    }
+    // The alternate stack has no room for a second signal.
     // SAFETY: it only writes to the mask.
     unsafe { libc::sigfillset(&raw mut action.sa_mask) };
     // SAFETY: the handler has the signature of `SA_SIGINFO`, and keeps the rules at the top of this file.
@@ -44,6 +50,14 @@ pub(super) fn install() -> Result<(), Unavailable> {
         0 => Ok(()),
         _ => Err(Unavailable::Refused(io::Error::last_os_error())),
     }
+}
+
+/// False on processors with large registers, such as those of AMX. The standard library then makes the alternate stack
+/// only as large as the kernel needs to save them.
+fn fits_on_alternate_stack() -> bool {
+    // SAFETY: it only reads a number that the kernel has passed to the program; zero if there is none.
+    let saved = unsafe { libc::getauxval(libc::AT_MINSIGSTKSZ) };
+    saved + HANDLER_BYTES <= libc::SIGSTKSZ as u64
 }
 
 /// False if the program has replaced the handler.

@@ -125,6 +125,8 @@ impl Unwinder {
         }
         let derived = self
             .frame_pointer(copy)
+            // A wrong one may point at a zero, which would pass for the start of the thread.
+            .filter(|fp| copy.word(fp.saturating_add(8)).is_some_and(|ip| self.is_code(ip)))
             .map(|fp| self.unwind_from(copy, Registers { fp, ..registers }));
         if let Some(stack) = derived.filter(|stack| stack.is_complete) {
             return stack;
