@@ -6,7 +6,7 @@ use arsenal_stacks::{Program, Stack, Symbol};
 
 use super::{
     names::{function_path, split_at_package},
-    origin::{is_fetched, is_own, is_standard, module_of_file},
+    origin::{arsenal_folder, is_fetched, is_own, is_standard, module_of_file},
 };
 
 /// The modules that set labels. What is outside of them is the same for all work.
@@ -47,6 +47,8 @@ pub(crate) struct Symbols {
     calls: BTreeMap<usize, Vec<Call>>,
     /// True if code outside of the standard library has lines.
     has_lines: bool,
+    /// The folder of Arsenal's sources, once a file has shown it.
+    arsenal: Option<String>,
     /// The reason why the line tables are not read.
     pub(crate) obstacle: Option<&'static str>,
 }
@@ -57,12 +59,15 @@ impl Symbols {
     }
 
     pub(crate) fn add(&mut self, symbols: &BTreeMap<usize, Vec<Symbol>>) {
-        let mut files = symbols.values().flatten().filter_map(|symbol| symbol.file.as_deref());
+        let files = || symbols.values().flatten().filter_map(|symbol| symbol.file.as_deref());
         self.has_lines |=
-            files.any(|file| file.rsplit('.').next() == Some("rs") && !is_fetched(file));
+            files().any(|file| file.rsplit('.').next() == Some("rs") && !is_fetched(file));
+        if let Some(folder) = files().find_map(arsenal_folder) {
+            self.arsenal = Some(folder.to_owned());
+        }
         for (address, symbols) in symbols {
-            let calls = symbols.iter().map(|symbol| Call::new(symbol, self.has_lines));
-            self.calls.insert(*address, calls.collect());
+            let calls = symbols.iter().map(|symbol| Call::new(symbol, self)).collect();
+            self.calls.insert(*address, calls);
         }
     }
 
@@ -138,15 +143,15 @@ impl Symbols {
 }
 
 impl Call {
-    fn new(symbol: &Symbol, has_lines: bool) -> Self {
+    fn new(symbol: &Symbol, known: &Symbols) -> Self {
         let path = function_path(&symbol.name);
         let (file, has_modules) = (symbol.file.as_deref(), path.contains("::"));
         let of_file = file
             .filter(|it| symbol.is_inlined && !has_modules && it.rsplit('.').next() == Some("rs"))
-            .map(module_of_file);
+            .map(|file| module_of_file(file, known.arsenal.as_deref()));
         let module = of_file.as_ref().unwrap_or(&path).clone();
         // `#[global_allocator]` puts such functions into a file of the program.
-        let is_own = !path.starts_with("__rust") && is_own(&module, file, has_lines);
+        let is_own = !path.starts_with("__rust") && is_own(&module, file, known.has_lines);
         let is_async_fn = symbol.name.starts_with("{async_fn");
         let function = match of_file {
             // Line tables have no name for it.

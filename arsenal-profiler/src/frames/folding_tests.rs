@@ -98,6 +98,25 @@ fn without_line_tables_names_tell_the_program_from_its_libraries() {
 }
 
 #[test]
+fn inlined_code_of_arsenal_is_told_from_a_folder_of_the_same_name() {
+    let lines = "arsenal_core::execution::run @/kim/arsenal/arsenal-core/src/execution/mod.rs:9
+        +{async_fn#0} @/kim/arsenal/operations/src/list.rs:19
+        +pay @/kim/shop/operations/src/till.rs:7";
+    let (symbols, stack) = stack(lines, actor());
+    assert_eq!(read(&symbols, &stack)[1..], ["async fn in list.rs 19", "*pay 7"]);
+    assert_eq!(symbols.note(Program::default), None);
+}
+
+#[test]
+fn a_service_that_is_called_once_is_no_reply() {
+    let lines = "shop::fetch::{{closure}}
+        <hyper_util::service::oneshot::Oneshot<S,Req> as core::future::future::Future>::poll
+        tokio::net::tcp::stream::TcpStream::connect_mio::{{closure}}";
+    let (symbols, stack) = stack(lines, actor());
+    assert_eq!(wait_kind(&symbols.calls(&stack)), WaitKind::Socket);
+}
+
+#[test]
 fn the_time_of_the_runtime_itself_stays_with_its_function() {
     let lines = "start_thread
         std::sys::thread::unix::Thread::new::thread_start

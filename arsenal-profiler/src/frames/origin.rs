@@ -14,14 +14,22 @@ const LIBRARIES: &str = "alloc async_trait aws_lc axum backtrace bytes chitchat 
     tracing zlib_rs __rustc";
 
 /// The crates of Arsenal that have no operations.
-const FURTHER_CRATES: &str =
-    "arsenal_client arsenal_http arsenal_mcp arsenal_observer arsenal_service arsenal_stacks";
+const FURTHER_CRATES: &str = "arsenal_cli arsenal_client arsenal_http arsenal_mcp arsenal_observer arsenal_service arsenal_stacks";
+
+/// The crates of Arsenal whose folders lack its name. A program may have such folders, too.
+const PLAIN_FOLDERS: [&str; 5] = ["cli", "dashboard", "mcp", "operations", "server"];
 
 /// The demo stands for the code of a user.
 const DEMO: &str = "arsenal_server::dev::workload";
 
-/// Returns the module of a source file, such as `tokio::sync::mutex`.
-pub(super) fn module_of_file(file: &str) -> String {
+/// Returns the folder of Arsenal's sources, if the file is one that shows it.
+pub(super) fn arsenal_folder(file: &str) -> Option<&str> {
+    let (above, file) = split_at_package(file);
+    file.starts_with("arsenal-core/").then_some(above)
+}
+
+/// Returns the module of a source file, such as `tokio::sync::mutex`. `arsenal` is the folder of Arsenal's sources.
+pub(super) fn module_of_file(file: &str, arsenal: Option<&str>) -> String {
     let (above, file) = split_at_package(file);
     let mut parts = file.trim_end_matches(".rs").split('/');
     let folder = parts.next().unwrap_or_default();
@@ -31,7 +39,8 @@ pub(super) fn module_of_file(file: &str) -> String {
     let package = version.and_then(|index| folder.get(..index)).unwrap_or(folder).replace('-', "_");
     // Some crates of Arsenal are in folders below others.
     let is_nested = above.ends_with("/arsenal-cluster/") || above.ends_with("/arsenal-profiler/");
-    let package = if is_nested { format!("arsenal_{package}") } else { package };
+    let is_plain = arsenal == Some(above) && PLAIN_FOLDERS.contains(&folder);
+    let package = if is_nested || is_plain { format!("arsenal_{package}") } else { package };
     let modules = parts.filter(|part| !["src", "mod", "lib"].contains(part));
     [package.as_str()].into_iter().chain(modules).collect::<Vec<_>>().join("::")
 }

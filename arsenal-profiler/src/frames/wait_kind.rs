@@ -6,7 +6,7 @@ use super::Call;
 
 /// Parts of the paths of each kind, in lower case.
 const KINDS: [(WaitKind, &[&str]); 7] = [
-    (WaitKind::Reply, &["::oneshot"]),
+    (WaitKind::Reply, &["sync::oneshot", "channel::oneshot"]),
     (WaitKind::Channel, &["::mpsc", "::broadcast", "sync::watch", "async_channel", "flume"]),
     (WaitKind::Lock, &["mutex", "rwlock", "semaphore"]),
     (WaitKind::Socket, &["tokio::net", "io::registration", "scheduled_io", "poll_evented"]),

@@ -3,13 +3,14 @@
 //! A wait for a reply goes on with the waits of the callee. The nodes sample independently, so this is by shares: if
 //! the callee waited for as long as the caller did, all of the caller's time goes on there.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::{cmp::Reverse, collections::BTreeMap, ops::Range};
 
 use arsenal_core::process::ProcessId;
+use arsenal_node::health::time_of;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Builder, Frame, NodeProfile, Profile, ProfileSummary,
+    Builder, Frame, NodeProfile, Profile, ProfileKind, ProfileSummary,
     builder::{small_stacks, without_functions},
 };
 
@@ -27,8 +28,8 @@ const SAMPLES_MIN: u64 = 50;
 pub(crate) struct Share {
     pub(crate) about: NodeProfile,
     pub(crate) notes: Vec<String>,
-    /// The time of which the node has samples, if that is less than was asked for.
-    pub(crate) covered_ms: Option<u64>,
+    /// For a profile of the past: the seconds since 1970 of which the node has samples.
+    pub(crate) covered: Option<Range<u32>>,
     pub(crate) frames: Vec<Frame>,
     pub(crate) rows: Vec<Row>,
 }
@@ -75,26 +76,51 @@ pub(crate) fn merge(mut summary: ProfileSummary, shares: &[Share]) -> Profile {
         joining.least = row.value / PARTS_MAX;
         joining.add(&share.frames_of(row), row, row.value);
     }
-    let covered = shares.iter().map(|share| share.covered_ms.unwrap_or(summary.duration_ms));
-    summary.duration_ms = covered.max().unwrap_or(summary.duration_ms);
     summary.nodes = shares.iter().map(|share| share.about.clone()).collect();
     summary.notes = shares.iter().flat_map(|share| share.notes.clone()).collect();
     summary.notes.sort();
     summary.notes.dedup();
+    set_covered_time(&mut summary, shares);
     let mut profile = joining.builder.finish(summary);
     profile.summary.notes.extend(note_on_size(&profile));
     profile
+}
+
+/// Replaces the time that was asked for with that of the samples: the past is kept in whole seconds, and not all of it.
+fn set_covered_time(summary: &mut ProfileSummary, shares: &[Share]) {
+    let all = || shares.iter().filter_map(|it| Some((&it.about.node, it.covered.clone()?)));
+    let Some(first) = all().map(|(_, seconds)| seconds.start).min() else { return };
+    let asked = summary.duration_ms / 1000;
+    summary.started_at = time_of(first);
+    summary.duration_ms = 0;
+    for (node, seconds) in all() {
+        let count = seconds.len() as u64;
+        summary.duration_ms = summary.duration_ms.max(count * 1000);
+        // The seconds at both ends may lie partly outside.
+        if count + 1 < asked {
+            summary.notes.push(format!("`{node}` has samples of only {count} s of that time."));
+        }
+    }
 }
 
 /// Returns a warning if the profile says too little.
 fn note_on_size(profile: &Profile) -> Option<String> {
     let is_named = profile.summary.actor_type.is_some() || profile.summary.sandbox.is_some();
     if profile.stacks.is_empty() {
-        is_named.then(|| {
-            String::from(
-                "No such actor was seen at work. Check the name of the type or the sandbox.",
-            )
-        })
+        let kind = profile.summary.kind;
+        let verb = match kind {
+            ProfileKind::Cpu | ProfileKind::Busy => "run",
+            ProfileKind::Waits => "wait",
+            ProfileKind::Allocations => "allocate",
+        };
+        let advice = if is_named {
+            "If one should have, check the name of the type or the sandbox, and that it is observed."
+        } else {
+            "Only those with `#[arsenal::observed]` or counters are seen."
+        };
+        let is_of_actors = is_named || matches!(kind, ProfileKind::Waits | ProfileKind::Busy);
+        (is_of_actors && profile.summary.operation.is_none())
+            .then(|| format!("No actor was seen to {verb}. {advice}"))
     } else {
         (profile.samples() < SAMPLES_MIN).then(|| {
             format!("With fewer than {SAMPLES_MIN} samples, the shares are rough. Record for longer, or under more load.")
@@ -146,6 +172,6 @@ impl Share {
         }
         rows.extend(cut.into_iter().map(|(frames, value)| Row { frames, value, ..Row::default() }));
         let (about, notes) = (self.about.clone(), self.notes.clone());
-        Self { about, notes, covered_ms: self.covered_ms, frames: builder.into_frames(), rows }
+        Self { about, notes, covered: self.covered.clone(), frames: builder.into_frames(), rows }
     }
 }

@@ -104,7 +104,7 @@ fn a_wait_for_a_reply_goes_on_for_as_long_as_the_callee_has_waited() {
         Share {
             about: about(node, 1),
             notes: Vec::new(),
-            covered_ms: None,
+            covered: None,
             frames: builder.into_frames(),
             rows,
         }
@@ -132,7 +132,16 @@ fn a_wait_for_a_reply_goes_on_for_as_long_as_the_callee_has_waited() {
     );
     assert!(merged.summary.notes[0].contains("the shares are rough"));
     let mistyped = ProfileSummary { actor_type: Some("Til".into()), ..merged.summary };
-    assert!(merge(mistyped, &shares[1..]).summary.notes[0].contains("Check the name"));
+    assert!(merge(mistyped, &shares[1..]).summary.notes[0].contains("check the name"));
+
+    let past = [100..101, 99..129];
+    let past: Vec<Share> =
+        shares.into_iter().zip(past).map(|(it, at)| Share { covered: Some(at), ..it }).collect();
+    let asked = |duration_ms| ProfileSummary { duration_ms, ..summary(ProfileKind::Cpu, 0) };
+    assert_eq!(merge(asked(100), &past[..1]).summary.duration_ms, 1000, "a whole second");
+    let both = merge(asked(30_000), &past).summary;
+    assert_eq!((both.started_at.as_str(), both.duration_ms), ("1970-01-01T00:01:39Z", 30_000));
+    assert_eq!(both.notes[0], "`a` has samples of only 1 s of that time.");
 }
 
 #[test]

@@ -10,7 +10,6 @@ use arsenal_core::{
     membership::NodeStatus,
     name::NodeName,
 };
-use arsenal_node::health::time_of;
 use futures_util::future::join_all;
 use tokio::time::{Instant, sleep};
 
@@ -41,7 +40,7 @@ impl Profiler {
     ) -> Result<Profile, OperationError> {
         plan.check(context, self.recorder.node.clock().millis())?;
         let nodes = chosen(context, nodes)?;
-        let mut summary = self.summary(&plan, title)?;
+        let mut summary = self.summary(&plan, title);
         let calls = nodes.iter().map(|node| call_record_share(context, node.clone(), plan.clone()));
         let answers = tokio::select! {
             biased;
@@ -108,18 +107,12 @@ impl Profiler {
         Ok(profile)
     }
 
-    fn summary(
-        &self,
-        plan: &Plan,
-        title: Option<String>,
-    ) -> Result<ProfileSummary, OperationError> {
-        let past = plan.moment()?.map(|at| (at - i64::from(plan.duration_ms / 2)) / 1000);
-        let past = past.map(|second| time_of(u32::try_from(second).unwrap_or(0)));
-        Ok(ProfileSummary {
+    fn summary(&self, plan: &Plan, title: Option<String>) -> ProfileSummary {
+        ProfileSummary {
             id: String::new(),
             kind: plan.kind,
             title,
-            started_at: past.unwrap_or_else(|| self.recorder.node.clock().now()),
+            started_at: self.recorder.node.clock().now(),
             duration_ms: plan.duration_ms.into(),
             actor_type: plan.actor_type.as_ref().map(|pattern| pattern.as_str().to_owned()),
             sandbox: plan.sandbox.clone(),
@@ -127,7 +120,7 @@ impl Profiler {
             nodes: Vec::new(),
             failures: Vec::new(),
             notes: Vec::new(),
-        })
+        }
     }
 }
 

@@ -77,9 +77,8 @@ impl Recorder {
         };
         let seconds = history.0.lock().ignore_poison();
         let half = i64::try_from(duration.as_millis() / 2).unwrap_or(i64::MAX).max(600);
-        let mut found =
-            seconds.all.iter().filter(|(end, _)| (end - 500 - at).abs() <= half).peekable();
-        if found.peek().is_none() {
+        let found = seconds.all.iter().filter(|(end, _)| (end - 500 - at).abs() <= half);
+        let Some((first_end, _)) = found.clone().next() else {
             let first = seconds.all.front().and_then(|(end, _)| u32::try_from(end / 1000).ok());
             let since = first.map_or_else(
                 || String::from("it has none"),
@@ -87,10 +86,9 @@ impl Recorder {
             );
             let detail = format!("node `{name}` has no samples of that time: {since}");
             return Err(OperationError::new(Code::Gone, detail));
-        }
-        let covered = found.clone().count() as u64;
-        // The seconds at both ends may lie partly outside.
-        tally.covered_ms = (covered + 1 < duration.as_secs()).then_some(covered * 1000);
+        };
+        let first = u32::try_from((first_end - 500) / 1000).unwrap_or(0);
+        tally.covered = Some(first..found.clone().fold(first, |end, _| end + 1));
         found.for_each(|(_, samples)| tally.add_samples(samples));
         Ok(())
     }

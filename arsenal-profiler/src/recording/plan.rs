@@ -85,7 +85,11 @@ impl Plan {
             ),
             (self.at.is_some() && self.kind != ProfileKind::Cpu, "at", "needs the kind `cpu`"),
             (moment.is_err(), "at", "is not a time such as 2026-01-31T12:00:00Z"),
-            (moment.is_ok_and(|at| at > Some(now + 1000)), "at", "must not be in the future"),
+            (
+                moment.is_ok_and(|at| at > Some(now + 1000)),
+                "at",
+                "must not be in the future; without a zone, it is in UTC",
+            ),
         ];
         let violations = mistakes.into_iter().filter(|(is_made, ..)| *is_made);
         let violations: Vec<_> =

@@ -1,6 +1,6 @@
 //! The stacks that a node has seen, as addresses. At the end they get their names.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{collections::BTreeMap, ops::Range, sync::Arc};
 
 use arsenal_actors::process::{ProcessSandbox, ProcessTable};
 use arsenal_core::{
@@ -34,8 +34,8 @@ pub(super) struct Tally {
     pub(super) lost: u64,
     pub(super) cpu_nanos: u64,
     pub(super) is_stopped: bool,
-    /// See [`Share::covered_ms`].
-    pub(super) covered_ms: Option<u64>,
+    /// See [`Share::covered`].
+    pub(super) covered: Option<Range<u32>>,
     /// The sum of all samples, also of those that the filter drops.
     sampled: u64,
 }
@@ -65,7 +65,7 @@ impl Tally {
             lost: 0,
             cpu_nanos: 0,
             is_stopped: false,
-            covered_ms: None,
+            covered: None,
             sampled: 0,
         }
     }
@@ -160,12 +160,9 @@ impl Tally {
         let stopped = self.is_stopped.then(|| {
             format!("Sampling has stopped early on `{node}`: {}.", Unavailable::SignalTaken)
         });
-        let covered = self
-            .covered_ms
-            .map(|ms| format!("`{node}` has samples of only {} s of that time.", ms / 1000));
-        let notes = [note, stopped, covered].into_iter().flatten().collect();
+        let notes = [note, stopped].into_iter().flatten().collect();
         let about = NodeProfile { build_id, ..self.about(node, kind) };
-        Share { about, notes, covered_ms: self.covered_ms, frames: builder.into_frames(), rows }
+        Share { about, notes, covered: self.covered, frames: builder.into_frames(), rows }
     }
 
     /// Returns a sum in the unit of profiles. Samples of CPU time together never exceed that of the process.
