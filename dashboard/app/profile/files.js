@@ -46,12 +46,18 @@ export function opening(again) {
     said.value = refused ? refusedNote(refused) : null;
     try {
       if (!file || refused) return;
-      const { data } = await call({ method: "POST", path: IMPORTS, body: JSON.parse(await file.text()) });
+      const body = JSON.parse(await file.text());
+      if (!body?.summary?.kind) throw new SyntaxError("no summary");
+      // In the list, it would look like its original.
+      body.summary.title ??= file.name;
+      const { data } = await call({ method: "POST", path: IMPORTS, body });
       again();
       location.hash = link("profiles", { profile: data.id });
     } catch (error) {
-      const isText = error instanceof SyntaxError;
-      said.value = trouble(asProblem(isText ? `${file?.name} is not a profile that was saved as JSON` : error));
+      said.value =
+        error instanceof SyntaxError
+          ? html`<p class="wrong" role="alert"><bdi>${file?.name}</bdi> is not a profile that was saved as JSON.</p>`
+          : trouble(asProblem(error));
     } finally {
       target.value = "";
     }

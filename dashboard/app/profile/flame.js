@@ -11,7 +11,7 @@ import { below, changeOf } from "./tree.js";
  * @property {() => Tree} tree
  * @property {() => ((box: Box) => boolean) | undefined} matches the search
  * @property {(box: Box) => string} describe
- * @property {(box: Box) => void} showCallers
+ * @property {(box: Box) => void} showCallers with the root, it shows the whole graph again
  */
 
 const ROW = 20;
@@ -144,6 +144,7 @@ export function flame({ tree, matches, describe, showCallers }) {
       queueMicrotask(() => frame?.scrollIntoView({ block: "nearest" }));
     } else if (event.key === "Enter") zoom(chosen.peek());
     else if (event.key === "Escape" && zoomed.peek().parent) zoom(tree().root);
+    else if (event.key === "Escape" && tree().root.title === "callers") showCallers(tree().root);
     else if (event.key === "c" && chosen.peek().frame?.kind === "function") showCallers(chosen.peek());
     else return;
     event.preventDefault();

@@ -79,6 +79,7 @@ export function result(id, all) {
         )}
       </header>
       ${() => (problem.value ? trouble(problem.value) : profile.value ? null : html`<p class="empty waiting">Loading …</p>`)}
+      ${() => (comparison.value ? html`<p>${prose(comparison.value.summary)}</p>` : null)}
       ${() => {
         const own = profile.value;
         if (!own) return null;
@@ -104,15 +105,16 @@ function standing({ started_at, duration_ms, nodes, failures, notes = [], kind }
     hasCluster && many(nodes.length, "node"),
     kind !== "busy" && many(sum("samples"), "sample"),
     sum("incomplete") > 0 && `${count(sum("incomplete"))} incomplete`,
-    sum("lost") > 0 && `${count(sum("lost"))} ${kind === "waits" ? "ended too soon or did not answer" : "lost"}`,
+    sum("lost") > 0 &&
+      `${count(sum("lost"))} ${kind === "waits" ? "more waits ended too soon or did not answer" : "lost"}`,
   ];
   const lacks = [...failures.map(({ node, detail }) => `The part of ${node} is missing: ${detail}.`), ...notes];
   return html`<p class="note">${parts.filter(Boolean).join(", ")}</p>${lacks.map((text) => html`<p class="notice">${mark("warning", "partial")}<span>${prose(text)}</span></p>`)}`;
 }
 
 /** @param {Summary} summary */
-const nothing = ({ kind, type, sandbox, operation }) =>
-  html`<p class="empty">Nothing ${kind === "waits" ? "waited" : "ran"} in this time${type || sandbox || operation ? " that the profile is narrowed to" : ""}.</p>`;
+const nothing = ({ kind }) =>
+  html`<p class="empty">Nothing that this profile covers ${kind === "waits" ? "waited" : "ran"} in this time.</p>`;
 
 /** @param {Summary} summary @param {import("../view.js").Cell<import("./tree.js").Tree>} tree @param {() => readonly Summary[]} all */
 function graph(summary, tree, all) {
@@ -210,8 +212,7 @@ function functions({ functions, owners, kind }) {
 }
 
 /** @param {import("../types.d.ts").ProfileComparison} comparison */
-const changes = ({ summary, changes }) => html`
+const changes = ({ changes }) => html`
   <h2>Differences</h2>
-  <p>${prose(summary)}</p>
   <table><thead><tr><th class="number">Baseline</th><th class="number">Share</th><th>Name</th><th>Change</th></tr></thead>
-    <tbody>${changes.map((row) => html`<tr data-own=${row.is_significant}><td class="number">${row.baseline_percent.toFixed(1)} %</td><td class="number">${row.share_percent.toFixed(1)} %</td><td><bdi>${row.name}</bdi></td><td>${row.is_significant ? `${Math.abs(row.change_points).toFixed(1)} points ${row.change_points > 0 ? "more" : "less"}` : "within chance"}</td></tr>`)}</tbody></table>`;
+    <tbody>${changes.map((row) => html`<tr data-own=${row.is_significant}><td class="number">${row.baseline_percent.toFixed(1)} %</td><td class="number">${row.share_percent.toFixed(1)} %</td><td><bdi>${row.name}</bdi></td><td>${row.is_significant ? `${Math.abs(row.change_points).toFixed(1)} points ${row.change_points > 0 ? "more" : "less"}` : "not significant"}</td></tr>`)}</tbody></table>`;

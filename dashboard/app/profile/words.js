@@ -25,6 +25,6 @@ export function nameOfProfile({ title, kind, type, sandbox, operation }) {
 export function legendOf(kind, isOfCallers, isCompared) {
   if (isCompared) return "Red has a larger share than in the baseline, blue a smaller one; the stronger, the more.";
   if (kind === "busy") return "Width is share; an actor is supervised by the one above it. Click a box to zoom in.";
-  const sum = kind === "waits" ? " The times of all handlers add up." : "";
+  const sum = kind === "waits" ? " The times of all handlers add up. Olive is the kind of a wait." : "";
   return `Width is share; a box is called by the one ${isOfCallers ? "below" : "above"} it.${sum} Teal is an actor, message or operation, blue your code, grey a library. Click a box to zoom in.`;
 }

@@ -44,7 +44,8 @@ scene("a flame graph is zoomed, searched, split and compared with the keyboard",
   await page.getByRole("button", { name: "callers of hash" }).waitFor();
   await press("ArrowDown", "ArrowDown");
   await says(/^pay: 80 ms, 40.0 %/);
-  await page.getByRole("button", { name: "callers of hash" }).click();
+  await press("Escape");
+  await says(/^all: 200 ms/);
 
   await page.getByLabel("Find").fill("HASH");
   await page.getByText("40.0 % match").waitFor();
@@ -71,6 +72,19 @@ scene("a flame graph is zoomed, searched, split and compared with the keyboard",
     svg,
   );
   assert.ok(titles.includes("<b>memcpy</b>: 20 %, against 100 %"), String(titles));
+});
+
+scene("a saved profile opens under the name of its file", { isSignedIn: true }, async (page) => {
+  const saved = await cluster.call("GET", `/api/v1/cluster/profiles/${await keep("saved", 20)}/stacks`);
+  delete saved.summary.title;
+  await page.goto("/#/profiles");
+  await unlock(page);
+  const open = (/** @type {string} */ name, /** @type {string} */ text) =>
+    page.getByLabel("Open a profile").setInputFiles({ name, mimeType: "application/json", buffer: Buffer.from(text) });
+  await open("other.json", '{"a":1}');
+  await page.getByText("other.json is not a profile").waitFor();
+  await open("monday.json", `\uFEFF${JSON.stringify(saved)}`);
+  await page.getByRole("heading", { name: "monday.json" }).waitFor();
 });
 
 scene("a stuck handler shows where it waits, and a profile of waits has it", { isSignedIn: true }, async (page) => {
