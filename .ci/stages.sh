@@ -85,28 +85,33 @@ stage_tools() {
         cargo test "${locked[@]}" -p arsenal-cluster -p arsenal-operations -p arsenal-server --tests --no-fail-fast \
             --no-default-features --features "arsenal-server/demo,arsenal-server/$kept"
     done
-    # The attribute without profiles.
-    cargo test "${locked[@]}" -p arsenal --features observer --doc
 }
 
 stage_lint() {
     in_workspace clippy --all-targets "${denied[@]}"
     # `--all-targets` leaves out the heavy tests.
     in_workspace clippy --test '*' "${denied[@]}"
+    # The smallest size.
+    cargo clippy "${locked[@]}" --profile heavy -p arsenal "${denied[@]}"
+    # Without the tools, and without OpenTelemetry.
+    cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features "${denied[@]}"
+}
+
+# Further sets of features. Each checks most dependencies once more.
+stage_features() {
     # Without the features that other crates of the workspace turn on.
     cargo check "${locked[@]}" --profile heavy -p arsenal-actors -p arsenal-network -p arsenal-membership \
         -p arsenal-directory -p arsenal-health -p arsenal-http
-    # The smallest size, bare and with commands and tools but without TLS.
-    cargo clippy "${locked[@]}" --profile heavy -p arsenal "${denied[@]}"
+    # With commands and tools, but without TLS.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal --features cli,mcp "${denied[@]}"
     # Without ractor.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal-operations --no-default-features --features processes \
         "${denied[@]}"
-    # Without the tools, and without OpenTelemetry.
-    cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features "${denied[@]}"
     # Arsenal's own actors, with that feature of ractor.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features --features async-trait,demo \
         "${denied[@]}"
+    # The attribute without profiles.
+    cargo test "${locked[@]}" -p arsenal --features observer --doc
 }
 
 stage_readme() {
@@ -145,7 +150,8 @@ stage_heavy() {
     by_apt nginx:nginx-light promtool:prometheus prometheus-alertmanager:prometheus-alertmanager \
         systemd-analyze:systemd tmux:tmux ip:iproute2 go:golang-go
     build_programs
-    heavy_tests 'not package(arsenal-compiler-tests)'
+    # The deliberate defects test the simulator's checks and not the product. The long run has them.
+    heavy_tests 'not package(arsenal-compiler-tests) and not test(/^tests::every_defect_/)'
 }
 
 stage_faults() {
@@ -193,7 +199,6 @@ stage_messages() {
 build_budget() {
     has python3 || return 0
     cargo build --release --locked --manifest-path benches/budget/Cargo.toml
-    benches/budget/budget.py operation
 }
 
 stage_budget() {

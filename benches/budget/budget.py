@@ -7,7 +7,7 @@ of LLVM IR that operations compile to. None of them depends on the other load of
     ./budget.py            fails if a number has grown by more than 2 %, or if there is one more allocation
     ./budget.py --write    writes the table: say in the commit why a number has grown
     ./budget.py call       only the work with these names
-    ./budget.py --quick    all but `call`, whose build takes the longest
+    ./budget.py --quick    all but `call` and `operation`, which need builds of their own
 
 If the table was written with another compiler or C library, instructions and lines may differ by 10 %.
 
@@ -58,7 +58,7 @@ def main():
     options = parser.parse_args()
     if unknown := set(options.only) - {*WORK, LINES}:
         parser.error(f"unknown work: {', '.join(sorted(unknown))}")
-    wanted = options.only or [work for work in [*WORK, LINES] if not (options.quick and work == "call")]
+    wanted = options.only or [work for work in [*WORK, LINES] if not (options.quick and work in ("call", LINES))]
     text = TABLE.read_text()
     known, known_tools = parse(text)
     found = {}

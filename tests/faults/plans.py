@@ -52,7 +52,7 @@ def long(options: Namespace) -> bool:
         suite.run([Job("simulator, all seeds", command, False)], 1)
         command = ["env", "-C", str(ROOT), "ARSENAL_SCENARIO=all", *SCENARIOS.split()]
         suite.run([Job("all scenarios, simulated and real", command, False)], 1)
-        suite.run([Job("budget of a call", [ROOT / "benches/budget/budget.py", "call"], False)], 1)
+        suite.run([Job("the whole budget", [ROOT / "benches/budget/budget.py"], False)], 1)
 
     shapes = {
         "random faults, 3 nodes": "random",
