@@ -4,7 +4,6 @@
 import contextlib
 import json
 import re
-import shutil
 import statistics
 import subprocess
 import tempfile
@@ -43,22 +42,9 @@ class Node:
             pass
         return last["result"]
 
-    def cpu_seconds(self) -> float:
-        threads = Path(f"/proc/{self.pid}/task").glob("*/schedstat")
-        return sum(int(it.read_text().split()[0]) for it in threads) / 1e9
-
     def private_mib(self) -> float:
         status = Path(f"/proc/{self.pid}/status").read_text()
         return int(status.split("RssAnon:")[1].split()[0]) / 1024
-
-    def messages_per_cpu_second(self, seconds: float) -> float:
-        def read() -> tuple[int, float]:
-            return self.ask("GET", "/processes/a")["counts"]["handled"], self.cpu_seconds()
-
-        handled, cpu = read()
-        time.sleep(seconds)
-        handled_after, cpu_after = read()
-        return (handled_after - handled) / (cpu_after - cpu)
 
 
 @contextlib.contextmanager
@@ -114,30 +100,44 @@ def accuracy(node: Node) -> None:
     print(f"complete stacks: {samples - incomplete} of {samples}")
 
 
-def beside_perf(node: Node) -> None:
+def by_perf(node: Node, seconds: int) -> list[tuple[int, str]]:
+    """Returns the samples of each function, those of the kernel included, the largest first."""
     with tempfile.NamedTemporaryFile() as data:
-        run = node.begin(duration_ms=20_000)
-        record = f"perf record -q -e cpu-clock -F 997 -p {node.pid} -o {data.name} -- sleep 20"
-        subprocess.run(record.split(), check=True)
-        ours = node.result(run)["functions"][:5]
-        report = f"perf report -q --stdio --sort symbol -i {data.name}"
+        record = f"perf record -q -e cpu-clock -F 1999 -p {node.pid} -o {data.name}"
+        subprocess.run([*record.split(), "--", "sleep", str(seconds)], check=True)
+        report = f"perf report -q --stdio --fields sample,symbol -i {data.name}"
         lines = subprocess.run(report.split(), check=True, capture_output=True, text=True).stdout
-    theirs = re.findall(r"([\d.]+)%\s+\[.\] (\S+)", lines)
-    for own, (percent, name) in zip(ours, theirs, strict=False):
-        print(f"{own['self_percent']:5.1f} % {own['function']:40} perf: {percent:>5} % {name}")
+    rows = re.findall(r"(\d+)\s+\[.\] (\S+)", lines)
+    return sorted(((int(samples), name) for samples, name in rows), reverse=True)
+
+
+def beside_perf(node: Node) -> None:
+    run = node.begin(duration_ms=20_000)
+    theirs = by_perf(node, 20)
+    total = sum(samples for samples, _ in theirs)
+    for own, (samples, name) in zip(node.result(run)["functions"][:5], theirs, strict=False):
+        print(f"{own['self_percent']:5.1f} % {own['function']:40}", end="")
+        print(f" perf: {100 * samples / total:5.1f} % {name}")
 
 
 def cost(node: Node, rate_hz: int) -> None:
-    """Compares the work for each second of CPU time with and without a profile, in turns."""
+    """Compares the share of the actors' work with and without a profile, in turns.
+
+    Unlike a count of messages, a share does not change with the speed of the machine.
+    """
+
+    def share_of_work() -> float:
+        rows = by_perf(node, 4)
+        return sum(it for it, name in rows if "::hashing::" in name) / sum(it for it, _ in rows)
+
     ratios = []
-    for _ in range(20):
-        without = node.messages_per_cpu_second(2)
-        run = node.begin(duration_ms=2600, rate_hz=rate_hz)
-        time.sleep(0.2)
-        ratios.append(without / node.messages_per_cpu_second(2))
+    for _ in range(7):
+        without = share_of_work()
+        run = node.begin(duration_ms=6000, rate_hz=rate_hz)
+        ratios.append(without / share_of_work())
         rate = node.result(run)["nodes"][0]["rate_hz"]
     low, median, high = statistics.quantiles(ratios)
-    print(f"CPU time with ÷ without, {rate} Hz: {median:.3f} (quartiles {low:.3f} to {high:.3f})")
+    print(f"CPU time with ÷ without, {rate} Hz: {median:.4f} (quartiles {low:.4f} to {high:.4f})")
 
 
 def end(node: Node, what: str) -> None:
@@ -155,13 +155,10 @@ def main() -> None:
     with cluster("a", busy=1) as node:
         end(node, "one node")
         accuracy(node)
-        if shutil.which("perf"):
-            beside_perf(node)
-        else:
-            print("not compared with perf: it is not installed")
+        beside_perf(node)
         cost(node, 99)
         cost(node, 999)
-    for busy in 2, 5:
+    for busy in 1, 5:
         with cluster("abcde", busy) as node:
             end(node, f"five nodes, {busy} of them busy")
 
