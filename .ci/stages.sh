@@ -110,7 +110,7 @@ stage_features() {
     # Arsenal's own actors, with that feature of ractor.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features --features async-trait,demo \
         "${denied[@]}"
-    # The attribute without profiles.
+    # The attribute without profiles, and `testing` without a cluster.
     cargo test "${locked[@]}" -p arsenal --features observer --doc
 }
 

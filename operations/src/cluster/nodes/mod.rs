@@ -6,6 +6,7 @@ pub mod departures;
 pub mod describe;
 #[cfg(feature = "cluster")]
 pub mod drain;
+#[cfg(feature = "cluster")]
 pub mod health;
 #[cfg(feature = "cluster")]
 pub mod inspect;
