@@ -11,3 +11,9 @@ pub const CHECKS_ITSELF: &str = "x-checks-itself";
 ///
 /// A type has this extension in its schema; an argument sets it with `#[param(values = "…")]`.
 pub const VALUES: &str = "x-arsenal-values";
+
+/// Marks the schema of a secret, with the value `true`.
+pub const SECRET: &str = "x-arsenal-secret";
+
+/// The text that is shown in place of a secret.
+pub const HIDDEN: &str = "***";

@@ -38,6 +38,7 @@ mod gather;
 pub mod headers;
 #[doc(hidden)]
 pub mod health;
+mod hiding;
 pub mod hooks;
 #[cfg(feature = "routes")]
 pub mod http;
@@ -73,6 +74,7 @@ mod runs;
 mod samples;
 #[cfg(test)]
 mod scripted_cluster;
+pub mod secret;
 pub mod spec;
 pub mod streaming;
 mod streams;

@@ -17,11 +17,12 @@ pub use crate::{
     context::NodeContext,
     decode::{
         Argument, ByItems, ByItself, ByNothing, Checked, Defaulted, Each, Field, Fields, Flat,
-        Flattened, Held, InRange, Inspect, Inspection, Inspector, ItemOf, ItemsOf, LengthOf,
-        Matching, Named, OfLength, Parameters, PatternOf, Place, Probe, RangeOf, Raw, RawOf,
-        Report, Rows, Slots, Subject, Text, TextError, Texts, Typed, UnknownNames, Whole,
+        Flattened, Held, HeldSecret, InRange, Inspect, Inspection, Inspector, ItemOf, ItemsOf,
+        LengthOf, Matching, Named, OfLength, Parameters, PatternOf, Place, Probe, RangeOf, Raw,
+        RawOf, Report, Rows, Slots, Subject, Text, TextError, Texts, Typed, UnknownNames, Whole,
         assert_names_differ, count, decode, decode_for, default_value, deserialize, example_value,
-        inspect, is_optional, is_optional_raw, object_schema, parameter_schema, raw_schema, table,
+        inspect, is_optional, is_optional_raw, marked_secret, object_schema, parameter_schema,
+        raw_schema, table,
     },
     error::{
         CodeBuffer, ErrorCases, InvalidInput, OperationError, count_cases, join_cases, own_error,
@@ -30,6 +31,7 @@ pub use crate::{
     nearest::meant,
     operation_name::{NameBuffer, tag_of_module},
     pattern::Pattern,
+    secret::Secret,
     spec::{
         Access, Answers, Date, ErrorCase, Limits, Location, Method, Number, OperationSpec,
         Parameter, Partition, Rate, Registration, Rehearsing, Require, Rule, Source,

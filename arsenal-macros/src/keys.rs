@@ -2,7 +2,7 @@
 //! from being read.
 
 use proc_macro2::{Ident, TokenTree};
-use syn::{Token, ext::IdentExt as _, parse::ParseStream};
+use syn::{Attribute, Token, ext::IdentExt as _, parse::ParseStream};
 
 use crate::errors::Errors;
 
@@ -41,6 +41,13 @@ pub(crate) fn set<T>(place: &mut Option<T>, key: &Ident, value: T) -> syn::Resul
     }
     *place = Some(value);
     Ok(())
+}
+
+/// Returns true for `#[name(…)]` with this word between its parentheses.
+pub(crate) fn has_word(attribute: &Attribute, name: &str, word: &str) -> bool {
+    let list = attribute.meta.require_list().ok().filter(|list| list.path.is_ident(name));
+    let mut tokens = list.into_iter().flat_map(|list| list.tokens.clone());
+    tokens.any(|token| matches!(token, TokenTree::Ident(ident) if ident == word))
 }
 
 fn expect_end_or_comma(input: ParseStream<'_>) -> syn::Result<()> {

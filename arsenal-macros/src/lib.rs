@@ -84,6 +84,7 @@ use runtime_crate::RuntimeCrate;
 /// | `items(range(…), length(…), pattern = "…")` | the rules of each item of a list |
 /// | `example = "…"` | an example for the document |
 /// | `deprecated` | clients should stop sending the parameter |
+/// | `secret` | the value is never shown; not in the path or the query, and without `default` or `example` |
 /// | `flatten` | each field of a struct that derives `Parameters` becomes a parameter |
 /// | `content_type = "image/png"` | the media type of a raw body, whose Rust type is `bytes::Bytes` |
 ///
@@ -205,7 +206,8 @@ pub fn operation_error(item: TokenStream) -> TokenStream {
 /// * `show`: traces may show the content of the message, formatted with `Debug`.
 /// * `crate = path`: the path of `arsenal` or `arsenal_cluster`, if it is renamed.
 ///
-/// On a variant, `#[message(skip)]` excludes it from JSON.
+/// On a variant, `#[message(skip)]` excludes it from JSON. On a field, `#[message(secret)]` keeps its value out of
+/// traces, errors and records.
 ///
 /// In JSON, a variant is named in snake case: `{"add": 5}` if it has one value, `{"move": [1, 2]}`
 /// if it has several, `{"move": {"x": 1, "y": 2}}` if they have names, and `"get"` if it has only
@@ -226,6 +228,8 @@ pub fn actors_message(item: TokenStream) -> TokenStream {
 
 /// Makes the state of actors available if it is of this type, which implements `serde::Serialize`
 /// and `schemars::JsonSchema` and has no generic parameters.
+///
+/// A field with `#[schemars(transform = arsenal::Secret)]`, at any depth, is shown as `***`.
 ///
 /// `#[state(crate = path)]` sets the path of `arsenal` or `arsenal_cluster`, if it is renamed.
 #[proc_macro_derive(ArsenalState, attributes(state))]

@@ -32,6 +32,7 @@ pub(crate) struct Param {
     pub(crate) items: Option<Items>,
     pub(crate) example: Option<Expr>,
     pub(crate) deprecated: Option<Ident>,
+    pub(crate) secret: Option<Ident>,
     pub(crate) flatten: Option<Ident>,
     pub(crate) content_type: Option<LitStr>,
     pub(crate) values: Option<LitStr>,
@@ -69,6 +70,7 @@ const KEYS: &[&str] = &[
     "example",
     "values",
     "deprecated",
+    "secret",
     "flatten",
 ];
 
@@ -120,6 +122,7 @@ impl Param {
             "length" => keys::set(&mut self.length, key, Bounds::read(key, input, errors)?),
             "items" => keys::set(&mut self.items, key, Items::read(key, input, errors)?),
             "deprecated" => keys::set(&mut self.deprecated, key, key.clone()),
+            "secret" => keys::set(&mut self.secret, key, key.clone()),
             "flatten" => keys::set(&mut self.flatten, key, key.clone()),
             CONTENT_TYPE if has_places => {
                 keys::set(&mut self.content_type, key, media_type(input)?)
@@ -153,6 +156,7 @@ impl Param {
             ("example", value(&self.example)),
             ("values", text(&self.values)),
             ("deprecated", self.deprecated.as_ref().map(Ident::span)),
+            ("secret", self.secret.as_ref().map(Ident::span)),
             (CONTENT_TYPE, text(&self.content_type)),
         ]
         .into_iter()

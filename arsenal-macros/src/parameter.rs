@@ -114,12 +114,28 @@ fn check_keys(parameter: &Parameter, errors: &mut Errors) {
         }
         return;
     }
+    check_secret(parameter, errors);
     if param.items.is_some() && is_spelled_single(&parameter.ty) {
         errors.at(parameter.ty.span(), "`items(…)` is for lists, sets and options of them");
     }
     if let Some(content_type) = &param.content_type {
         let message = "`content_type` is for a raw body: `#[param(body)] data: Bytes`";
         errors.at(content_type.span(), message);
+    }
+}
+
+/// Reports what would give a secret away.
+fn check_secret(Parameter { param, place, .. }: &Parameter, errors: &mut Errors) {
+    let Some(secret) = &param.secret else { return };
+    if matches!(place, Place::Path | Place::Query) {
+        let message = "a secret cannot be in the path or the query: addresses are logged; \
+                       put it into the body or a `header`";
+        errors.at(secret.span(), message);
+    }
+    for (key, span) in param.given() {
+        if ["default", "example", "values"].contains(&key) {
+            errors.at(span, format!("a secret cannot have `{key}`: every reader would see it"));
+        }
     }
 }
 

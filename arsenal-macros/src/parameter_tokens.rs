@@ -196,6 +196,8 @@ fn slot(parameter: &Parameter, place: &TokenStream) -> TokenStream {
     let (marker, param) = (marker(&parameter.ident), &parameter.param);
     let held = if parameter.place == Place::RawBody {
         quote!(__arsenal::Raw<#marker>)
+    } else if param.secret.is_some() {
+        quote!(__arsenal::HeldSecret<#marker, #place>)
     } else {
         quote!(__arsenal::Held<#marker, #place>)
     };
@@ -248,6 +250,7 @@ fn entry(parameter: &Parameter) -> TokenStream {
     } else {
         (quote!(__arsenal::parameter_schema::<#marker>), quote!(__arsenal::is_optional::<#marker>))
     };
+    let schema = if param.secret.is_some() { secret_schema(&schema) } else { schema };
     let is_deprecated = param.deprecated.is_some();
     let values = optional(param.values.as_ref().map(|values| quote!(#values)));
     let media_type = optional(param.content_type.as_ref().map(|media_type| quote!(#media_type)));
@@ -266,6 +269,11 @@ fn entry(parameter: &Parameter) -> TokenStream {
             values: #values,
         }
     }
+}
+
+/// Generates a function that adds the mark of a secret to the schema of another one.
+pub(crate) fn secret_schema(schema: &TokenStream) -> TokenStream {
+    quote!(|__generator| __arsenal::marked_secret(#schema(__generator)))
 }
 
 /// Generates `Some(…)` or `None`, independent of the user's scope.

@@ -2,7 +2,9 @@
 
 use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
-use syn::{Attribute, DeriveInput, Meta, Path, parse::ParseStream, spanned::Spanned as _};
+use syn::{
+    Attribute, Data, DeriveInput, Field, Meta, Path, parse::ParseStream, spanned::Spanned as _,
+};
 
 use crate::{errors::Errors, expected, keys, runtime_crate::RuntimeCrate};
 
@@ -20,11 +22,27 @@ pub(crate) fn expand(item: TokenStream, runtime: RuntimeCrate) -> TokenStream {
                        it is looked up by its type";
         errors.at(parameter.span(), message);
     }
+    refuse_secret(&input.data, &mut errors);
     let krate = krate(&input.attrs, &mut errors);
     if let Err(errors) = errors.finish() {
         return errors;
     }
     tokens(&input, &runtime.path(krate.as_ref()))
+}
+
+/// Reports `#[state(secret)]`, which would hide nothing: only the derive of the schema knows a field's place in JSON.
+fn refuse_secret(data: &Data, errors: &mut Errors) {
+    let fields: Vec<&Field> = match data {
+        Data::Struct(data) => data.fields.iter().collect(),
+        Data::Enum(data) => data.variants.iter().flat_map(|variant| &variant.fields).collect(),
+        Data::Union(_) => Vec::new(),
+    };
+    for attribute in fields.into_iter().flat_map(|field| &field.attrs) {
+        if keys::has_word(attribute, "state", "secret") {
+            let message = "a secret of a state is marked with `#[schemars(transform = Secret)]`";
+            errors.push(syn::Error::new_spanned(attribute, message));
+        }
+    }
 }
 
 /// Reads `#[state(crate = path)]`.

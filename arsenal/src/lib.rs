@@ -178,7 +178,7 @@ pub mod testing;
 #[doc(inline)]
 pub use arsenal_actors::{factory_stats, waiting_times, with_waiting_times};
 #[doc(inline)]
-pub use arsenal_core::{context::NodeContext, name::NodeName, operations};
+pub use arsenal_core::{context::NodeContext, name::NodeName, operations, secret::Secret};
 /// The crates whose traits arguments and answers derive, in the version that Arsenal uses.
 #[doc(no_inline)]
 pub use arsenal_core::{schemars, serde};

@@ -60,6 +60,17 @@ pub struct ChildStart {
     pub moved_state: Option<Box<RawValue>>,
 }
 
+/// serde quotes a value that does not fit. It may be a secret, and the error reaches logs and answers.
+fn without_value(error: serde_json::Error) -> serde_json::Error {
+    let text = error.to_string();
+    match text.rsplit_once(", expected ") {
+        Some((found, expected)) if !found.starts_with("unknown field") => {
+            serde::de::Error::custom(format!("expected {expected}"))
+        }
+        Some(_) | None => error,
+    }
+}
+
 thread_local! {
     static CURRENT: RefCell<ChildStart> = RefCell::default();
 }
@@ -78,7 +89,7 @@ impl ChildStart {
     ///
     /// The state does not have this type.
     pub fn state<T: DeserializeOwned>(&self) -> Result<Option<T>, InvalidState> {
-        let read = |state: &RawValue| serde_json::from_str(state.get());
+        let read = |state: &RawValue| serde_json::from_str(state.get()).map_err(without_value);
         self.moved_state.as_deref().map(read).transpose().map_err(InvalidState)
     }
 

@@ -48,6 +48,9 @@ pub mod prelude;
 pub mod process;
 #[doc(hidden)]
 pub mod recording;
+#[cfg(feature = "ractor")]
+#[doc(hidden)]
+pub mod secrets;
 #[doc(hidden)]
 pub mod specs;
 #[cfg(test)]

@@ -19,4 +19,5 @@ pub use crate::{
         WireWriter, call as call_message, check as check_message, encode_state, schema_alone,
         schema_within, send as send_message, split as split_message,
     },
+    secrets::Hidden,
 };

@@ -1,7 +1,7 @@
 //! Slow path for an invalid body: reads every field separately, so that all errors are reported at
 //! once.
 
-use std::fmt;
+use std::{fmt, slice};
 
 use serde::{
     Deserialize, Deserializer,
@@ -16,6 +16,7 @@ use super::{
     pointer,
     report::Report,
     rules::broken_range,
+    secret::may_have_secrets,
     slots::GIVEN_TWICE,
     wording::{in_plain_words, narrowed_by},
 };
@@ -71,7 +72,7 @@ pub(super) fn whole(
     error: &serde_json::Error,
     report: &mut Report,
 ) -> Result<(), InvalidInput> {
-    refuse_what_is_not_json(body)?;
+    refuse_what_is_not_json(body, slice::from_ref(parameter))?;
     if let (Some(inspector), Ok(json)) = (slots.inspector(index), serde_json::from_slice(body))
         && report.inspect(index, parameter, json, inspector)
     {
@@ -127,7 +128,7 @@ fn not_an_object(
     error: &serde_json::Error,
     report: &mut Report,
 ) -> Result<(), InvalidInput> {
-    refuse_what_is_not_json(json)?;
+    refuse_what_is_not_json(json, fields.parameters)?;
     report.body(message(error));
     // The whole object is missing, so its fields are not reported one by one.
     for (index, parameter) in fields.parameters.iter().enumerate() {
@@ -140,10 +141,14 @@ fn not_an_object(
 
 /// Returns an error if the bytes are not JSON. Does not recurse, so that no depth of nesting can
 /// exhaust the stack.
-fn refuse_what_is_not_json(bytes: &[u8]) -> Result<(), InvalidInput> {
-    serde_json::from_slice::<IgnoredAny>(bytes)
-        .map(drop)
-        .map_err(|error| InvalidInput::malformed(format!("{error}{}", found(bytes, &error))))
+fn refuse_what_is_not_json(bytes: &[u8], parameters: &[Parameter]) -> Result<(), InvalidInput> {
+    serde_json::from_slice::<IgnoredAny>(bytes).map(drop).map_err(|error| {
+        let mut found = found(bytes, &error);
+        if !found.is_empty() && parameters.iter().any(may_have_secrets) {
+            found.clear();
+        }
+        InvalidInput::malformed(format!("{error}{found}"))
+    })
 }
 
 /// Quotes the characters at which the text stops being JSON.

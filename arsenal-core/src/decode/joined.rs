@@ -85,7 +85,15 @@ pub enum Rows {
 
 impl Rows {
     /// Returns the fields of the argument `A`.
+    ///
+    /// # Panics
+    /// If a secret would be in the query. The panic message becomes the compiler's error.
+    #[track_caller]
     pub const fn of<A: Flattened>(location: Location) -> Self {
+        assert!(
+            !A::Value::HAS_SECRETS || location.is_in_body(),
+            "a struct with a secret cannot be flattened into the query: addresses are logged"
+        );
         Self::Flat(A::Value::PARAMETERS, location)
     }
 

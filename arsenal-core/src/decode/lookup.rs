@@ -1,4 +1,4 @@
-//! Reads single parameters as text before typed decoding, for planning.
+//! Reads single parameters as text before typed decoding, for planning and for records.
 
 use std::collections::BTreeMap;
 
@@ -9,9 +9,29 @@ use super::{
     query::values,
     request::capture,
 };
-use crate::arguments::Arguments;
+use crate::{
+    arguments::Arguments,
+    spec::{Location, Parameter},
+};
 
 impl Arguments<'_> {
+    /// Returns the text of a parameter in the path, the query or a header of an HTTP request, unchecked; a list if it is
+    /// repeated.
+    pub(crate) fn texts(&self, parameter: &Parameter) -> Option<Value> {
+        let Self::Http { query, headers, .. } = *self else { return None };
+        let mut texts: Vec<Value> = match parameter.location {
+            Location::Path => return self.text(parameter.name).map(Value::from),
+            Location::Query => values(query, parameter.name)
+                .filter_map(|raw| decoded(raw, Encoding::Query).map(Value::from))
+                .collect(),
+            Location::Header => (headers.get_all(parameter.name).iter())
+                .filter_map(|value| value.to_str().ok().map(Value::from))
+                .collect(),
+            Location::Body | Location::WholeBody | Location::RawBody => return None,
+        };
+        if texts.len() > 1 { Some(texts.into()) } else { texts.pop() }
+    }
+
     /// Returns the decoded text of a parameter, unchecked. Searches the path, then the query; in
     /// JSON arguments, the fields. Headers and bodies of HTTP requests are ignored.
     pub(crate) fn text(&self, name: &str) -> Option<String> {

@@ -25,6 +25,7 @@ mod raw;
 mod report;
 mod request;
 mod rules;
+mod secret;
 mod slots;
 mod text;
 mod unknown;
@@ -57,6 +58,8 @@ pub use raw::{Raw, RawBody, RawOf, is_optional_raw, raw_schema};
 pub use report::Report;
 pub use report::Subject;
 pub use rules::{LengthValue, Numeric, PatternValue, RangeValue};
+#[doc(hidden)]
+pub use secret::{HeldSecret, marked_secret, without_value};
 #[doc(hidden)]
 pub use slots::{
     Checked, Field, Held, InRange, Matching, OfLength, Place, Slot, Test, Text, Whole,

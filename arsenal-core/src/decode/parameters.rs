@@ -32,6 +32,8 @@ pub trait Parameters: Sized + Send + 'static {
     const NAME: &'static str;
     /// The descriptions of the fields, in their order.
     const PARAMETERS: &'static [Parameter];
+    /// True if a field is secret.
+    const HAS_SECRETS: bool = false;
 }
 
 /// An argument with `flatten`.

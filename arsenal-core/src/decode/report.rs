@@ -7,9 +7,11 @@ use serde_json::value::RawValue;
 use super::{
     inspect::{self, Budget, Inspector},
     pointer, rules,
+    secret::IS_HIDDEN,
 };
 use crate::{
     error::{InvalidInput, Violation, ViolationPlace},
+    extensions::HIDDEN,
     limits::VIOLATIONS_LISTED_MAX,
     spec::{Location, Parameter, Rule},
 };
@@ -169,6 +171,7 @@ impl Report {
         let is_body = place == ViolationPlace::Body;
         let what = if is_body { "is not a field" } else { "is not a parameter" };
         let message = match nearest {
+            _ if name == HIDDEN => IS_HIDDEN.to_owned(),
             Some(nearest) => format!("{what} of {}; did you mean `{nearest}`?", self.subject),
             None => format!("{what} of {}", self.subject),
         };

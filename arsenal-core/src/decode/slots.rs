@@ -97,7 +97,7 @@ impl Place for Whole {
 
 /// The slot of the argument `A`, which is located in `P`.
 pub struct Held<A: Named, P> {
-    value: Option<A::Value>,
+    pub(super) value: Option<A::Value>,
     place: PhantomData<fn(P)>,
 }
 

@@ -84,6 +84,8 @@ fn value(found: &str) -> &str {
     match found {
         "sequence" => "a list",
         "map" => "an object",
+        // JSON that was encoded twice, with all its secrets.
+        _ if found.starts_with("string ") && found.contains("\\\":") => "a text",
         "unit value" | "Option value" => "null",
         _ => ["string ", "integer ", "floating point ", "boolean ", "character "]
             .into_iter()

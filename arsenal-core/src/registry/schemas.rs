@@ -7,7 +7,8 @@ use serde_json::{Map, Value};
 use super::{columns, error::whence};
 use crate::{
     answer::Gather,
-    openapi::{Contract, Schemas},
+    hiding::Secrets,
+    openapi::{Contract, Schemas, written_schema},
     spec::{OperationSpec, Target},
 };
 
@@ -23,12 +24,22 @@ pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
         .filter(|(_, schema)| says_nothing(schema, &definitions))
         .map(|(spec, _)| format!("{}: the schema of its answer allows anything", whence(spec)))
         .collect();
+    let mut all = definitions.values().chain(described.iter().map(|(_, schema)| schema));
+    if all.any(Secrets::are_in) {
+        problems.extend(operations.iter().copied().filter_map(secret_in_answer));
+    }
     let root = columns::root(definitions);
     for (spec, schema) in &described {
         let mistakes = columns::mistakes(schema, &root).into_iter();
         problems.extend(mistakes.map(|mistake| format!("{}: {mistake}", whence(spec))));
     }
     problems
+}
+
+/// Answers are encoded without a look at their schema, so nothing would hide the secret.
+fn secret_in_answer(spec: &'static OperationSpec) -> Option<String> {
+    answers_of(spec).find_map(|answer| Secrets::of(written_schema(answer)))?;
+    Some(format!("{}: its answer has a secret field; return a type without it", whence(spec)))
 }
 
 /// Keywords that describe values, but do not restrict them.

@@ -203,3 +203,20 @@ fn a_program_keeps_a_tag_that_built_in_operations_got_later() {
     assert_eq!(names(vec![built_in(), of("shop", "user.list", "/own")]), ["/built-in", "/own"]);
     assert_eq!(names(vec![built_in(), of("shop", "profile.list", "/own")]), ["/own"]);
 }
+
+#[test]
+fn a_secret_that_nothing_would_hide_is_refused() {
+    #[derive(schemars::JsonSchema)]
+    struct Account {
+        #[schemars(transform = crate::secret::Secret)]
+        _password: String,
+    }
+    let plain = || operation("account.create", Method::Post, "/accounts");
+    let problem = refused_with(OperationSpec { output: schema::<Vec<Account>>, ..plain() });
+    assert!(problem.contains("its answer has a secret field"), "{problem}");
+    let parameters =
+        vec![Parameter { schema: schema::<Account>, ..parameter("account", Location::Body) }]
+            .leak();
+    let problem = refused_with(OperationSpec { parameters, ..plain() });
+    assert!(problem.contains("derive `Parameters`"), "{problem}");
+}

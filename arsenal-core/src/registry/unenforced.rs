@@ -13,11 +13,13 @@ use serde_json::{Map, Value};
 
 use super::error::whence;
 use crate::{
+    extensions::SECRET,
     openapi::{CHECKS_ITSELF, IS_ENFORCED, Schemas},
     spec::{Location, OperationSpec, Parameter},
 };
 
-const CONSTRAINTS: [&str; 12] = [
+const CONSTRAINTS: [&str; 13] = [
+    SECRET,
     "minimum",
     "maximum",
     "exclusiveMinimum",

@@ -51,12 +51,20 @@ pub(super) fn skip(attributes: &[Attribute], errors: &mut Errors) -> Option<Iden
     skip
 }
 
-/// Reports attributes on a field, which has no keys.
-pub(super) fn refuse(attributes: &[Attribute], errors: &mut Errors) {
+/// Returns true if a field has `secret`, which is its only key.
+pub(super) fn is_secret(attributes: &[Attribute], errors: &mut Errors) -> bool {
+    // The mark of a state would otherwise be ignored where a variant has no schema.
+    let mut is_secret = attributes.iter().any(|it| keys::has_word(it, "schemars", "Secret"));
     for attribute in attributes.iter().filter(|it| it.path().is_ident("message")) {
-        let message = "`#[message(…)]` belongs on the type or on a variant, not on a field";
-        errors.push(syn::Error::new_spanned(attribute, message));
+        if attribute.parse_args::<Ident>().is_ok_and(|key| key == "secret") {
+            is_secret = true;
+        } else {
+            let message =
+                "keys other than `secret` belong on the type or on a variant, not on a field";
+            errors.push(syn::Error::new_spanned(attribute, message));
+        }
     }
+    is_secret
 }
 
 /// Reads the keys of all attributes. Returns true if an error was reported.

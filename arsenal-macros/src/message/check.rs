@@ -77,9 +77,14 @@ fn variant(place: &Place<'_>, fields: Fields, keys: &TypeKeys, errors: &mut Erro
     let (mut others, mut port) = (Vec::new(), None);
     let members: Vec<_> = fields.members().collect();
     for (index, (member, field)) in members.into_iter().zip(fields).enumerate() {
-        attribute::refuse(&field.attrs, errors);
+        let is_secret = attribute::is_secret(&field.attrs, errors);
         let binding = own(&format!("__field_{index}"));
         let is_port = is_last_segment(&field.ty, PORT);
+        if is_port && is_secret {
+            let message = "a port cannot be secret; mark the fields of the reply with \
+                           `#[schemars(transform = Secret)]`";
+            errors.at(field.ty.span(), message);
+        }
         if is_port && (is_built || port.is_none()) {
             if port.is_some() {
                 errors.at(field.ty.span(), "a variant has only one port: a message has one reply");
@@ -87,7 +92,13 @@ fn variant(place: &Place<'_>, fields: Fields, keys: &TypeKeys, errors: &mut Erro
                 port = Some(Port { member, binding, reply });
             }
         } else {
-            others.push(Field { member, binding, ty: field.ty, attributes: field.attrs });
+            others.push(Field {
+                member,
+                binding,
+                ty: field.ty,
+                attributes: field.attrs,
+                is_secret,
+            });
         }
     }
     check_rpc(attributes, port.is_some(), errors);

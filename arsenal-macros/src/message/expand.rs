@@ -60,7 +60,7 @@ fn own_methods(message: &Message) -> TokenStream {
         quote!(match self { #(#arms),* })
     };
     let calls = calls(&message.variants);
-    let show = message.keys.show.as_ref().map(show);
+    let show = message.keys.show.as_ref().map(|key| show(key, &message.variants));
     quote! {
         const VARIANTS: &'static [&'static str] = &[#(#names),*];
         #[inline]
@@ -88,10 +88,15 @@ fn calls(variants: &[Variant]) -> Option<TokenStream> {
 }
 
 /// Uses the span of the key, so that a missing `Debug` is reported there.
-fn show(key: &Ident) -> TokenStream {
+fn show(key: &Ident, variants: &[Variant]) -> TokenStream {
     let this = quote_spanned!(key.span() => self);
+    // The program's `Debug` writes all fields of a variant, or none.
+    let secret = variants.iter().filter(|it| it.has_secret()).map(|variant| &variant.path);
     quote! {
         fn show(&#this) -> ::core::option::Option<&dyn ::core::fmt::Debug> {
+            #(if ::core::matches!(#this, #secret { .. }) {
+                return ::core::option::Option::Some(&__arsenal::Hidden);
+            })*
             ::core::option::Option::Some(#this)
         }
     }

@@ -5,7 +5,7 @@ use quote::{format_ident, quote, quote_spanned};
 use syn::{Attribute, Ident, Member, spanned::Spanned as _};
 
 use super::{Field, Message, Variant};
-use crate::parameter_tokens::optional;
+use crate::parameter_tokens::{optional, secret_schema};
 
 /// Generates the implementation, and the structs for variants with named fields.
 pub(super) fn implementation(message: &Message) -> TokenStream {
@@ -50,7 +50,9 @@ pub(super) fn variant(variant: &Variant) -> TokenStream {
     let payload = payload_type(variant);
     let payload = optional(payload.map(|(ty, span)| {
         let schema = quote_spanned!(span => __arsenal::schema_within);
-        quote!(#schema::<#ty>)
+        let schema = quote!(#schema::<#ty>);
+        // Fields without names are one value.
+        if variant.has_secret() && !has_names(variant) { secret_schema(&schema) } else { schema }
     }));
     let reply = optional(variant.port.as_ref().map(|port| {
         let reply = &port.reply;
@@ -91,10 +93,12 @@ fn payload_struct(variant: &Variant) -> Option<TokenStream> {
     }
     let name = struct_name(variant);
     let expecting = format!("the fields of `{}`", variant.name);
-    let fields = variant.fields.iter().map(|Field { member, ty, attributes, .. }| {
-        let attributes = attributes.iter().filter(|attribute| is_kept(attribute));
-        quote!(#(#attributes)* #member: #ty)
-    });
+    let fields =
+        variant.fields.iter().map(|Field { member, ty, attributes, is_secret, .. }| {
+            let attributes = attributes.iter().filter(|attribute| is_kept(attribute));
+            let secret = is_secret.then(|| quote!(#[schemars(transform = __arsenal::Secret)]));
+            quote!(#(#attributes)* #secret #member: #ty)
+        });
     Some(quote! {
         #[derive(__arsenal::serde::Deserialize, __arsenal::schemars::JsonSchema)]
         #[serde(crate = "__arsenal::serde", deny_unknown_fields, expecting = #expecting)]

@@ -39,12 +39,19 @@ struct Variant {
     is_offered: bool,
 }
 
+impl Variant {
+    fn has_secret(&self) -> bool {
+        self.fields.iter().any(|field| field.is_secret)
+    }
+}
+
 struct Field {
     member: Member,
     /// The variable for the field while a message is taken apart or constructed.
     binding: Ident,
     ty: Type,
     attributes: Vec<Attribute>,
+    is_secret: bool,
 }
 
 /// The port of a call.

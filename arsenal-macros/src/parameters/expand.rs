@@ -5,7 +5,7 @@ use quote::{ToTokens, quote};
 use syn::ext::IdentExt as _;
 
 use super::Struct;
-use crate::parameter_tokens::{marker_items, nested, own, rows, slots_in};
+use crate::parameter_tokens::{marker, marker_items, nested, own, rows, slots_in};
 
 pub(super) fn expand(subject: &Struct) -> TokenStream {
     let Struct { ident, core, description, extensions, parameters, .. } = subject;
@@ -13,6 +13,7 @@ pub(super) fn expand(subject: &Struct) -> TokenStream {
     let name = ident.unraw().to_string();
     let markers = parameters.iter().map(marker_items);
     let (rows, slots) = (rows(parameters), slots(subject, &core));
+    let has_secrets = has_secrets(subject);
     let schema = quote!(__arsenal::object_schema::<Self>(generator, #description));
     let schema = extensions.iter().fold(schema, |schema, (key, value)| {
         quote!({
@@ -34,6 +35,7 @@ pub(super) fn expand(subject: &Struct) -> TokenStream {
                 type Slots<__P: __arsenal::Place> = __Slots<__P>;
                 const NAME: &'static str = #name;
                 const PARAMETERS: &'static [__arsenal::Parameter] = &__PARAMETERS;
+                #has_secrets
             }
             impl<'de> #core::serde::Deserialize<'de> for #ident {
                 fn deserialize<__D: #core::serde::Deserializer<'de>>(
@@ -63,6 +65,23 @@ pub(super) fn expand(subject: &Struct) -> TokenStream {
             }
         };
     }
+}
+
+/// Generates `HAS_SECRETS`, unless its default holds.
+fn has_secrets(Struct { parameters, .. }: &Struct) -> Option<TokenStream> {
+    if parameters.iter().any(|parameter| parameter.param.secret.is_some()) {
+        return Some(quote!(
+            const HAS_SECRETS: bool = true;
+        ));
+    }
+    let flat: Vec<_> =
+        parameters.iter().filter(|it| it.is_flat()).map(|it| marker(&it.ident)).collect();
+    (!flat.is_empty()).then(|| {
+        quote! {
+            const HAS_SECRETS: bool =
+                #(<<#flat as __arsenal::Flattened>::Value as __arsenal::Parameters>::HAS_SECRETS)||*;
+        }
+    })
 }
 
 /// Generates the slots as a type with the visibility of the struct. It hides the markers and the

@@ -97,8 +97,9 @@ fn unknown(
             format!("expected one of {}", names.join(", "))
         }
     };
-    let name =
-        (0..=NAME_BYTES_MAX).rev().find_map(|end| tagged.name.get(..end)).unwrap_or_default();
+    // A whole message that was sent as a text may have secrets after its name.
+    let name = tagged.name.split([':', '=']).next().unwrap_or_default();
+    let name = (0..=NAME_BYTES_MAX).rev().find_map(|end| name.get(..end)).unwrap_or_default();
     MessageError::invalid("", format!("unknown message `{name}`; {hint}"))
 }
 

@@ -1,9 +1,11 @@
 //! Delivery of JSON messages to actors.
 
+use std::any::TypeId;
+
 use ractor::{ActorCell, MessagingErr};
 
 use super::{ArsenalMessage, MessageError, MessageSpec, Payload, Replies, Reply, incoming};
-use crate::trace::ReplyWatch;
+use crate::{specs::secrets, trace::ReplyWatch};
 
 /// A message type that can be created from JSON. The derive implements it if the type has the key
 /// `json`.
@@ -33,8 +35,10 @@ pub fn send<M: JsonMessage>(actor: &ActorCell, json: &[u8]) -> Result<(), Messag
 pub fn call<M: JsonMessage>(actor: &ActorCell, json: &[u8]) -> Result<Reply, MessageError> {
     let (message, variant, replies) = read::<M>(json)?;
     let reply = replies.into_reply().ok_or(MessageError::NotACall(variant))?;
+    let secrets = secrets::of_reply(TypeId::of::<M>(), message.variant().into());
     deliver(actor, message)?;
-    Ok(reply)
+    let Some(secrets) = secrets else { return Ok(reply) };
+    Ok(Box::pin(async move { reply.await.map(|reply| secrets.hidden(&reply)) }))
 }
 
 /// Implements [`super::MessageJson::check`].
@@ -49,7 +53,23 @@ fn read<M: JsonMessage>(json: &[u8]) -> Result<(M, &'static str, Replies), Messa
     // This thread may still hold the port of an earlier message that was not sent.
     ReplyWatch::forget_last();
     let mut replies = Replies::default();
-    let message = M::from_payload(variant, payload, &mut replies)?;
+    let secrets = secrets::of_message(TypeId::of::<M>(), variant);
+    let message = M::from_payload(variant, payload, &mut replies).map_err(|mut error| {
+        if let MessageError::Invalid(misread) = &mut error
+            && let Some(secrets) = secrets
+        {
+            secrets::hide_in_error(secrets, json, misread);
+        }
+        error
+    })?;
+    if secrets
+        .is_some_and(|it| it.has_placeholder(&serde_json::from_slice(json).unwrap_or_default()))
+    {
+        return Err(MessageError::invalid(
+            "",
+            "has `***` in place of a secret; give the real value",
+        ));
+    }
     let name = M::VARIANTS.get(variant).copied().unwrap_or_default();
     Ok((message, name, replies))
 }

@@ -198,6 +198,7 @@ fn started_from(_: &ProcessTable, _: u64) -> Option<StartedFrom> {
 #[cfg(feature = "ractor")]
 fn started_from(table: &ProcessTable, local: u64) -> Option<StartedFrom> {
     let recipe = table.recipe(local)?;
-    let arguments = serde_json::from_slice(&recipe.arguments).ok()?;
+    let mut arguments = serde_json::from_slice(&recipe.arguments).ok()?;
+    crate::secrets::hide_arguments(recipe.blueprint.name, &mut arguments);
     Some(StartedFrom { blueprint: recipe.blueprint.name.to_owned(), arguments })
 }

@@ -4,6 +4,8 @@ mod catalogue;
 mod encode;
 mod error;
 mod schema;
+#[cfg(feature = "ractor")]
+pub(crate) mod secrets;
 mod spec;
 mod state;
 

@@ -1,5 +1,7 @@
 //! Tracing of messages when they are sent, while any session is active.
 
+use std::{any::TypeId, sync::Arc};
+
 use ractor::{ActorId, message::SerializedMessage};
 
 use super::{
@@ -11,7 +13,7 @@ use super::{
 };
 use crate::{
     recording::{NodeScope, clock, records},
-    specs::ArsenalMessage,
+    specs::{ArsenalMessage, secrets},
 };
 
 /// Records that a message is about to be sent. Returns the context for the message; `None` if
@@ -46,7 +48,7 @@ pub(crate) fn sent<M: ArsenalMessage>(message: &M, to: &ActorId) -> Option<Box<C
         }
     }
     let is_shown = chosen.iter().any(|session| session.plan.payloads);
-    let payload = is_shown.then(|| message.show().map(payload::shortened)).flatten();
+    let payload = is_shown.then(|| content(message)).flatten();
     let parent = current.as_ref().and_then(|current| current.context.span());
     let actor = current.as_ref().and_then(|current| current.actor);
     let event = Happened {
@@ -105,7 +107,14 @@ pub(crate) fn arrived<M: ArsenalMessage>(
         parent: None,
         message: M::VARIANTS.get(usize::from(message.variant())).copied(),
         sent_at: None,
-        payload: is_shown.then(|| message.show().map(payload::shortened)).flatten(),
+        payload: is_shown.then(|| content(message)).flatten(),
         reply,
     }))
+}
+
+/// The derive only sees the marks of a message's own fields. The schema also has those inside of their types.
+fn content<M: ArsenalMessage>(message: &M) -> Option<Arc<str>> {
+    let shown = message.show()?;
+    let has_secrets = secrets::of_message(TypeId::of::<M>(), message.variant().into()).is_some();
+    Some(payload::shortened(if has_secrets { &secrets::Hidden } else { shown }))
 }

@@ -1,0 +1,107 @@
+//! A secret argument: its errors do not quote it. It has a slot of its own, so that other arguments pay nothing.
+
+use std::fmt;
+
+use schemars::{Schema, transform::Transform as _};
+use serde::de::{DeserializeOwned, Error, MapAccess};
+use serde_json::Value;
+
+use super::{
+    diagnose,
+    marker::Named,
+    report::Report,
+    slots::{GIVEN_TWICE, Held, Place, Slot},
+    text::{TextError, Texts},
+};
+use crate::{
+    openapi::read_schema,
+    secret::{HIDDEN, Secret, Secrets},
+    spec::Parameter,
+};
+
+/// Message for a value that was copied from an answer.
+pub(super) const IS_HIDDEN: &str =
+    "is `***`, which answers show in place of a secret; give the real value";
+
+/// The slot of the secret argument `A`, which is located in `P`.
+pub struct HeldSecret<A: Named, P>(Held<A, P>);
+
+impl<A: Named, P> fmt::Debug for HeldSecret<A, P> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(formatter)
+    }
+}
+
+impl<A: Named, P: Place> Slot for HeldSecret<A, P> {
+    type Value = A::Value;
+    const EMPTY: Self = Self(Held::EMPTY);
+    fn read_texts(&mut self, texts: Texts<'_>) -> Result<(), TextError> {
+        if texts.scalar().is_ok_and(|text| text == HIDDEN) {
+            return Err(TextError::Other(IS_HIDDEN.to_owned()));
+        }
+        self.0.read_texts(texts).map_err(|error| match error {
+            TextError::Other(message) => TextError::Other(without_value(&message)),
+            bounds @ TextError::NotWhole { .. } => bounds,
+        })
+    }
+    fn read_body(&mut self, body: &[u8]) -> Result<(), serde_json::Error> {
+        self.0.value = Some(read::<_, serde_json::Error>(serde_json::from_slice(body)?)?);
+        Ok(())
+    }
+    fn read_field<'de, M: MapAccess<'de>>(&mut self, map: &mut M) -> Result<(), M::Error> {
+        if self.0.value.is_some() {
+            return Err(M::Error::custom(GIVEN_TWICE));
+        }
+        self.0.value = Some(read::<_, M::Error>(map.next_value()?)?);
+        Ok(())
+    }
+    fn settle(&mut self, index: usize, parameter: &Parameter, report: &mut Report) {
+        self.0.settle(index, parameter, report);
+    }
+    fn value(&self) -> Option<&A::Value> {
+        self.0.value()
+    }
+    fn into_value(self) -> A::Value {
+        self.0.into_value()
+    }
+}
+
+fn read<T: DeserializeOwned, E: Error>(value: Value) -> Result<T, E> {
+    if value == HIDDEN {
+        return Err(E::custom(IS_HIDDEN));
+    }
+    T::deserialize(value).map_err(|error| E::custom(without_value(&diagnose::message(&error))))
+}
+
+/// Returns the part of an error that is known not to quote the value. The errors of a type's own parser may.
+pub fn without_value(message: &str) -> String {
+    match message.split_once(", not ") {
+        Some((expected, _)) if expected.starts_with("must be ") => expected.to_owned(),
+        _ if message.starts_with("lacks the field ") || message == IS_HIDDEN => message.to_owned(),
+        _ => String::from("is not valid; the reason could show a secret"),
+    }
+}
+
+/// Returns a schema with the mark of a secret.
+pub fn marked_secret(mut schema: Schema) -> Schema {
+    Secret.transform(&mut schema);
+    schema
+}
+
+/// Returns true if the value of a parameter may contain a secret: by its schema, or as any JSON, which may be a message
+/// or the arguments of a blueprint.
+pub(super) fn may_have_secrets(parameter: &Parameter) -> bool {
+    let schema = Value::Object(read_schema(parameter.schema));
+    Secrets::are_in(&schema) || has_any_json(&schema)
+}
+
+fn has_any_json(schema: &Value) -> bool {
+    let Some(keywords) = schema.as_object() else {
+        return schema.as_array().is_some_and(|all| all.iter().any(has_any_json));
+    };
+    keywords.iter().any(|(key, inner)| match key.as_str() {
+        "additionalProperties" if *inner == true => true,
+        "description" if inner.is_string() => keywords.len() == 1,
+        _ => has_any_json(inner),
+    })
+}
