@@ -110,7 +110,7 @@ impl OwnedArguments {
     }
 }
 
-fn parameter_headers(spec: &OperationSpec, all: &HeaderMap) -> HeaderMap {
+pub(crate) fn parameter_headers(spec: &OperationSpec, all: &HeaderMap) -> HeaderMap {
     let names = spec.parameters.iter().filter(|p| p.location == Location::Header).map(|p| p.name);
     let mut kept = HeaderMap::new();
     for name in names {

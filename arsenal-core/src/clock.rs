@@ -124,11 +124,13 @@ impl WallClock {
     }
 }
 
+/// Returns the time of the machine, which continues while it is suspended.
+#[doc(hidden)]
 #[expect(
     clippy::disallowed_methods,
     reason = "for times of the machine itself, which has no other clock"
 )]
-pub(crate) fn wall_clock() -> SystemTime {
+pub fn wall_clock() -> SystemTime {
     SystemTime::now()
 }
 

@@ -5,7 +5,7 @@ use std::{
     collections::BTreeMap,
     fmt,
     sync::{
-        Arc,
+        Arc, OnceLock,
         atomic::{AtomicBool, Ordering},
     },
     time::{Duration, SystemTime},
@@ -26,7 +26,7 @@ use crate::{
     registry::Registry,
     request_id::RequestId,
     streams::{Closing, closed_by},
-    telemetry::{ChangeLog, MetricsSource, TraceContext},
+    telemetry::{ChangeLog, MetricsSource, TraceContext, audit::Queue},
 };
 
 /// The first argument of an operation: the node it runs on and the invocation that it serves.
@@ -60,6 +60,7 @@ pub struct NodeParts {
     closing: Closing,
     /// The log of mutating requests.
     pub(crate) changes: Option<Arc<dyn ChangeLog>>,
+    audit: OnceLock<Arc<Queue>>,
     /// The sources of `/metrics`, in addition to the metrics of operations.
     pub(crate) metrics: Vec<Arc<dyn MetricsSource>>,
     pub(crate) started_at: Instant,
@@ -218,6 +219,7 @@ impl NodeParts {
             streams,
             closing: Closing::default(),
             changes: None,
+            audit: OnceLock::new(),
             metrics: Vec::new(),
             started_at: Instant::now(),
             virtual_clock: None,
@@ -260,6 +262,18 @@ impl NodeParts {
     pub fn with_change_log(mut self, log: Arc<dyn ChangeLog>) -> Self {
         self.changes = Some(log);
         self
+    }
+
+    /// Records changes and refusals in this queue from now on, unless the node has one.
+    #[doc(hidden)]
+    pub fn audit_to(&self, queue: &Arc<Queue>) {
+        self.audit.get_or_init(|| Arc::clone(queue));
+    }
+
+    /// Returns the queue of the audit, if the node has one.
+    #[doc(hidden)]
+    pub fn audit(&self) -> Option<&Arc<Queue>> {
+        self.audit.get()
     }
 
     /// Adds a source of metrics.

@@ -57,6 +57,9 @@ headers! {
 /// it. Code that accepts cookies as credentials must require it. Operations ignore it.
 pub const CSRF: HeaderName = HeaderName::from_static("arsenal-csrf");
 
+/// Has the value `unwritten` in the response to a change that is not in the audit, because the disk fails or hangs.
+pub const AUDIT: HeaderName = HeaderName::from_static("arsenal-audit");
+
 /// The trace that the request belongs to (W3C Trace Context).
 pub(crate) const TRACE_PARENT: HeaderName = HeaderName::from_static("traceparent");
 

@@ -53,6 +53,7 @@ impl NodeContext {
     /// Returns the context for an operation that this one invokes, for the same caller.
     pub(crate) fn inner(&self, time: Duration) -> Self {
         let mut context = self.clone();
+        context.invocation.principal.delegate();
         context.invocation.is_from_peer = false;
         // A key applies to the whole request, not to each of its parts.
         context.invocation.idempotency_key = None;

@@ -19,6 +19,8 @@ pub mod blocking;
 pub mod call;
 pub mod clock;
 pub mod context;
+#[doc(hidden)]
+pub mod credential;
 pub mod decode;
 #[doc(hidden)]
 pub mod defect;
@@ -81,6 +83,8 @@ mod streams;
 pub mod target;
 pub mod telemetry;
 pub mod testing;
+#[doc(hidden)]
+pub mod time_text;
 mod typed_call;
 pub mod versions;
 

@@ -137,7 +137,7 @@ fn has_ended(file: &Path) -> bool {
 
 /// Takes the lock that `File::try_lock` takes from Rust 1.89 on.
 #[cfg(unix)]
-fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
+pub fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
     use rustix::fs::FlockOperation::{NonBlockingLockExclusive, NonBlockingLockShared};
     Ok(rustix::fs::flock(
         file,
@@ -145,9 +145,10 @@ fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
     )?)
 }
 
+/// Locks a file until it is closed, without waiting.
 #[cfg(not(unix))]
 #[clippy::msrv = "1.89"]
-fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
+pub fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
     Ok(if is_shared { file.try_lock_shared() } else { file.try_lock() }?)
 }
 

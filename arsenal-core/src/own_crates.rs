@@ -1,8 +1,10 @@
 //! Tells the operations and types of Arsenal from those of a program.
 
 /// The crates of Arsenal that have operations, or types in their schemas.
-const OWN_CRATES: [&str; 16] = [
+const OWN_CRATES: [&str; 18] = [
     "arsenal_core",
+    "arsenal_access",
+    "arsenal_service",
     "arsenal_actors",
     "arsenal_membership",
     "arsenal_network",

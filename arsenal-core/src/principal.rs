@@ -1,6 +1,7 @@
 //! The caller of an operation.
 
 use std::{
+    future::pending,
     sync::Arc,
     time::{Duration, SystemTime},
 };
@@ -8,7 +9,11 @@ use std::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::clock::wall_clock;
+pub use crate::credential::{Grant, TokenRole};
+use crate::{
+    clock::wall_clock,
+    credential::{Credential, Origin, Revocation, Surface, passed},
+};
 
 /// A caller whose credentials were checked where the request entered. Sent along with the
 /// invocation.
@@ -20,6 +25,16 @@ pub struct Principal {
     /// Not sent to other nodes, because they are called while the credentials are valid.
     #[serde(skip)]
     until: Option<SystemTime>,
+    /// Another node finds it by the name, in its own copy of the tokens.
+    #[serde(skip)]
+    credential: Option<Arc<Credential>>,
+    #[serde(skip)]
+    session: Option<Revocation>,
+    #[serde(skip)]
+    origin: Origin,
+    /// Set while an operation that the caller may run calls others. Only the role applies to these.
+    #[serde(skip)]
+    is_delegated: bool,
 }
 
 // Nodes send the position of a role, so the order never changes.
@@ -40,7 +55,16 @@ pub enum Role {
 impl Principal {
     /// Creates a caller with valid credentials, with a name for logs and a role.
     pub fn new(name: impl Into<Arc<str>>, role: Role) -> Self {
-        Self { name: name.into(), role, is_authenticated: true, until: None }
+        Self {
+            name: name.into(),
+            role,
+            is_authenticated: true,
+            until: None,
+            credential: None,
+            session: None,
+            origin: Origin::default(),
+            is_delegated: false,
+        }
     }
 
     /// Sets the time until which the credentials are valid.
@@ -52,12 +76,12 @@ impl Principal {
     /// Returns a caller without credentials and without permissions, for requests that passed no
     /// check.
     pub fn nobody() -> Self {
-        Self { name: "nobody".into(), role: Role::Nobody, is_authenticated: false, until: None }
+        Self { is_authenticated: false, ..Self::new("nobody", Role::Nobody) }
     }
 
     /// Returns a caller without credentials that may read: a person at this machine.
     pub fn local_reader() -> Self {
-        Self { name: "local".into(), role: Role::Read, is_authenticated: false, until: None }
+        Self { is_authenticated: false, ..Self::new("local", Role::Read) }
     }
 
     /// Returns the node itself as a caller.
@@ -97,6 +121,94 @@ impl Principal {
     pub fn is_authenticated(&self) -> bool {
         self.is_authenticated
     }
+
+    /// Returns the role and the scopes of a named token or of single sign-on, which narrow [`Self::role`].
+    pub fn grant(&self) -> Option<&Grant> {
+        self.credential.as_ref()?.grant.as_ref()
+    }
+}
+
+/// For the code that checks credentials, and for surfaces.
+#[doc(hidden)]
+impl Principal {
+    #[must_use]
+    pub fn with_credential(self, credential: Arc<Credential>) -> Self {
+        Self { credential: Some(credential), ..self }
+    }
+
+    #[must_use]
+    pub fn in_session(self, session: Revocation, until: SystemTime) -> Self {
+        Self { session: Some(session), until: Some(until), ..self }
+    }
+
+    /// Returns the caller for work that several sessions of one token share.
+    #[must_use]
+    pub fn without_session(self) -> Self {
+        Self { session: None, until: None, ..self }
+    }
+
+    #[must_use]
+    pub fn renamed(self, name: impl Into<Arc<str>>) -> Self {
+        Self { name: name.into(), ..self }
+    }
+
+    #[must_use]
+    pub fn at(self, origin: Origin) -> Self {
+        Self { origin, ..self }
+    }
+
+    #[must_use]
+    pub fn through(mut self, surface: Surface) -> Self {
+        self.origin.surface = surface;
+        self
+    }
+
+    pub fn delegate(&mut self) {
+        self.is_delegated = true;
+    }
+
+    pub fn credential(&self) -> Option<&Arc<Credential>> {
+        self.credential.as_ref()
+    }
+
+    pub fn origin(&self) -> Origin {
+        self.origin
+    }
+
+    pub(crate) fn is_delegated(&self) -> bool {
+        self.is_delegated
+    }
+
+    /// Resolves with the reason when the token ends.
+    pub(crate) async fn token_ended(&self) -> &'static str {
+        let Some(credential) = &self.credential else { return pending().await };
+        credential.ended().await
+    }
+
+    /// Resolves with the reason when the token or the session ends.
+    pub(crate) async fn ended(&self) -> &'static str {
+        let signed_out = async {
+            let Some(session) = &self.session else { return pending().await };
+            session.happened().await;
+        };
+        tokio::select! {
+            biased;
+            reason = self.token_ended() => reason,
+            () = signed_out => "the sign-in has ended",
+            () = passed(self.until) => "the sign-in has ended",
+        }
+    }
+}
+
+// A variant more in `Role` would break the `match` of programs, and what nodes send.
+impl From<TokenRole> for Role {
+    fn from(role: TokenRole) -> Self {
+        match role {
+            TokenRole::Monitor | TokenRole::Read => Self::Read,
+            TokenRole::Operate => Self::Operate,
+            TokenRole::Admin => Self::Admin,
+        }
+    }
 }
 
 /// The caller, as the node identifies it.
@@ -111,6 +223,9 @@ pub struct Caller {
     /// End of the sign-in (RFC 3339), if the caller signed in with a browser.
     #[schemars(extend("x-arsenal-unit" = "time"))]
     pub signed_in_until: Option<String>,
+    /// The role and the scopes of a named token or of single sign-on. They narrow `role`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limited_to: Option<Grant>,
 }
 
 /// The permissions of a caller.
@@ -140,6 +255,7 @@ impl From<&Principal> for Caller {
             },
             is_authenticated: principal.is_authenticated(),
             signed_in_until: until.map(|until| until.to_string()),
+            limited_to: principal.grant().cloned(),
         }
     }
 }

@@ -4,9 +4,7 @@
 //! Its items are public for the other crates of Arsenal. Programs may rely on those that `arsenal` re-exports.
 
 pub mod connections;
-pub mod files;
 pub mod middleware;
 pub mod probes;
-pub mod secrets;
 pub mod sessions;
 pub mod thread_apart;

@@ -15,9 +15,8 @@ pub mod health;
 pub mod memory;
 mod node;
 mod readable;
-mod settings;
 
+pub use arsenal_access::settings::Settings;
 pub use background::BACKGROUND_MAX;
 pub use node::{Node, NodeBasics, service};
 pub use readable::readable;
-pub use settings::Settings;

@@ -6,6 +6,7 @@ use std::{
     sync::{Arc, Mutex, Weak},
 };
 
+use arsenal_access::settings::Settings;
 use arsenal_core::{
     blocking::Blocking,
     clock::WallClock,
@@ -16,7 +17,7 @@ use arsenal_core::{
 };
 use tokio::task::JoinSet;
 
-use crate::{component::Components, settings::Settings};
+use crate::component::Components;
 
 /// The parts of a [`Node`] that depend on its kind.
 pub struct NodeBasics {
@@ -31,7 +32,7 @@ pub struct NodeBasics {
     /// The other nodes. Weak, because the cluster may own the node.
     pub cluster: Weak<dyn Cluster>,
     /// The store of settings.
-    pub settings: Box<dyn Settings>,
+    pub settings: Arc<dyn Settings>,
 }
 
 /// The identity, the clock, the settings and the components of a node.
@@ -81,8 +82,9 @@ impl Node {
         self.basics.mode == Mode::Simulated
     }
 
-    pub(crate) fn settings(&self) -> &dyn Settings {
-        &*self.basics.settings
+    /// Returns the store of settings.
+    pub const fn settings(&self) -> &Arc<dyn Settings> {
+        &self.basics.settings
     }
 
     /// Returns the members; `None` once the node has ended.

@@ -1,6 +1,6 @@
 //! Puts the node together: processes, traces, profiles, history, findings and alerts.
 
-use std::{path::PathBuf, sync::Arc};
+use std::sync::Arc;
 
 use arsenal_actors::{
     findings::ProcessInspector,
@@ -24,26 +24,30 @@ use arsenal_node::{
 };
 #[cfg(feature = "profiles")]
 use arsenal_profiler::{Profiler, ProfilerSettings};
-use arsenal_service::{clock::now, equipment::Equipment, standalone};
+use arsenal_service::{
+    StartError, clock::now, config::ServiceConfig, equipment::Equipment, guard, standalone,
+};
 use tokio::runtime::Handle;
 
-use crate::{host::Host, settings::FileSettings};
+use crate::host::Host;
 
 /// The generation of a node that is alone.
 const GENERATION: u64 = 1;
 
-/// Starts the node on the current runtime. Without a folder, it keeps nothing.
+/// Starts the node on the current runtime.
 pub(crate) async fn assemble(
     registry: Registry,
     equipment: Equipment,
-    folder: Option<PathBuf>,
+    config: &ServiceConfig,
     runtime: Option<Handle>,
     #[cfg_attr(
         not(feature = "profiles"),
         expect(unused_variables, reason = "a setting of that tool")
     )]
     is_always_on: bool,
-) -> anyhow::Result<Arc<NodeParts>> {
+) -> Result<Arc<NodeParts>, StartError> {
+    let (settings, access) = guard::open_alone(config)?;
+    let folder = config.keeps_data.then(|| config.data_dir.clone());
     let name = NodeName::like(registry.program().map_or("", |(name, _)| name));
     let clock = WallClock::of_machine(now());
     let table = Arc::new(ProcessTable::new(name.clone(), GENERATION, false, clock));
@@ -55,7 +59,7 @@ pub(crate) async fn assemble(
         mode: Mode::Cluster,
         blocking: table.blocking().clone(),
         cluster: Arc::downgrade(&alone),
-        settings: Box::new(FileSettings::open(folder.as_deref())?),
+        settings,
     }));
     let host = Arc::new(Host::new(Arc::clone(&table), runtime, clock));
     let monitor = Arc::new(Monitor::new(Arc::clone(&node), Arc::clone(&host) as _, folder));
@@ -73,6 +77,7 @@ pub(crate) async fn assemble(
     let cluster_clock = Arc::new(ClusterClock::new(Arc::clone(&node)));
     let alerts = Arc::new(Alerts::new(Arc::clone(&inspection), Arc::clone(&cluster_clock)));
     let services = Services::default()
+        .with(access)
         .with(alone)
         .with(table)
         .with(cluster_clock)
@@ -93,6 +98,9 @@ pub(crate) async fn assemble(
         #[cfg(feature = "profiles")]
         profiler,
     ];
-    node.components().start(&parts, Handle::current(), components, Vec::new()).await?;
+    node.components()
+        .start(&parts, Handle::current(), components, Vec::new())
+        .await
+        .map_err(anyhow::Error::new)?;
     Ok(parts)
 }

@@ -9,7 +9,6 @@ mod host;
 mod observer;
 mod observing;
 mod serving;
-mod settings;
 
 pub use observer::{Observer, observe};
 pub use observing::Observing;

@@ -3,20 +3,19 @@
 use std::{env, future::pending, sync::Arc};
 
 use anyhow::anyhow;
+use arsenal_access::secrets::{Token, Tokens};
 use arsenal_core::{context::NodeParts, http, local::reachable, registry::Registry};
 use arsenal_http::{
     connections,
     middleware::AnsweredBy,
     probes,
-    secrets::{Token, Tokens},
     sessions::{self, Sessions},
 };
 use arsenal_service::{
     StartError,
     config::{ALWAYS_PROFILE, SETTINGS, ServiceConfig, always_profiles},
     equipment::{Planned, Title},
-    folders,
-    guard::{Guarded, guard},
+    guard::{self, Guarded, guard},
     server,
     settings::{Flags, Settings, Table},
     standalone,
@@ -49,20 +48,15 @@ impl Guest {
         let Title { name, version } = Title::of_program();
         let mut settings = Settings::read(TABLE, flags, |name| env::var(name).ok())?;
         let always_profiles = always_profiles(&mut settings, cfg!(feature = "profiles"));
-        // The default folder has only the token: several copies of the program would share it.
-        let is_chosen = settings.has("data-dir");
         let config = ServiceConfig::load(settings, name)?;
-        let folder = is_chosen.then(|| config.data_dir.clone());
-        if let Some(folder) = &folder {
-            folders::create_data_dir(folder)?;
-        }
-        let sessions = Sessions::new(&tokens(&config, is_chosen)?);
+        let tokens = tokens(&config)?;
         let registry = Registry::standalone_with(arsenal_operations::needs_no_cluster);
         let registry = registry.map_err(anyhow::Error::new)?.of_program(name, version);
         let equipment = planned.open(|| Ok(config.data_dir.clone())).await?;
-        let node =
-            assemble(registry.without_commands(), equipment, folder, host, always_profiles).await?;
-        Ok(Self { config, node, sessions, serving: JoinSet::new() })
+        let node = assemble(registry.without_commands(), equipment, &config, host, always_profiles)
+            .await?;
+        let (sessions, serving) = guard::start(&config, &tokens, &node)?;
+        Ok(Self { config, node, sessions, serving })
     }
 
     /// Answers on the configured address from now on.
@@ -101,9 +95,9 @@ impl Guest {
 
 /// Reads the tokens. If nothing is configured and the default folder cannot be written, as in many containers, only the
 /// printed address signs in.
-fn tokens(config: &ServiceConfig, has_data_dir: bool) -> Result<Tokens, StartError> {
+fn tokens(config: &ServiceConfig) -> Result<Tokens, StartError> {
     let files = &config.tokens;
-    let is_configured = has_data_dir
+    let is_configured = config.keeps_data
         || files.current.is_some()
         || files.accepted.is_some()
         || files.reading.is_some();

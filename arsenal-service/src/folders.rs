@@ -1,10 +1,8 @@
 //! The folders that the settings mean if they name none, and their creation.
 
-use std::{
-    io,
-    path::{Path, PathBuf},
-};
+use std::path::{Path, PathBuf};
 
+pub use arsenal_access::files::create_folder as create;
 use etcetera::BaseStrategy as _;
 
 use crate::settings::ConfigError;
@@ -32,12 +30,4 @@ pub fn create_data_dir(path: &Path) -> Result<(), ConfigError> {
     create(path).map_err(|error| {
         ConfigError::new(format!("cannot create {}: {error}; set --data-dir", path.display()))
     })
-}
-
-/// Creates a folder and its parents, with access for the owner only.
-pub fn create(path: &Path) -> io::Result<()> {
-    let mut builder = std::fs::DirBuilder::new();
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder.recursive(true).create(path)
 }

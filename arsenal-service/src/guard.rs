@@ -1,13 +1,27 @@
 //! Puts routes behind the access rules of the settings.
 
+use std::sync::Arc;
+
+use arsenal_access::{
+    Access,
+    audit::Trail,
+    secrets::Tokens,
+    settings::{FileSettings, Settings},
+};
+use arsenal_core::context::NodeParts;
 use arsenal_http::{
     middleware::{AnsweredBy, Gate, GateRules, for_pages_of},
     sessions::Sessions,
 };
+use tokio::task::JoinSet;
 use tower::{Layer as _, util::Either};
 use tower_http::cors::Cors;
 
-use crate::config::HttpConfig;
+use crate::{
+    StartError,
+    config::{HttpConfig, ServiceConfig},
+    folders,
+};
 
 /// Routes behind the access rules, with CORS for pages of other origins if configured.
 pub type Guarded<S> = Either<Cors<Gate<S>>, Gate<S>>;
@@ -26,4 +40,50 @@ pub fn guard<S>(
     } else {
         Either::Left(for_pages_of(origins).layer(gate))
     }
+}
+
+/// Opens the store of settings of a program without a cluster, with its named tokens and its audit.
+pub fn open_alone(config: &ServiceConfig) -> Result<(Arc<dyn Settings>, Arc<Access>), StartError> {
+    let folder = config.keeps_data.then_some(config.data_dir.as_path());
+    folder.map(folders::create_data_dir).transpose()?;
+    let settings: Arc<dyn Settings> =
+        Arc::new(FileSettings::open(folder).map_err(anyhow::Error::new)?);
+    let trail = folder.zip(config.audit).map(|(folder, audit)| Trail::new(folder, audit));
+    Ok((Arc::clone(&settings), Access::new(settings, folder, trail)))
+}
+
+/// Begins to identify and to audit the callers of a node that has an [`Access`], until the tasks are dropped.
+pub fn start(
+    config: &ServiceConfig,
+    tokens: &Tokens,
+    node: &Arc<NodeParts>,
+) -> anyhow::Result<(Sessions, JoinSet<()>)> {
+    let access = node.services.get::<Arc<Access>>().expect("each composition root adds it");
+    with_provider(config, Sessions::new(tokens, Arc::clone(access)), access.start(node)?)
+}
+
+#[cfg(feature = "sso")]
+fn with_provider(
+    config: &ServiceConfig,
+    mut sessions: Sessions,
+    mut tasks: JoinSet<()>,
+) -> anyhow::Result<(Sessions, JoinSet<()>)> {
+    arsenal_sso::choose_cryptography();
+    if let Some(settings) = config.sso.clone() {
+        let provider = Arc::new(arsenal_sso::Provider::new(settings)?);
+        tasks.spawn(Arc::clone(&provider).run());
+        sessions.sso =
+            Some(arsenal_http::sessions::SingleSignOn { provider, scheme: config.scheme() });
+    }
+    Ok((sessions, tasks))
+}
+
+#[cfg(not(feature = "sso"))]
+#[expect(clippy::unnecessary_wraps, reason = "it can fail with the feature")]
+fn with_provider(
+    _: &ServiceConfig,
+    sessions: Sessions,
+    tasks: JoinSet<()>,
+) -> anyhow::Result<(Sessions, JoinSet<()>)> {
+    Ok((sessions, tasks))
 }

@@ -17,6 +17,7 @@ pub mod logs;
 #[cfg(all(feature = "cli", feature = "mcp"))]
 pub mod mcp;
 mod metrics;
+mod operations;
 mod program;
 pub mod reload;
 pub mod server;

@@ -7,6 +7,7 @@ use std::{
     sync::Arc,
 };
 
+use arsenal_access::Access;
 use arsenal_core::{
     context::{NodeParts, Services},
     http::{self, Direct},
@@ -30,8 +31,9 @@ use crate::{
     equipment::{Equipment, Planned, Title},
     exit::on_runtime,
     folders,
-    guard::guard,
+    guard::{self, guard},
     logs::Log,
+    operations,
     reload::Reread,
     server::{Served, Server},
     settings::{ConfigError, Flags, Settings},
@@ -50,7 +52,7 @@ pub(crate) fn serve(title: Title, flags: Flags, planned: Planned) -> Result<(), 
         ServiceConfig::load(settings, title.name)
     };
     let config = read()?;
-    let mut registry = registry(title)?;
+    let mut registry = registry(title, config.keeps_data)?;
     if !cfg!(feature = "cli") {
         registry = registry.without_commands();
     }
@@ -67,13 +69,14 @@ async fn run(
     (registry, planned): (Registry, Planned),
 ) -> Result<(), StartError> {
     let mut server = Server::bind(config, log, Shutdown::listen(None)?, Vec::new())?;
-    let sessions = Sessions::new(&config.read_tokens()?);
+    let (tokens, (_, access)) = (config.read_tokens()?, guard::open_alone(config)?);
     let Some(equipment) = server.unless_stopped(planned.open(|| Ok(config.data_dir.clone()))).await
     else {
         return Ok(());
     };
-    let node =
-        Arc::new(node(registry, equipment?, Services::default())?.with_metrics(server.metrics()));
+    let services = Services::default().with(Arc::clone(&access));
+    let node = Arc::new(node(registry, equipment?, services)?.with_metrics(server.metrics()));
+    let (sessions, _guarding) = guard::start(config, &tokens, &node)?;
     let readiness: Readiness = Arc::new(|| Ok(()));
     let others = pages(&node)
         .merge(tools(&node))
@@ -92,19 +95,22 @@ async fn run(
     };
     server.run(served, leave).await?;
     node.end_runs();
+    access.finish().await;
     Ok(())
 }
 
 /// Returns the routes for a program with its own server.
 pub(crate) async fn router(title: Title, planned: Planned) -> Result<Router, StartError> {
-    let registry = registry(title)?.without_commands();
+    let registry = registry(title, false)?.without_commands();
     let equipment = planned.open(|| folders::default_for(title.name)).await?;
     let node = Arc::new(node(registry, equipment, Services::default())?);
     Ok(http::routes(Arc::clone(&node)).merge(pages(&node)).merge(tools(&node)))
 }
 
-fn registry(Title { name, version }: Title) -> anyhow::Result<Registry> {
-    Ok(Registry::standalone()?.of_program(name, version))
+fn registry(Title { name, version }: Title, keeps_data: bool) -> anyhow::Result<Registry> {
+    let registry =
+        Registry::standalone_with(|spec| keeps_data && operations::TAGS.contains(&spec.tag));
+    Ok(registry?.of_program(name, version))
 }
 
 /// Returns the only node of a program, with these handles beside the states of the program.
@@ -113,7 +119,9 @@ pub fn node(
     equipment: Equipment,
     services: Services,
 ) -> anyhow::Result<NodeParts> {
-    let Equipment { states, hooks, api_version, metrics } = equipment;
+    let Equipment { states, hooks, api_version, mut metrics } = equipment;
+    let trail = services.get::<Arc<Access>>().and_then(|access| access.trail().ok());
+    metrics.extend(trail.map(|trail| trail.metrics()));
     if let Some(version) = api_version {
         registry = registry.with_api_version(version);
     }

@@ -160,6 +160,14 @@ fn own(
         OwnCommand::Api(flags) => {
             return runtime.block_on(unless_interrupted(commands::run_api(flags)));
         }
+        #[cfg(feature = "sso")]
+        OwnCommand::Login(flags) => {
+            return runtime.block_on(unless_interrupted(commands::login::login(&flags)));
+        }
+        #[cfg(feature = "sso")]
+        OwnCommand::Logout(flags) => {
+            return runtime.block_on(unless_interrupted(commands::login::logout(&flags)));
+        }
         OwnCommand::Completions { shell } => shell::script(program, &shell)?,
         OwnCommand::Man => manual::page(&with_own(program), catalogue),
     };

@@ -3,6 +3,7 @@
 use std::{env, net::SocketAddr, sync::Arc, time::Duration};
 
 use anyhow::Context as _;
+use arsenal_access::{Access, audit::Trail};
 use arsenal_cluster::{
     directory::agreement::Storage,
     network::{
@@ -20,10 +21,10 @@ use arsenal_http::{
 use arsenal_service::{
     StartError,
     clock::now,
-    config::HttpConfig,
+    config::{HttpConfig, ServiceConfig},
     equipment::Planned,
     exit::on_runtime,
-    guard::{Guarded, guard},
+    guard::{self, Guarded, guard},
     logs::Log,
     reload::{Reread, RereadCertificates},
     server::{Served, Server},
@@ -131,8 +132,8 @@ pub(crate) struct Started {
     network: Arc<RactorNetwork>,
     credentials: Credentials,
     http_rules: HttpConfig,
-    /// The task that saves known peers. It ends when this value is dropped.
-    _remembering: JoinSet<()>,
+    /// The tasks that follow tokens and save known peers. They end when this value is dropped.
+    _tasks: JoinSet<()>,
     /// The data folder, which stays locked while the node runs.
     _data_dir: DataDir,
     /// Dropped last, because the other parts shut down on these threads.
@@ -151,6 +152,7 @@ impl Started {
 
     /// Stops the node and its network.
     pub(crate) async fn close(self) {
+        self.sessions.access().finish().await;
         drop(self.node);
         self.network.close().await;
     }
@@ -227,16 +229,15 @@ pub(crate) async fn start(
     let apart = cluster_threads.handle();
     let network = open_network(config, generation, &credentials, server);
     let network = apart.spawn(network).await.map_err(anyhow::Error::new)??;
-    let builder = builder.cluster_runtime(apart.clone());
+    let builder = with_access(builder, &config.service).cluster_runtime(apart.clone());
     let builder = metrics.into_iter().fold(builder, NodeBuilder::metrics);
     let node = builder.start(Arc::clone(&network) as _, now()).await.map_err(anyhow::Error::new)?;
     let node = Arc::new(node);
-    let mut remembering = JoinSet::new();
-    remembering.spawn(peers.remember(Arc::downgrade(node.runtime())));
+    let (sessions, mut tasks) = guard::start(&config.service, &credentials.tokens, node.parts())?;
+    tasks.spawn(peers.remember(Arc::downgrade(node.runtime())));
     if let Some(count) = config.simulate {
         simulate(node.runtime(), count).await?;
     }
-    let sessions = Sessions::new(&credentials.tokens);
     let http_rules = config.service.http_rules.clone();
     Ok(Started {
         node,
@@ -244,9 +245,21 @@ pub(crate) async fn start(
         network,
         credentials,
         http_rules,
-        _remembering: remembering,
+        _tasks: tasks,
         _data_dir: data_dir,
         _cluster_threads: cluster_threads,
+    })
+}
+
+/// Gives the node named tokens, which its voters keep, and an audit.
+fn with_access(builder: NodeBuilder, config: &ServiceConfig) -> NodeBuilder {
+    let folder = config.data_dir.clone();
+    let trail = config.audit.map(|audit| Trail::new(&folder, audit));
+    let builder = trail.iter().map(Trail::metrics).fold(builder, NodeBuilder::metrics);
+    builder.services(move |services| {
+        let node = services.get::<Arc<arsenal_node::Node>>().expect("every node provides it");
+        let access = Access::new(Arc::clone(node.settings()), Some(&folder), trail);
+        services.with(access)
     })
 }
 

@@ -7,7 +7,10 @@ use std::{
 };
 
 use bytes::Bytes;
-use futures_util::{Stream, stream::BoxStream};
+use futures_util::{
+    Stream,
+    stream::{BoxStream, poll_fn},
+};
 
 use crate::{
     error::{Failure, OperationError},
@@ -41,6 +44,18 @@ impl EventStream {
         items: impl Stream<Item = Result<Emitted, OperationError>> + Send + 'static,
     ) -> Self {
         Self(Some(Box::pin(items)))
+    }
+
+    /// Ends the stream with this error once there is one, whatever events still wait.
+    pub(crate) fn until(
+        mut self,
+        end: impl Future<Output = OperationError> + Send + 'static,
+    ) -> Self {
+        let mut end = Box::pin(end);
+        Self::new(poll_fn(move |cx| match end.as_mut().poll(cx) {
+            Poll::Ready(error) => Poll::Ready(Some(Err(error))),
+            Poll::Pending => Pin::new(&mut self).poll_next(cx),
+        }))
     }
 }
 

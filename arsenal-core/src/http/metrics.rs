@@ -21,8 +21,10 @@ use super::{
     respond::{Responder, Surface},
 };
 use crate::{
+    authorize::{Action, permit},
     context::NodeParts,
-    telemetry::{MetricsFormat, metrics},
+    principal::Principal,
+    telemetry::{MetricsFormat, audit::Record, metrics},
 };
 
 /// The path of the metrics.
@@ -54,10 +56,18 @@ impl Service<Request> for Metrics {
     }
 
     fn call(&mut self, request: Request) -> Self::Future {
+        let responder = Responder::new(Arc::clone(&self.surface), request.headers());
+        if let Some(caller) = request.extensions().get::<Principal>()
+            && let Err(error) = permit(Action::Metrics, caller)
+        {
+            if let Some(queue) = self.surface.node().audit() {
+                queue.add(Record::refusal(caller.clone(), request.uri(), &error));
+            }
+            return ready(Ok(responder.problem(&error)));
+        }
         let accept = request.headers().get(ACCEPT).and_then(|value| value.to_str().ok());
         let format = MetricsFormat::accepted(accept.unwrap_or_default());
         let text = metrics(self.surface.node(), format);
-        let responder = Responder::new(Arc::clone(&self.surface), request.headers());
         let media_type = HeaderValue::from_static(format.media_type());
         ready(Ok(responder.response(StatusCode::OK.as_u16(), media_type, text.into())))
     }

@@ -72,6 +72,10 @@ impl Responder {
         Self { surface, request_id }
     }
 
+    pub(super) fn node(&self) -> &NodeParts {
+        &self.surface.node
+    }
+
     pub(super) fn request_id(&self) -> &RequestId {
         &self.request_id
     }

@@ -19,7 +19,9 @@ use tokio::time::Instant;
 use tower_service::Service;
 
 use super::{
-    accept, body,
+    accept,
+    audited::{Audited, CANCELLED},
+    body,
     control::Controls,
     drain::Refusal,
     json::JsonArguments,
@@ -27,15 +29,19 @@ use super::{
     respond::{Responder, Surface},
 };
 use crate::{
-    arguments::Arguments,
-    authorize::authorize,
+    answer::Reply,
+    arguments::{Arguments, parameter_headers},
+    authorize::{access_ended, authorize, hidden_member, without_member},
     context::{Invocation, NodeContext},
     dispatch::{Answered, Dispatching, dispatch},
     error::{OperationError, ViolationPlace},
     headers,
     principal::Principal,
-    spec::{Method, OperationSpec, Versions},
-    telemetry::{self, TraceContext},
+    spec::{Location, Method, OperationSpec, Versions},
+    telemetry::{
+        self, TraceContext,
+        audit::{Given, Log, Record, is_change, is_denial},
+    },
 };
 
 /// An operation under one of its paths.
@@ -89,31 +95,35 @@ impl OperationService {
             Ok(context) => context,
             Err(error) => {
                 telemetry::refused(self.surface.node(), spec, responder.request_id(), &error);
+                self.audit_refusal(&request, &responder, &error);
                 let response = responder.outcome(spec, Err(error));
                 return Running::Refused(Refusal::new(request, response));
             }
         };
-        if spec.is_long() {
-            return Running::Reading(Box::pin(start_run(
+        let is_plain = !spec.has_body()
+            && request.body().is_end_stream()
+            && !spec.is_long()
+            && !spec.is_stream()
+            && !is_audited(spec, &context)
+            && hidden_member(spec, context.principal()).is_none()
+            && request.extensions().get::<JsonArguments>().is_none();
+        if !is_plain {
+            return Running::Reading(Box::pin(in_steps(
                 spec, template, context, request, responder,
             )));
         }
-        if let Some(JsonArguments(object)) = request.extensions().get() {
-            let future = dispatch(spec, context, Arguments::Json(object));
-            return Running::Operation { future, spec, responder };
+        let arguments = arguments(template, request.uri(), request.headers(), &[]);
+        Running::Operation { future: dispatch(spec, context, arguments), spec, responder }
+    }
+
+    #[cold]
+    fn audit_refusal(&self, request: &Request, responder: &Responder, error: &OperationError) {
+        let node = self.surface.node();
+        if let Some(queue) = node.audit().filter(|_| is_denial(error) || is_change(self.spec)) {
+            let caller = request.extensions().get().cloned().unwrap_or_else(Principal::nobody);
+            let record = Record::refusal(caller, request.uri(), error);
+            queue.add(record.of(self.spec, node, responder.request_id()));
         }
-        if !spec.has_body() && request.body().is_end_stream() {
-            let arguments = arguments(template, request.uri(), request.headers(), &[]);
-            return Running::Operation {
-                future: dispatch(spec, context, arguments),
-                spec,
-                responder,
-            };
-        }
-        Running::Reading(Box::pin(async move {
-            let outcome = read_and_dispatch(spec, template, context, request).await;
-            responder.outcome(spec, outcome)
-        }))
     }
 
     /// Creates the context of the invocation before its arguments are read. Authorisation comes
@@ -152,22 +162,39 @@ impl OperationService {
     }
 }
 
-/// Starts a long operation, and adds the address of its run to the response.
-async fn start_run(
+fn is_audited(spec: &OperationSpec, context: &NodeContext) -> bool {
+    context.node.audit().is_some() && is_change(spec) && !context.invocation.is_dry_run
+}
+
+/// Reads the body, runs the operation, records it in the audit, and fits the answer to its caller.
+async fn in_steps(
     spec: &'static OperationSpec,
     template: &'static str,
     context: NodeContext,
     request: Request,
     responder: Responder,
 ) -> Response {
-    let outcome = match request.extensions().get().cloned() {
-        Some(JsonArguments(object)) => dispatch(spec, context, Arguments::Json(&object)).await,
-        None => read_and_dispatch(spec, template, context, request).await,
+    let hidden = hidden_member(spec, context.principal());
+    let listener = spec.is_stream().then(|| Box::new(context.principal().clone()));
+    let queue = responder.node().audit().filter(|_| is_audited(spec, &context));
+    let mut audited = queue.map(|queue| Audited { queue, record: None });
+    let mut outcome = read_and_dispatch(spec, template, context, request, audited.as_mut()).await;
+    let is_unwritten = match (queue, audited.as_mut().and_then(|it| it.end(&outcome))) {
+        (Some(queue), Some(ticket)) => !queue.written(ticket).await,
+        _ => false,
     };
-    let location =
-        outcome.as_ref().ok().and_then(|answered| location::of(template, &answered.reply));
+    if hidden.is_some() || listener.is_some() {
+        outcome = outcome.and_then(|answered| for_caller(answered, hidden, listener.map(|it| *it)));
+    }
+    let run = outcome.as_ref().ok().filter(|_| spec.is_long());
+    let location = run.and_then(|answered| location::of(template, &answered.reply));
     let mut response = responder.outcome(spec, outcome);
-    response.headers_mut().extend(location.map(|location| (LOCATION, location)));
+    if let Some(location) = location {
+        response.headers_mut().insert(LOCATION, location);
+    }
+    if is_unwritten {
+        response.headers_mut().insert(headers::AUDIT, HeaderValue::from_static("unwritten"));
+    }
     response
 }
 
@@ -176,14 +203,62 @@ async fn read_and_dispatch(
     template: &'static str,
     context: NodeContext,
     request: Request,
+    audited: Option<&mut Audited<'_>>,
 ) -> Result<Answered, OperationError> {
     let (parts, body) = request.into_parts();
-    let bytes = read(spec, &parts.headers, body, context.invocation.deadline).await.inspect_err(
-        |error| telemetry::refused(&context.node, spec, context.request_id(), error),
-    )?;
-    let running = dispatch(spec, context, arguments(template, &parts.uri, &parts.headers, &bytes));
+    let object = parts.extensions.get::<JsonArguments>();
+    let mut bytes = match object {
+        Some(JsonArguments(object)) => Ok(object.clone()),
+        None => read(spec, &parts.headers, body, context.invocation.deadline).await,
+    };
+    if let Some(audited) = audited {
+        let given = match (&bytes, object) {
+            (Err(_), _) => Given::Unread,
+            (Ok(object), Some(_)) => Given::Json(object.clone()),
+            (Ok(body), None) => {
+                let has_any = spec.parameters.iter().any(|it| it.location == Location::Header);
+                let headers = has_any.then(|| Box::new(parameter_headers(spec, &parts.headers)));
+                Given::Http { template, headers, body: body.clone() }
+            }
+        };
+        let caller = context.principal().clone();
+        let record = Record::new(Log::Changes, caller, parts.uri.clone(), CANCELLED.into());
+        audited.record =
+            Some(Record { given, ..record.of(spec, &context.node, context.request_id()) });
+        if audited.queue.is_strict() && bytes.is_ok() {
+            bytes = Box::pin(audited.announce()).await.and(bytes);
+        }
+    }
+    let bytes = bytes.inspect_err(|error| {
+        telemetry::refused(&context.node, spec, context.request_id(), error)
+    })?;
+    let arguments = match object {
+        Some(_) => Arguments::Json(&bytes),
+        None => arguments(template, &parts.uri, &parts.headers, &bytes),
+    };
+    let running = dispatch(spec, context, arguments);
     drop((parts, bytes));
     running.await
+}
+
+/// Removes the members that the caller may not see, and lets a stream end with the access of its listener.
+#[cold]
+fn for_caller(
+    answered: Answered,
+    hidden: Option<&str>,
+    listener: Option<Principal>,
+) -> Result<Answered, OperationError> {
+    let reply = match (answered.reply, hidden, listener) {
+        (Reply::Json(json), Some(name), _) => {
+            let json = without_member(&json, name);
+            Reply::Json(json.map_err(|error| OperationError::internal().because(error))?)
+        }
+        (Reply::Stream(events), _, Some(listener)) => {
+            Reply::Stream(events.until(access_ended(listener)))
+        }
+        (reply, ..) => reply,
+    };
+    Ok(Answered { reply, ..answered })
 }
 
 /// Returns the body that the operation reads; empty if it reads none.

@@ -8,7 +8,7 @@ use tokio::time::timeout;
 use crate::{
     answer::{Reply, Run},
     arguments::OwnedArguments,
-    authorize::authorize,
+    authorize::authorize_run,
     context::NodeContext,
     error::{Code, OperationError},
     execution::{Missing, Record, RunId},
@@ -47,7 +47,8 @@ pub(super) fn find(context: &NodeContext, text: &str) -> Result<Found, Operation
         };
     }
     match context.node.runs.get(&id) {
-        Ok(record) => authorize(record.spec, context.principal()).map(|()| Found::Here(record)),
+        Ok(record) => authorize_run(record.spec, &record.started_by, context.principal())
+            .map(|()| Found::Here(record)),
         Err(Missing::Lost) if context.registry().is_standalone() => {
             Ok(Found::Lost(lost("this server was restarted, or another instance has the run")))
         }

@@ -9,7 +9,7 @@ use serde_json::json;
 use crate::{
     answer::{Run, RunState, Shortfall},
     arguments::OwnedArguments,
-    authorize::authorize,
+    authorize::authorize_run,
     context::NodeContext,
     error::OperationError,
     fan_out::{NodeCall, fan_out},
@@ -48,7 +48,9 @@ async fn list_runs(
 ) -> Result<Runs, OperationError> {
     let records = context.node.runs.all().into_iter();
     let items: Vec<Run> = records
-        .filter(|record| authorize(record.spec, context.principal()).is_ok())
+        .filter(|record| {
+            authorize_run(record.spec, &record.started_by, context.principal()).is_ok()
+        })
         .filter(|record| operation.as_deref().is_none_or(|name| name == record.spec.name))
         .map(|record| Run { error: None, ..record.summary() })
         .filter(|run| state.is_none_or(|state| state == run.state))

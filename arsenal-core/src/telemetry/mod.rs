@@ -54,6 +54,8 @@
 //! logged. A separate thread writes these events, a moment later; [`finish_log`] waits for it.
 
 mod apart;
+#[doc(hidden)]
+pub mod audit;
 mod change;
 mod exposition;
 mod histogram;

@@ -20,7 +20,7 @@ use tokio_rustls::{
 };
 
 use super::HttpCertificate;
-use crate::files::{read_private, read_public};
+use arsenal_access::files::{read_private, read_public};
 
 /// Maximum duration of a TLS handshake.
 const HANDSHAKE_MAX: Duration = Duration::from_secs(10);

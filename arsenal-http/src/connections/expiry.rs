@@ -13,7 +13,7 @@ use tokio_rustls::rustls::{
     server::ParsedCertificate,
 };
 
-use crate::files::read_public;
+use arsenal_access::files::read_public;
 
 /// The year 9999, after which no certificate is valid.
 const FOR_EVER: Duration = Duration::from_secs(253_402_300_799);

@@ -7,20 +7,27 @@ use std::{
 };
 
 use arsenal_core::{
+    credential::{Origin, Surface},
     error::{Code, OperationError},
     http::{METRICS_PATH, OwnPage, Refusal, problem},
     principal::Principal,
+    telemetry::audit::{Record, is_denial},
 };
-use axum::{extract::Request, response::Response};
+use axum::{body::Body, extract::Request, response::Response};
 use futures_util::{
     FutureExt as _,
-    future::{Either, Join, Map, Ready, join, ready},
+    future::{BoxFuture, Either, Join, Map, Ready, join, ready},
 };
 use http::{Uri, header, request::Parts, uri::PathAndQuery};
 use ipnet::IpNet;
 use tower_service::Service;
 
-use super::{HostName, browser, headers::AnsweredBy, host, identity, proxies::Told};
+use super::{
+    HostName, browser,
+    headers::AnsweredBy,
+    host, identity,
+    proxies::{self, Told},
+};
 use crate::{
     connections::OnlyProbes,
     probes::{HEALTH, READINESS},
@@ -63,6 +70,40 @@ impl GateRules {
         browser::check(request, host.as_ref(), &self.names)?;
         identity::without_token(request, host.as_ref(), &self.sessions, self.asks_always)
     }
+
+    /// Adds where the request of a caller has come from.
+    fn locate(&self, caller: Principal, request: &Parts) -> Principal {
+        let agent = request.headers.get(header::USER_AGENT);
+        let surface = if request.uri.path() == "/mcp" {
+            Surface::Mcp
+        } else if agent.is_some_and(|agent| agent.as_bytes().starts_with(b"arsenal/")) {
+            Surface::Cli
+        } else {
+            caller.origin().surface
+        };
+        caller.at(Origin { address: proxies::client(request, &self.trusted), surface })
+    }
+
+    #[cold]
+    fn refuse(&self, error: &OperationError, head: Parts, body: Body) -> Refusal {
+        tracing::debug!(%error, method = %head.method, path = head.uri.path(), "refused");
+        if is_denial(error) {
+            self.sessions.access().record(|| {
+                Record::refusal(self.locate(Principal::nobody(), &head), &head.uri, error)
+            });
+        }
+        let mut response = problem(error, &head.headers);
+        #[cfg(feature = "sso")]
+        if let Some(sso) =
+            self.sessions.sso.as_ref().filter(|_| *error.code() == Code::Unauthenticated)
+        {
+            response
+                .headers_mut()
+                .extend(sso.challenge(&head).map(|it| (header::WWW_AUTHENTICATE, it)));
+        }
+        self.answered_by.add_headers(response.headers_mut());
+        Refusal::new(Request::from_parts(head, body), response)
+    }
 }
 
 /// A service that applies the access rules to all routes. It stores the principal in the request's
@@ -88,11 +129,12 @@ type Answering<F> = Map<Join<F, Ready<Arc<GateRules>>>, fn((Outcome, Arc<GateRul
 
 impl<S> Service<Request> for Gate<S>
 where
-    S: Service<Request, Response = Response, Error = Infallible>,
+    S: Service<Request, Response = Response, Error = Infallible> + Clone + Send + 'static,
+    S::Future: Send,
 {
     type Response = Response;
     type Error = Infallible;
-    type Future = Either<Refusal, Answering<S::Future>>;
+    type Future = Either<BoxFuture<'static, Outcome>, Answering<S::Future>>;
 
     fn poll_ready(&mut self, context: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
         self.routes.poll_ready(context)
@@ -103,22 +145,34 @@ where
         if head.uri.path().starts_with("//") {
             head.uri = with_one_slash(&head.uri);
         }
-        match self.rules.admit(&head) {
-            Ok(principal) => {
-                head.extensions.insert(principal);
-                if head.headers.contains_key(header::UPGRADE) {
-                    head.extensions.insert(OwnPage);
-                }
-                let answer = self.routes.call(Request::from_parts(head, body));
-                Either::Right(join(answer, ready(Arc::clone(&self.rules))).map(with_headers))
-            }
-            Err(error) => {
-                tracing::debug!(%error, method = %head.method, path = head.uri.path(), "refused");
-                let mut response = problem(&error, &head.headers);
-                self.rules.answered_by.add_headers(response.headers_mut());
-                Either::Left(Refusal::new(Request::from_parts(head, body), response))
-            }
+        #[cfg(feature = "sso")]
+        if let Some(keys) = self.rules.sessions.sso.as_ref().and_then(|sso| sso.preparation(&head))
+        {
+            // The routes that have said that they are ready take the request.
+            let mut ready = std::mem::replace(self, self.clone());
+            return Either::Left(Box::pin(keys.then(move |()| ready.answer(head, body))));
         }
+        self.answer(head, body)
+    }
+}
+
+impl<S: Service<Request, Response = Response, Error = Infallible>> Gate<S> {
+    #[inline]
+    fn answer(
+        &mut self,
+        mut head: Parts,
+        body: Body,
+    ) -> Either<BoxFuture<'static, Outcome>, Answering<S::Future>> {
+        let caller = match self.rules.admit(&head) {
+            Ok(caller) => caller,
+            Err(error) => return Either::Left(Box::pin(self.rules.refuse(&error, head, body))),
+        };
+        head.extensions.insert(self.rules.locate(caller, &head));
+        if head.headers.contains_key(header::UPGRADE) {
+            head.extensions.insert(OwnPage);
+        }
+        let answer = self.routes.call(Request::from_parts(head, body));
+        Either::Right(join(answer, ready(Arc::clone(&self.rules))).map(with_headers))
     }
 }
 

@@ -10,7 +10,7 @@ use serde_json::Value;
 use tower::ServiceExt as _;
 
 use super::*;
-use crate::secrets::{Token, Tokens};
+use arsenal_access::secrets::{Token, Tokens};
 
 const TOKEN: &str = "ars_0123456789012345678901234567890123456789";
 const READING: &str = "ars_reading_5678901234567890123456789012345678";
@@ -30,7 +30,7 @@ async fn send(names: &[&str], peer: &str, request: Builder) -> (StatusCode, Head
         names: names.iter().map(|name| HostName::parse(name).unwrap()).collect(),
         asks_always: !names.is_empty(),
         trusted: vec!["10.0.0.0/24".parse().unwrap()],
-        sessions: Sessions::new(&tokens),
+        sessions: Sessions::new(&tokens, arsenal_access::Access::in_memory()),
         answered_by: AnsweredBy::new(&"n-1".parse().unwrap(), Mode::Cluster),
     };
     let name =

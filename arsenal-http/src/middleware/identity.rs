@@ -5,13 +5,13 @@ use std::net::SocketAddr;
 use arsenal_core::{
     error::{Code, OperationError},
     http::is_docs_file,
-    principal::{Principal, Role},
+    principal::Principal,
 };
 use axum::extract::ConnectInfo;
 use http::{HeaderMap, Version, header, request::Parts, uri::Authority};
 
 use super::host;
-use crate::sessions::{SESSION, Sessions};
+use crate::sessions::{SESSION, Sessions, shown_token};
 
 /// Headers that proxies add. Behind a proxy, a loopback address does not identify a local user.
 const FORWARDING: [&str; 3] = ["forwarded", "x-real-ip", "via"];
@@ -37,14 +37,16 @@ pub(super) fn by_token(
     if !headers.contains_key(header::AUTHORIZATION) {
         return Ok(None);
     }
-    let role = shown_token(headers).and_then(|shown| sessions.role_of(shown));
-    let role = role.ok_or_else(|| unauthenticated("unknown credentials"))?;
-    Ok(Some(match user {
+    let caller = shown_token(headers).and_then(|shown| sessions.bearer(shown));
+    let caller = caller.ok_or_else(|| unauthenticated("unknown credentials"))??;
+    let name = match user {
+        None => return Ok(Some(caller)),
+        // Other nodes find a named token by the last word.
+        Some(user) if caller.grant().is_some() => format!("user:{user} via {}", caller.name()),
         // The prefix keeps users from choosing a name that the node itself uses.
-        Some(user) => Principal::new(format!("user:{user}"), role),
-        None if role < Role::Admin => Principal::new("read-token", role),
-        None => Principal::new("token", role),
-    }))
+        Some(user) => format!("user:{user}"),
+    };
+    Ok(Some(caller.renamed(name)))
 }
 
 /// Returns the caller of a request without a token.
@@ -62,6 +64,10 @@ pub(super) fn without_token(
         return Ok(person);
     }
     let path = request.uri.path();
+    #[cfg(feature = "sso")]
+    if sessions.sso.is_some() && crate::sessions::SingleSignOn::PATHS.contains(&path) {
+        return Ok(Principal::nobody());
+    }
     if !asks_always && is_local(request, host) {
         Ok(Principal::local_reader())
     } else if OPEN_PATHS.contains(&path) || path.starts_with(OPEN_PREFIX) || is_docs_file(path) {
@@ -75,13 +81,6 @@ pub(super) fn without_token(
             _ => "credentials are required from other machines and through proxies",
         }))
     }
-}
-
-fn shown_token(headers: &HeaderMap) -> Option<&[u8]> {
-    let mut shown = headers.get_all(header::AUTHORIZATION).iter();
-    let (Some(shown), None) = (shown.next(), shown.next()) else { return None };
-    let (scheme, credentials) = shown.as_bytes().split_at_checked("Bearer ".len())?;
-    scheme.eq_ignore_ascii_case(b"Bearer ").then(|| credentials.trim_ascii())
 }
 
 /// Returns true if client and host are this machine, without a proxy in between.

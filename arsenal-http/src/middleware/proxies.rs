@@ -1,6 +1,6 @@
 //! Forwarding headers of trusted proxies (`--http-trust`).
 
-use std::net::SocketAddr;
+use std::net::{IpAddr, SocketAddr};
 
 use axum::extract::ConnectInfo;
 use http::{HeaderMap, request::Parts, uri::Authority};
@@ -11,6 +11,9 @@ const HOST: &str = "x-forwarded-host";
 
 /// The user who signed in at the proxy.
 const USER: &str = "x-forwarded-user";
+
+/// The client, and the proxies before the last one.
+const FOR: &str = "x-forwarded-for";
 
 /// Maximum length of an accepted user name.
 const USER_BYTES_MAX: usize = 100;
@@ -37,10 +40,33 @@ impl<'a> Told<'a> {
     }
 }
 
+/// Returns the address of the client: the nearest one that is no trusted proxy. Those before it can be made up.
+pub(super) fn client(request: &Parts, trusted: &[IpNet]) -> Option<IpAddr> {
+    let mut address = peer(request)?;
+    if !is_in(address, trusted) {
+        return Some(address);
+    }
+    let lines = request.headers.get_all(FOR).iter().rev();
+    for told in lines.flat_map(|line| line.to_str().unwrap_or_default().rsplit(',')).map(str::trim)
+    {
+        match told.parse().or_else(|_| told.parse().map(|it: SocketAddr| it.ip())) {
+            Ok(told) if is_in(address, trusted) => address = told.to_canonical(),
+            _ => break,
+        }
+    }
+    Some(address)
+}
+
 fn is_from(request: &Parts, networks: &[IpNet]) -> bool {
-    let peer = request.extensions.get::<ConnectInfo<SocketAddr>>();
-    let peer = peer.map(|peer| peer.0.ip().to_canonical());
-    peer.is_some_and(|peer| networks.iter().any(|network| network.contains(&peer)))
+    peer(request).is_some_and(|peer| is_in(peer, networks))
+}
+
+fn is_in(address: IpAddr, networks: &[IpNet]) -> bool {
+    networks.iter().any(|network| network.contains(&address))
+}
+
+fn peer(request: &Parts) -> Option<IpAddr> {
+    Some(request.extensions.get::<ConnectInfo<SocketAddr>>()?.0.ip().to_canonical())
 }
 
 fn text<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {

@@ -1,15 +1,38 @@
-//! The session cookie: the end of the session, with a signature that requires the token.
+//! The session cookie: the end of the session and its holder, with a signature that requires a token file.
 
 use std::time::{Duration, SystemTime};
 
+use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use hmac_sha256::HMAC;
 use http::{HeaderMap, header::COOKIE};
+use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
 
-use crate::secrets::{Token, random::hexadecimal};
+use arsenal_access::secrets::{Token, random::hexadecimal};
 
 /// Number of key bytes in the name of the cookie.
 const NAME_BYTES: usize = 4;
+
+/// The one who has signed in.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Holder {
+    /// Somebody with the token file that has signed the cookie.
+    File,
+    /// The named token with this id.
+    Named(String),
+    #[cfg(feature = "sso")]
+    Person(arsenal_sso::Person),
+}
+
+/// The content of a valid cookie.
+#[derive(Debug)]
+pub(super) struct Session {
+    /// Half of the signature: unique, and of no use to who reads the store.
+    pub(super) id: String,
+    pub(super) until: SystemTime,
+    pub(super) holder: Holder,
+}
 
 /// Creates and checks the values of cookies.
 pub(super) struct Seal {
@@ -31,19 +54,31 @@ impl Seal {
         &self.name
     }
 
-    /// Returns the value for a session that ends at this time.
-    pub(super) fn close(&self, until: SystemTime) -> String {
+    /// Returns the value for a session. `nonce` tells it from others of the same second.
+    pub(super) fn close(&self, until: SystemTime, holder: &Holder, nonce: u64) -> String {
         let seconds = until.duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default().as_secs();
-        let text = seconds.to_string();
+        let content = serde_json::to_vec(&(nonce, holder)).expect("it has only text keys");
+        let text = format!("{seconds}~{}", URL_SAFE_NO_PAD.encode(content));
         let mark = HMAC::mac(&text, self.key);
         format!("{text}.{}", hexadecimal(&mark))
     }
 
-    /// Returns the end of a session, or `None` if the signature is invalid.
-    pub(super) fn open(&self, value: &str) -> Option<SystemTime> {
+    /// Returns the session, or `None` if the signature is invalid.
+    pub(super) fn open(&self, value: &str) -> Option<Session> {
         let (text, shown) = value.split_once('.')?;
-        bool::from(HMAC::mac(text, self.key).ct_eq(&bytes(shown)?)).then_some(())?;
-        SystemTime::UNIX_EPOCH.checked_add(Duration::from_secs(text.parse().ok()?))
+        let mark = hexadecimal(&HMAC::mac(text, self.key));
+        bool::from(mark.as_bytes().ct_eq(shown.as_bytes())).then_some(())?;
+        let (seconds, holder) = match text.split_once('~') {
+            Some((seconds, content)) => {
+                let content = URL_SAFE_NO_PAD.decode(content).ok()?;
+                (seconds, serde_json::from_slice::<(u64, _)>(&content).ok()?.1)
+            }
+            // A node of 0.1 has made it.
+            None => (text, Holder::File),
+        };
+        let until =
+            SystemTime::UNIX_EPOCH.checked_add(Duration::from_secs(seconds.parse().ok()?))?;
+        Some(Session { id: format!("{mark:.32}"), until, holder })
     }
 }
 
@@ -60,11 +95,6 @@ pub(super) fn find<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
         let (found, value) = cookie.split_once('=')?;
         (found == name).then_some(value)
     })
-}
-
-fn bytes(hex: &str) -> Option<Vec<u8>> {
-    let digits = hex.as_bytes().chunks(2);
-    digits.map(|pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok()).collect()
 }
 
 #[cfg(test)]
@@ -86,20 +116,20 @@ mod tests {
     fn who_has_the_token_makes_and_knows_the_cookie() {
         let (seal, same, other) = (seal("ars_1"), seal("ars_1"), seal("ars_2"));
         let until = UNTIL + Duration::from_secs(1_700_000_000);
-        let value = seal.close(until);
-        assert_eq!((same.name(), same.open(&value)), (seal.name(), Some(until)));
+        let value = seal.close(until, &Holder::File, 0);
+        assert_eq!((same.name(), same.open(&value).map(|it| it.until)), (seal.name(), Some(until)));
         assert_ne!(other.name(), seal.name());
-        assert_eq!(other.open(&value), None);
+        assert!(other.open(&value).is_none());
     }
 
     #[test]
     fn nobody_makes_it_last_longer() {
         let seal = seal("ars_1");
-        let value = seal.close(UNTIL + Duration::from_secs(17));
+        let value = seal.close(UNTIL + Duration::from_secs(17), &Holder::File, 0);
         let longer = format!("9{value}");
         for value in [longer.as_str(), "", ".", "17", "17.", "17.00", "17.é", "17.zz", &value[..20]]
         {
-            assert_eq!(seal.open(value), None, "{value}");
+            assert!(seal.open(value).is_none(), "{value}");
         }
     }
 

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use arsenal_access::settings::Change;
 use arsenal_core::error::OperationError;
 
 use super::{Alerts, Silence};
@@ -45,7 +46,10 @@ impl Alerts {
         let number = getrandom::u32().map_err(|error| OperationError::internal().because(error))?;
         let silence = Silence { id: format!("{number:08x}"), ..silence };
         let value = serde_json::to_string(&silence).expect("it has only text keys");
-        self.node.settings().add(SILENCE, &silence.id, value, time).await?;
+        let add = Change::set(SILENCE, &silence.id, Some(value)).only_if(None);
+        if !self.node.settings().change(add, time).await? {
+            return Err(OperationError::conflict("another silence has the same id; try again"));
+        }
         Ok(silence)
     }
 
@@ -58,7 +62,7 @@ impl Alerts {
         let silence = self.silences().into_iter().find(|silence| silence.id == id);
         let silence =
             silence.ok_or_else(|| OperationError::not_found(format!("no silence `{id}`")))?;
-        self.node.settings().set(SILENCE, id, None, time).await?;
+        self.node.settings().change(Change::set(SILENCE, id, None), time).await?;
         Ok(silence)
     }
 
@@ -69,7 +73,7 @@ impl Alerts {
             return Ok(());
         };
         for silence in self.all_silences().filter(|silence| silence.until_ms <= now) {
-            self.node.settings().set(SILENCE, &silence.id, None, time).await?;
+            self.node.settings().change(Change::set(SILENCE, &silence.id, None), time).await?;
         }
         Ok(())
     }

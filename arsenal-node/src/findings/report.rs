@@ -51,7 +51,9 @@ impl Report {
             failed_tools,
             clock_ms: Some(monitor.node.clock().millis()),
             measured: monitor.measured_troubles(),
-            disk_error: monitor.disk_error(),
+            disk_error: monitor.disk_error().or_else(|| {
+                Some(format!("the audit is not written: {}", context.parts().audit()?.failure()?))
+            }),
             own,
         }
     }

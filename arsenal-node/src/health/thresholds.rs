@@ -3,6 +3,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
+use arsenal_access::settings::Change;
 use arsenal_core::{
     answer::columns,
     error::{OperationError, Violation},
@@ -186,7 +187,11 @@ impl Monitor {
         let value = threshold.map(|Threshold { warning, critical }| {
             serde_json::to_string(&Changed { warning, critical }).expect("it has only text keys")
         });
-        self.node.settings().set(THRESHOLD, name.as_str(), value, time).await
+        self.node
+            .settings()
+            .change(Change::set(THRESHOLD, name.as_str(), value), time)
+            .await
+            .map(drop)
     }
 }
 

@@ -6,6 +6,7 @@ mod tests;
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
+use arsenal_access::Access;
 use arsenal_core::{
     authorize::authorize,
     context::{Invocation, NodeContext, NodeParts},
@@ -67,12 +68,13 @@ impl Agent {
         }
         let time_left = time_left.min(Duration::from_millis(envelope.time_left_ms));
         let deadline = Instant::now() + time_left.min(spec.timeout);
+        let principal = Access::forwarded(&self.parts, envelope.principal);
         let invocation = Invocation {
             is_from_peer: true,
             idempotency_key: envelope.idempotency_key,
             last_event_id: envelope.last_event_id,
             trace: TraceContext::of_request(envelope.trace_context.as_deref().map(str::as_bytes)),
-            ..Invocation::new(envelope.principal, envelope.request_id, deadline)
+            ..Invocation::new(principal, envelope.request_id, deadline)
         };
         let context = NodeContext::new(Arc::clone(&self.parts), invocation);
         Ok(execute(spec, context, envelope.arguments.borrowed()))

@@ -68,7 +68,7 @@ impl Config {
                 mode: self.mode,
                 blocking: processes.blocking().clone(),
                 cluster: Weak::clone(this) as _,
-                settings: Box::new(AgreedSettings(Weak::clone(this))),
+                settings: Arc::new(AgreedSettings(Weak::clone(this))),
             })),
             discovery: Arc::new(DiscoveryPart(Arc::new(discoveries))),
             gossip: Arc::default(),

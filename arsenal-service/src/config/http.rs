@@ -57,10 +57,12 @@ impl HttpConfig {
             duration(text).filter(|time| bounds.contains(time))
         });
         // A node with a host name or a trusted proxy has clients on other machines. Their proxy may
-        // run on this machine, so local requests are not trusted.
+        // run on this machine, so local requests are not trusted. An MCP client signs in only after a 401.
         let trusted = settings.list("http-trust", NETWORK, network);
-        let asks_always =
-            switch(settings, "no-local-reads") || !names.is_empty() || !trusted.is_empty();
+        let asks_always = switch(settings, "no-local-reads")
+            || !names.is_empty()
+            || !trusted.is_empty()
+            || settings.has("oidc-issuer");
         Self {
             names,
             trusted,

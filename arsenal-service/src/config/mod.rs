@@ -1,9 +1,12 @@
 //! The configuration that every program has, merged from all sources and validated.
 
+mod audit;
 mod http;
 #[cfg(test)]
 mod samples;
 mod service;
+#[cfg(feature = "sso")]
+mod sso;
 mod table;
 mod tokens;
 

@@ -6,7 +6,9 @@ use std::{
     str::FromStr as _,
 };
 
-use super::{HttpConfig, TokenFiles};
+use arsenal_access::audit::AuditSettings;
+
+use super::{HttpConfig, TokenFiles, audit};
 use crate::{
     folders,
     logs::{LogFilter, LogFormat, LogSettings},
@@ -29,6 +31,14 @@ pub struct ServiceConfig {
     pub tokens: TokenFiles,
     /// The folder for data that must survive a restart.
     pub data_dir: PathBuf,
+    /// Set if a setting names that folder, or asks for an audit. Otherwise a program without a cluster keeps only its
+    /// token there.
+    pub keeps_data: bool,
+    /// The audit, unless it is off.
+    pub audit: Option<AuditSettings>,
+    /// Single sign-on, if there is a provider.
+    #[cfg(feature = "sso")]
+    pub sso: Option<arsenal_sso::SsoSettings>,
     /// True if addresses other than loopback are allowed without encryption.
     pub is_insecure_bind: bool,
     /// The settings of the log.
@@ -45,7 +55,18 @@ impl ServiceConfig {
 
     /// Parses all values. Each invalid value is recorded in `settings` and replaced by its default.
     pub fn of(settings: &mut Settings, name: &str) -> Result<Self, ConfigError> {
+        if !cfg!(feature = "sso") && settings.has("oidc-issuer") {
+            settings.refuse(format!(
+                "{}: this program lacks the feature `sso`",
+                settings.spelled("oidc-issuer")
+            ));
+        }
+        let audit = audit::of(settings);
         let config = Self {
+            keeps_data: settings.has("data-dir") || (settings.has("audit") && audit.is_some()),
+            audit,
+            #[cfg(feature = "sso")]
+            sso: super::sso::of(settings),
             http: settings.one_explained("http", address).unwrap_or(HTTP_DEFAULT),
             is_insecure_bind: switch(settings, INSECURE_BIND),
             http_rules: HttpConfig::of(settings),

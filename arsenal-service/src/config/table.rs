@@ -23,7 +23,7 @@ pub const SETTINGS: &[Setting] = &[
     Setting::list(
         "http-trust",
         "NETWORK",
-        "Address or network of a trusted proxy, whose X-Forwarded-Host and X-Forwarded-User \
+        "Address or network of a trusted proxy, whose X-Forwarded-For, -Host and -User \
          headers are used; may be given several times. Reads from this machine then require the \
          token, too",
     ),
@@ -73,6 +73,77 @@ pub const SETTINGS: &[Setting] = &[
         "read-token-file",
         "FILE",
         "File with a read-only token, for monitoring and for users without write access",
+    ),
+    Setting::one(
+        "audit",
+        "MODE",
+        "on: record changes, refusals and sign-ins in the data folder; strict: also refuse changes \
+         that cannot be recorded first; off [default: on]",
+    ),
+    Setting::one(
+        "audit-mib",
+        "NUMBER",
+        "Size of the recorded changes, in MiB; the oldest are removed [default: 256]",
+    ),
+    Setting::one(
+        "oidc-issuer",
+        "URL",
+        "Address of an OpenID Connect provider, for single sign-on. Reads from this machine then \
+         require credentials, too",
+    ),
+    #[cfg(feature = "sso")]
+    Setting::list(
+        "oidc-role",
+        "GROUP=ROLE",
+        "Role of the members of a group: monitor, read, operate or admin; may be given several times",
+    ),
+    #[cfg(feature = "sso")]
+    Setting::one(
+        "oidc-client-id",
+        "ID",
+        "Public client at the provider, with which the dashboard and `login` sign in",
+    ),
+    #[cfg(feature = "sso")]
+    Setting::list(
+        "oidc-audience",
+        "AUDIENCE",
+        "Audience of the access tokens that are accepted; may be given several times",
+    ),
+    #[cfg(feature = "sso")]
+    Setting::one(
+        "oidc-public-url",
+        "URL",
+        "Address at which people reach this server, behind a proxy [default: that of the request]",
+    ),
+    #[cfg(feature = "sso")]
+    Setting::one(
+        "oidc-groups-claim",
+        "CLAIM",
+        "Claim with the groups, such as `realm_access.roles` [default: groups]",
+    ),
+    #[cfg(feature = "sso")]
+    Setting::list(
+        "oidc-scope",
+        "SCOPE",
+        "Scope to ask for beside openid, profile and email, such as groups; may be given several times",
+    ),
+    #[cfg(feature = "sso")]
+    Setting::list(
+        "oidc-algorithm",
+        "NAME",
+        "Accepted signature algorithm; may be given several times [default: RS256]",
+    ),
+    #[cfg(feature = "sso")]
+    Setting::one(
+        "oidc-session",
+        "TIME",
+        "Duration of a single sign-on, from 1m to 12h [default: 12h]",
+    ),
+    #[cfg(feature = "sso")]
+    Setting::one(
+        "oidc-ca-file",
+        "FILE",
+        "Further authorities for the certificate of the provider (PEM)",
     ),
     Setting::one(
         "data-dir",

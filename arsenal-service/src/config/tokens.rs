@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use arsenal_http::{
+use arsenal_access::{
     files::PrivateFileError,
     secrets::{Token, Tokens},
 };

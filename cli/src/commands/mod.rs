@@ -12,6 +12,8 @@ mod contexts;
 mod exact;
 mod file;
 mod flags;
+#[cfg(feature = "sso")]
+pub(crate) mod login;
 mod long;
 mod pages;
 mod paste;
@@ -36,6 +38,12 @@ pub(crate) enum OwnCommand {
     /// Names servers, and chooses the one that commands use
     #[command(subcommand)]
     Context(ContextCommand),
+    /// Signs in at the identity provider of a server, for the following commands
+    #[cfg(feature = "sso")]
+    Login(crate::settings::ServerFlags),
+    /// Ends the session that `login` has begun
+    #[cfg(feature = "sso")]
+    Logout(crate::settings::ServerFlags),
     /// Sends any request, with the credentials of the command line
     Api(ApiFlags),
     /// Prints the script that completes commands in a shell

@@ -77,7 +77,10 @@ pub(crate) async fn run(
         flags.output.output = Format::Json;
     }
     if operation.is_missing_there {
-        let message = format!("this server has no operation `{}`", operation.name);
+        let needs_folder = ["audit", "token"].contains(&operation.tag());
+        let hint =
+            if needs_folder { "; a program without a cluster has it with --data-dir" } else { "" };
+        let message = format!("this server has no operation `{}`{hint}", operation.name);
         return Err(Failure::new(Exit::NotFound, message));
     }
     refuse_useless(operation, &details, &flags)?;

@@ -1,6 +1,7 @@
 //! Which server a command asks, and with which credentials.
 
 mod contexts;
+pub(crate) mod sessions;
 
 /// The nodes that run on this machine, for commands without any settings.
 pub mod local {
@@ -76,6 +77,8 @@ struct Surroundings {
     token_file: Option<PathBuf>,
     ca_file: Option<PathBuf>,
     contexts: Contexts,
+    /// The folder with the sessions of `login`.
+    sessions: Option<PathBuf>,
     nodes: Vec<LocalNode>,
     /// The name under which this program announces itself if it serves without a cluster.
     own_name: String,
@@ -158,10 +161,13 @@ impl ServerFlags {
         let context = context.filter(|context| is_here(&context.server));
         let of_context = context.and_then(|context| context.token_file.clone());
         let node = around.nodes.iter().find(|node| is_here(&node.url()));
+        let session = around.sessions.as_ref().map(|folder| sessions::file(folder, &server));
         let credential = if let Some(file) = self.token_file.clone().or(of_context) {
             Credential::File(file)
         } else if let Some(token) = &around.token {
             Credential::Token(token.clone())
+        } else if let Some(file) = session.filter(|file| file.exists()) {
+            Credential::File(file)
         } else if let Some(node) = node {
             Credential::FileIfAny(node.token_file.clone())
         } else if let Some(file) = &around.token_file {
@@ -217,6 +223,7 @@ impl Surroundings {
             token_file: variable("ARSENAL_TOKEN_FILE").map(PathBuf::from),
             ca_file: variable("ARSENAL_CA_FILE").map(PathBuf::from),
             contexts: Contexts::read()?,
+            sessions: sessions::folder(),
             nodes: local::nodes(),
             own_name: NodeName::like(program_name()).to_string(),
         })

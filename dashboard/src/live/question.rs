@@ -5,7 +5,7 @@ use std::{convert::Infallible, sync::Arc};
 use arsenal_core::{
     error::{OperationError, Violation, ViolationPlace},
     headers::{LAST_EVENT_ID, MODE},
-    principal::{Principal, Role},
+    principal::{Principal, Role, TokenRole},
 };
 use axum::{Router, body::Body, response::Response};
 use http::{HeaderValue, Request, Uri, uri::PathAndQuery};
@@ -42,12 +42,14 @@ impl Question {
         Ok(Self { path, mode, caller: Arc::clone(caller) })
     }
 
-    /// Returns the key that identifies equal requests. Two callers with the same name and role may
-    /// see the same data.
+    /// Returns the key that identifies equal requests. Two callers with the same name, role and
+    /// token may see the same data.
     pub(super) fn key(&self) -> Key {
         let mode = self.mode.as_ref().map(|mode| mode.as_bytes().to_owned());
         let caller = (self.caller.name().to_owned(), self.caller.role());
-        Key { path: self.path.as_str().to_owned(), mode, caller }
+        let role = self.caller.grant().map(|grant| grant.role);
+        let token = self.caller.credential().map(|it| (it.id.clone(), role));
+        Key { path: self.path.as_str().to_owned(), mode, caller, token }
     }
 
     /// Returns the number of past events with which a stream begins, if the path sets it.
@@ -80,4 +82,5 @@ pub(super) struct Key {
     path: String,
     mode: Option<Vec<u8>>,
     caller: (String, Role),
+    token: Option<(String, Option<TokenRole>)>,
 }

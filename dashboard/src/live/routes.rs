@@ -2,13 +2,14 @@
 
 use std::{
     convert::Infallible,
-    future::pending,
     sync::{Arc, Mutex},
 };
 
 use arsenal_core::{
     answer::EVENTS_MEDIA_TYPE,
+    authorize::access_ended,
     context::NodeParts,
+    credential::Surface,
     error::{Code, OperationError, Violation, ViolationPlace},
     http::problem,
     locks::IgnorePoison as _,
@@ -119,14 +120,14 @@ impl Live {
         Ok(response)
     }
 
-    /// Resolves with an error when the node leaves or the session of the caller ends.
+    /// Resolves with an error when the node leaves, or the token or the session of the caller ends.
     fn ended(&self, request: &Request) -> impl Future<Output = OperationError> + Send + use<> {
         let caller = request.extensions().get::<Principal>().cloned();
         let closed = self.node.streams_closed();
         async move {
             tokio::select! {
                 error = closed => error,
-                () = signed_out(caller) => OperationError::new(Code::Unauthenticated, "the sign-in has ended"),
+                error = access_ended(caller.unwrap_or_else(Principal::nobody)) => error,
             }
         }
     }
@@ -135,21 +136,10 @@ impl Live {
     /// other request.
     fn tab(&self, request: &Request) -> Tab {
         let caller = request.extensions().get::<Principal>().cloned();
-        Tab::new(self.hub.clone(), caller.unwrap_or_else(Principal::nobody))
+        let caller = caller.unwrap_or_else(Principal::nobody).through(Surface::Live);
+        // Its watches are shared with other sessions of its token, and must not end with this one.
+        Tab::new(self.hub.clone(), caller.without_session())
     }
-}
-
-/// Resolves when the credentials of the caller expire. Never resolves if they do not expire.
-async fn signed_out(caller: Option<Principal>) {
-    let left = || caller.as_ref().and_then(Principal::time_left);
-    // Timers stop while the machine is suspended, so the remaining time is checked repeatedly.
-    while let Some(left) = left() {
-        if left.is_zero() {
-            return;
-        }
-        sleep(left.min(PING_EVERY)).await;
-    }
-    pending::<()>().await;
 }
 
 /// Formats a frame as a server-sent event.

@@ -31,6 +31,7 @@ pub async fn restore(
     #[param(default = false)]
     replace: bool,
 ) -> Result<Restored, OperationError> {
+    check_tokens(&context, &records)?;
     // The rest is for the answer, which says how many records were written.
     let time = context.time_left().mul_f32(0.9);
     context.runtime()?.restore(Backup { records }, replace, time).await
@@ -41,8 +42,19 @@ async fn rehearse_restore(
     records: Vec<BackupRecord>,
     _replace: bool,
 ) -> Result<Vec<NodeName>, OperationError> {
+    check_tokens(&context, &records)?;
     context.runtime()?.check_backup(Backup { records }).await?;
     Ok(vec![context.node().clone()])
+}
+
+/// A record can be any token, so only a caller without limits may write one.
+fn check_tokens(context: &NodeContext, records: &[BackupRecord]) -> Result<(), OperationError> {
+    if context.principal().grant().is_some() && records.iter().any(|record| record.kind == "token")
+    {
+        return Err(OperationError::forbidden("only the token file may restore named tokens")
+            .suggest("use --token-file, or remove the records of the kind `token`"));
+    }
+    Ok(())
 }
 
 fn example() -> Vec<BackupRecord> {

@@ -2,9 +2,9 @@
 
 use std::{path::Path, time::SystemTime};
 
+use arsenal_access::files::{read_private, read_public};
 use arsenal_cluster::network::ractor::{ClusterTls, TlsError};
 use arsenal_core::name::NodeName;
-use arsenal_http::files::{read_private, read_public};
 
 use crate::config::{CertificateFiles, ConfigError};
 

@@ -2,8 +2,8 @@
 
 use std::time::SystemTime;
 
+use arsenal_access::secrets::Tokens;
 use arsenal_cluster::network::{DatagramKey, DatagramKeys, ractor::ClusterTls};
-use arsenal_http::secrets::Tokens;
 use arsenal_service::config::unusable;
 
 use super::{Secret, certificates};

@@ -2,7 +2,7 @@
 
 use std::{fmt, path::Path};
 
-use arsenal_http::{
+use arsenal_access::{
     files::{PrivateFileError, read_or_create_private, read_private},
     secrets::{derived, random},
 };

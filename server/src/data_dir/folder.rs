@@ -6,7 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use arsenal_http::files::UNFINISHED;
+use arsenal_access::files::UNFINISHED;
 use arsenal_service::folders::create;
 
 /// The data folder of a node. It stays locked until this value is dropped or the process ends for

@@ -2,8 +2,8 @@
 
 use std::{path::Path, time::SystemTime};
 
+use arsenal_access::files::replace;
 use arsenal_core::duration;
-use arsenal_http::files::replace;
 
 use super::{DataDir, DataDirError};
 

@@ -7,8 +7,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use arsenal_access::files::replace;
 use arsenal_core::name::NodeName;
-use arsenal_http::files::replace;
 
 use super::DataDir;
 

@@ -2,8 +2,8 @@
 
 use std::{io, path::PathBuf};
 
+use arsenal_access::files::replace;
 use arsenal_cluster::membership::{Electorate, VOTERS_MAX, VoterStore};
-use arsenal_http::files::replace;
 
 use super::{DataDir, DataDirError};
 

@@ -3,8 +3,8 @@
 use std::{path::Path, time::Duration};
 
 use anyhow::anyhow;
+use arsenal_access::secrets::Token;
 use arsenal_client::{Client, Method, Request};
-use arsenal_http::secrets::Token;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 

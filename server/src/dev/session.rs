@@ -6,7 +6,7 @@ use std::{
 };
 
 use anyhow::{Context as _, anyhow};
-use arsenal_http::secrets::Token;
+use arsenal_access::secrets::Token;
 use arsenal_service::{
     StartError, folders,
     logs::{Log, LogSettings},

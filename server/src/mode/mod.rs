@@ -60,6 +60,13 @@ impl<S> ModeSwitch<S> {
     fn addressed(&self, request: &Request) -> Result<Addressed, OperationError> {
         let addressed = self.runtime.simulations().addressed();
         Ok(match Asked::of(request.headers())? {
+            Asked::Simulated { .. }
+                if !request.method().is_safe() && places::is_shared(request.uri().path()) =>
+            {
+                let error =
+                    OperationError::conflict("a simulated cluster has no tokens of its own");
+                return Err(error.suggest("ask the real cluster"));
+            }
             Asked::Nothing => addressed,
             Asked::Cluster => Addressed { mode: Mode::Cluster, entry: None },
             Asked::Simulated { entry } => {

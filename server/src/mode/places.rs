@@ -3,12 +3,26 @@
 use arsenal_core::registry::{DASHBOARD_PATH, OWN_PATHS};
 
 /// The pages of the program, and the operations that control the simulation.
-const OTHERS: [&str; 6] =
-    ["/", DASHBOARD_PATH, "/healthz", "/readyz", "/api/v1/simulation", "/api/v1/cluster/mode"];
+const OTHERS: [&str; 7] = [
+    "/",
+    DASHBOARD_PATH,
+    "/healthz",
+    "/readyz",
+    "/.well-known/oauth-protected-resource",
+    "/api/v1/simulation",
+    "/api/v1/cluster/mode",
+];
+
+/// The tokens and the audit, which a simulated cluster shares with the real one.
+const SHARED: [&str; 2] = ["/api/v1/access/audit", "/api/v1/access/tokens"];
+
+pub(super) fn is_shared(path: &str) -> bool {
+    SHARED.iter().any(|own| is_at_or_below(path, own))
+}
 
 /// Returns true if a path is one of these paths, or below one of them.
 pub(super) fn stays_here(path: &str) -> bool {
-    OWN_PATHS.iter().chain(&OTHERS).any(|own| is_at_or_below(path, own))
+    OWN_PATHS.iter().chain(&OTHERS).chain(&SHARED).any(|own| is_at_or_below(path, own))
 }
 
 fn is_at_or_below(path: &str, own: &str) -> bool {

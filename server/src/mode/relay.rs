@@ -99,7 +99,7 @@ pub(super) struct Bonds {
     #[expect(dead_code, reason = "held until dropped")]
     pub(super) work: oneshot::Receiver<()>,
     pub(super) simulation: Weak<Simulation>,
-    /// Resolves when the real node closes its streams, with the error to send to the client.
+    /// Resolves when the real node closes its streams or the access of the client ends, with the error to send.
     pub(super) closed: BoxFuture<'static, OperationError>,
 }
 

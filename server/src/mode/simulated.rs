@@ -11,14 +11,17 @@ use arsenal_cluster::{
 };
 use arsenal_core::{
     address::address,
+    authorize::access_ended,
     context::NodeParts,
     error::{Code, Failure, OperationError},
     headers::{MODE, NODE},
     http::problem,
     membership::{CallError, Mode},
     name::NodeName,
+    principal::Principal,
 };
 use axum::{body::Body, extract::Request, response::Response};
+use futures_util::{FutureExt as _, future::select_all};
 use http::{HeaderMap, HeaderValue};
 use tokio::{sync::oneshot, time::timeout};
 
@@ -73,7 +76,12 @@ impl Simulated {
         let request = request.map_err(unanswered)?;
         let (outlet, mut inlet) = relay();
         let rehearsed = request.clone();
-        let serve = |parts| outlet.serve(parts, request.map(Body::from));
+        let caller = request.extensions().get().cloned().unwrap_or_else(Principal::nobody);
+        let audit = self.parts.audit().cloned();
+        let serve = |parts: Arc<NodeParts>| {
+            audit.inspect(|queue| parts.audit_to(queue));
+            outlet.serve(parts, request.map(Body::from))
+        };
         let begun = simulation.run_on(self.entry.as_ref(), serve).await;
         let (node, work) = begun.map_err(|error| unanswered(error.into()))?;
         let waiting = Waiting { simulation: Arc::downgrade(&simulation), node };
@@ -81,7 +89,9 @@ impl Simulated {
         drop(simulation);
         match waiting.wait(&mut inlet.head).await {
             Ok(head) => {
-                let closed = Box::pin(self.parts.streams_closed());
+                // Watched out here, because the simulated clock may stand still.
+                let ends = [self.parts.streams_closed().boxed(), access_ended(caller).boxed()];
+                let closed = select_all(ends).map(|(error, ..)| error).boxed();
                 Ok(inlet.response(head, Bonds { work, simulation: waiting.simulation, closed }))
             }
             Err(error) if *error.code() == Code::DistributedTimeout => {

@@ -3,7 +3,7 @@
 
 use std::{fmt, path::Path};
 
-use arsenal_http::files::{PrivateFileError, read_private};
+use arsenal_access::files::{PrivateFileError, read_private};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use hmac_sha256::HMAC;
 

@@ -24,15 +24,19 @@ pub(crate) use self::{
 };
 use super::{Execution, Running, Watched, start_function};
 use crate::{
-    answer::{Reply, RunState},
+    answer::{RUNS_PATH, Reply, RunState},
     arguments::Arguments,
     context::{NodeContext, NodeParts},
     error::{Code, Failure, OperationError},
     limits::{RUN_CANCEL_MAX, RUN_RESULT_BYTES_MAX},
     membership::Ran,
+    principal::Principal,
     request_id::RequestId,
     spec::OperationSpec,
-    telemetry,
+    telemetry::{
+        self,
+        audit::{self, Log},
+    },
 };
 
 /// Starts a run. The answer is the run, or the reason why its function did not begin.
@@ -43,7 +47,7 @@ pub(super) fn start(
     time_limit: Duration,
 ) -> Execution {
     let (node, deadline) = (Arc::clone(&context.node), context.invocation.deadline);
-    let request_id = context.request_id().clone();
+    let (request_id, caller) = (context.request_id().clone(), context.principal().clone());
     let begun = match node.runs.add(spec, &context) {
         Ok(record) => {
             context.invocation.deadline = Instant::now() + time_limit;
@@ -55,6 +59,7 @@ pub(super) fn start(
                 node: Arc::clone(&node),
                 record: Arc::clone(&record),
                 request_id,
+                caller,
                 refusal: Some(refusal),
                 outcome: None,
             };
@@ -89,6 +94,7 @@ struct Task {
     node: Arc<NodeParts>,
     record: Arc<Record>,
     request_id: RequestId,
+    caller: Principal,
     refusal: Option<oneshot::Sender<OperationError>>,
     outcome: Option<Outcome>,
 }
@@ -102,7 +108,11 @@ enum Outcome {
 impl Task {
     async fn run(mut self, execution: Execution) {
         let overdue = async {
-            self.record.cancelled().await;
+            tokio::select! {
+                biased;
+                () = self.record.cancelled() => {}
+                _reason = self.caller.token_ended() => self.record.cancel(),
+            }
             sleep(RUN_CANCEL_MAX).await;
         };
         let outcome = tokio::select! {
@@ -135,6 +145,20 @@ impl Task {
         Ending { state, ran, result, error, at: Instant::now() }
     }
 
+    /// Adds the outcome to the audit, where the request has only said that the run has started.
+    fn audit(&self, ending: &Ending) {
+        let spec = self.record.spec;
+        let Some(queue) = self.node.audit().filter(|_| audit::is_change(spec)) else { return };
+        let outcome = match &ending.error {
+            _ if ending.state == RunState::Cancelled => "cancelled".into(),
+            Some(error) => error.code.clone().into(),
+            None => "ok".into(),
+        };
+        let target = format!("{RUNS_PATH}/{}", self.record.id).parse().unwrap_or_default();
+        let record = audit::Record::new(Log::Changes, self.caller.clone(), target, outcome);
+        queue.add(record.of(spec, &self.node, &self.request_id));
+    }
+
     fn lost(&self) -> OperationError {
         let detail = format!("{} has stopped during the run", self.node.place());
         OperationError::new(Code::DistributedExit, detail)
@@ -146,6 +170,7 @@ impl Drop for Task {
         let (outcome, record) = (self.outcome.take(), Arc::clone(&self.record));
         if record.has_begun() {
             let ending = self.ending(outcome);
+            self.audit(&ending);
             let error = ending.error.as_ref().and_then(|error| serde_json::to_vec(error).ok());
             let bytes =
                 ending.result.as_ref().map_or(0, Bytes::len) + error.map_or(0, |it| it.len());

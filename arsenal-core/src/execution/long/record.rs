@@ -28,7 +28,7 @@ use crate::{
 pub(crate) struct Record {
     pub(crate) id: RunId,
     pub(crate) spec: &'static OperationSpec,
-    started_by: String,
+    pub(crate) started_by: String,
     started_at: (SystemTime, Instant),
     progress: Mutex<Progress>,
     /// Set once the function has learnt that it should stop.
@@ -163,7 +163,7 @@ impl NodeContext {
         }
     }
 
-    /// Returns true if the function should stop, because a client has cancelled the run or the
+    /// Returns true if the function should stop, because a client has cancelled the run, or its token or the
     /// program ends. It may still return a partial result. After
     /// [`RUN_CANCEL_MAX`](crate::limits::RUN_CANCEL_MAX), it is dropped at its next `.await`.
     pub fn is_cancelled(&self) -> bool {

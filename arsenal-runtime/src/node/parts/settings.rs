@@ -1,11 +1,15 @@
 //! The settings of a cluster: the voters keep them.
 
-use std::{sync::Weak, time::Duration};
+use std::{
+    future::pending,
+    sync::{Arc, Weak},
+    time::Duration,
+};
 
+use arsenal_access::settings::{Before, Change, Settings, Stored};
 use arsenal_core::error::OperationError;
-use arsenal_directory::agreement::{Command, Expected, RecordKey};
-use arsenal_node::Settings;
-use async_trait::async_trait;
+use arsenal_directory::agreement::{Answer, Command, Expected, Record, RecordKey};
+use futures_util::future::BoxFuture;
 
 use crate::node::ClusterNode;
 
@@ -13,14 +17,15 @@ use crate::node::ClusterNode;
 pub(crate) struct AgreedSettings(pub(crate) Weak<ClusterNode>);
 
 impl AgreedSettings {
-    async fn decide(&self, command: Command, time: Duration) -> Result<(), OperationError> {
-        let ended = || OperationError::internal().because("the node has ended");
-        self.0.upgrade().ok_or_else(ended)?.decide(command, time).await?;
-        Ok(())
+    fn node(&self) -> Result<Arc<ClusterNode>, OperationError> {
+        self.0.upgrade().ok_or_else(|| OperationError::internal().because("the node has ended"))
+    }
+
+    fn record(&self, key: &RecordKey) -> Option<Record> {
+        self.0.upgrade()?.directory().agreement().look(|agreed| agreed.record(key).cloned())
     }
 }
 
-#[async_trait]
 impl Settings for AgreedSettings {
     fn all(&self, kind: &str) -> Vec<(String, Box<str>)> {
         let Some(node) = self.0.upgrade() else { return Vec::new() };
@@ -29,29 +34,55 @@ impl Settings for AgreedSettings {
         })
     }
 
-    async fn add(
-        &self,
-        kind: &str,
-        name: &str,
-        value: String,
-        time: Duration,
-    ) -> Result<(), OperationError> {
-        let (key, value) = (RecordKey::new(kind, name), value.into());
-        self.decide(Command::Put { key, value, expected: Expected::Nothing }, time).await
+    fn get(&self, kind: &str, name: &str) -> Option<Box<str>> {
+        Some(self.record(&RecordKey::new(kind, name))?.value)
     }
 
-    async fn set(
-        &self,
-        kind: &str,
-        name: &str,
-        value: Option<String>,
-        time: Duration,
-    ) -> Result<(), OperationError> {
-        let (key, expected) = (RecordKey::new(kind, name), Expected::Anything);
-        let command = match value {
-            Some(value) => Command::Put { key, value: value.into(), expected },
-            None => Command::Remove { key, expected },
+    fn change(&self, change: Change, time: Duration) -> Stored<'_, bool> {
+        Box::pin(async move {
+            let key = RecordKey::new(change.kind, &change.name);
+            let expected = match (change.before, self.record(&key)) {
+                (Before::Anything, _) => Expected::Anything,
+                (Before::Exactly(None), _) => Expected::Nothing,
+                (Before::Exactly(Some(value)), Some(it)) if it.value == value => {
+                    Expected::Revision(it.revision)
+                }
+                (Before::Exactly(Some(_)), _) => return Ok(false),
+            };
+            let command = match change.value {
+                Some(value) => Command::Put { key, value: value.into(), expected },
+                None => Command::Remove { key, expected },
+            };
+            Ok(self.node()?.decide(command, time).await? != Answer::Outdated)
+        })
+    }
+
+    fn catch_up(&self, time: Duration) -> Stored<'_, ()> {
+        Box::pin(async move { Ok(self.node()?.catch_up_with_voters(time).await?) })
+    }
+
+    fn changed_since(&self, revision: u64) -> (u64, Option<Vec<(String, String)>>) {
+        let Some(node) = self.0.upgrade() else { return (revision, Some(Vec::new())) };
+        let agreement = node.directory().agreement();
+        let Some((decisions, now)) = agreement.since(revision) else {
+            return (agreement.revision(), None);
         };
-        self.decide(command, time).await
+        let keys = decisions.into_iter().filter_map(|(_, command)| {
+            let (Command::Put { key, .. } | Command::Remove { key, .. }) = command else {
+                return None;
+            };
+            Some((key.kind.into(), key.name.into()))
+        });
+        (now, Some(keys.collect()))
+    }
+
+    fn has_left(&self, revision: u64) -> BoxFuture<'_, ()> {
+        let revisions = self.0.upgrade().map(|node| node.directory().agreement().subscribe());
+        Box::pin(async move {
+            let Some(mut revisions) = revisions else { return pending().await };
+            if revisions.wait_for(|now| *now != revision).await.is_err() {
+                pending::<()>().await;
+            }
+        })
     }
 }

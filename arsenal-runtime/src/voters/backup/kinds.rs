@@ -1,7 +1,8 @@
-//! The records that every node keeps with the voters: silences and thresholds.
+//! The records that every node keeps with the voters: silences, thresholds and tokens.
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use arsenal_access::tokens::{TOKEN, TokenRecord, check_name};
 use arsenal_core::{
     clock::WallClock,
     decode::{Misread, read_value},
@@ -15,10 +16,11 @@ use serde_json::{Map, Value};
 
 use super::{Mistakes, RecordKind, fields, reads};
 
-pub(in crate::voters) fn kinds_of_node(clock: WallClock) -> [Arc<dyn RecordKind>; 2] {
+pub(in crate::voters) fn kinds_of_node(clock: WallClock) -> [Arc<dyn RecordKind>; 3] {
     [
         Arc::new(Silences { clock, fields: fields::<Silence>() }),
         Arc::new(Thresholds { fields: fields::<Threshold>() }),
+        Arc::new(Tokens { fields: fields::<TokenRecord>() }),
     ]
 }
 
@@ -76,4 +78,29 @@ impl RecordKind for Thresholds {
 
 fn threshold_name(name: &str) -> Result<ThresholdName, Misread> {
     read_value(Value::from(name).to_string().as_bytes())
+}
+
+struct Tokens {
+    fields: BTreeSet<String>,
+}
+
+impl RecordKind for Tokens {
+    fn kind(&self) -> &'static str {
+        TOKEN
+    }
+
+    fn check_name(&self, name: &str) -> Result<(), String> {
+        check_name(name).map_err(String::from)
+    }
+
+    fn check_readable(&self, _name: &str, value: &str) -> Result<(), String> {
+        reads::<TokenRecord>(value)
+    }
+
+    fn check(&self, _name: &str, value: &str, object: &Map<String, Value>, found: &mut Mistakes) {
+        found.unknown("", object, &self.fields);
+        if found.read::<TokenRecord>(value).is_some_and(|record| !record.is_well_formed()) {
+            found.add("/value", "has no valid `id` and `hash`");
+        }
+    }
 }

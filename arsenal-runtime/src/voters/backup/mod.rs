@@ -6,6 +6,7 @@ mod restore;
 
 use std::{sync::Arc, time::Duration};
 
+use arsenal_access::tokens::TOKEN;
 use arsenal_actors::process::AnyJson;
 use arsenal_core::error::OperationError;
 use arsenal_directory::agreement::{Answer, Command, Expected, RecordKey};
@@ -19,7 +20,7 @@ pub(super) use self::kinds::kinds_of_node;
 use crate::voters::Voters;
 
 /// The kinds of records in the format of a backup. A backup has all of them, also those of a tool that this node lacks.
-const KINDS: [&str; 6] = ["child", "group", SETTING, "sandbox", SILENCE, THRESHOLD];
+const KINDS: [&str; 7] = ["child", "group", SETTING, "sandbox", SILENCE, THRESHOLD, TOKEN];
 
 /// The kind of the records with settings of the cluster.
 pub const SETTING: &str = "setting";

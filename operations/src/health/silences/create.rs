@@ -1,6 +1,10 @@
 //! `POST /api/v1/health/silences`
 
-use arsenal_core::{error::Violation, prelude::*};
+use arsenal_core::{
+    authorize::{Action, permit},
+    error::Violation,
+    prelude::*,
+};
 use arsenal_node::{
     alerts::{Alerts, Silence},
     findings::{ClusterClock, FindingCode},
@@ -8,7 +12,8 @@ use arsenal_node::{
 
 /// Silences alerts for a while, for example during a planned restart.
 ///
-/// They are still listed, but nobody is notified of them. Without `alert`, `code` and `node`, all alerts are silenced.
+/// They are still listed, but nobody is notified of them. Without `alert`, `code` and `node`, all alerts are silenced;
+/// for that, a named token needs the role `admin` or the scope `silence.all`.
 #[operation(
     post,
     "/api/v1/health/silences",
@@ -35,6 +40,9 @@ pub async fn create_silence(
     #[param(length(max = Silence::REASON_MAX))]
     reason: Option<String>,
 ) -> Result<Silence, OperationError> {
+    if alert.is_none() && code.is_none() && node.is_none() {
+        permit(Action::SilenceAll, context.principal())?;
+    }
     let alerts = Alerts::of(&context)?;
     alert.as_deref().map(check_alert).transpose()?;
     let view = context.membership();

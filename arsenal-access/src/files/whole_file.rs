@@ -17,10 +17,7 @@ impl Unfinished {
     fn beside(path: &Path, text: &str) -> io::Result<Self> {
         let number = getrandom::u64().map_err(|error| io::Error::other(error.to_string()))?;
         let unfinished = Self(folder_of(path).join(format!("{UNFINISHED}{number:016x}")));
-        let mut options = File::options();
-        #[cfg(unix)]
-        std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-        let mut file = options.write(true).create_new(true).open(&unfinished.0)?;
+        let mut file = private_options().create_new(true).open(&unfinished.0)?;
         file.write_all(text.as_bytes())?;
         file.sync_all()?;
         Ok(unfinished)
@@ -31,6 +28,15 @@ impl Drop for Unfinished {
     fn drop(&mut self) {
         drop(fs::remove_file(&self.0));
     }
+}
+
+/// Returns the options to write a file that, if it is created, only its owner may read.
+pub(crate) fn private_options() -> fs::OpenOptions {
+    let mut options = File::options();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    options.write(true);
+    options
 }
 
 /// Replaces a file atomically. After a crash, the file has either the old or the new text. Once
@@ -58,12 +64,12 @@ fn folder_of(path: &Path) -> &Path {
 
 /// Syncs the folder, because a new file name is durable only after that.
 #[cfg(unix)]
-fn sync(folder: &Path) -> io::Result<()> {
+pub(crate) fn sync(folder: &Path) -> io::Result<()> {
     File::open(folder)?.sync_all()
 }
 
 /// Does nothing, because other systems cannot open folders as files.
 #[cfg(not(unix))]
-fn sync(_: &Path) -> io::Result<()> {
+pub(crate) fn sync(_: &Path) -> io::Result<()> {
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! Random text from the operating system.
 
-use std::{fmt::Write as _, path::Path};
+use std::path::Path;
 
 use crate::files::PrivateFileError;
 
@@ -23,9 +23,8 @@ pub fn random_text() -> Result<String, getrandom::Error> {
 
 /// Encodes each byte as two hexadecimal digits.
 pub fn hexadecimal(bytes: &[u8]) -> String {
+    let halves = bytes.iter().flat_map(|byte| [byte >> 4, byte & 0xf]);
     let mut text = String::with_capacity(2 * bytes.len());
-    for byte in bytes {
-        write!(text, "{byte:02x}").expect("a string takes everything");
-    }
+    text.extend(halves.filter_map(|half| char::from_digit(half.into(), 16)));
     text
 }

@@ -4,4 +4,5 @@ pub mod derived;
 pub mod random;
 mod token;
 
+pub(crate) use token::TOKEN_PREFIX;
 pub use token::{Token, Tokens};

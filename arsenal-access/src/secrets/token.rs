@@ -8,7 +8,7 @@ use super::{derived, random};
 use crate::files::{PrivateFileError, read_or_create_private, read_private};
 
 /// A fixed prefix, by which secret scanners recognise tokens.
-const TOKEN_PREFIX: &str = "ars_";
+pub(crate) const TOKEN_PREFIX: &str = "ars_";
 
 /// Minimum length of a token. Shorter tokens can be guessed.
 const TOKEN_BYTES_MIN: usize = 32;

@@ -1,0 +1,78 @@
+//! Authorization. The role is checked where a request enters and again where it executes. Scopes apply to the
+//! operation that the client names, and not to those that it calls to do its work.
+
+mod monitor;
+mod scopes;
+
+pub(crate) use monitor::{hidden_member, without_member};
+#[doc(hidden)]
+pub use scopes::{Action, EVERYTHING, METRICS, SILENCE_ALL, is_scope, may_pass_on, permit};
+
+use crate::{
+    error::{Code, OperationError},
+    principal::{Principal, Role},
+    spec::{Access, OperationSpec},
+};
+
+/// Refuses a caller whose role or scopes are too narrow: `unauthenticated` if the caller sent no valid credentials,
+/// `forbidden` if the credentials do not suffice. The operation did not run.
+pub fn authorize(spec: &OperationSpec, principal: &Principal) -> Result<(), OperationError> {
+    check_role(spec, principal)?;
+    match principal.credential().filter(|_| !principal.is_delegated()) {
+        Some(credential) if credential.revocation.has_happened() => {
+            Err(OperationError::new(Code::Unauthenticated, "the token was revoked"))
+        }
+        Some(_) => permit(Action::Operation(spec), principal),
+        None => Ok(()),
+    }
+}
+
+/// Resolves when the token or the session of a caller ends, with the last event of its streams.
+#[doc(hidden)]
+pub async fn access_ended(principal: Principal) -> OperationError {
+    OperationError::new(Code::Unauthenticated, principal.ended().await)
+}
+
+/// Refuses a caller who may neither follow nor cancel a run that `started_by` has started.
+pub(crate) fn authorize_run(
+    spec: &OperationSpec,
+    started_by: &str,
+    principal: &Principal,
+) -> Result<(), OperationError> {
+    check_role(spec, principal)?;
+    if started_by == principal.name() { Ok(()) } else { permit(Action::Operation(spec), principal) }
+}
+
+#[inline]
+fn check_role(spec: &OperationSpec, principal: &Principal) -> Result<(), OperationError> {
+    let needed = role_for(spec.access);
+    if principal.role() >= needed {
+        return Ok(());
+    }
+    let needs = format!("`{}` needs the role `{}`", spec.name, word(needed));
+    if principal.is_authenticated() {
+        let who = principal.name();
+        return Err(OperationError::forbidden(format!("{needs}, which `{who}` does not have")));
+    }
+    Err(OperationError::new(Code::Unauthenticated, needs)
+        .suggest("send the header `Authorization: Bearer …` with a token of this server"))
+}
+
+/// Returns the lowest role with this access.
+#[doc(hidden)]
+pub const fn role_for(access: Access) -> Role {
+    match access {
+        Access::Read => Role::Read,
+        Access::Operate => Role::Operate,
+        Access::Admin => Role::Admin,
+    }
+}
+
+const fn word(role: Role) -> &'static str {
+    match role {
+        Role::Nobody => "nobody",
+        Role::Read => "read",
+        Role::Operate => "operate",
+        Role::Admin => "admin",
+    }
+}

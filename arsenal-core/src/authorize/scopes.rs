@@ -1,0 +1,117 @@
+//! The scopes of a grant: `*`, tags, and names of operations. Pure.
+
+use super::monitor;
+use crate::{
+    error::OperationError,
+    principal::{Grant, Principal, TokenRole},
+    registry::Registry,
+    spec::OperationSpec,
+};
+
+/// The scope for all that a grant without scopes has.
+pub const EVERYTHING: &str = "*";
+
+/// The scope of [`Action::Metrics`].
+pub const METRICS: &str = "metrics";
+
+/// The scope of [`Action::SilenceAll`].
+pub const SILENCE_ALL: &str = "silence.all";
+
+/// The tags that need no scope: clients need them to find their way. A run is judged by its own operation.
+const UNSCOPED_TAGS: [&str; 2] = ["caller", "operation"];
+
+/// Something that a scope can allow.
+#[derive(Clone, Copy, Debug)]
+pub enum Action<'a> {
+    /// Calling an operation.
+    Operation(&'a OperationSpec),
+    /// Reading `/metrics`.
+    Metrics,
+    /// Silencing all alerts at once.
+    SilenceAll,
+}
+
+impl Action<'_> {
+    fn named(name: &str, registry: &Registry) -> Option<Self> {
+        match name {
+            METRICS => Some(Self::Metrics),
+            SILENCE_ALL => Some(Self::SilenceAll),
+            _ => registry.get(name).map(Self::Operation),
+        }
+    }
+
+    const fn tag_and_name(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Operation(spec) => (spec.tag, spec.name),
+            Self::Metrics => (METRICS, METRICS),
+            Self::SilenceAll => ("silence", SILENCE_ALL),
+        }
+    }
+
+    /// Returns true if it affects all other users, so that below `admin` only its own name allows it.
+    fn is_reserved(self) -> bool {
+        match self {
+            Self::Operation(spec) => spec.is_internal || spec.name == "cluster.set_mode",
+            Self::Metrics => false,
+            Self::SilenceAll => true,
+        }
+    }
+}
+
+/// Refuses an action that the grant of a caller does not include. A caller without a grant has only its role.
+pub fn permit(action: Action<'_>, principal: &Principal) -> Result<(), OperationError> {
+    let Some(grant) = principal.grant() else { return Ok(()) };
+    let (who, (_, name)) = (principal.name(), action.tag_and_name());
+    if let (TokenRole::Monitor, Action::Operation(spec)) = (grant.role, action) {
+        // Only the creator of the token knows what an operation of the program shows.
+        let is_harmless =
+            if spec.is_built_in() { monitor::may_call(spec) } else { names(grant, action) };
+        if !is_harmless {
+            return Err(OperationError::forbidden(format!(
+                "`{name}` needs the role `read`, and `{who}` has `monitor`"
+            )));
+        }
+    }
+    if covers(grant, action) {
+        return Ok(());
+    }
+    Err(OperationError::forbidden(format!("`{who}` does not have the scope `{name}`")))
+}
+
+/// Returns true if a text is a scope for these operations.
+pub fn is_scope(scope: &str, registry: &Registry) -> bool {
+    scope == EVERYTHING
+        || Action::named(scope, registry).is_some()
+        || registry.operations().iter().any(|spec| spec.tag == scope)
+}
+
+/// Returns true if a grant includes all that a scope stands for, also after operations are added.
+pub fn may_pass_on(grant: &Grant, scope: &str, registry: &Registry) -> bool {
+    match Action::named(scope, registry) {
+        Some(action) => covers(grant, action),
+        None => is_unscoped(grant) || has(grant, scope),
+    }
+}
+
+fn covers(grant: &Grant, action: Action<'_>) -> bool {
+    let (tag, name) = action.tag_and_name();
+    if grant.role < TokenRole::Admin && action.is_reserved() {
+        return has(grant, name);
+    }
+    names(grant, action)
+        || is_unscoped(grant)
+        || matches!(action, Action::Operation(spec) if UNSCOPED_TAGS.contains(&tag) && spec.is_built_in())
+}
+
+fn names(grant: &Grant, action: Action<'_>) -> bool {
+    let (tag, name) = action.tag_and_name();
+    has(grant, tag) || has(grant, name)
+}
+
+fn is_unscoped(grant: &Grant) -> bool {
+    grant.scopes.is_empty() || has(grant, EVERYTHING)
+}
+
+fn has(grant: &Grant, scope: &str) -> bool {
+    grant.scopes.iter().any(|own| own == scope)
+}

@@ -1,0 +1,70 @@
+//! Records a change in the audit. Every surface passes here, also on its way to a simulated node.
+
+use std::{borrow::Cow, time::Duration};
+
+use crate::{
+    answer::Reply,
+    dispatch::Answered,
+    error::{Code, OperationError},
+    membership::{Mode, Ran},
+    telemetry::audit::{Log, Queue, Record, Ticket, is_denial},
+};
+
+/// The outcome of a change whose client has gone. It may have run.
+pub(super) const CANCELLED: &str = "cancelled";
+
+/// A change in progress. It is recorded as it is if it is dropped before its end.
+pub(super) struct Audited<'a> {
+    pub(super) queue: &'a Queue,
+    pub(super) record: Option<Record>,
+}
+
+impl Audited<'_> {
+    /// Writes that the change is about to run, and refuses it if that fails.
+    pub(super) async fn announce(&self) -> Result<(), OperationError> {
+        let Some(record) = self.record.clone().filter(is_real) else { return Ok(()) };
+        if self.queue.written(self.queue.add(Record { outcome: "begun".into(), ..record })).await {
+            return Ok(());
+        }
+        let detail = "the audit cannot be written, so nothing was changed (--audit strict)";
+        Err(OperationError::new(Code::NodeUnavailable, detail)
+            .suggest("make room on the disk of the data directory")
+            .retry_after(Duration::from_secs(5)))
+    }
+
+    /// Records the outcome. Returns the ticket for which the response has to wait.
+    pub(super) fn end(&mut self, outcome: &Result<Answered, OperationError>) -> Option<Ticket> {
+        let record = self.record.as_mut()?;
+        record.outcome = match outcome {
+            Ok(Answered { reply: Reply::Replayed(_), .. }) => "replayed".into(),
+            Ok(Answered { is_partial: true, .. }) => "partial".into(),
+            Ok(_) if record.spec.is_some_and(|spec| spec.is_long()) => "started".into(),
+            Ok(_) => "ok".into(),
+            Err(error) => Cow::Owned(error.code().as_str().to_owned()),
+        };
+        if outcome.as_ref().is_err_and(is_refusal) {
+            record.log = Log::Refusals;
+        }
+        let is_awaited = record.log == Log::Changes && is_real(record);
+        let ticket = self.queue.add(self.record.take()?);
+        is_awaited.then_some(ticket)
+    }
+}
+
+impl Drop for Audited<'_> {
+    fn drop(&mut self) {
+        if let Some(record) = self.record.take() {
+            self.queue.add(record);
+        }
+    }
+}
+
+/// A simulated node must not wait for a real disk: its time would pass meanwhile.
+fn is_real(record: &Record) -> bool {
+    record.mode == Mode::Cluster
+}
+
+fn is_refusal(error: &OperationError) -> bool {
+    let may_have_run = error.has_run() || error.failures().iter().any(|it| it.ran != Ran::No);
+    is_denial(error) || !may_have_run
+}

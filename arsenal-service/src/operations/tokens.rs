@@ -1,0 +1,177 @@
+//! `/api/v1/access/tokens`
+
+use std::time::Duration;
+
+use arsenal_access::{
+    Access,
+    operation::call_share_uses,
+    tokens::{NamedToken, TokenRequest, TokenState},
+};
+use arsenal_core::{
+    answer::Shortfall,
+    error::{Code, Failure},
+    prelude::*,
+    principal::{Grant, TokenRole},
+};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::clock::now;
+
+const CAUGHT_UP_WITHIN: Duration = Duration::from_secs(5);
+
+/// A token that has just been created.
+#[derive(Serialize, JsonSchema)]
+struct CreatedToken {
+    /// The token itself. It is shown only this once.
+    token: String,
+    #[serde(flatten)]
+    listed: NamedToken,
+}
+
+/// Creates a token for one person or program, and shows it once.
+///
+/// It cannot have a higher role, wider scopes or a later end than the token that creates it, and is revoked with that one.
+#[operation(post, "/api/v1/access/tokens/{name}", name = "token.create", partition = voters, status = 201, timeout = "20s", rehearse = rehearse_create)]
+async fn create(
+    context: NodeContext,
+    /// The person or program that it is for, in lower case.
+    #[param(length(max = 64), example = "alice")]
+    name: String,
+    /// Its role.
+    role: TokenRole,
+    /// The tags and operations that it may call, such as `trace` or `process.stop`; `metrics` for `/metrics`. Without
+    /// any, or with `*`, it has all that is usual for its role.
+    #[param(length(max = 64), default = Vec::new())]
+    scopes: Vec<String>,
+    /// The time until it expires, such as `12h` or `30d`, or `never`. Without it: 90 days, or the end of the creator.
+    #[param(length(max = 32), example = "30d")]
+    ttl: Option<String>,
+) -> Result<CreatedToken, OperationError> {
+    let request = prepare(&context, name, Grant { role, scopes }, ttl).await?;
+    let (listed, token) = Access::of(&context)?.tokens.create(request, context.principal()).await?;
+    // So that it works at once behind a load balancer. Who does not answer gets it later.
+    spread(&context).await;
+    Ok(CreatedToken { token, listed })
+}
+
+async fn rehearse_create(
+    context: NodeContext,
+    name: String,
+    role: TokenRole,
+    scopes: Vec<String>,
+    ttl: Option<String>,
+) -> Result<Vec<NodeName>, OperationError> {
+    prepare(&context, name, Grant { role, scopes }, ttl).await.map(|_| vec![context.node().clone()])
+}
+
+async fn prepare(
+    context: &NodeContext,
+    name: String,
+    grant: Grant,
+    ttl: Option<String>,
+) -> Result<TokenRequest, OperationError> {
+    let request = TokenRequest::checked(
+        (name, grant, ttl.as_deref()),
+        context.principal(),
+        context.registry(),
+        now(),
+    )?;
+    let mut lacking = call_share_uses(context, Vec::new(), false).await?.failures;
+    lacking.retain(|failure| failure.code == Code::NotFound.as_str());
+    if !lacking.is_empty() {
+        let nodes = NodeName::listed(&lacking.into_iter().map(|it| it.node).collect::<Vec<_>>());
+        let detail =
+            format!("named tokens would not work on all nodes: an earlier release runs on {nodes}");
+        return Err(OperationError::conflict(detail)
+            .suggest("finish the upgrade; the token files work meanwhile"));
+    }
+    Access::of(context)?.catch_up(CAUGHT_UP_WITHIN).await?;
+    Ok(request)
+}
+
+/// One page of the tokens.
+#[derive(Serialize, JsonSchema)]
+struct TokenList {
+    #[serde(flatten)]
+    page: Page<NamedToken>,
+    /// The servers that did not answer, and may know of later uses.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(transform = Shortfall::Unanswered)]
+    unanswered: Vec<String>,
+}
+
+/// Lists the named tokens, with their last use.
+///
+/// An admin sees all. Others see their own token, and those that stem from it.
+#[operation(get, "/api/v1/access/tokens", name = "token.list", access = operate)]
+async fn list(
+    context: NodeContext,
+    /// Only the tokens in this state.
+    state: Option<TokenState>,
+    /// Maximum number of tokens.
+    #[param(range(min = 1, max = 1000), default = 100)]
+    limit: usize,
+    /// The `next_cursor` of the previous page.
+    cursor: Option<Cursor>,
+) -> Result<TokenList, OperationError> {
+    let after = cursor.as_ref().map_or("", Cursor::as_str);
+    let rows = Access::of(&context)?.tokens.list(context.principal(), state, after, limit + 1);
+    let mut page = Page::take(rows, limit, |token| Cursor::new(&token.name));
+    let uses =
+        call_share_uses(&context, page.items.iter().map(|it| it.id.clone()).collect(), false)
+            .await?;
+    for token in &mut page.items {
+        token.set_last_use(
+            uses.data.values().filter_map(|of_node| of_node.get(&token.id)).copied().max(),
+        );
+    }
+    Ok(TokenList { page, unanswered: silent(&uses.failures) })
+}
+
+/// The outcome of a revocation.
+#[derive(Serialize, JsonSchema)]
+struct RevokedTokens {
+    /// The token and those that stem from it, unless they were revoked before.
+    revoked: Vec<String>,
+    /// The servers that did not confirm it. They accept the tokens until they are reached again.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(transform = Shortfall::Unanswered)]
+    unanswered: Vec<String>,
+}
+
+/// Revokes a token, and all tokens that were created with it.
+///
+/// Their sessions, streams and long operations end. After an error, repeat the request.
+#[operation(delete, "/api/v1/access/tokens/{name}", name = "token.revoke", partition = voters, timeout = "60s")]
+async fn revoke(
+    context: NodeContext,
+    /// The name of the token.
+    #[param(length(max = 64), example = "alice")]
+    name: String,
+) -> Result<RevokedTokens, OperationError> {
+    let access = Access::of(&context)?;
+    access.catch_up(CAUGHT_UP_WITHIN).await?;
+    let (id, mut revoked) = (access.tokens.id_for(&name, context.principal())?, Vec::new());
+    // Until it was revoked, a token may have created more.
+    loop {
+        let more = access.tokens.revoke(&id).await?;
+        if more.is_empty() {
+            return Ok(RevokedTokens { revoked, unanswered: spread(&context).await });
+        }
+        revoked.extend(more);
+        access.catch_up(CAUGHT_UP_WITHIN).await?;
+    }
+}
+
+/// Waits until all nodes have the current tokens. Returns those that do not confirm it.
+async fn spread(context: &NodeContext) -> Vec<String> {
+    let asked = call_share_uses(context, Vec::new(), true).await;
+    asked.map_or_else(|error| silent(error.failures()), |answered| silent(&answered.failures))
+}
+
+/// Leaves out the nodes of an earlier release, which accept no named token.
+fn silent(failures: &[Failure]) -> Vec<String> {
+    let failures = failures.iter().filter(|failure| failure.code != Code::NotFound.as_str());
+    failures.map(|failure| failure.node.to_string()).collect()
+}
