@@ -5,6 +5,7 @@ use std::time::Duration;
 use arsenal_actors::{
     instrument::{Record, clock},
     process::AnyJson,
+    secrets::shown_state,
 };
 use arsenal_core::{
     context::NodeContext,
@@ -59,7 +60,7 @@ pub async fn state(
     Ok(ProcessState {
         pid: runtime.processes().id(record.local),
         state_type: (spec.type_name)().to_owned(),
-        state: AnyJson(state),
+        state: AnyJson(shown_state(spec, state)),
     })
 }
 

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
-use arsenal_actors::process::AnyJson;
+use arsenal_actors::{process::AnyJson, secrets::shown_record};
 use arsenal_core::{answer::columns, error::OperationError};
 use arsenal_directory::agreement::{Agreed, HeldRecord};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
@@ -60,6 +60,7 @@ impl Voters {
             let row = |held: HeldRecord| {
                 let has_other_version = agreed.record(&held.key).is_some();
                 let BackupRecord { kind, name, value } = as_in_backup(&held);
+                let value = AnyJson(shown_record(&value.0));
                 HeldRow { id: held.id, kind, name, has_other_version, value }
             };
             agreed.held_after(after).take(limit).map(row).collect()

@@ -186,7 +186,9 @@ impl Sandboxes {
         if *owner == self.node.me().id.name {
             return Err(not_found(id));
         }
-        let created = call_inspect_owned(context, owner.clone(), id.clone()).await;
+        // Only a node gets the secrets, which a clone needs.
+        let as_node = context.parts().own_context(context.time_left());
+        let created = call_inspect_owned(&as_node, owner.clone(), id.clone()).await;
         // Without its owner, this node knows all that the voters know.
         let created = created.map_err(|_error| not_found(id))?;
         let until = Instant::now() + LEARNT_WITHIN;

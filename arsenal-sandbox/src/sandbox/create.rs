@@ -39,7 +39,7 @@ pub async fn create(
         let sandbox = planned_wholly(context, &definition, &gone)?;
         let Err(error) = start_whole(context, &sandbox).await else {
             sandboxes.record_created(&sandbox);
-            return Ok(sandbox);
+            return Ok(sandbox.without_secrets());
         };
         // A node that the request does not name is left out once it is unavailable.
         let known = gone.len();

@@ -3,6 +3,7 @@
 use arsenal_supervisor::RestartStrategy;
 use std::collections::BTreeMap;
 
+use arsenal_actors::secrets::hide_arguments;
 use arsenal_core::{Parameters, name::NodeName};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -85,6 +86,23 @@ impl ChildRequest {
 /// Returns the number of processes of some children, with all that start below them.
 pub(super) fn total(children: &[ChildRequest]) -> u32 {
     children.iter().map(ChildRequest::total).fold(0, u32::saturating_add)
+}
+
+/// Hides the secret arguments of some children, and of all that start below them.
+pub(super) fn hide_secrets(children: &mut [ChildRequest]) {
+    for child in children {
+        hide_arguments(&child.blueprint, &mut child.arguments);
+        hide_secrets(&mut child.children);
+    }
+}
+
+impl SandboxDefinition {
+    /// Returns the definition as an answer may show it. If it had secrets, no sandbox can be created from the result.
+    #[must_use]
+    pub fn without_secrets(mut self) -> Self {
+        hide_secrets(&mut self.children);
+        self
+    }
 }
 
 impl From<model::ChildRequest> for ChildRequest {

@@ -55,6 +55,7 @@ async fn reported(
     revision: u64,
     time: Duration,
 ) -> Sandbox {
+    sandbox = sandbox.without_secrets();
     if let Ok(sandboxes) = Sandboxes::of(context) {
         sandbox = sandboxes.seen(sandbox);
     }

@@ -14,6 +14,7 @@ use arsenal_node::acting::Precedence;
 
 use super::{
     SANDBOXES_MAX, Sandbox, SandboxDefinition, SandboxId, SandboxState, Share, ShareState,
+    definition::hide_secrets,
 };
 use crate::sandbox::Sandboxes;
 
@@ -29,7 +30,7 @@ impl Sandboxes {
         self.shares().missing().into_iter().chain(isolated).collect()
     }
 
-    /// Returns a sandbox that this node knows, with the known state of its shares.
+    /// Returns a sandbox that this node knows, with the known state of its shares, and with its secrets.
     pub fn sandbox(&self, id: &SandboxId) -> Option<Sandbox> {
         Some(self.seen(Sandbox::clone(&self.agreed_sandbox(id)?.sandbox)))
     }
@@ -63,8 +64,7 @@ impl Sandboxes {
         let agreed = agreed.into_iter().map(|sandbox| Sandbox::clone(&sandbox));
         let mut rows = self.all_seen(agreed.collect::<Vec<_>>());
         rows.retain(holds);
-        rows.truncate(limit);
-        rows
+        rows.into_iter().take(limit).map(Sandbox::without_secrets).collect()
     }
 
     /// Returns the sandboxes with this name.
@@ -121,13 +121,22 @@ impl Sandboxes {
     }
 }
 
+impl Sandbox {
+    /// Returns the sandbox as an answer may show it.
+    #[must_use]
+    pub fn without_secrets(mut self) -> Self {
+        hide_secrets(&mut self.children);
+        self
+    }
+}
+
 /// Returns the first page of these sandboxes: at most `limit`, and no more than can be sent to another node.
 pub fn page_of_sandboxes(rows: Vec<Sandbox>, limit: usize) -> Page<Sandbox> {
     let limit = limit.min(rows_that_fit(&rows));
     Page::take(rows, limit, |row| Cursor::new(row.id.to_string()))
 }
 
-/// Returns the definition from which another sandbox like this one can be created.
+/// Returns the definition from which another sandbox like this one can be created, with its secrets.
 ///
 /// # Errors
 ///

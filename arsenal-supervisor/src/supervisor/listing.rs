@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use arsenal_actors::secrets::hide_arguments;
 use arsenal_core::{
     answer::{Shortfall, columns},
     membership::{Cluster as _, Verdict},
@@ -13,7 +14,7 @@ use arsenal_directory::{
     names::{NameEntry, Part},
 };
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 use super::{
     CHILD, ChildClass, ChildReport, ChildState, DesiredChild, Redistribution, Supervisor,
@@ -31,6 +32,7 @@ pub struct ChildRow {
     /// The name of the child, and of its process.
     pub name: ProcessName,
     /// How it should run.
+    #[serde(serialize_with = "without_secrets")]
     pub desired: DesiredChild,
     /// The node that should run it by its placement; absent if no node fits.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -49,6 +51,16 @@ pub struct ChildRow {
     /// as soon as they decide again.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_unconfirmed: bool,
+}
+
+/// A row is only encoded for answers. The supervisor compares and places children by their real arguments.
+fn without_secrets<S: Serializer>(child: &DesiredChild, to: S) -> Result<S::Ok, S::Error> {
+    if child.arguments.is_empty() {
+        return child.serialize(to);
+    }
+    let mut shown = child.clone();
+    hide_arguments(&shown.blueprint, &mut shown.arguments);
+    shown.serialize(to)
 }
 
 /// The supervisor as a whole.

@@ -7,7 +7,7 @@ mod restore;
 use std::{sync::Arc, time::Duration};
 
 use arsenal_access::tokens::TOKEN;
-use arsenal_actors::process::AnyJson;
+use arsenal_actors::{process::AnyJson, secrets::shown_record};
 use arsenal_core::error::OperationError;
 use arsenal_directory::agreement::{Answer, Command, Expected, RecordKey};
 use arsenal_node::{alerts::SILENCE, health::THRESHOLD};
@@ -134,7 +134,7 @@ impl Voters {
         if self.node.decide(remove, time / 2).await? == Answer::Outdated {
             return Err(OperationError::conflict(format!("`{name}` has changed meanwhile")));
         }
-        let value = RawValue::from_string(record.value.into()).unwrap_or_default();
+        let value = shown_record(&RawValue::from_string(record.value.into()).unwrap_or_default());
         Ok(BackupRecord { kind: kind.to_owned(), name: name.to_owned(), value: AnyJson(value) })
     }
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use arsenal_core::{prelude::*, process::SandboxId};
+use arsenal_core::{prelude::*, process::SandboxId, secret::is_node};
 
 use crate::sandbox::{Sandbox, SandboxDeleted, Sandboxes, delete_within};
 
@@ -25,6 +25,7 @@ pub async fn inspect_owned(
 ) -> Result<Sandbox, OperationError> {
     Sandboxes::of(&context)?
         .sandbox(&sandbox)
+        .map(|found| if is_node(context.principal()) { found } else { found.without_secrets() })
         .ok_or_else(|| OperationError::not_found(format!("no sandbox `{sandbox}`")))
 }
 

@@ -10,6 +10,7 @@ use arsenal_core::{
     context::NodeContext,
     error::{Code, OperationError},
     process::{ProcessName, SandboxId},
+    secret::is_node,
 };
 use tokio::{
     sync::{mpsc, oneshot},
@@ -97,6 +98,8 @@ pub async fn hand_over(
     let (answer, state) = oneshot::channel();
     orders.send(Order::HandOver { process, answer }).await.map_err(|_ended| ending(sandbox))?;
     let state = state.await.map_err(|_ended| ending(sandbox))?.map_err(OperationError::conflict)?;
+    // The state has its secrets. Clients read it with `process.state`.
+    let state = state.filter(|_| is_node(context.principal()));
     Ok(HandedOver { state: state.map(AnyJson) })
 }
 

@@ -15,5 +15,5 @@ pub async fn export_sandbox(
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<SandboxDefinition, OperationError> {
-    definition(&context, &parse_id(&context, &id)?).await
+    definition(&context, &parse_id(&context, &id)?).await.map(SandboxDefinition::without_secrets)
 }
