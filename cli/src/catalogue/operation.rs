@@ -79,6 +79,9 @@ pub(crate) struct Parameter {
     pub length: String,
     /// True if a request without it is refused.
     pub is_required: bool,
+    /// True if its value must not be on a command line.
+    #[serde(default)]
+    pub is_secret: bool,
     /// The value if it is not given.
     pub default: Option<String>,
     /// The operation that lists the possible values.

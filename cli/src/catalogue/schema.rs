@@ -1,5 +1,6 @@
 //! Parameters from their schemas.
 
+use arsenal_core::secret::SECRET;
 use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
@@ -26,6 +27,7 @@ pub(super) fn parameter(name: &str, schema: &Value, definitions: &Map<String, Va
     let batch_key = item.and_then(|item| Vec::deserialize(item.get(BATCH_KEY)?).ok());
     Parameter {
         name: name.to_owned(),
+        is_secret: schema.get(SECRET).is_some(),
         batch_key: batch_key.unwrap_or_default(),
         description: text(schema, "description").unwrap_or_default(),
         kind: Kind::of(schema, definitions),
@@ -53,10 +55,11 @@ pub(super) fn of_body(
     let is_named = |name: &str| required.is_some_and(|names| names.iter().any(|one| one == name));
     fields
         .iter()
-        .map(|(name, schema)| Parameter {
+        .map(|(name, field)| Parameter {
             place: Place::Field,
             is_required: is_required && is_named(name),
-            ..parameter(name, schema, definitions)
+            is_secret: schema.get(SECRET).or(field.get(SECRET)).is_some(),
+            ..parameter(name, field, definitions)
         })
         .collect()
 }

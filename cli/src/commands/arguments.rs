@@ -9,7 +9,7 @@ use super::{
     exact,
     file::{document, read},
     flags::RequestFlags,
-    tree, values,
+    secrets, tree, values,
 };
 use crate::{
     catalogue::{Catalogue, Details, Kind, Parameter, Place},
@@ -23,7 +23,7 @@ const BYTES: &str = "application/octet-stream";
 ///
 /// # Errors
 ///
-/// The file of `--file` cannot be read.
+/// The file of `--file` or a secret cannot be read.
 pub(super) fn request(
     catalogue: &Catalogue,
     details: &Details,
@@ -38,6 +38,9 @@ pub(super) fn request(
     for parameter in &details.parameters {
         let id = tree::id(parameter);
         let Ok(Some(texts)) = matches.try_get_many::<String>(&id) else { continue };
+        if parameter.is_secret {
+            return Err(secrets::typed(parameter, details));
+        }
         let texts: Vec<&str> = texts.map(String::as_str).collect();
         let last = texts.last().copied().unwrap_or_default();
         refuse_broken_json(parameter, &texts)?;
@@ -64,7 +67,8 @@ pub(super) fn request(
             Place::Raw => request,
         };
     }
-    let (request, body) = with_body(request, details, flags, fields, whole)?;
+    let given = with_body(request, details, flags, fields, whole)?;
+    let (request, body) = secrets::add(given, details, &flags.secret)?;
     let request = if flags.dry_run { request.dry_run() } else { request };
     let request = match &flags.idempotency_key {
         Some(key) => request.header("Idempotency-Key", key),

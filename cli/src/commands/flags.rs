@@ -37,6 +37,9 @@ pub(crate) struct RequestFlags {
     /// Takes the values from a file (JSON, YAML or TOML); `-` reads standard input
     #[arg(short, long, value_name = "FILE")]
     pub(crate) file: Option<PathBuf>,
+    /// Takes a text from a file, or asks for it without echo; NAME may be a path such as arguments.password
+    #[arg(long, value_name = "NAME[=FILE]")]
+    pub(crate) secret: Vec<String>,
     /// Leaves out the items of the list that the server refuses, and names them
     #[arg(long)]
     pub(crate) skip_invalid: bool,

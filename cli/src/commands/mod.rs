@@ -19,6 +19,7 @@ mod pages;
 mod paste;
 mod report;
 mod run;
+mod secrets;
 mod stream;
 mod tree;
 mod values;

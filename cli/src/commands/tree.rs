@@ -96,6 +96,7 @@ fn useless(details: &Details) -> Vec<&'static str> {
     let is_read = details.effect() == Effect::Reads;
     let rules = [
         ("file", !details.has_body()),
+        ("secret", !details.has_body() && !details.parameters.iter().any(|it| it.is_secret)),
         ("all", details.parameter("cursor").is_none()),
         ("skip-invalid", details.batched().is_none()),
         ("dry-run", is_read),
@@ -181,6 +182,9 @@ fn help(parameter: &Parameter, is_short: bool) -> String {
     let mut remarks = Vec::new();
     if parameter.is_required && parameter.place != Place::Path {
         remarks.push(String::from("required"));
+    }
+    if parameter.is_secret {
+        remarks.push(format!("only as --secret {}[=FILE]", parameter.flag));
     }
     if let Kind::Number { range } = &parameter.kind
         && !range.is_empty()
