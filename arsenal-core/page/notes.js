@@ -1,5 +1,5 @@
 /** Small components: icons, states, dialogs, and the texts and problems of the server. */
-import { html, onEnd } from "./view.js";
+import { cell, html, onEnd } from "./view.js";
 
 /** Icons, drawn as lines. */
 const SIGNS = {
@@ -27,6 +27,39 @@ export const mark = (state, word) =>
 export function modal(dialog) {
   queueMicrotask(() => dialog.showModal());
   onEnd(() => dialog.close());
+}
+
+/** The key in the session storage for the address at which single sign-on has begun. @param {URL} root */
+const startKey = (root) => `arsenal-sign-on-from ${root.pathname}`;
+
+/** The button for single sign-on, if the server has it. @param {URL} root the address of the server */
+export function signOnButton(root) {
+  const provider = cell("");
+  fetch(new URL("-/session", root))
+    .then((answer) => answer.json())
+    .then(({ single_sign_on: it }) => (provider.value = it ? new URL(it.issuer).host : ""))
+    .catch(() => {}); // a router in another program has no sessions
+  const go = () => {
+    sessionStorage.setItem(startKey(root), location.href);
+    location.assign(new URL("-/session/sso", root));
+  };
+  return html`${() => (provider.value ? html`<button type="button" title=${`At ${provider.value}`} @click=${go}>Use single sign-on</button>` : null)}`;
+}
+
+/**
+ * Goes back to where single sign-on has begun: the server ends it at its root.
+ * @param {URL} root @returns {boolean} true if it has begun in this document, and has just ended
+ */
+export function returnFromSignOn(root) {
+  const start = sessionStorage.getItem(startKey(root));
+  if (!start) return false;
+  const isHere = new URL(start).pathname === location.pathname;
+  const isGivenUp = location.hash !== "" && location.href !== start;
+  if (isHere || isGivenUp) sessionStorage.removeItem(startKey(root));
+  if (isGivenUp) return false;
+  if (isHere) history.replaceState(null, "", start);
+  else location.replace(start);
+  return isHere;
 }
 
 /** A text of the server, with the parts in backticks as code. @param {string | null | undefined} text */

@@ -1,5 +1,6 @@
 /** Requests of `/docs` to the server that served it. If the server wants a token, they ask the reader for it. */
 import { open as openAt, Problem, problemOf, send as sendTo } from "./http.js";
+import { returnFromSignOn } from "./notes.js";
 import { cell } from "./view.js";
 
 /** @typedef {import("./http.js").Request} Request */
@@ -9,6 +10,9 @@ import { cell } from "./view.js";
 export const ROOT = new URL("..", document.baseURI);
 const SESSION = "/-/session";
 const KEY = `arsenal-signed-in ${ROOT.pathname}`; // scripts cannot see the cookie
+
+// If single sign-on has failed, the first refusal corrects this.
+if (returnFromSignOn(ROOT)) localStorage.setItem(KEY, "");
 
 /** The token, if the server has no sessions. It is kept nowhere else. */
 let bearer = "";

@@ -1,19 +1,34 @@
 /** Sign-in and the lock of the controls, in the header of every page. */
-import { mode, Problem } from "./api.js";
+import { addressOf, mode, Problem } from "./api.js";
+import { signOnButton } from "./notes.js";
 import { sign, trouble } from "./parts.js";
-import { asking, caller, canSignIn, lock, signIn, signOut, unlock, unlockedFor } from "./session.js";
+import {
+  asking,
+  caller,
+  canSignIn,
+  isAtTokens,
+  isMonitor,
+  lock,
+  roleOf,
+  signIn,
+  signOut,
+  unlock,
+  unlockedFor,
+} from "./session.js";
 import { hasCluster } from "./size.js";
 import { cell, computed, html, untracked } from "./view.js";
 
 /** Formats a remaining time as minutes and seconds: `4:05`. @param {number} ms */
 const countdown = (ms) => `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, "0")}`;
 
+const SIGNED_OUT_HERE = "This browser is signed out. Other servers accept a copy of its session until they hear of it.";
+
 export function account() {
   const isUnlocked = computed(() => unlockedFor.value > 0);
   const isSignedIn = computed(() => caller.value?.is_authenticated ?? false);
   return html`
     ${() =>
-      mode() === "simulated"
+      mode() === "simulated" && !isAtTokens.value
         ? null // a simulated cluster needs no lock: nothing in it is real
         : isUnlocked.value
           ? html`<button class="lock" data-open title="Controls are unlocked. Press to lock them." @click=${lock}>${sign("unlocked")}<span>Lock<span class="unseen"> controls</span></span><b>${() => countdown(unlockedFor.value)}</b></button>`
@@ -30,16 +45,23 @@ function about() {
   const until = () => caller.value?.signed_in_until;
   const end = async () => {
     document.getElementById("who")?.hidePopover();
-    await signOut().catch((error) => (asking.value = { reason: `Signing out failed: ${error.message}` }));
+    const reason = await signOut().then(
+      (isEverywhere) => (isEverywhere ? "" : SIGNED_OUT_HERE),
+      (error) => `Signing out failed: ${error.message}`,
+    );
+    if (reason) asking.value = { reason };
   };
+  const scopes = () => caller.value?.limited_to?.scopes.join(", ");
   return html`
     <p>Signed in as <b>${() => caller.value?.name}</b></p>
-    <p class="note">Role: ${() => caller.value?.role}${() => {
+    <p class="note">Role: ${() => roleOf(caller.value)}${() => {
       const time = until();
       return time
         ? `, until ${new Date(time).toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" })}`
         : "";
     }}</p>
+    <p class="note" hidden=${() => !scopes()}>Scopes: ${scopes}</p>
+    <p class="note" hidden=${() => !isMonitor.value}>Arguments, states, message contents and values are withheld.</p>
     <p><button @click=${end}>Sign out</button></p>`;
 }
 
@@ -85,9 +107,9 @@ function dialog() {
           isPossible.value
             ? html`
               <label>Token<input name="token" type="password" autocomplete="current-password" spellcheck="false" required autofocus></label>
-              <p class="note">${hasCluster ? html`The token is in the file <code>token</code> in the data directory of the node. <code>arsenal dev</code> prints the path.` : "The address that the program prints at its start signs in without a token, once."}</p>
+              <p class="note">${hasCluster ? html`Use a named token, or the one in the file <code>token</code> in the data directory of the node. <code>arsenal dev</code> prints the path.` : "The address that the program prints at its start signs in without a token, once."}</p>
               ${() => (problem.value ? trouble(problem.value) : null)}
-              <p class="buttons"><button class="primary" disabled=${() => isRunning.value}>${() => (isRunning.value ? "Signing in …" : "Sign in")}</button><button type="button" @click=${close}>Cancel</button></p>`
+              <p class="buttons"><button class="primary" disabled=${() => isRunning.value}>${() => (isRunning.value ? "Signing in …" : "Sign in")}</button><button type="button" @click=${close}>Cancel</button>${signOnButton(addressOf("/"))}</p>`
             : html`${cannot()}<p class="buttons"><button type="button" @click=${close}>Close</button></p>`}
       </form>
     </dialog>`;

@@ -1,5 +1,5 @@
 /** Loads measurements of a time range, and keeps them current: a short range with small requests for the newest steps. */
-import { call, lookedAt, Problem } from "./api.js";
+import { call, isDenial, lookedAt, Problem, signIns } from "./api.js";
 import { endOf, extended, stepOf } from "./measurements.js";
 import { present } from "./rewind.js";
 import { cell, effect, onEnd } from "./view.js";
@@ -32,6 +32,7 @@ export function watchHistory(wanted) {
     const step_s = stepOf(range, series.length * nodes);
     const step = step_s * 1000;
     const isShort = range.seconds <= SHORT_S;
+    signIns.value;
     const stop = new AbortController();
     /** @type {History | undefined} */
     let known;
@@ -67,6 +68,7 @@ export function watchHistory(wanted) {
       } catch (error) {
         if (stop.signal.aborted) return;
         problem.value = error instanceof Problem ? error : new Problem({ detail: String(error) });
+        if (isDenial(problem.peek())) return;
         next = FAILED_MS;
       }
       if (!stop.signal.aborted) timer = setTimeout(again, next);

@@ -21,7 +21,7 @@ function added() {
 }
 
 /** @type {readonly Page[]} */
-const ALL = [
+const BUILT_IN = [
   { name: "now", title: "Now", sign: "M2.5 10.5h3l2.3-6 4 11 2.2-5h3.5" },
   {
     name: "cluster",
@@ -49,11 +49,17 @@ const ALL = [
   { name: "operations", title: "Operations", sign: "M3.5 5.5L8 10l-4.5 4.5M10 15h6.5" },
   { name: "events", title: "Events", sign: `${dot(10, 10, 7)}M10 6v4l2.7 1.8` },
   { name: "profiles", title: "Profiles", sign: "M3 4.5h14M3 8.2h8.5M14 8.2h3M3 11.9h5.5M3 15.6h2.5" },
-  ...added(),
+  { name: "tokens", title: "Tokens", sign: `${dot(6.5, 13.5, 3.5)}M9 11l7.5-7.5M14.5 5.5L17 8M12 8l1.8 1.8` },
 ];
-const OF_CLUSTER = ["cluster", "registry", "lab", "events"];
-/** The pages that this program offers. @type {readonly Page[]} */
-export const PAGES = ALL.filter(({ name, module }) => hasCluster || module || !OF_CLUSTER.includes(name));
+const OF_CLUSTER = ["cluster", "registry", "lab"];
+const ADDED = added();
+/** The pages that this program offers. Its own ones replace those with the same name. @type {readonly Page[]} */
+export const PAGES = [
+  ...BUILT_IN.filter(
+    ({ name }) => (hasCluster || !OF_CLUSTER.includes(name)) && !ADDED.some((own) => own.name === name),
+  ),
+  ...ADDED,
+];
 
 /** @typedef {{ view?: () => DocumentFragment, error?: unknown }} Loaded */
 /** @type {Map<string, import("./view.js").Cell<Loaded>>} */

@@ -1,12 +1,15 @@
 /** The caller, the role of the caller, and the lock of the controls. */
-import { call, mode, reconnect } from "./api.js";
+import { addressOf, call, disconnect, isAlwaysReal, isChallenged, isLive, mode, reconnect } from "./api.js";
+import { hasBuiltIn } from "./catalogue.js";
 import { now } from "./live.js";
-import { choose, place } from "./place.js";
+import { returnFromSignOn } from "./notes.js";
+import { PAGES } from "./pages.js";
+import { choose, locate, place } from "./place.js";
 import { back, past } from "./rewind.js";
 import { cell, computed, effect } from "./view.js";
 
 /** @typedef {"nobody" | "read" | "operate" | "admin"} Role */
-/** @typedef {{ name: string, role: Role, is_authenticated: boolean, signed_in_until?: string | null }} Caller */
+/** @typedef {import("./types.d.ts").Caller} Caller */
 /** @typedef {{ why: string, way?: { label: string, go: () => void } }} Refusal the reason for a refusal, and a way to resolve it */
 
 const ROLES = /** @type {const} */ (["nobody", "read", "operate", "admin"]);
@@ -20,6 +23,33 @@ export const canSignIn = cell(true);
 export const asking = cell(/** @type {{ reason?: string, after?: () => void } | undefined} */ (undefined));
 
 let asked = 0; // answers to requests from before a sign-in are outdated
+let isSigningOut = false;
+
+/** The role of a caller as people know it: the server reports `monitor` as a limited `read`. @param {Caller=} who */
+export const roleOf = (who) => who?.limited_to?.role ?? who?.role;
+/** True if the server sends `{}` in place of arguments and values. */
+export const isMonitor = computed(() => roleOf(caller.value) === "monitor");
+/** Stands in their place. */
+export const WITHHELD = "withheld from the role “monitor”";
+
+/** True if the page can change tokens. They are real also while a simulated cluster is shown. */
+export const isAtTokens = computed(() => {
+  const { page, query } = place.value;
+  if (page === "operations") return Boolean(query.operation?.startsWith("token.") && hasBuiltIn(query.operation));
+  return page === "tokens" && !PAGES.find(({ name }) => name === page)?.module;
+});
+
+/** Takes over what the server says about the caller, and asks for a sign-in if the session has ended. @param {Caller} next */
+function become(next) {
+  const before = caller.peek();
+  if (JSON.stringify(before) === JSON.stringify(next)) return;
+  caller.value = next;
+  if (next.role === "nobody") disconnect();
+  else if (before) reconnect();
+  if (!before?.is_authenticated || next.is_authenticated || isSigningOut) return;
+  lock();
+  asking.value = { reason: "Your session has ended: it has expired, was signed out, or its token was revoked." };
+}
 
 /** Asks the server for the identity of the caller. */
 export async function identify() {
@@ -27,14 +57,14 @@ export async function identify() {
   try {
     const { data } = await call({ method: "GET", path: "/api/v1/caller" }, { isReal: true });
     if (mine !== asked) return;
-    caller.value = data;
+    become(data);
     canSignIn.value = true;
   } catch (error) {
     if (mine !== asked) return;
     const status = /** @type {any} */ (error).document?.status;
     if (status === 404) canSignIn.value = false;
     // A remote caller that is not signed in, or whose session has ended.
-    if (status === 401) caller.value = { name: "", role: "nobody", is_authenticated: false };
+    if (status === 401) become({ name: "", role: "nobody", is_authenticated: false, signed_in_until: null });
   }
 }
 
@@ -50,11 +80,16 @@ export async function signIn(secret) {
   reconnect();
 }
 
+/** Returns false if not all nodes know yet that the session has ended. */
 export async function signOut() {
   lock();
-  await call({ method: "DELETE", path: "/-/session" }, { isReal: true });
-  await identify();
-  reconnect();
+  isSigningOut = true;
+  try {
+    return (await call({ method: "DELETE", path: "/-/session" }, { isReal: true })).status !== 202;
+  } finally {
+    await identify(); // the cookie is gone also after an error
+    isSigningOut = false;
+  }
 }
 
 /** The key in the session storage: the lock belongs to this tab and survives a reload. */
@@ -83,10 +118,26 @@ function roleRefusal(access) {
   const go = () => void (asking.value = access === "read" ? {} : { after: openControls });
   return who.is_authenticated
     ? {
-        why: `This needs the role “${access}”. You are signed in as ${who.name} with the role “${who.role}”.`,
+        why: `This needs the role “${access}”. You are signed in as ${who.name} with the role “${roleOf(who)}”.`,
         way: { label: "Use another token", go },
       }
     : { why: access === "read" ? "Sign in to see this." : "Sign in to make changes.", way: { label: "Sign in", go } };
+}
+
+/**
+ * The reason why the role or the scopes of the caller do not allow an operation that reads.
+ * @param {Role} access @param {string} operation @returns {Refusal | undefined}
+ */
+export function readRefusal(access, operation) {
+  const who = caller.value;
+  const way = { label: who?.is_authenticated ? "Use another token" : "Sign in", go: () => void (asking.value = {}) };
+  const refused = roleRefusal(access);
+  if (refused)
+    return { why: who?.is_authenticated ? refused.why : `Sign in with the role “${access}” to see this.`, way };
+  const scopes = who?.limited_to?.scopes ?? [];
+  const fitting = ["*", operation, operation.split(".")[0]];
+  if (scopes.length === 0 || scopes.some((scope) => fitting.includes(scope))) return undefined;
+  return { why: `This needs the scope “${operation}”, which ${who?.name} does not have.`, way };
 }
 
 /**
@@ -101,14 +152,21 @@ export function refusal(access = "operate", path = "") {
     return { why: "This page shows the past.", way: { label: "Back to now", go: back } };
   const refused = roleRefusal(access);
   if (refused || isRead) return refused;
-  if (mode() === "simulated" || path.startsWith("/api/v1/simulation") || isUnlocked.value) return undefined;
+  const isSimulated = mode() === "simulated" ? !isAlwaysReal(path) : path.startsWith("/api/v1/simulation");
+  if (isSimulated || isUnlocked.value) return undefined;
   return {
     why: "Controls are locked.",
     way: { label: `Unlock for ${MINUTES} minutes`, go: unlock },
   };
 }
 
+if (returnFromSignOn(addressOf("/"))) locate();
 void identify();
+// The server closes the connection when a session ends. A page that polls is refused instead.
+effect(() => {
+  const isDoubtful = isChallenged.value || isLive.value === false;
+  if (isDoubtful && caller.peek()?.role !== "nobody" && !isSigningOut) void identify();
+});
 document.addEventListener("visibilitychange", () => document.hidden || void identify());
 /** True if the session is over by the local clock. The server then has the last word. */
 const isOver = computed(() => Date.parse(caller.value?.signed_in_until ?? "") < now.value);

@@ -33,6 +33,7 @@ export function connect(address, onFrame) {
   let made = 0;
   let failed = 0; // attempts in a row
   let hasWorked = false;
+  let isSuspended = false;
   let heard = 0; // time of the last frame
   /** @type {WebSocket | undefined} */
   let socket;
@@ -57,7 +58,7 @@ export function connect(address, onFrame) {
   };
   const open = () => {
     clearTimeout(next);
-    if (socket || document.hidden) return;
+    if (socket || isSuspended || document.hidden) return;
     const mine = (socket = new WebSocket(address));
     const start = Date.now();
     mine.onopen = () => {
@@ -131,8 +132,15 @@ export function connect(address, onFrame) {
     };
   };
   const reconnect = () => {
+    isSuspended = false;
     close();
     open();
   };
-  return { isOpen, watch, nudge, reconnect };
+  /** Makes no more attempts until `reconnect`. */
+  const suspend = () => {
+    isSuspended = true;
+    close();
+    isOpen.value = false;
+  };
+  return { isOpen, watch, nudge, reconnect, suspend };
 }

@@ -1,5 +1,7 @@
-/** The timeline of events: nodes, actors, people and tools. */
-import { follow, lookedAt } from "../api.js";
+/** The timeline of events: nodes, actors, people and tools. Its other view is the audit. */
+
+import { auditView } from "../access/audit.js";
+import { follow, lookedAt, signIns } from "../api.js";
 import { gapOf, LANES, laneOf, likeOf, onceOf, strokes, subjectOf, timesOf } from "../changes.js";
 import { clusterNow } from "../cluster-time.js";
 import { tell } from "../findings.js";
@@ -7,6 +9,7 @@ import { byName, clock, count, span } from "../format.js";
 import { status } from "../live.js";
 import { mark, trouble } from "../parts.js";
 import { choose, link, place } from "../place.js";
+import { hasCluster } from "../size.js";
 import { cell, computed, each, effect, html, onEnd, steady, untracked } from "../view.js";
 
 /** @typedef {import("../types.d.ts").ClusterEvent} ClusterEvent */
@@ -73,6 +76,7 @@ function gather() {
   };
   effect(() => {
     lookedAt();
+    signIns.value;
     rows.value = [];
     waiting = [];
     total.value = 0;
@@ -115,6 +119,23 @@ function grouped(rows) {
 }
 
 export function eventsPage() {
+  const isAudit = computed(() => !hasCluster || place.value.query.view === "audit");
+  /** The two views have filters of their own. @param {string=} view */
+  const show = (view) => () => void (location.hash = link("events", { view }));
+  return html`
+    <section class="events-page">
+      <header>
+        <h1>Events</h1>
+        <span class="choice" role="group" aria-label="Show" hidden=${!hasCluster}>
+          <button aria-pressed=${() => String(!isAudit.value)} @click=${show()}>Timeline</button>
+          <button aria-pressed=${() => String(isAudit.value)} @click=${show("audit")}>Audit</button>
+        </span>
+      </header>
+      ${() => untracked(isAudit.value ? auditView : timeline)}
+    </section>`;
+}
+
+function timeline() {
   const { rows, total, problem, hasActivity, held } = gather();
   const limit = cell(ROWS);
   const query = () => place.value.query;
@@ -188,9 +209,7 @@ export function eventsPage() {
     </select>`;
 
   return html`
-    <section class="events-page">
       <header>
-        <h1>Events</h1>
         <p class="live" role="status">${() => {
           if (held.value) return [mark("plain", "paused"), "Paused"];
           if (problem.value || status.problem.value) return [mark("warning", "not live"), "Not live"];
@@ -218,8 +237,7 @@ export function eventsPage() {
         ({ id }) => id,
         (group) => line(group, open),
       )}</ol>
-      <p hidden=${() => groups.value.length <= limit.value}><button @click=${() => (limit.value += ROWS)}>Show ${ROWS} more</button></p>
-    </section>`;
+      <p hidden=${() => groups.value.length <= limit.value}><button @click=${() => (limit.value += ROWS)}>Show ${ROWS} more</button></p>`;
 }
 
 const DAY = new Intl.DateTimeFormat("en", { weekday: "short", day: "numeric", month: "short" });

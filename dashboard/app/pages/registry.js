@@ -3,9 +3,11 @@ import { call, poll, withQuery } from "../api.js";
 import { silentIn } from "../findings.js";
 import { byName, clock, count, many } from "../format.js";
 import { nameOf, topology } from "../live.js";
+import { LIMIT, paged } from "../paged.js";
 import { mark, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
-import { cell, computed, each, effect, html, onEnd, untracked } from "../view.js";
+import { isMonitor, WITHHELD } from "../session.js";
+import { cell, computed, each, html, onEnd, untracked } from "../view.js";
 
 /**
  * @typedef {import("../types.d.ts").RegisteredName} RegisteredName
@@ -13,7 +15,6 @@ import { cell, computed, each, effect, html, onEnd, untracked } from "../view.js
  * @typedef {{ name: string, owners: RegisteredName[] }} Conflict
  */
 
-const LIMIT = 100;
 const ASKED_MAX = 200; // with more nodes, registries are not requested: each lists all others
 const COMPARED_MAX = 50_000; // names that are compared to find conflicts
 
@@ -110,26 +111,6 @@ export function registryPage() {
     </section>`;
 }
 
-/** Pages of a list that the server filters. @param {(cursor: string | undefined) => string} path */
-function paged(path) {
-  const cursors = cell(/** @type {string[]} */ ([])); // start of each page after the first
-  const question = computed(() => path(undefined));
-  effect(() => {
-    question.value; // a new query starts at its first page
-    cursors.value = [];
-  });
-  /** @type {ReturnType<typeof poll<{ data: { items: any[], next_cursor?: string | null } }>>} */
-  const list = poll(() => path(cursors.value.at(-1)), 3000);
-  const next = () => list.data.value?.data.next_cursor;
-  const pages = html`
-    <p class="pages" hidden=${() => cursors.value.length === 0 && !next()}>
-      <span>${() => `${count(cursors.value.length * LIMIT + 1)}–${count(cursors.value.length * LIMIT + (list.data.value?.data.items.length ?? 0))}`}</span>
-      <button disabled=${() => cursors.value.length === 0} @click=${() => (cursors.value = cursors.value.slice(0, -1))}>Previous</button>
-      <button disabled=${() => !next()} @click=${() => (cursors.value = [...cursors.value, next() ?? ""])}>Next</button>
-    </p>`;
-  return { list, pages, items: () => list.data.value?.data.items ?? [] };
-}
-
 /** @param {string} pid */
 const open = (pid) => () => choose({ actor: pid });
 
@@ -146,6 +127,7 @@ function names() {
           : "No names are registered. Actors in a sandbox get a name automatically; others register one when they start."
         : undefined,
     )}
+    <p class="note" hidden=${() => !isMonitor.value}>Values are ${WITHHELD}.</p>
     <table class="names" data-old=${() => list.isOther.value} hidden=${() => items().length === 0}><thead><tr><th>Name</th><th>Class</th><th>Value</th><th>Sandbox</th><th>Node</th><th>Actor</th></tr></thead>
       <tbody>${each(
         /** @type {() => RegisteredName[]} */ (items),
@@ -160,7 +142,8 @@ function names() {
 }
 
 /** @param {RegisteredName} row */
-const shownValue = ({ value }) => (value === undefined || value === null ? "" : JSON.stringify(value));
+const shownValue = ({ value }) =>
+  value === undefined || value === null ? "" : isMonitor.value ? "withheld" : JSON.stringify(value);
 
 /** How far this node knows the names of the others. */
 function members() {

@@ -21,7 +21,9 @@ const PAGES = {
   Supervision: /on purpose/,
   Traces: /None yet/,
   Operations: /process\.list|findings/,
+  Events: /ARSENAL_DATA_DIR/,
   Profiles: /None yet/,
+  Tokens: /ARSENAL_DATA_DIR/,
 };
 /** Names and paths of operations, such as `cluster.findings`, are the same in all programs, and ractor has a feature `cluster`. */
 const OF_CLUSTER = /.*(?<![/\w]|feature )(nodes?|clusters?|quorum|voters?|sandbox(es)?|simulated)\b(?![./]\w).*/gi;

@@ -8,6 +8,8 @@ import "./children.test.mjs";
 import "./sandboxes.test.mjs";
 import "./health.test.mjs";
 import "./profiles.test.mjs";
+import "./access.test.mjs";
+import "./sign-on.test.mjs";
 import "./forms.test.mjs";
 import "./docs.test.mjs";
 import "./actors.test.mjs";

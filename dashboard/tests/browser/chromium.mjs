@@ -12,5 +12,5 @@ export const launch = () =>
     executablePath: process.env.CHROMIUM ?? PROGRAMS.find((path) => existsSync(path)) ?? "chromium",
     timeout: 120_000,
     // The page needs only its node, so the browser can reach nothing else.
-    args: ["--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+    args: ["--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"],
   });

@@ -217,7 +217,7 @@ scene("/docs: under a prefix and without sessions, the token is asked for and st
     await page.getByText("Dollars of the United States.").waitFor();
     assert.deepEqual(proxy.strays, []);
     await page.reload();
-    await page.getByRole("dialog").getByText("The token is in the file").waitFor();
+    await page.getByRole("dialog").getByText("or the one in the file").waitFor();
   } finally {
     proxy.stop();
   }
@@ -261,7 +261,7 @@ scene("/docs: axe-core finds no barriers in light and dark, wide and on a phone"
   await page.setViewportSize({ width: 360, height: 740 });
   await page.getByRole("link", { name: "All operations" }).click();
   await check();
-  await page.getByRole("link", { name: "list GET" }).click();
+  await page.getByRole("link", { name: "list GET" }).first().click();
   await press(page, "Run");
   await page.getByRole("table").waitFor();
   await check();

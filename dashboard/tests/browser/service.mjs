@@ -10,14 +10,15 @@ import { program, until } from "./cluster.mjs";
 export const shop = join(dirname(program), "shop");
 const PORT = 4540;
 
-export async function startService() {
+/** Starts `shop`, or another server. @param {{ file?: string, port?: number, args?: string[] }} options */
+export async function startService({ file = shop, port = PORT, args = [] } = {}) {
   const folder = mkdtempSync(join(tmpdir(), "arsenal-docs-"));
-  const url = `http://127.0.0.1:${PORT}`;
+  const url = `http://127.0.0.1:${port}`;
   /** @type {import("node:child_process").ChildProcess} */
   let child;
   const endNow = () => void child.kill("SIGKILL");
   const start = async () => {
-    child = spawn(shop, ["--http", `127.0.0.1:${PORT}`, "--data-dir", folder], { stdio: "ignore" });
+    child = spawn(file, [...args, "--http", `127.0.0.1:${port}`, "--data-dir", folder], { stdio: "ignore" });
     await once(child, "spawn");
     await until("the service answers", () =>
       fetch(`${url}/readyz`).then(

@@ -38,7 +38,7 @@ Object.assign(globalThis, {
   location: { hash: "" },
   addEventListener: () => {},
 });
-const { entry, follow, poll } = await import("../../app/api.js");
+const { entry, follow, poll, signIns } = await import("../../app/api.js");
 const { place } = await import("../../app/place.js");
 const server = FakeSocket.last ?? assert.fail("there was no connection attempt");
 server.onopen();
@@ -132,4 +132,19 @@ test("readers of `entry` are not notified of other changes in the URL", async ()
   assert.deepEqual(seen, [undefined, "n1", "n2"]);
   end();
   place.value = { page: "now", query: {} };
+});
+
+test("a refused path is watched again only for another caller", async () => {
+  const end = effect(() => void poll(() => "/refused"));
+  await settled();
+  const watches = () => server.sent.filter(({ path }) => path === "/refused");
+  const [{ watch }] = watches();
+  server.say({ watch, problem: { status: 403, code: "forbidden" } });
+  await settled();
+  assert.deepEqual(server.sent.at(-1), { end: watch });
+  assert.equal(watches().length, 1);
+  signIns.value++;
+  await settled();
+  assert.equal(watches().length, 2);
+  end();
 });
