@@ -9,6 +9,7 @@ mod clerk;
 mod count;
 mod echo;
 mod fault;
+mod forward;
 mod greedy;
 mod hashing;
 mod named;

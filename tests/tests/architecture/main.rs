@@ -15,7 +15,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 35] = [
+const OURS: [(&str, &[&str]); 37] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
@@ -23,13 +23,16 @@ const OURS: [(&str, &[&str]); 35] = [
     ("arsenal-membership", &["arsenal-core", "arsenal-network"]),
     ("arsenal-directory", &["arsenal-core", "arsenal-network"]),
     ("arsenal-health", &[]),
-    ("arsenal-http", &["arsenal-core"]),
-    ("arsenal-node", &["arsenal-core", "arsenal-health", "arsenal-macros"]),
+    ("arsenal-access", &["arsenal-core"]),
+    ("arsenal-sso", &["arsenal-client", "arsenal-core"]),
+    ("arsenal-http", &["arsenal-access", "arsenal-core", "arsenal-sso"]),
+    ("arsenal-node", &["arsenal-access", "arsenal-core", "arsenal-health", "arsenal-macros"]),
     ("arsenal-stacks", &["arsenal-core"]),
     ("arsenal-profiler", &["arsenal-actors", "arsenal-core", "arsenal-node", "arsenal-stacks"]),
     (
         "arsenal-runtime",
         &[
+            "arsenal-access",
             "arsenal-actors",
             "arsenal-core",
             "arsenal-directory",
@@ -89,7 +92,7 @@ const OURS: [(&str, &[&str]); 35] = [
             "arsenal-supervisor",
         ],
     ),
-    ("arsenal-cli", &["arsenal-client", "arsenal-core"]),
+    ("arsenal-cli", &["arsenal-access", "arsenal-client", "arsenal-core", "arsenal-sso"]),
     ("arsenal-client", &[]),
     ("arsenal-dashboard", &["arsenal-core"]),
     ("arsenal-mcp", &["arsenal-client", "arsenal-core"]),
@@ -106,10 +109,21 @@ const OURS: [(&str, &[&str]); 35] = [
             "arsenal-supervisor",
         ],
     ),
-    ("arsenal-service", &["arsenal-cli", "arsenal-core", "arsenal-http", "arsenal-mcp"]),
+    (
+        "arsenal-service",
+        &[
+            "arsenal-access",
+            "arsenal-cli",
+            "arsenal-core",
+            "arsenal-http",
+            "arsenal-mcp",
+            "arsenal-sso",
+        ],
+    ),
     (
         "arsenal-observer",
         &[
+            "arsenal-access",
             "arsenal-actors",
             "arsenal-core",
             "arsenal-dashboard",
@@ -124,6 +138,7 @@ const OURS: [(&str, &[&str]); 35] = [
     (
         "arsenal-server",
         &[
+            "arsenal-access",
             "arsenal-cli",
             "arsenal-client",
             "arsenal-core",

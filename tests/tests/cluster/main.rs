@@ -1,6 +1,8 @@
 //! Tests of the cluster as a user runs it: real processes, real ports, real signals.
 
 #[cfg(test)]
+mod access;
+#[cfg(test)]
 mod activity;
 #[cfg(test)]
 mod alertmanager;

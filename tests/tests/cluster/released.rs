@@ -37,10 +37,16 @@ fn run(line: &str) {
 pub(crate) fn start_released(cluster: &Cluster, name: &str, state: &Path) -> Process {
     let program = cluster.folder().join("released");
     let (packed, unpacked) = (state.join("arsenal.xz"), program.display());
-    run(&format!("xz -dkc {} > {unpacked} && chmod +x {unpacked}", packed.display()));
+    if !program.exists() {
+        run(&format!("xz -dkc {} > {unpacked} && chmod +x {unpacked}", packed.display()));
+    }
     let line = cluster.command_line(name).replace(PROGRAM, &unpacked.to_string());
     let flags = if state.ends_with("816309b") { "" } else { "--allow-faults" };
-    Process::start_line(&format!("exec {line} {flags}"), cluster.folder(), "released")
+    Process::start_line(
+        &format!("exec {line} {flags}"),
+        cluster.folder(),
+        &format!("released-{name}"),
+    )
 }
 
 #[test]

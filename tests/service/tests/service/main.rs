@@ -6,6 +6,7 @@
     reason = "a test fails if something is missing, and waits in real time"
 )]
 
+mod access;
 mod life;
 mod long;
 mod router;

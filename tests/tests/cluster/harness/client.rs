@@ -43,6 +43,16 @@ impl Client {
         self.base.trim_start_matches("http://")
     }
 
+    /// Returns a client of the same node with another token.
+    pub(crate) fn using(&self, token: &str) -> Self {
+        Self { token: token.to_owned(), ..self.clone() }
+    }
+
+    /// Sends a GET request with the token.
+    pub(crate) fn read(&self, path: &str) -> Answer {
+        self.request("GET", path).with_token().send()
+    }
+
     /// The token for mutating requests.
     pub(crate) fn token(&self) -> &str {
         &self.token

@@ -1,0 +1,174 @@
+//! What named tokens may do, and what becomes of them in restarts, restores and upgrades.
+
+use serde_json::{Value, json};
+
+use super::{CALLER, TOKENS, create, revoke, try_create, until_told};
+use crate::{
+    harness::{Client, Cluster, SANDBOXES, create_counters, violations},
+    released::{start_released, states},
+};
+
+fn names(client: &Client) -> Vec<Value> {
+    let listed = client.read(TOKENS).ok(200);
+    listed["items"].as_array().unwrap().iter().map(|it| it["name"].clone()).collect()
+}
+
+#[test]
+fn nobody_creates_more_than_they_have_and_what_they_created_ends_with_them() {
+    let cluster = Cluster::start(1);
+    let admin = cluster.node("a");
+    let bad =
+        try_create(admin, "Ann", &json!({ "role": "read", "ttl": "soon", "scopes": ["proces"] }));
+    assert_eq!(violations(&bad.problem(422, "invalid_input")).len(), 3);
+    let scopes = ["token", "cluster", "silence", "process.list"];
+    let ann = create(admin, "ann", &json!({ "role": "operate", "ttl": "2d", "scopes": scopes }));
+    let bob = create(admin, "bob", &json!({ "role": "admin" }));
+    for more in [
+        json!({ "role": "admin", "scopes": ["cluster"] }),
+        json!({ "role": "read" }),
+        json!({ "role": "read", "scopes": ["*"] }),
+        json!({ "role": "read", "scopes": ["process"] }),
+        json!({ "role": "read", "scopes": ["metrics"] }),
+        json!({ "role": "operate", "scopes": ["cluster.set_mode"] }),
+        json!({ "role": "operate", "scopes": ["silence.all"] }),
+        json!({ "role": "read", "scopes": ["cluster"], "ttl": "3d" }),
+        json!({ "role": "read", "scopes": ["cluster"], "ttl": "never" }),
+    ] {
+        assert_eq!(try_create(&ann, "more", &more).status, 403, "{more}");
+    }
+    let agent =
+        create(&ann, "agent", &json!({ "role": "operate", "scopes": ["token", "cluster.status"] }));
+    let tool = create(&agent, "tool", &json!({ "role": "read", "scopes": ["cluster.status"] }));
+    try_create(admin, "ann", &json!({ "role": "read" })).problem(409, "conflict");
+    assert_eq!(names(&ann), ["agent", "ann", "tool"]);
+    ann.delete(&format!("{TOKENS}/bob")).problem(404, "not_found");
+
+    // A sign-in code and a restore would be other ways to a token without limits.
+    bob.post("/-/session/codes", &json!({})).problem(403, "forbidden");
+    let mut backup = admin.read("/api/v1/supervisor/backup").ok(200);
+    assert!(!backup.to_string().contains(&ann.token()[21..]));
+    backup["replace"] = true.into();
+    bob.post("/api/v1/supervisor/restore", &backup).problem(403, "forbidden");
+
+    assert_eq!(revoke(&bob, "ann")["revoked"], json!(["ann", "agent", "tool"]));
+    admin.post("/api/v1/supervisor/restore", &backup).ok(200);
+    create(admin, "ann", &json!({ "role": "read" })).read(CALLER).ok(200);
+    for ended in [ann, agent, tool] {
+        ended.read(CALLER).problem(401, "unauthenticated");
+    }
+}
+
+#[test]
+fn scopes_allow_the_work_of_an_operation_and_a_monitor_sees_no_contents() {
+    let cluster = Cluster::start(2);
+    let admin = cluster.node("a");
+    let lab = create(admin, "lab", &json!({ "role": "operate", "scopes": ["sandbox.create"] }));
+    create_counters(&lab, 2, &["a", "b"]);
+    lab.read("/metrics").problem(403, "forbidden");
+
+    let usual = create(admin, "usual", &json!({ "role": "operate" }));
+    let wide = create(
+        admin,
+        "wide",
+        &json!({ "role": "operate", "scopes": ["*", "silence.all", "cluster.set_mode"] }),
+    );
+    usual.post("/api/v1/health/silences", &json!({ "node": "b" })).ok(201);
+    for (path, body, status) in
+        [("health/silences", json!({}), 201), ("cluster/mode", json!({ "mode": "cluster" }), 200)]
+    {
+        usual.post(&format!("/api/v1/{path}"), &body).problem(403, "forbidden");
+        wide.post(&format!("/api/v1/{path}"), &body).ok(status);
+    }
+
+    let arguments = json!({ "start": 987_654_321 });
+    let child = json!({ "name": "till", "blueprint": "counter", "arguments": arguments });
+    admin.post("/api/v1/supervisor/children", &child).ok(201);
+    let children = json!([{ "blueprint": "counter", "arguments": arguments }]);
+    let sandbox = admin.post(SANDBOXES, &json!({ "name": "s", "children": children })).ok(201);
+    let value = json!({ "value": 987_654_321 });
+    admin.request("PUT", "/api/v1/registry/till/value").with_token().json(&value).send().ok(200);
+    let wall = create(admin, "wall", &json!({ "role": "monitor" }));
+    let one = format!("cluster/sandboxes/{}", sandbox["id"].as_str().unwrap());
+    for path in [
+        "processes/till",
+        "supervisor/children",
+        "supervisor/children/till",
+        "registry",
+        "cluster/sandboxes",
+        &one,
+    ] {
+        let shows = |client: &Client| {
+            client.read(&format!("/api/v1/{path}")).ok(200).to_string().contains("987654321")
+        };
+        assert_eq!((shows(&usual), shows(&wall)), (true, false), "{path}");
+    }
+    assert_eq!(wall.read("/metrics").status, 200);
+    wall.read("/api/v1/test/numbers").problem(403, "forbidden");
+}
+
+#[test]
+fn a_node_without_the_others_knows_the_tokens_also_after_a_crash() {
+    let mut cluster = Cluster::start(3);
+    let admin = cluster.node("a").clone();
+    let [kept, gone] = ["kept", "gone"].map(|name| {
+        cluster.node("c").using(create(&admin, name, &json!({ "role": "operate" })).token())
+    });
+    let last_use = |asked: &Client| {
+        asked.read(&format!("{TOKENS}?state=valid")).ok(200)["items"]
+            .as_array()
+            .unwrap()
+            .last()
+            .unwrap()["last_used_at"]
+            .clone()
+    };
+    assert_eq!(last_use(&admin), Value::Null);
+    kept.read(CALLER).ok(200);
+    let used = last_use(&admin);
+    assert!(used.is_string());
+    cluster.kill("b");
+    cluster.until_seen("a", "b", &["down"]);
+    assert_eq!(revoke(&admin, "gone")["unanswered"], json!(["b"]));
+    cluster.kill("c");
+    cluster.kill("a");
+    cluster.start_node("c");
+    until_told(&gone, "was revoked");
+    assert_eq!(last_use(cluster.node("c")), used);
+    kept.read(CALLER).ok(200);
+}
+
+#[test]
+fn token_files_and_sessions_work_throughout_an_upgrade_and_named_tokens_after_it() {
+    let Some(state) = states().into_iter().find(|state| state.ends_with("af27b3e")) else { return };
+    let mut cluster = Cluster::planned(3);
+    let released = ["a", "b", "c"].map(|name| (name, start_released(&cluster, name, &state)));
+    cluster.until_whole();
+    cluster.until_voters_work();
+    let admin = cluster.node("a").clone();
+    let cookie = super::endings::sign_in(&admin);
+    for (name, mut old) in released {
+        if name != "a" {
+            let refused =
+                try_create(&admin, "ann", &json!({ "role": "read" })).problem(409, "conflict");
+            assert!(
+                refused["detail"]
+                    .as_str()
+                    .unwrap()
+                    .contains(&format!("earlier release runs on {name}")),
+                "{refused}"
+            );
+        }
+        old.signal("TERM");
+        assert_eq!(old.exit_code(), Some(0));
+        cluster.start_node(name);
+        cluster.until_whole();
+        for node in ["a", "b", "c"].map(|name| cluster.node(name)) {
+            node.post("/api/v1/health/silences", &json!({})).ok(201);
+            assert_eq!(
+                node.request("GET", CALLER).header("cookie", &cookie).send().ok(200)["role"],
+                "admin"
+            );
+        }
+    }
+    let ann = create(&admin, "ann", &json!({ "role": "read" }));
+    assert_eq!(cluster.node("c").using(ann.token()).read(CALLER).ok(200)["name"], "token:ann");
+}
