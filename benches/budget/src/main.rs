@@ -3,6 +3,7 @@
 //! instructions. `budget anatomy 1000` lists the memory of an actor.
 
 mod actors;
+mod guarded;
 mod plain;
 mod allocations;
 #[cfg(feature = "call")]
@@ -37,6 +38,11 @@ fn main() -> Result<(), Box<dyn Error>> {
             "GET" | "POST" => requests(arsenal_http_bench::app()?, work, count).await?,
             "GET by hand" => requests(axum_http_bench::app(), "GET", count).await?,
             "POST by hand" => requests(axum_http_bench::app(), "POST", count).await?,
+            "token file" => guarded::requests(Method::GET, 0, false, count).await?,
+            "named token" => guarded::requests(Method::GET, 1, false, count).await?,
+            "many tokens" => guarded::requests(Method::GET, 10_000, false, count).await?,
+            "change" => guarded::requests(Method::POST, 0, false, count).await?,
+            "audited change" => guarded::requests(Method::POST, 0, true, count).await?,
             #[cfg(feature = "call")]
             "call" => return calls::make(count).await,
             "message" => actors::messages(count).await,

@@ -1,12 +1,14 @@
 //! Requests to a router, without a network.
 
+use std::convert::Infallible;
+
 use arsenal_core::telemetry::SpansOnDemand;
 use axum::{
-    Router,
     body::Body,
     http::{Method, Request},
+    response::Response,
 };
-use tower::ServiceExt as _;
+use tower::{Service, ServiceExt as _};
 use tracing_subscriber::util::SubscriberInitExt as _;
 
 const BODY: &str = r#"{"name":"Blue bicycle","sku":"BIKE-0042","quantity":12,"price_cents":129900,"active":true,"category":"vehicles","tags":["new","two wheels","blue"],"notes":"Arrives in a box; the pedals are mounted by hand."}"#;
@@ -31,7 +33,10 @@ pub fn start_log(of_arsenal: bool) {
 /// # Errors
 ///
 /// The server refused the request.
-pub async fn ask(app: &Router, method: &Method) -> Result<(), Box<dyn std::error::Error>> {
+pub async fn ask<S>(app: &S, method: &Method) -> Result<(), Box<dyn std::error::Error>>
+where
+    S: Service<Request<Body>, Response = Response, Error = Infallible> + Clone,
+{
     let request = Request::builder().method(method.clone()).header("host", "127.0.0.1:18250");
     let request = if method == Method::GET {
         request.uri("/bench/items/7?verbose=true&limit=50").body(Body::empty())?

@@ -68,12 +68,16 @@ async fn create_item(
     Ok(NewItem { name, sku, quantity, price_cents, active, category, tags, notes })
 }
 
-/// Returns the node's router. `caller` stands for the result of a credential check.
-pub fn app() -> Result<axum::Router, Box<dyn std::error::Error>> {
+/// Returns the node.
+pub fn node() -> Result<Arc<NodeParts>, Box<dyn std::error::Error>> {
     let name: NodeName = "bench".parse()?;
     let cluster = Arc::new(Alone::new(name.clone()));
     let registry = Arc::new(Registry::from_linked()?);
-    let node = NodeParts::new(name, cluster, registry, Services::default(), Mode::Cluster);
+    Ok(Arc::new(NodeParts::new(name, cluster, registry, Services::default(), Mode::Cluster)))
+}
+
+/// Returns the node's router. `caller` stands for the result of a credential check.
+pub fn app() -> Result<axum::Router, Box<dyn std::error::Error>> {
     let caller = Principal::new("bench", Role::Operate);
-    Ok(arsenal_core::http::router(Arc::new(node)).layer(axum::Extension(caller)))
+    Ok(arsenal_core::http::router(node()?).layer(axum::Extension(caller)))
 }
