@@ -133,6 +133,7 @@
 //! | `supervisor` | `node`, and children that run on any node; the module `supervisor` |
 //! | `sandboxes` | `supervisor`, and sandboxes; the module `sandboxes` |
 //! | `simulation` | `node`, and simulated clusters; the module `simulation` |
+//! | `sso` | `tls`, and single sign-on at an OpenID Connect provider |
 //! | `otel` | with `node`: traces and metrics for a collector of OpenTelemetry |
 //! | `demo` | with `node`: the blueprints of the demo, which the command `dev` starts |
 //! | `async-trait` | with `node`: for a program that has this feature of ractor |
