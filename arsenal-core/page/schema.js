@@ -6,6 +6,7 @@
 import { fold } from "./fold.js";
 import { decidedBy, offersOf, schemaFor, sourceOf } from "./host.js";
 import { prose } from "./notes.js";
+import { guarded, HIDDEN, withoutSecrets } from "./secrets.js";
 import { brief, fits, numberOf, onlyField, parseExactly, resolve, ruleOf, shapeOf, textOf, titleOf } from "./shapes.js";
 import { cell, each, effect, html, onEnd, untracked } from "./view.js";
 
@@ -55,6 +56,7 @@ export const fields = (schema, root, fixed = {}) =>
 function make(given, place) {
   const schema = resolve(given, place.root);
   const shape = shapeOf(schema, place.root);
+  if (schema["x-arsenal-secret"]) return secret(schema, place, shape);
   if (place.depth > DEPTH_MAX) return free(schema, place);
   const inner = { ...place, depth: place.depth + 1 };
   switch (shape.kind) {
@@ -170,7 +172,7 @@ function choice(options, schema, place) {
 function line(schema, place, kind) {
   const wrong = complaint(place.id);
   const text = cell("");
-  const source = kind ? undefined : sourceOf(schema, place.name);
+  const source = kind || schema.writeOnly ? undefined : sourceOf(schema, place.name);
   const listId = source ? `offers-${made++}` : null;
   const isOpen = cell(false); // values are requested when the input gets the focus
   const { id, label, about } = told(place);
@@ -203,6 +205,23 @@ function line(schema, place, kind) {
     },
     view: [view, offers, wrong.view],
   };
+}
+
+/**
+ * One masked input for a secret. What is not a text is typed as JSON.
+ * @param {Schema} schema @param {Place} place @param {import("./shapes.js").Shape} shape @returns {Field}
+ */
+function secret({ isNullable }, place, { kind }) {
+  const inner = line({ writeOnly: true, isNullable }, place);
+  const value = () => {
+    const text = inner.value();
+    try {
+      return kind === "text" || typeof text !== "string" ? text : parseExactly(text);
+    } catch {
+      return text; // the server reports the error
+    }
+  };
+  return { ...inner, value: () => guarded(value()) };
 }
 
 /** An input for any value, typed as JSON. @param {Schema} schema @param {Place} place @returns {Field} */
@@ -640,13 +659,13 @@ function dependent(schema, given) {
       const isGiven = typeof value === "string" && value !== "";
       const next = isGiven ? await schemaFor(place.name, by, value, id, stop.signal).catch(() => undefined) : undefined;
       if (stop.signal.aborted || (!next && isTyped)) return;
-      const old = inner.peek().value();
+      const old = withoutSecrets(inner.peek().value); // the next form may not mask them
       const isKept = isTyped || !next || fits(resolve(next, next), next, old); // values of another form may not fit
       isTyped = !next;
       const made = untracked(() =>
         next ? make(next, { ...place, root: next, isRequired: true, decidedBy: undefined }) : free(schema, place),
       );
-      if (old !== undefined && isKept) made.fill(old);
+      if (old !== undefined && old !== HIDDEN && isKept) made.fill(old);
       inner.value = made;
     }, 200);
     onEnd(() => clearTimeout(timer));
@@ -657,6 +676,8 @@ function dependent(schema, given) {
     value: () => {
       const value = inner.value.value();
       const isEmpty = typeof value === "object" && value !== null && Object.keys(value).length === 0;
+      // Without the schema, any field may be a secret.
+      if (isTyped && textOf(value).includes(":")) return guarded(value);
       return isEmpty && !place.isRequired ? undefined : value;
     },
     fill: (value) => inner.peek().fill(value),

@@ -1,6 +1,7 @@
 /** Writes the call of an operation for a shell and for programs. Pure. */
 import { curlOf, inBytes, quoted } from "../http.js";
 import { foreignBodyOf, inputOf, parametersOf, requestOf } from "../routes.js";
+import { HIDDEN, hiddenIn } from "../secrets.js";
 import { resolve, shapeOf, textOf } from "../shapes.js";
 import { exampleOf } from "./describe.js";
 import { successOf } from "./facts.js";
@@ -27,7 +28,10 @@ export function callOf({ operation, root }, given, server) {
   const { schema, hasFields } = inputOf(operation, (each) => resolve(each, root));
   const values = { ...given };
   for (const name of schema.required)
-    if (values[name] === undefined) values[name] = exampleOf(schema.properties[name], root, name, true);
+    if (values[name] === undefined)
+      values[name] = schema.properties[name]["x-arsenal-secret"]
+        ? HIDDEN
+        : exampleOf(schema.properties[name], root, name, true);
   const request = requestOf(operation, values, hasFields);
   const upload = foreignBodyOf(operation);
   const { mediaType } = successOf(about, root);
@@ -113,7 +117,10 @@ function command({ command, address, mode, operation, values, request, hasFields
     ].join(" "),
     ...Object.entries(values)
       .filter(([name, value]) => !inPath.includes(name) && value !== null && !(isPiped && name === "body"))
-      .flatMap(([name, value]) => flags(name, value)),
+      .flatMap(([name, value]) => [
+        ...(value === HIDDEN ? [] : flags(name, value)),
+        ...hiddenIn(value, name).map((place) => `${common("secret")} ${quoted(place)}`),
+      ]),
     ...(isPiped || upload ? [`${common("file")} ${upload ? FILE : "-"}`] : []),
     ...(isPiped && isDestructive ? [common("yes")] : []), // a pipe cannot answer the question
     ...(mode ? [common("simulated")] : []),

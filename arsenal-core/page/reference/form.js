@@ -5,6 +5,7 @@ import { jsonView } from "../json-view.js";
 import { mark, trouble } from "../notes.js";
 import { foreignBodyOf, inputOf, parametersOf, requestOf } from "../routes.js";
 import { fields } from "../schema.js";
+import { withoutSecrets } from "../secrets.js";
 import { parseExactly, resolve, steps } from "../shapes.js";
 import { cell, computed, effect, html, onEnd, untracked } from "../view.js";
 import { failuresOf, outcome, rehearsal } from "./answer.js";
@@ -78,7 +79,7 @@ export function tryOut(described, host) {
     const unfit = unfitForPath(operation, sent);
     if (unfit.length > 0) return blame(unfit);
     const request = requestOf(operation, sent, hasFields);
-    const remember = host.history?.begin({ operation: id, values: sent, isDry }) ?? (() => {});
+    const remember = host.history?.begin({ operation: id, values: withoutSecrets(values), isDry }) ?? (() => {});
     if (isStream && !isDry) return show(() => streamView(request, host, remember, blame));
     const { signal } = (stop = new AbortController());
     /** @param {Ending & { view: () => unknown }} ending */
@@ -120,7 +121,7 @@ export function tryOut(described, host) {
   });
 
   return html`
-    ${codeView(() => callOf(described, values(), { address: host.address, command, mode: host.modeFor?.(path), isSignedIn: host.isSignedIn() }))}
+    ${codeView(() => callOf(described, withoutSecrets(values), { address: host.address, command, mode: host.modeFor?.(path), isSignedIn: host.isSignedIn() }))}
     <form class="card" aria-label="Try it" novalidate ref=${(/** @type {HTMLFormElement} */ it) => (element = it)} @submit=${submit}>
       <header><h2>Try it</h2></header>
       ${Object.keys(schema.properties).length > 0 ? form.view : null}
@@ -176,7 +177,7 @@ function keepInAddress(id, form, host) {
   });
   let isFirst = true;
   effect(() => {
-    const text = JSON.stringify(form.value());
+    const text = JSON.stringify(withoutSecrets(form.value));
     if (isFirst) return void (isFirst = false);
     const timer = setTimeout(() => {
       shown = text === "{}" ? undefined : text;

@@ -52,6 +52,7 @@ files! {
     "reference/type.js",
     "routes.js",
     "schema.js",
+    "secrets.js",
     "server.js",
     "shapes.js",
     "sign-in.js",

@@ -12,4 +12,5 @@ import "./access.test.mjs";
 import "./sign-on.test.mjs";
 import "./forms.test.mjs";
 import "./docs.test.mjs";
+import "./secrets.test.mjs";
 import "./actors.test.mjs";

@@ -179,6 +179,13 @@ test("a command has the spelling of the command line", () => {
   );
 });
 
+test("a command asks for the values that a form hides", () => {
+  assert.match(
+    written("Command", { name: "a", "X-Trace": "***", any: { logins: [{ key: "***" }] } }),
+    / a --secret X-Trace --any '.*' --secret any\.logins\.0\.key /,
+  );
+});
+
 test("programs encode a name once, and send the token and the headers", () => {
   const values = { name: '#?/% "', server: "a&b", "X-Trace": "t" };
   for (const language of ["curl", "Python", "TypeScript"])
