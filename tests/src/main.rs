@@ -23,6 +23,7 @@ mod shop;
 mod slow;
 mod stubborn;
 mod ticks;
+mod vault;
 mod waiting;
 
 fn main() -> std::process::ExitCode {

@@ -81,6 +81,8 @@ mod partition;
 #[cfg(test)]
 mod pictures;
 #[cfg(test)]
+mod planted;
+#[cfg(test)]
 mod processes;
 #[cfg(test)]
 mod profiles;
