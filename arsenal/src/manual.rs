@@ -27,6 +27,7 @@ pages! {
     Health: "docs/health.md",
     NamesAndSupervision: "docs/names-and-supervision.md",
     Profiles: "docs/profiles.md",
+    Secrets: "docs/secrets.md",
     Service: "docs/service.md",
     WritingOperations: "docs/writing-operations.md",
 }
