@@ -207,16 +207,13 @@ mod tests {
     }
 
     #[test]
-    fn a_mark_holds_in_tuples_and_on_flattened_fields() {
+    fn a_mark_holds_in_tuples_and_in_wrappers() {
         #[derive(Serialize, JsonSchema)]
         struct Pair(u8, #[schemars(transform = Secret)] u8);
         #[derive(Serialize, JsonSchema)]
-        struct Flat {
-            #[serde(flatten)]
-            #[schemars(transform = Secret)]
-            keys: BTreeMap<String, u8>,
-        }
+        #[serde(transparent)]
+        struct Pin(#[schemars(transform = Secret)] u8);
         assert_eq!(shown(&Pair(1, 2)), json!([1, "***"]));
-        assert_eq!(shown(&Flat { keys: [(String::from("a"), 1)].into() }), "***");
+        assert_eq!(shown(&[Some(Pin(1))]), json!(["***"]));
     }
 }

@@ -37,11 +37,24 @@ fn refuse_secret(data: &Data, errors: &mut Errors) {
         Data::Enum(data) => data.variants.iter().flat_map(|variant| &variant.fields).collect(),
         Data::Union(_) => Vec::new(),
     };
+    for field in &fields {
+        if field.attrs.iter().any(|it| keys::has_word(it, "schemars", "Secret")) {
+            refuse_flattened_secret(&field.attrs, errors);
+        }
+    }
     for attribute in fields.into_iter().flat_map(|field| &field.attrs) {
         if keys::has_word(attribute, "state", "secret") {
             let message = "a secret of a state is marked with `#[schemars(transform = Secret)]`";
             errors.push(syn::Error::new_spanned(attribute, message));
         }
+    }
+}
+
+/// Reports `#[serde(flatten)]` on a secret field: schemars would drop the mark without a word.
+pub(crate) fn refuse_flattened_secret(attributes: &[Attribute], errors: &mut Errors) {
+    for attribute in attributes.iter().filter(|it| keys::has_word(it, "serde", "flatten")) {
+        let message = "a flattened field cannot be secret; mark the fields of its type";
+        errors.push(syn::Error::new_spanned(attribute, message));
     }
 }
 
@@ -86,5 +99,25 @@ fn tokens(input: &DeriveInput, cluster: &TokenStream) -> TokenStream {
             };
             __arsenal::inventory::submit! { __arsenal::StateRegistration(&__SPEC) }
         };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_mark_that_would_hide_nothing_is_refused() {
+        let item = quote! {
+            struct State {
+                #[state(secret)]
+                key: String,
+                #[serde(flatten)]
+                #[schemars(transform = arsenal::Secret)]
+                login: Login,
+            }
+        };
+        let text = expand(item, RuntimeCrate::Cluster).to_string();
+        assert!(text.contains("is marked with") && text.contains("flattened field"), "{text}");
     }
 }

@@ -3,7 +3,7 @@
 use proc_macro2::Ident;
 use syn::{Attribute, Meta, Path, parse::ParseStream};
 
-use crate::{errors::Errors, expected, keys};
+use crate::{errors::Errors, expected, keys, state::refuse_flattened_secret};
 
 const TYPE_KEYS: &[&str] = &["json", "cluster", "show", "crate"];
 const VARIANT_KEYS: &[&str] = &["skip"];
@@ -63,6 +63,9 @@ pub(super) fn is_secret(attributes: &[Attribute], errors: &mut Errors) -> bool {
                 "keys other than `secret` belong on the type or on a variant, not on a field";
             errors.push(syn::Error::new_spanned(attribute, message));
         }
+    }
+    if is_secret {
+        refuse_flattened_secret(attributes, errors);
     }
     is_secret
 }
