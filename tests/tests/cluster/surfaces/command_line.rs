@@ -53,6 +53,11 @@ impl CommandLine {
         for Given { name, place, value } in &input.values {
             match place.as_str() {
                 "path" => command.arg(typed(value)),
+                _ if input.secrets.contains(name) => {
+                    let file = self.home.join(format!("secret-{name}"));
+                    std::fs::write(&file, typed(value)).unwrap();
+                    command.arg(format!("--secret={name}={}", file.display()))
+                }
                 _ => command.arg(format!("--{}={}", name.replace('_', "-"), typed(value))),
             };
         }

@@ -15,6 +15,8 @@ pub(super) struct Input {
     /// False if a value breaks a rule.
     pub(super) is_valid: bool,
     pub(super) values: Vec<Given>,
+    /// The names of the secret fields of the body.
+    pub(super) secrets: Vec<String>,
     /// Parameters that can be given a wrong value.
     rules: Vec<Given>,
 }
@@ -67,7 +69,9 @@ fn input(path: &str, method: &str, operation: &Value, schemas: &Value) -> Input 
     for (name, value) in json["example"].as_object().into_iter().flatten() {
         values.push(given(name, "body", value.clone()));
     }
+    let mut secrets = Vec::new();
     for (name, schema) in json["schema"]["properties"].as_object().into_iter().flatten() {
+        secrets.extend(schema.get("x-arsenal-secret").map(|_| name.clone()));
         rules.extend(mistake(schema, schemas).map(|value| given(name, "body", value)));
     }
     Input {
@@ -77,6 +81,7 @@ fn input(path: &str, method: &str, operation: &Value, schemas: &Value) -> Input 
         is_stream: operation.get("x-arsenal-stream").is_some(),
         is_valid: true,
         values,
+        secrets,
         rules,
     }
 }
