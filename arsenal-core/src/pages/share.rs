@@ -19,12 +19,18 @@ const LIMIT_DEFAULT: usize = 100;
 
 /// Returns the `limit` of the request; without one, the default of the operation.
 pub(super) fn limit_of(spec: &OperationSpec, arguments: &OwnedArguments) -> usize {
-    let given = arguments.borrowed().text("limit").and_then(|text| text.parse().ok());
     let default = || {
         let default = spec.parameter("limit")?.default?;
         usize::try_from(default().as_u64()?).ok()
     };
-    given.or_else(default).unwrap_or(LIMIT_DEFAULT)
+    given_limit(arguments).or_else(default).unwrap_or(LIMIT_DEFAULT)
+}
+
+/// Returns the `limit` of a request that was already checked.
+pub(super) fn given_limit(arguments: &OwnedArguments) -> Option<usize> {
+    let text = arguments.borrowed().text("limit")?;
+    // The check also takes `20.0` and `2e1` as whole numbers. Adding zero drops the sign of `-0.0`.
+    text.parse().ok().or_else(|| (text.parse::<f64>().ok()? + 0.0).to_string().parse().ok())
 }
 
 /// Splits `rows` over the nodes as evenly as possible. Nodes with an empty share are omitted.
@@ -101,6 +107,14 @@ mod tests {
             assert_eq!(shares.values().sum::<usize>(), rows);
             let (most, least) = (shares.values().max(), shares.values().min());
             assert!(most.unwrap_or(&0) - least.unwrap_or(&0) <= 1);
+        }
+    }
+
+    #[test]
+    fn a_limit_counts_in_each_notation_that_the_check_accepts() {
+        for limit in ["20", "20.0", "2e1"] {
+            let arguments = OwnedArguments::Json(format!(r#"{{"limit":{limit}}}"#).into());
+            assert_eq!(given_limit(&arguments), Some(20), "{limit}");
         }
     }
 
