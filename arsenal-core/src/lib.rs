@@ -36,6 +36,8 @@ mod fan_out;
 #[doc(hidden)]
 pub mod fnv;
 pub mod follow;
+#[doc(hidden)]
+pub mod fuzz;
 mod gather;
 pub mod headers;
 #[doc(hidden)]

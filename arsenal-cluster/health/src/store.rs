@@ -1,5 +1,9 @@
 //! The summaries of a node on disk, so that its history outlives a restart.
 
+#[cfg(any(test, fuzzing))]
+#[path = "store_fuzz.rs"]
+pub mod fuzz;
+
 use std::{
     fmt,
     io::{self, ErrorKind},

@@ -5,6 +5,8 @@
 //! a gather function instead: their cursor is the position after the last row.
 
 mod cursor;
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod share;
 #[cfg(test)]
 mod tests;

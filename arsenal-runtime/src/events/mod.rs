@@ -4,6 +4,8 @@
 //! merged from all.
 
 mod follow;
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod log;
 mod operation;
 mod place;

@@ -5,6 +5,8 @@
 //! It does not show whether this node can reach them: paths show that.
 
 mod chitchat;
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod naming;
 mod socket;
 

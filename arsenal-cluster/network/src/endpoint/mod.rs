@@ -8,6 +8,8 @@
 mod call;
 mod deliver;
 mod frame;
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod handler;
 mod heartbeats;
 mod in_flight_bytes;

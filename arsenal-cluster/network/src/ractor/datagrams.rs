@@ -1,5 +1,9 @@
 //! Datagrams over UDP: sealed, and split into parts if one packet is too small.
 
+#[cfg(any(test, fuzzing))]
+#[path = "datagrams_fuzz.rs"]
+mod fuzz;
+
 use std::{
     collections::BTreeMap,
     io,

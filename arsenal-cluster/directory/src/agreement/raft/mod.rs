@@ -6,6 +6,8 @@ mod content;
 pub(super) mod format;
 #[cfg(test)]
 mod format_tests;
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod log;
 mod machine;
 mod probes;

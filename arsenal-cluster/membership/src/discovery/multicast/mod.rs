@@ -6,6 +6,8 @@
 //! received.
 
 mod announcement;
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod heard;
 mod socket;
 

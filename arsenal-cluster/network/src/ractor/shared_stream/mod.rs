@@ -11,6 +11,8 @@
 //!
 //! Sessions that a program opened get their frames as messages.
 
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod gate;
 mod reader;
 #[cfg(test)]

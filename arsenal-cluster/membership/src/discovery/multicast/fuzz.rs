@@ -1,0 +1,16 @@
+//! Fuzzes the announcements of other nodes, behind their seal.
+
+use super::announcement::Announcement;
+
+arsenal_core::fuzz_target!(announcements, SAMPLES, read);
+
+const SAMPLES: [&str; 2] = [
+    r#"{"node":"a#7","address":"127.0.0.1:7000","number":3}"#,
+    r#"{"node":"node-2#0","address":"[::1%2]:1","number":0,"later":[]}"#,
+];
+
+fn read(input: &[u8]) -> bool {
+    let Some(announcement) = Announcement::decode(input) else { return false };
+    assert_eq!(Announcement::decode(&announcement.encode()), Some(announcement));
+    true
+}

@@ -1,0 +1,65 @@
+//! Fuzzes arguments in JSON. Valid ones are read by serde, but after an error our own code scans the text: for whole
+//! numbers in other notations, and for the place of each violation.
+
+use std::collections::BTreeMap;
+
+use http::HeaderMap;
+use schemars::JsonSchema;
+use serde::Deserialize;
+
+use crate::{
+    arguments::Arguments,
+    decode::{Field, Parameters, UnknownNames, decode},
+};
+
+crate::fuzz_target!(bodies, SAMPLES, read);
+
+const SAMPLES: [&str; 3] = [
+    r#"{"name":"a\"\u00e9","points":[{"x":1,"label":"é"},{"x":2.0}]}"#,
+    r#"{"name":"b","shape":{"kind":"square","side":1e1},"any":[null,{"a":true}]}"#,
+    r#"{ "name": "", "counts": {"a/b~": [1, -2], "c": []}, "ratio": 0.5 }"#,
+];
+
+/// Values in each kind of nesting.
+#[derive(Debug, PartialEq, crate::Parameters)]
+struct Body {
+    #[param(length(max = 8))]
+    name: String,
+    points: Option<Vec<Point>>,
+    shape: Option<Shape>,
+    counts: Option<BTreeMap<String, Vec<i16>>>,
+    ratio: Option<f64>,
+    any: Option<serde_json::Value>,
+}
+
+/// A struct with rules of its own.
+#[derive(Debug, PartialEq, crate::Parameters)]
+struct Point {
+    #[param(range(min = 1, max = 9))]
+    x: u64,
+    label: Option<char>,
+}
+
+#[derive(Debug, PartialEq, Deserialize, JsonSchema)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+enum Shape {
+    Dot,
+    Square { side: u8 },
+}
+
+fn read(input: &[u8]) -> bool {
+    let headers = &HeaderMap::new();
+    let request = Arguments::Http { template: "/", path: "/", query: "", headers, body: input };
+    let of_request = typed(request);
+    let Some(body) = typed(Arguments::Json(input)) else { return false };
+    assert_eq!(of_request.as_ref(), Some(&body), "all surfaces read the same");
+    assert!(body.name.chars().count() <= 8);
+    assert!(body.points.iter().flatten().all(|point| (1..=9).contains(&point.x)));
+    true
+}
+
+fn typed(arguments: Arguments<'_>) -> Option<Body> {
+    decode::<<Body as Parameters>::Slots<Field>>(Body::PARAMETERS, arguments, UnknownNames::Refused)
+        .inspect_err(|invalid| assert!(!invalid.violations().is_empty(), "a refusal has a reason"))
+        .ok()
+}
