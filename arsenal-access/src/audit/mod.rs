@@ -5,6 +5,8 @@
 
 mod chain;
 mod entry;
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod line;
 mod search;
 #[cfg(test)]

@@ -42,10 +42,13 @@ pub(super) struct Seal {
 
 impl Seal {
     pub(super) fn new(token: &Token) -> Self {
-        let of_name = token.key("cookie name");
+        Self::with_keys(token.key("cookie name"), token.key("session"))
+    }
+
+    pub(super) fn with_keys(of_name: [u8; 32], key: [u8; 32]) -> Self {
         let name =
             format!("arsenal-{}", hexadecimal(of_name.get(..NAME_BYTES).unwrap_or_default()));
-        Self { name, key: token.key("session") }
+        Self { name, key }
     }
 
     /// Returns the name of the cookie. Each cluster needs its own name, because browsers share
@@ -58,9 +61,11 @@ impl Seal {
     pub(super) fn close(&self, until: SystemTime, holder: &Holder, nonce: u64) -> String {
         let seconds = until.duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default().as_secs();
         let content = serde_json::to_vec(&(nonce, holder)).expect("it has only text keys");
-        let text = format!("{seconds}~{}", URL_SAFE_NO_PAD.encode(content));
-        let mark = HMAC::mac(&text, self.key);
-        format!("{text}.{}", hexadecimal(&mark))
+        self.sign(&format!("{seconds}~{}", URL_SAFE_NO_PAD.encode(content)))
+    }
+
+    pub(super) fn sign(&self, text: &str) -> String {
+        format!("{text}.{}", hexadecimal(&HMAC::mac(text, self.key)))
     }
 
     /// Returns the session, or `None` if the signature is invalid.

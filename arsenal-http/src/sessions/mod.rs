@@ -5,6 +5,8 @@
 
 mod codes;
 mod cookie;
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod keys;
 mod routes;
 #[cfg(feature = "sso")]
