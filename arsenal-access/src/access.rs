@@ -80,7 +80,7 @@ impl Access {
     pub fn trail(&self) -> Result<&Arc<Trail>, OperationError> {
         self.trail.as_ref().ok_or_else(|| {
             OperationError::conflict("this server keeps no audit")
-                .suggest("start it with a folder in ARSENAL_DATA_DIR, and without `--audit off`")
+                .suggest("start it without `--audit off`")
         })
     }
 

@@ -146,7 +146,7 @@ pub enum Surface {
     Http,
     /// The command line or the Rust client, by its own word.
     Cli,
-    /// A page with a session cookie.
+    /// A page with a session cookie, or a browser by its own word.
     Browser,
     /// A watch of the dashboard's live data.
     Live,

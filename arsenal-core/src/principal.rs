@@ -24,17 +24,22 @@ pub struct Principal {
     is_authenticated: bool,
     /// Not sent to other nodes, because they are called while the credentials are valid.
     #[serde(skip)]
-    until: Option<SystemTime>,
+    sign_in: Option<Arc<SignIn>>,
     /// Another node finds it by the name, in its own copy of the tokens.
     #[serde(skip)]
     credential: Option<Arc<Credential>>,
-    #[serde(skip)]
-    session: Option<Revocation>,
     #[serde(skip)]
     origin: Origin,
     /// Set while an operation that the caller may run calls others. Only the role applies to these.
     #[serde(skip)]
     is_delegated: bool,
+}
+
+/// The end of a session. Not inline, because each request moves its caller several times.
+#[derive(Debug, PartialEq, Eq)]
+struct SignIn {
+    until: SystemTime,
+    sign_out: Revocation,
 }
 
 // Nodes send the position of a role, so the order never changes.
@@ -59,9 +64,8 @@ impl Principal {
             name: name.into(),
             role,
             is_authenticated: true,
-            until: None,
+            sign_in: None,
             credential: None,
-            session: None,
             origin: Origin::default(),
             is_delegated: false,
         }
@@ -70,7 +74,7 @@ impl Principal {
     /// Sets the time until which the credentials are valid.
     #[must_use]
     pub fn signed_in_until(self, until: SystemTime) -> Self {
-        Self { until: Some(until), ..self }
+        self.in_session(Revocation::default(), until)
     }
 
     /// Returns a caller without credentials and without permissions, for requests that passed no
@@ -107,13 +111,13 @@ impl Principal {
 
     /// Returns the time until which the credentials are valid; `None` if they do not expire.
     pub fn until(&self) -> Option<SystemTime> {
-        self.until
+        self.sign_in.as_ref().map(|sign_in| sign_in.until)
     }
 
     /// Returns the time until the credentials expire, by the clock of the machine, which continues
     /// while the machine sleeps.
     pub fn time_left(&self) -> Option<Duration> {
-        let until = self.until?;
+        let until = self.until()?;
         Some(until.duration_since(wall_clock()).unwrap_or_default())
     }
 
@@ -137,14 +141,14 @@ impl Principal {
     }
 
     #[must_use]
-    pub fn in_session(self, session: Revocation, until: SystemTime) -> Self {
-        Self { session: Some(session), until: Some(until), ..self }
+    pub fn in_session(self, sign_out: Revocation, until: SystemTime) -> Self {
+        Self { sign_in: Some(Arc::new(SignIn { until, sign_out })), ..self }
     }
 
     /// Returns the caller for work that several sessions of one token share.
     #[must_use]
     pub fn without_session(self) -> Self {
-        Self { session: None, until: None, ..self }
+        Self { sign_in: None, ..self }
     }
 
     #[must_use]
@@ -187,15 +191,12 @@ impl Principal {
 
     /// Resolves with the reason when the token or the session ends.
     pub(crate) async fn ended(&self) -> &'static str {
-        let signed_out = async {
-            let Some(session) = &self.session else { return pending().await };
-            session.happened().await;
-        };
+        let Some(sign_in) = &self.sign_in else { return self.token_ended().await };
         tokio::select! {
             biased;
             reason = self.token_ended() => reason,
-            () = signed_out => "the sign-in has ended",
-            () = passed(self.until) => "the sign-in has ended",
+            () = sign_in.sign_out.happened() => "the sign-in has ended",
+            () = passed(Some(sign_in.until)) => "the sign-in has ended",
         }
     }
 }

@@ -50,7 +50,10 @@ impl Guest {
         let always_profiles = always_profiles(&mut settings, cfg!(feature = "profiles"));
         let config = ServiceConfig::load(settings, name)?;
         let tokens = tokens(&config)?;
-        let registry = Registry::standalone_with(arsenal_operations::needs_no_cluster);
+        let registry = Registry::standalone_with(|spec| {
+            arsenal_operations::needs_no_cluster(spec)
+                || (config.keeps_data && standalone::needs_data(spec))
+        });
         let registry = registry.map_err(anyhow::Error::new)?.of_program(name, version);
         let equipment = planned.open(|| Ok(config.data_dir.clone())).await?;
         let node = assemble(registry.without_commands(), equipment, &config, host, always_profiles)

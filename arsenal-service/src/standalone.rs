@@ -25,6 +25,7 @@ use arsenal_http::{
 use axum::{Router, response::Redirect, routing::get};
 use tokio::{runtime::Handle, time::timeout};
 
+pub use crate::operations::needs_data;
 use crate::{
     StartError,
     config::{ServiceConfig, TABLE},
@@ -33,7 +34,6 @@ use crate::{
     folders,
     guard::{self, guard},
     logs::Log,
-    operations,
     reload::Reread,
     server::{Served, Server},
     settings::{ConfigError, Flags, Settings},
@@ -108,8 +108,7 @@ pub(crate) async fn router(title: Title, planned: Planned) -> Result<Router, Sta
 }
 
 fn registry(Title { name, version }: Title, keeps_data: bool) -> anyhow::Result<Registry> {
-    let registry =
-        Registry::standalone_with(|spec| keeps_data && operations::TAGS.contains(&spec.tag));
+    let registry = Registry::standalone_with(|spec| keeps_data && needs_data(spec));
     Ok(registry?.of_program(name, version))
 }
 

@@ -2,16 +2,18 @@
 
 use std::{borrow::Cow, time::Duration};
 
+use http::Uri;
+
 use crate::{
     answer::Reply,
+    clock::wall_clock,
+    context::NodeContext,
     dispatch::Answered,
     error::{Code, OperationError},
     membership::{Mode, Ran},
-    telemetry::audit::{Log, Queue, Record, Ticket, is_denial},
+    spec::OperationSpec,
+    telemetry::audit::{Given, Log, Queue, Record, Ticket, is_denial},
 };
-
-/// The outcome of a change whose client has gone. It may have run.
-pub(super) const CANCELLED: &str = "cancelled";
 
 /// A change in progress. It is recorded as it is if it is dropped before its end.
 pub(super) struct Audited<'a> {
@@ -20,6 +22,29 @@ pub(super) struct Audited<'a> {
 }
 
 impl Audited<'_> {
+    /// Takes over the request. It counts as cancelled until it has an outcome.
+    #[inline]
+    pub(super) fn begin(
+        &mut self,
+        spec: &'static OperationSpec,
+        context: &NodeContext,
+        uri: &Uri,
+        given: Given,
+    ) {
+        self.record = Some(Record {
+            log: Log::Changes,
+            time: wall_clock(),
+            caller: context.principal().clone(),
+            spec: Some(spec),
+            uri: uri.clone(),
+            given,
+            mode: context.mode(),
+            outcome: "cancelled".into(),
+            reason: None,
+            request_id: Some(context.request_id().clone()),
+        });
+    }
+
     /// Writes that the change is about to run, and refuses it if that fails.
     pub(super) async fn announce(&self) -> Result<(), OperationError> {
         let Some(record) = self.record.clone().filter(is_real) else { return Ok(()) };

@@ -20,7 +20,7 @@ use tower_service::Service;
 
 use super::{
     accept,
-    audited::{Audited, CANCELLED},
+    audited::Audited,
     body,
     control::Controls,
     drain::Refusal,
@@ -40,7 +40,7 @@ use crate::{
     spec::{Location, Method, OperationSpec, Versions},
     telemetry::{
         self, TraceContext,
-        audit::{Given, Log, Record, is_change, is_denial},
+        audit::{Given, Record, is_change, is_denial},
     },
 };
 
@@ -221,10 +221,7 @@ async fn read_and_dispatch(
                 Given::Http { template, headers, body: body.clone() }
             }
         };
-        let caller = context.principal().clone();
-        let record = Record::new(Log::Changes, caller, parts.uri.clone(), CANCELLED.into());
-        audited.record =
-            Some(Record { given, ..record.of(spec, &context.node, context.request_id()) });
+        audited.begin(spec, &context, &parts.uri, given);
         if audited.queue.is_strict() && bytes.is_ok() {
             bytes = Box::pin(audited.announce()).await.and(bytes);
         }

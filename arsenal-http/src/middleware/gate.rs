@@ -78,6 +78,8 @@ impl GateRules {
             Surface::Mcp
         } else if agent.is_some_and(|agent| agent.as_bytes().starts_with(b"arsenal/")) {
             Surface::Cli
+        } else if agent.is_some_and(|agent| agent.as_bytes().starts_with(b"Mozilla/")) {
+            Surface::Browser
         } else {
             caller.origin().surface
         };

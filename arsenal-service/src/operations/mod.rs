@@ -4,5 +4,9 @@
 mod audit;
 mod tokens;
 
-/// Their tags.
-pub(crate) const TAGS: [&str; 2] = ["audit", "token"];
+use arsenal_core::spec::OperationSpec;
+
+/// Returns true for these operations, which a program without a cluster has only with a data directory.
+pub fn needs_data(spec: &OperationSpec) -> bool {
+    ["audit", "token"].contains(&spec.tag)
+}

@@ -45,7 +45,7 @@ async fn create(
     #[param(length(max = 64), default = Vec::new())]
     scopes: Vec<String>,
     /// The time until it expires, such as `12h` or `30d`, or `never`. Without it: 90 days, or the end of the creator.
-    #[param(length(max = 32), example = "30d")]
+    #[param(length(max = 32), example = "90d")]
     ttl: Option<String>,
 ) -> Result<CreatedToken, OperationError> {
     let request = prepare(&context, name, Grant { role, scopes }, ttl).await?;

@@ -69,7 +69,8 @@ async fn store_tokens(folder: &Path, registry: &Registry, count: u32) -> Outcome
     let (listed, token) = access.tokens.create(request, &admin).await?;
     let record = settings.get(TOKEN, "ann").ok_or("the token is not stored")?;
     let ids = (1..count).map(|number| format!("{number:016x}")).chain([listed.id.clone()]);
-    let records: BTreeMap<_, _> = ids.map(|id| (id.clone(), record.replace(&listed.id, &id))).collect();
+    let records: BTreeMap<_, _> =
+        ids.map(|id| (id.clone(), record.replace(&listed.id, &id))).collect();
     fs::write(folder.join("settings.json"), serde_json::json!({ TOKEN: records }).to_string())?;
     Ok(token)
 }

@@ -39,7 +39,7 @@ fn note(client: &Client, text: &str) -> Answer {
 fn one_search_tells_who_did_what_on_all_nodes_and_an_edit_is_found() {
     let cluster = Cluster::start_all_with(2, &["--log", "error"]);
     let [a, b] = ["a", "b"].map(|name| cluster.node(name));
-    a.post("/api/v1/simulation", &json!({ "nodes": 1 })).ok(201);
+    a.post("/api/v1/simulation", &json!({ "node_count": 1 })).ok(201);
     let ann = create(a, "ann", &json!({ "role": "operate" }));
     let first = note(&b.using(ann.token()), "real");
     let post = |header, value| {
@@ -49,7 +49,7 @@ fn one_search_tells_who_did_what_on_all_nodes_and_an_edit_is_found() {
     post("cookie", &cookie).header("arsenal-csrf", "1").send().ok(200);
     post("arsenal-mode", "simulated").header("authorization", &bearer).send().ok(200);
     post("arsenal-dry-run", "true").header("authorization", &bearer).send();
-    let call = json!({ "name": "call_operation", "arguments": { "operation": "test.note", "arguments": { "text": "tool" } } });
+    let call = json!({ "name": "call_operation", "arguments": { "operation": "note.note", "arguments": { "text": "tool" } } });
     let message = json!({ "jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": call });
     ann.request("POST", "/mcp")
         .with_token()
@@ -66,12 +66,12 @@ fn one_search_tells_who_did_what_on_all_nodes_and_an_edit_is_found() {
         fields.map(|field| it.pointer(field).and_then(Value::as_str).unwrap_or("-")).join(" ")
     };
     let expected = [
-        "b change http test.note real cluster ok",
+        "b change http note.note real cluster ok",
         "a sign_in http - - cluster ok",
-        "a change browser test.note cookie cluster ok",
-        "a change http test.note arsenal-mode simulated ok",
-        "a change mcp test.note tool cluster ok",
-        "a refusal http test.note - cluster invalid_input",
+        "a change browser note.note cookie cluster ok",
+        "a change http note.note arsenal-mode simulated ok",
+        "a change mcp note.note tool cluster ok",
+        "a refusal http note.note - cluster invalid_input",
         "b refusal http audit.list - cluster forbidden",
     ];
     assert_eq!(found.iter().rev().map(line).collect::<Vec<_>>(), expected);
@@ -162,7 +162,7 @@ fn no_kill_loses_the_entry_of_an_acknowledged_change() {
     let admin = cluster.node("a");
     until_told(admin, "admin");
     assert_eq!(problems(admin), [""; 0]);
-    let recorded = entries(admin, "operation=test.note&outcome=ok&limit=200");
+    let recorded = entries(admin, "operation=note.note&outcome=ok&limit=200");
     let recorded: BTreeSet<_> =
         recorded.iter().map(|it| it["arguments"]["text"].as_str().unwrap().to_owned()).collect();
     println!("{rounds} rounds: {} acknowledged, {} recorded", acknowledged.len(), recorded.len());

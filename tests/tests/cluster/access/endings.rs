@@ -35,7 +35,7 @@ fn assert_ends(events: Events, reason: &str) {
 fn all_that_a_token_has_opened_on_any_node_ends_with_it() {
     let cluster = Cluster::start(3);
     let [a, b, c] = ["a", "b", "c"].map(|name| cluster.node(name));
-    b.post("/api/v1/simulation", &json!({ "nodes": 1 })).ok(201);
+    b.post("/api/v1/simulation", &json!({ "node_count": 1 })).ok(201);
     let ann = b.using(create(a, "ann", &json!({ "role": "operate" })).token());
     let cookie = sign_in(&ann);
     assert_eq!(name_of(c, &cookie), "token:ann");
@@ -75,7 +75,7 @@ fn signing_out_ends_one_session_everywhere_and_a_new_token_file_ends_the_rest() 
     assert_eq!(leaving.goodbye().unwrap(), "the sign-in has ended");
     assert_eq!([name_of(b, &first), name_of(b, &second)], ["local", "session"]);
     a.post("/api/v1/test/note", &json!({ "text": "x" })).ok(200);
-    staying.until(|frame| frame.to_string().contains("test.note"));
+    staying.until(|frame| frame.to_string().contains("note.note"));
 
     let brief = create(b, "brief", &json!({ "role": "read", "ttl": "5s" }));
     let [of_brief, of_file] =

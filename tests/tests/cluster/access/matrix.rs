@@ -69,7 +69,7 @@ fn each_operation_refuses_exactly_the_callers_that_it_should_on_each_surface() {
     cluster.until_whole();
     cluster.until_voters_work();
     let admin = cluster.node("a");
-    admin.post("/api/v1/simulation", &json!({ "nodes": 1 })).ok(201);
+    admin.post("/api/v1/simulation", &json!({ "node_count": 1 })).ok(201);
     let named = |role: &str| create(admin, role, &json!({ "role": role }));
     let expired = create(admin, "expired", &json!({ "role": "admin", "ttl": "1s" }));
     let revoked = create(admin, "revoked", &json!({ "role": "admin" }));

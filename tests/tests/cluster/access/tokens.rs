@@ -83,6 +83,8 @@ fn scopes_allow_the_work_of_an_operation_and_a_monitor_sees_no_contents() {
     let arguments = json!({ "start": 987_654_321 });
     let child = json!({ "name": "till", "blueprint": "counter", "arguments": arguments });
     admin.post("/api/v1/supervisor/children", &child).ok(201);
+    let process = json!({ "name": "loose", "blueprint": "counter", "arguments": arguments });
+    admin.post("/api/v1/processes", &process).ok(201);
     let children = json!([{ "blueprint": "counter", "arguments": arguments }]);
     let sandbox = admin.post(SANDBOXES, &json!({ "name": "s", "children": children })).ok(201);
     let value = json!({ "value": 987_654_321 });
@@ -90,7 +92,7 @@ fn scopes_allow_the_work_of_an_operation_and_a_monitor_sees_no_contents() {
     let wall = create(admin, "wall", &json!({ "role": "monitor" }));
     let one = format!("cluster/sandboxes/{}", sandbox["id"].as_str().unwrap());
     for path in [
-        "processes/till",
+        "processes/loose",
         "supervisor/children",
         "supervisor/children/till",
         "registry",
