@@ -43,7 +43,8 @@ impl Arguments<'_> {
                 decoded(raw, encoding).map(Into::into)
             }
             Self::Json(object) => {
-                let fields: BTreeMap<&str, &RawValue> = serde_json::from_slice(object).ok()?;
+                // A name with an escape cannot be borrowed.
+                let fields: BTreeMap<String, &RawValue> = serde_json::from_slice(object).ok()?;
                 match serde_json::from_str(fields.get(name)?.get()).ok()? {
                     Value::String(text) => Some(text),
                     Value::Number(number) => Some(number.to_string()),

@@ -16,7 +16,7 @@ crate::fuzz_target!(bodies, SAMPLES, read);
 
 const SAMPLES: [&str; 3] = [
     r#"{"name":"a\"\u00e9","points":[{"x":1,"label":"é"},{"x":2.0}]}"#,
-    r#"{"name":"b","shape":{"kind":"square","side":1e1},"any":[null,{"a":true}]}"#,
+    r#"{"name":"b","sh\u0061pe":{"kind":"square","side":1e1},"any":[null,{"a":true}]}"#,
     r#"{ "name": "", "counts": {"a/b~": [1, -2], "c": []}, "ratio": 0.5 }"#,
 ];
 
@@ -53,6 +53,7 @@ fn read(input: &[u8]) -> bool {
     let of_request = typed(request);
     let Some(body) = typed(Arguments::Json(input)) else { return false };
     assert_eq!(of_request.as_ref(), Some(&body), "all surfaces read the same");
+    assert_eq!(Arguments::Json(input).text("name").as_ref(), Some(&body.name));
     assert!(body.name.chars().count() <= 8);
     assert!(body.points.iter().flatten().all(|point| (1..=9).contains(&point.x)));
     true
