@@ -8,12 +8,13 @@ use std::{
 
 use arsenal_core::{
     context::{NodeContext, NodeParts},
-    credential::Surface,
+    credential::{Credential, Revocation, Surface},
     error::OperationError,
     locks::IgnorePoison as _,
-    principal::Principal,
+    principal::{Grant, Principal, TokenRole},
     telemetry::audit::Record,
 };
+use futures_util::future::join;
 use tokio::{
     task::JoinSet,
     time::{sleep, timeout},
@@ -56,7 +57,7 @@ impl Access {
     ) -> Arc<Self> {
         let access = Self {
             tokens: NamedTokens::new(Arc::clone(&settings), folder),
-            sign_outs: SignOuts::new(folder.map(|_| Arc::clone(&settings))),
+            sign_outs: SignOuts::new(Arc::clone(&settings), folder),
             trail: trail.map(Arc::new),
             settings,
             revision: Mutex::default(),
@@ -95,7 +96,15 @@ impl Access {
     pub fn forwarded(node: &NodeParts, mut principal: Principal) -> Principal {
         principal.delegate();
         let last_word = principal.name().rsplit(' ').next().unwrap_or_default();
-        let of_name = |name| node.services.get::<Arc<Self>>()?.tokens.credential_of(name);
+        let of_name = |name| {
+            Some(
+                node.services
+                    .get::<Arc<Self>>()?
+                    .tokens
+                    .credential_of(name)
+                    .unwrap_or_else(unknown_yet),
+            )
+        };
         if let Some(credential) = last_word.strip_prefix(CALLER_PREFIX).and_then(of_name) {
             principal = principal.with_credential(credential);
         }
@@ -118,7 +127,8 @@ impl Access {
 
     /// Writes what is still in memory, before the program ends.
     pub async fn finish(&self) {
-        let _in_time = timeout(TICK, self.tokens.save(Duration::ZERO)).await;
+        let _in_time =
+            timeout(TICK, join(self.tokens.save(Duration::ZERO), self.sign_outs.save())).await;
         if let Some(trail) = &self.trail {
             trail.queue().close();
             trail.flush().await;
@@ -147,6 +157,7 @@ impl Access {
         loop {
             sleep(TICK).await;
             self.tokens.save(NamedTokens::SAVE_USES_EVERY).await;
+            self.sign_outs.save().await;
             self.sign_outs.store_again().await;
         }
     }
@@ -170,4 +181,15 @@ impl Access {
         *revision = now;
         now
     }
+}
+
+/// Stands for a token that has not reached this node. Its role holds, and it has no scope for the runs of others.
+fn unknown_yet() -> Arc<Credential> {
+    let grant = Some(Grant { role: TokenRole::Monitor, scopes: vec![String::from("caller")] });
+    Arc::new(Credential {
+        id: String::new(),
+        grant,
+        expires_at: None,
+        revocation: Revocation::default(),
+    })
 }

@@ -7,6 +7,7 @@ mod access;
 pub mod audit;
 pub mod files;
 pub mod operation;
+mod remembered;
 pub mod secrets;
 pub mod settings;
 mod sign_outs;

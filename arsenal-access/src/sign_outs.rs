@@ -2,6 +2,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    path::{Path, PathBuf},
     sync::{Arc, Mutex, MutexGuard},
     time::{Duration, SystemTime},
 };
@@ -14,6 +15,7 @@ use arsenal_core::{
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    remembered,
     settings::{Change, Settings},
     time::{ms_of, now_ms},
 };
@@ -21,7 +23,7 @@ use crate::{
 /// The kind of their records.
 pub(crate) const SIGN_OUT: &str = "sign_out";
 
-/// Maximum number of ended sessions of one token that would still be valid. A reader cannot fill the store.
+/// Maximum number of ended sessions of one token that are kept. A reader cannot fill the store.
 const PER_TOKEN_MAX: usize = 1_000;
 
 /// A record outlasts its session by this time, because the clocks of nodes differ.
@@ -34,6 +36,8 @@ const STORED_WITHIN: Duration = Duration::from_secs(2);
 pub struct SignOuts {
     /// `None` without a data directory.
     settings: Option<Arc<dyn Settings>>,
+    /// A node that does not vote starts without the store, and would accept these sessions again.
+    file: Option<PathBuf>,
     state: Mutex<State>,
 }
 
@@ -43,17 +47,21 @@ struct State {
     ended: BTreeMap<String, SignOut>,
     /// The ended sessions that other nodes do not know yet.
     unstored: BTreeSet<String>,
+    is_unsaved: bool,
 }
 
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 struct SignOut {
     until_ms: u64,
     credential: String,
 }
 
 impl SignOuts {
-    pub(crate) fn new(settings: Option<Arc<dyn Settings>>) -> Self {
-        Self { settings, state: Mutex::default() }
+    pub(crate) fn new(settings: Arc<dyn Settings>, folder: Option<&Path>) -> Self {
+        let file = folder.map(|folder| folder.join("sign-outs.json"));
+        let ended = file.as_deref().map(remembered::read).unwrap_or_default();
+        let state = Mutex::new(State { ended, ..State::default() });
+        Self { settings: folder.map(|_| settings), file, state }
     }
 
     /// Returns the signal for the end of a session; `None` if it was ended.
@@ -77,7 +85,7 @@ impl SignOuts {
     ) -> Result<bool, OperationError> {
         let forgotten = {
             let (mut state, now) = (self.state(), now_ms());
-            let counts = |it: &&SignOut| it.credential == credential && it.until_ms > now;
+            let counts = |it: &&SignOut| it.credential == credential && !it.is_old(now);
             if state.ended.values().filter(counts).count() >= PER_TOKEN_MAX {
                 let detail = format!(
                     "this token has ended {PER_TOKEN_MAX} sessions lately, so this one stays valid"
@@ -98,6 +106,15 @@ impl SignOuts {
             }
         }
         Ok(is_stored)
+    }
+
+    /// Writes the file of this node, if there are new sign-outs.
+    pub(crate) async fn save(&self) {
+        let is_unsaved = std::mem::take(&mut self.state().is_unsaved);
+        if let Some(file) = self.file.as_ref().filter(|_| is_unsaved) {
+            let ended = self.state().ended.clone();
+            remembered::write(file, ended).await;
+        }
     }
 
     /// Stores the sign-outs that happened while the store could not be changed.
@@ -140,9 +157,15 @@ impl SignOuts {
     }
 }
 
+impl SignOut {
+    const fn is_old(&self, now_ms: u64) -> bool {
+        self.until_ms.saturating_add(KEPT_LONGER_MS) < now_ms
+    }
+}
+
 impl State {
     fn end(&mut self, id: &str, sign_out: SignOut) {
-        self.ended.insert(id.to_owned(), sign_out);
+        self.is_unsaved |= self.ended.insert(id.to_owned(), sign_out).is_none();
         if let Some(session) = self.in_use.remove(id) {
             session.revoke();
         }
@@ -150,8 +173,7 @@ impl State {
 
     /// Removes two sessions that have run out. Each sign-out adds one, so their number shrinks.
     fn forget_some(&mut self, now_ms: u64) -> Vec<String> {
-        let old =
-            self.ended.iter().filter(|(_, it)| it.until_ms.saturating_add(KEPT_LONGER_MS) < now_ms);
+        let old = self.ended.iter().filter(|(_, it)| it.is_old(now_ms));
         let ids: Vec<String> = old.take(2).map(|(id, _)| id.clone()).collect();
         self.ended.retain(|id, _| !ids.contains(id));
         ids

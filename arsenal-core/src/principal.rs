@@ -18,6 +18,7 @@ use crate::{
 /// A caller whose credentials were checked where the request entered. Sent along with the
 /// invocation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::unsafe_derive_deserialize, reason = "the `unsafe` is that of `select!`")]
 pub struct Principal {
     name: Arc<str>,
     role: Role,

@@ -36,11 +36,14 @@ pub(crate) fn person(
         return Err(error
             .suggest("let the provider add the groups; see --oidc-groups-claim and --oidc-scope"));
     };
-    let groups = groups.as_array().map_or(std::slice::from_ref(groups), Vec::as_slice);
+    let groups = groups.as_array().map_or_else(|| std::slice::from_ref(groups), Vec::as_slice);
     let own = roles.iter().filter(|(group, _)| groups.iter().any(|own| own == group));
     let role = own.map(|(_, role)| *role).max().ok_or_else(|| {
         OperationError::forbidden(format!("`{name}` is in no group that has a role on this server"))
-            .suggest("--oidc-role GROUP=ROLE gives a group a role")
+            .suggest(format!(
+                "--oidc-role GROUP=ROLE gives one of {:.300} a role",
+                Value::from(groups).to_string()
+            ))
     })?;
     Ok(Person { name, subject: format!("{:.255}", text("sub").unwrap_or_default()), role })
 }

@@ -38,7 +38,9 @@ pub fn check_address(address: &str) -> Result<Url, SsoError> {
         |url: &Url| url.scheme() == "https" || (url.scheme() == "http" && is_loopback(address));
     let url = Url::parse(address).ok().filter(is_safe);
     url.ok_or_else(|| {
-        SsoError(format!("`{address:.200}` is no address with https, and none of this machine"))
+        SsoError(format!(
+            "`{address:.200}` must begin with https://, or on this machine with http://"
+        ))
     })
 }
 

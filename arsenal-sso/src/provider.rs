@@ -41,6 +41,9 @@ const REFRESH_PAUSE: Duration = Duration::from_secs(2);
 /// The difference between clocks that is tolerated.
 const LEEWAY: Duration = Duration::from_secs(30);
 
+/// The age up to which an ID token buys a session. Providers make them valid for up to a day.
+const FRESH_FOR: Duration = Duration::from_secs(300);
+
 /// The longest time for which a stream stays open with one access token.
 const STREAM_MAX: Duration = Duration::from_secs(86_400);
 
@@ -50,8 +53,8 @@ pub struct Provider {
     settings: SsoSettings,
     issuer: Issuer,
     known: RwLock<Result<Arc<Known>, SsoError>>,
-    /// The start of the last refresh. Held while one runs.
-    asked_at: Mutex<Option<Instant>>,
+    /// The start of the last refresh, and true unless its request has left before the end. Held while one runs.
+    asked_at: Mutex<Option<(Instant, bool)>>,
 }
 
 #[derive(Debug)]
@@ -128,12 +131,13 @@ impl Provider {
         let wanted_at = Instant::now();
         let mut asked_at = self.asked_at.lock().await;
         match *asked_at {
-            Some(at) if at > wanted_at => return,
-            Some(at) => sleep_until(at + REFRESH_PAUSE).await,
+            Some((at, true)) if at > wanted_at => return,
+            Some((at, _)) => sleep_until(at + REFRESH_PAUSE).await,
             None => {}
         }
-        *asked_at = Some(Instant::now());
+        let (_, has_ended) = asked_at.insert((Instant::now(), false));
         let fetched = self.fetch().await.map(Arc::new);
+        *has_ended = true;
         if let Err(error) = &fetched {
             tracing::warn!(%error, "cannot get the keys of the identity provider");
         }
@@ -151,10 +155,7 @@ impl Provider {
         let is_jwt = token.starts_with(b"ey") && token.split(|byte| *byte == b'.').count() == 3;
         is_jwt.then(|| {
             let claims = self.claims(token, &self.settings.audiences)?;
-            let expiry = claims.get("exp").and_then(Value::as_f64);
-            let expiry =
-                expiry.and_then(|it| Duration::try_from_secs_f64(it).ok()?.checked_add(LEEWAY));
-            let expiry = expiry.and_then(|it| SystemTime::UNIX_EPOCH.checked_add(it));
+            let expiry = time(&claims, "exp").and_then(|it| it.checked_add(LEEWAY));
             Ok((
                 self.person(&claims)?,
                 expiry.into_iter().fold(wall_clock() + STREAM_MAX, Ord::min),
@@ -176,6 +177,12 @@ impl Provider {
         let text = |name| claims.get(name).and_then(Value::as_str).filter(|it| !it.is_empty());
         if text("nonce") != nonce || text("azp").is_some_and(|party| party != client_id) {
             return Err(refused("belongs to another sign-in"));
+        }
+        let issued_at = time(&claims, "iat").unwrap_or(SystemTime::UNIX_EPOCH);
+        let is_old = wall_clock().duration_since(issued_at).is_ok_and(|age| age > FRESH_FOR);
+        let is_for_access = ["scope", "scp"].iter().any(|name| claims.get(name).is_some());
+        if nonce.is_none() && (is_old || is_for_access) {
+            return Err(refused("is no ID token of the last five minutes"));
         }
         self.person(&claims)
     }
@@ -258,6 +265,11 @@ impl Known {
             .filter(|(id, _)| header.kid.is_none() || *id == header.kid)
             .map(|(_, key)| key)
     }
+}
+
+fn time(claims: &Value, name: &str) -> Option<SystemTime> {
+    SystemTime::UNIX_EPOCH
+        .checked_add(Duration::try_from_secs_f64(claims.get(name)?.as_f64()?).ok()?)
 }
 
 /// Returns what is wrong with a token that has a good signature.

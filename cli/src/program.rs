@@ -154,19 +154,15 @@ fn own(
     if let Some(done) = commands::cluster::run(matches, runtime) {
         return done;
     }
+    #[cfg(feature = "sso")]
+    if let Ok(command) = commands::login::LoginCommand::from_arg_matches(matches) {
+        return runtime.block_on(unless_interrupted(command.run()));
+    }
     let command = OwnCommand::from_arg_matches(matches);
     let text = match command.map_err(|error| Failure::usage(error.to_string()))? {
         OwnCommand::Context(command) => commands::run_context(command)?,
         OwnCommand::Api(flags) => {
             return runtime.block_on(unless_interrupted(commands::run_api(flags)));
-        }
-        #[cfg(feature = "sso")]
-        OwnCommand::Login(flags) => {
-            return runtime.block_on(unless_interrupted(commands::login::login(&flags)));
-        }
-        #[cfg(feature = "sso")]
-        OwnCommand::Logout(flags) => {
-            return runtime.block_on(unless_interrupted(commands::login::logout(&flags)));
         }
         OwnCommand::Completions { shell } => shell::script(program, &shell)?,
         OwnCommand::Man => manual::page(&with_own(program), catalogue),

@@ -27,7 +27,7 @@ const TEXT_MAX: usize = 200;
 // A search reads the first two fields without parsing the line, so their order is fixed.
 /// A change, a refusal or a sign-in.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[schemars(transform = columns(["time", "by", "operation", "outcome", "target", "arguments", "mode", "node", "surface", "address"]))]
+#[schemars(transform = columns(["time", "by", "operation", "outcome", "kind", "arguments", "target", "mode", "node", "surface", "address"]))]
 pub struct AuditEntry {
     /// Its number among the entries of this kind and server.
     pub sequence: u64,

@@ -10,7 +10,7 @@ const ENTRY: &str = r#"{"sequence":0,"time":"2026-01-01T00:00:00.000000Z","node"
 
 arsenal_core::fuzz_target!(
     audit_lines,
-    serde_json::from_str(ENTRY).ok().map(|entry| written(entry).1),
+    [written(serde_json::from_str(ENTRY).expect("an entry")).1],
     read
 );
 

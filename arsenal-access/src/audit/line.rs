@@ -2,9 +2,10 @@
 //! before, as text, followed by all bytes of this line before `,"hash"`. Pure.
 
 use hmac_sha256::Hash;
+use memchr::memmem::find;
 
 use super::AuditEntry;
-use crate::secrets::random::hexadecimal;
+use crate::secrets::{TOKEN_PREFIX, random::hexadecimal};
 
 const HASH_BYTES: usize = 64;
 const BEFORE_HASH: &[u8] = b",\"hash\":\"";
@@ -31,6 +32,7 @@ impl Link {
         let start = out.len();
         serde_json::to_writer(&mut *out, &entry).expect("an entry has only text keys");
         let _closing_brace = out.pop();
+        hide_tokens(out.split_at_mut(start).1);
         let hash = self.hash_with(out.split_at(start).1);
         for part in [BEFORE_HASH, hash.as_bytes(), AFTER_HASH, b"\n"] {
             out.extend_from_slice(part);
@@ -50,6 +52,19 @@ impl Link {
         hash.update(&self.hash);
         hash.update(covered);
         hexadecimal(&hash.finalize())
+    }
+}
+
+/// Overwrites the secret part of tokens that somebody has pasted into a path or an argument.
+fn hide_tokens(mut text: &mut [u8]) {
+    while let Some(start) = find(text, TOKEN_PREFIX.as_bytes()) {
+        let rest = text.split_at_mut(start).1;
+        let length =
+            rest.iter().take_while(|it| it.is_ascii_alphanumeric() || b"_-.~".contains(it)).count();
+        let (token, rest) = rest.split_at_mut(length);
+        let digits = token.split_mut(|byte| !byte.is_ascii_hexdigit());
+        digits.filter(|run| run.len() >= 32).for_each(|secret| secret.fill(b'*'));
+        text = rest;
     }
 }
 

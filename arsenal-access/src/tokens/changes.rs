@@ -4,13 +4,13 @@ use std::{sync::Arc, time::Duration};
 
 use arsenal_core::{
     error::OperationError,
-    principal::{Principal, Role},
+    principal::{Principal, Role, TokenRole},
 };
 
 use super::{
     NamedToken, NamedTokens, TOKEN, TokenRecord, TokenRequest, TokenState,
     record::{ID_BYTES, hash_of},
-    table::Entry,
+    table::{CALLER_PREFIX, Entry},
 };
 use crate::{
     secrets::{TOKEN_PREFIX, random::random_text},
@@ -59,11 +59,14 @@ impl NamedTokens {
         };
         let before = self.table().by_name.get(&name).cloned();
         let is_free = before.as_ref().is_none_or(|it| !is_valid(it, now) && it.belongs_to(creator));
+        if let Some(before) = before.as_ref().filter(|_| is_free) {
+            self.retire(before).await?;
+        }
         if !is_free
             || !self.replace(&name, before.as_ref().map(|it| &*it.text), Some(&record)).await?
         {
             let error = OperationError::conflict(format!("there is a token `{name}` already"));
-            return Err(error.suggest("choose another name, or revoke that token first"));
+            return Err(error.suggest("choose another name; once that token has ended, its creator or an admin can use the name again"));
         }
         // A revocation of the creator that was stored earlier has not seen this token.
         self.entry_of(creator).inspect(|parent| self.read(&parent.name));
@@ -76,9 +79,12 @@ impl NamedTokens {
         Ok((record.listed(&name, now), text))
     }
 
-    /// Returns the id of a token that a caller may revoke.
+    /// Returns the id of a token that a caller may revoke, which may be named as in the audit.
     pub fn id_for(&self, name: &str, caller: &Principal) -> Result<String, OperationError> {
-        let entry = self.table().by_name.get(name).filter(|it| it.belongs_to(caller)).cloned();
+        let table = self.table();
+        let entry = table.by_name.get(name.strip_prefix(CALLER_PREFIX).unwrap_or(name));
+        let entry =
+            entry.or_else(|| table.by_id.get(name.as_bytes())).filter(|it| it.belongs_to(caller));
         let whose = if caller.role() == Role::Admin { "" } else { " of yours" };
         let missing =
             || OperationError::not_found(format!("there is no token `{name:.64}`{whose}"));
@@ -87,9 +93,16 @@ impl NamedTokens {
 
     /// Revokes a token and those that stem from it, as far as this node knows them. Returns their names.
     pub async fn revoke(&self, id: &str) -> Result<Vec<String>, OperationError> {
-        let of_id = |it: &&Arc<Entry>| it.stems_from(id);
-        let mut entries: Vec<_> = self.table().by_name.values().filter(of_id).cloned().collect();
-        // Creators first, so that they create no more.
+        self.store_revocations(|entry| entry.stems_from(id)).await
+    }
+
+    async fn store_revocations(
+        &self,
+        is_meant: impl Fn(&Entry) -> bool,
+    ) -> Result<Vec<String>, OperationError> {
+        let mut entries: Vec<_> =
+            self.table().by_name.values().filter(|it| is_meant(it)).cloned().collect();
+        // Creators first, because that ends the others, too.
         entries.sort_by_key(|entry| entry.record.ancestors.len());
         let mut revoked = Vec::new();
         for entry in entries {
@@ -101,6 +114,14 @@ impl NamedTokens {
             revoked.push(entry.name.clone());
         }
         Ok(revoked)
+    }
+
+    /// Stores the revocation of all descendants, before the record that implies it goes.
+    async fn retire(&self, entry: &Entry) -> Result<(), OperationError> {
+        if entry.record.revoked_ms.is_some() {
+            self.store_revocations(|it| it.record.ancestors.contains(&entry.record.id)).await?;
+        }
+        Ok(())
     }
 
     fn ancestors_for(&self, creator: &Principal, now: u64) -> Result<Vec<String>, OperationError> {
@@ -115,12 +136,21 @@ impl NamedTokens {
                 "this token stems from {ANCESTORS_MAX} others, and cannot create more"
             )));
         }
-        let is_own = |it: &&Arc<Entry>| it.stems_from(&credential.id) && is_valid(it, now);
+        let is_below_admin = |id: &&String| {
+            self.table()
+                .by_id
+                .get(id.as_bytes())
+                .is_some_and(|it| it.record.role < TokenRole::Admin)
+        };
+        let root = ancestors.iter().find(is_below_admin).unwrap_or(&credential.id);
+        let is_own = |it: &&Arc<Entry>| it.stems_from(root) && is_valid(it, now);
         if creator.role() < Role::Admin
             && self.table().by_name.values().filter(is_own).count() >= OWN_MAX
         {
-            let error =
-                OperationError::conflict(format!("`{}` has {OWN_MAX} tokens", creator.name()));
+            let error = OperationError::conflict(format!(
+                "`{}` and its line have {OWN_MAX} tokens",
+                creator.name()
+            ));
             return Err(error.suggest("revoke one, or ask an admin"));
         }
         Ok(ancestors)
@@ -136,6 +166,7 @@ impl NamedTokens {
         };
         match oldest {
             Some(it) if is_full || ended_at(&it) < now.checked_sub(ENDED_KEPT_MS) => {
+                self.retire(&it).await?;
                 self.replace(&it.name, Some(&it.text), None).await.map(drop)
             }
             None if is_full => {
@@ -160,4 +191,53 @@ impl NamedTokens {
 
 fn is_valid(entry: &Entry, now: u64) -> bool {
     entry.record.state(now) == TokenState::Valid
+}
+
+#[cfg(test)]
+mod tests {
+    use arsenal_core::principal::Grant;
+
+    use super::*;
+    use crate::settings::FileSettings;
+
+    async fn create(tokens: &NamedTokens, name: &str, creator: &Principal) -> Option<Principal> {
+        let grant = Grant { role: TokenRole::Operate, scopes: Vec::new() };
+        let request = TokenRequest { name: name.into(), grant, expires_at: None };
+        tokens.caller(tokens.create(request, creator).await.ok()?.1.as_bytes())?.ok()
+    }
+
+    /// Returns the table of a node that remembers nothing.
+    fn open(folder: &tempfile::TempDir) -> NamedTokens {
+        let tokens =
+            NamedTokens::new(Arc::new(FileSettings::open(Some(folder.path())).unwrap()), None);
+        tokens.read_all();
+        tokens
+    }
+
+    #[tokio::test]
+    async fn a_revocation_that_ends_after_its_first_write_still_ends_all_descendants() {
+        let (folder, admin) = (tempfile::tempdir().unwrap(), Principal::node());
+        let tokens = open(&folder);
+        let parent = create(&tokens, "parent", &admin).await.unwrap();
+        let child = create(&tokens, "child", &parent).await.unwrap();
+        let valid =
+            |tokens: &NamedTokens| tokens.list(&admin, Some(TokenState::Valid), "", 9).len();
+        tokens.store_revocations(|it| it.name == "parent").await.unwrap();
+        assert!(child.credential().unwrap().revocation.has_happened());
+        assert_eq!((valid(&tokens), valid(&open(&folder))), (0, 0));
+        create(&tokens, "parent", &admin).await.unwrap();
+        assert_eq!(valid(&open(&folder)), 1);
+    }
+
+    #[tokio::test]
+    async fn descendants_share_the_quota_of_their_creator() {
+        let folder = tempfile::tempdir().unwrap();
+        let tokens = open(&folder);
+        let parent = create(&tokens, "parent", &Principal::node()).await.unwrap();
+        let child = create(&tokens, "child", &parent).await.unwrap();
+        for number in 2..OWN_MAX {
+            create(&tokens, &number.to_string(), &parent).await.unwrap();
+        }
+        assert_eq!(create(&tokens, "more", &child).await, None);
+    }
 }

@@ -86,7 +86,7 @@ pub fn check_name(name: &str) -> Result<(), &'static str> {
 
 /// A named token, without its secret.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-#[schemars(transform = columns(["name", "role", "scopes", "state", "Expires=expires_at", "Last used=last_used_at", "created_by"]))]
+#[schemars(transform = columns(["name", "role", "scopes", "state", "By=created_by", "Expires=expires_at", "Used=last_used_at"]))]
 pub struct NamedToken {
     /// The person or program that it is for. Logs call it `token:NAME`.
     pub name: String,

@@ -3,7 +3,7 @@
 use std::time::{Duration, SystemTime};
 
 use arsenal_core::{
-    authorize::{EVERYTHING, is_scope, may_pass_on},
+    authorize::{EVERYTHING, METRICS, SILENCE_ALL, is_scope, may_pass_on},
     error::{OperationError, Violation, ViolationPlace},
     nearest::meant,
     principal::{Grant, Principal, Role},
@@ -75,7 +75,11 @@ impl TokenRequest {
 }
 
 fn unknown_scope(scope: &str, registry: &Registry) -> Violation {
-    let known = registry.operations().iter().flat_map(|spec| [spec.tag, spec.name]);
+    let known = registry
+        .operations()
+        .iter()
+        .flat_map(|spec| [spec.tag, spec.name])
+        .chain([METRICS, SILENCE_ALL]);
     let hint =
         meant(scope, known).map(|near| format!("; did you mean `{near}`?")).unwrap_or_default();
     Violation::of_body("scopes", format!("`{scope:.100}` is neither a tag nor an operation{hint}"))

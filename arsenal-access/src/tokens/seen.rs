@@ -1,6 +1,6 @@
 //! What one node remembers of tokens beside the store, in a file of its own.
 
-use std::{collections::BTreeMap, fs, path::Path};
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
@@ -19,14 +19,6 @@ pub(super) struct Seen {
 }
 
 impl Seen {
-    pub(super) fn read(file: &Path) -> Self {
-        let Ok(json) = fs::read(file) else { return Self::default() };
-        serde_json::from_slice(&json).unwrap_or_else(|error| {
-            tracing::warn!(%error, "{} is damaged: the last uses of tokens are unknown", file.display());
-            Self::default()
-        })
-    }
-
     /// Remembers a revocation. Returns true if it is new.
     pub(super) fn revoke(&mut self, id: &str, at_ms: u64) -> bool {
         let is_new = self.revoked.insert(id.to_owned(), at_ms).is_none();

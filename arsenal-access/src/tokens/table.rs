@@ -18,7 +18,7 @@ use arsenal_core::{
     principal::{Grant, Principal, Role},
 };
 use subtle::ConstantTimeEq as _;
-use tokio::{sync::Mutex, task::spawn_blocking, time::Instant};
+use tokio::{sync::Mutex, time::Instant};
 
 use super::{
     NamedToken, TOKEN, TokenRecord, TokenState,
@@ -26,7 +26,7 @@ use super::{
     seen::{FILE, Seen},
 };
 use crate::{
-    files,
+    remembered,
     secrets::TOKEN_PREFIX,
     settings::Settings,
     time::{now_ms, text_of, time_of},
@@ -53,7 +53,7 @@ pub(super) struct Table {
         clippy::disallowed_types,
         reason = "never listed; a request costs the same with any number of tokens"
     )]
-    by_id: std::collections::HashMap<Vec<u8>, Arc<Entry>>,
+    pub(super) by_id: std::collections::HashMap<Vec<u8>, Arc<Entry>>,
     seen: Seen,
 }
 
@@ -89,7 +89,7 @@ impl NamedTokens {
 
     pub(crate) fn new(settings: Arc<dyn Settings>, folder: Option<&Path>) -> Self {
         let file = folder.map(|folder| folder.join(FILE));
-        let seen = file.as_deref().map(Seen::read).unwrap_or_default();
+        let seen = file.as_deref().map(remembered::read).unwrap_or_default();
         let table = RwLock::new(Table { seen, ..Table::default() });
         let (has_new_use, has_new_revocation) = (false.into(), false.into());
         Self { settings, table, file, has_new_use, has_new_revocation, saved_at: Mutex::default() }
@@ -103,6 +103,13 @@ impl NamedTokens {
     pub fn caller(&self, shown: &[u8]) -> Option<Result<Principal, String>> {
         let (id, secret) = parts(shown)?;
         self.table().by_id.get(id).filter(|entry| entry.matches(secret)).map(|it| self.admit(it))
+    }
+
+    /// Returns whose token this is or was, for the audit of a refusal.
+    pub fn holder(&self, shown: &[u8]) -> Option<Principal> {
+        let (id, secret) = parts(shown)?;
+        let holder = self.table().by_id.get(id).filter(|it| it.matches(secret))?.principal.clone();
+        Some(holder.at_most(Role::Nobody))
     }
 
     /// Returns the caller with the token of this id, for its sessions.
@@ -163,19 +170,14 @@ impl NamedTokens {
         if text.as_ref() == table.by_name.get(name).map(|entry| &entry.text) {
             return;
         }
-        if let Some(old) = table.by_name.remove(name) {
-            table.by_id.remove(old.record.id.as_bytes());
-            table.seen.used.extend(old.last_use());
-            old.principal.credential().inspect(|it| it.revocation.revoke());
+        let Some(revoked) = table.set(name, text) else { return };
+        self.has_new_revocation.store(true, Relaxed);
+        // Its descendants end with this one decision. The request may not live to store theirs.
+        let descendants: Vec<_> =
+            table.by_name.values().filter(|it| it.stems_from(&revoked)).cloned().collect();
+        for entry in descendants.iter().filter(|it| it.record.revoked_ms.is_none()) {
+            table.set(&entry.name, Some(entry.text.clone()));
         }
-        let Some(entry) = text.and_then(|text| Entry::read(name, text, &table.seen)) else {
-            return;
-        };
-        if entry.record.revoked_ms.is_some_and(|at| table.seen.revoke(&entry.record.id, at)) {
-            self.has_new_revocation.store(true, Relaxed);
-        }
-        table.by_id.insert(entry.record.id.clone().into(), Arc::clone(&entry));
-        table.by_name.insert(name.to_owned(), entry);
     }
 
     pub(crate) fn read_all(&self) {
@@ -200,10 +202,7 @@ impl NamedTokens {
             table.seen.used = table.by_name.values().filter_map(|it| it.last_use()).collect();
             table.seen.clone()
         };
-        let path = file.clone();
-        let saved = spawn_blocking(move || files::replace(&path, &serde_json::to_string(&seen)?));
-        if let Ok(Err(error)) = saved.await {
-            tracing::warn!(%error, "cannot write {}", file.display());
+        if !remembered::write(file, seen).await {
             self.has_new_use.store(true, Relaxed);
         }
         *saved_at = Some(Instant::now());
@@ -218,10 +217,28 @@ impl NamedTokens {
     }
 }
 
+impl Table {
+    /// Replaces a token. Returns its id if it is newly revoked.
+    fn set(&mut self, name: &str, text: Option<Box<str>>) -> Option<String> {
+        if let Some(old) = self.by_name.remove(name) {
+            self.by_id.remove(old.record.id.as_bytes());
+            self.seen.used.extend(old.last_use());
+            old.principal.credential().inspect(|it| it.revocation.revoke());
+        }
+        let entry = Entry::read(name, text?, &self.seen)?;
+        let (id, revoked_ms) = (entry.record.id.clone(), entry.record.revoked_ms);
+        self.by_id.insert(id.clone().into(), Arc::clone(&entry));
+        self.by_name.insert(name.to_owned(), entry);
+        self.seen.revoke(&id, revoked_ms?).then_some(id)
+    }
+}
+
 impl Entry {
     fn read(name: &str, text: Box<str>, seen: &Seen) -> Option<Arc<Self>> {
         let mut record = serde_json::from_str(&text).ok().filter(TokenRecord::is_well_formed)?;
-        record.revoked_ms = record.revoked_ms.or_else(|| seen.revoked.get(&record.id).copied());
+        let line = record.ancestors.iter().chain([&record.id]);
+        record.revoked_ms =
+            line.filter_map(|id| seen.revoked.get(id).copied()).chain(record.revoked_ms).min();
         let credential = Credential {
             id: record.id.clone(),
             grant: Some(Grant { role: record.role, scopes: record.scopes.clone() }),

@@ -4,6 +4,7 @@
 mod monitor;
 mod scopes;
 
+#[cfg(feature = "routes")]
 pub(crate) use monitor::{hidden_member, without_member};
 #[doc(hidden)]
 pub use scopes::{Action, EVERYTHING, METRICS, SILENCE_ALL, is_scope, may_pass_on, permit};

@@ -48,8 +48,8 @@ pub(crate) fn without_member(json: &[u8], name: &str) -> serde_json::Result<Byte
 }
 
 fn empty(value: &mut Value, name: &str) {
-    if let Value::Array(items) = value {
-        items.iter_mut().for_each(|item| empty(item, name));
+    for item in value.as_array_mut().into_iter().flatten() {
+        empty(item, name);
     }
     for (key, member) in value.as_object_mut().into_iter().flatten() {
         if key == name && !member.is_null() {

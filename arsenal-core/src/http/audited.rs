@@ -63,11 +63,11 @@ impl Audited<'_> {
         record.outcome = match outcome {
             Ok(Answered { reply: Reply::Replayed(_), .. }) => "replayed".into(),
             Ok(Answered { is_partial: true, .. }) => "partial".into(),
-            Ok(_) if record.spec.is_some_and(|spec| spec.is_long()) => "started".into(),
+            Ok(_) if record.spec.is_some_and(OperationSpec::is_long) => "started".into(),
             Ok(_) => "ok".into(),
             Err(error) => Cow::Owned(error.code().as_str().to_owned()),
         };
-        if outcome.as_ref().is_err_and(is_refusal) {
+        if outcome.as_ref().is_err_and(|error| is_refusal(record, error)) {
             record.log = Log::Refusals;
         }
         let is_awaited = record.log == Log::Changes && is_real(record);
@@ -89,7 +89,10 @@ fn is_real(record: &Record) -> bool {
     record.mode == Mode::Cluster
 }
 
-fn is_refusal(error: &OperationError) -> bool {
+fn is_refusal(record: &Record, error: &OperationError) -> bool {
     let may_have_run = error.has_run() || error.failures().iter().any(|it| it.ran != Ran::No);
-    is_denial(error) || !may_have_run
+    // Arsenal's functions check before they act. One of the program may have changed something first.
+    let is_checked_first = record.spec.is_some_and(OperationSpec::is_built_in)
+        && (is_denial(error) || *error.code() == Code::InvalidInput);
+    is_checked_first || !may_have_run
 }

@@ -227,7 +227,7 @@ async fn read_and_dispatch(
         }
     }
     let bytes = bytes.inspect_err(|error| {
-        telemetry::refused(&context.node, spec, context.request_id(), error)
+        telemetry::refused(&context.node, spec, context.request_id(), error);
     })?;
     let arguments = match object {
         Some(_) => Arguments::Json(&bytes),

@@ -211,10 +211,19 @@ impl Registry {
     }
 }
 
-/// Removes the built-in operations with a later tag that the program uses, so that it still starts.
+/// Removes the built-in operations with a later tag if the program uses that or their paths, so that it still starts.
 fn give_way(all: &mut Vec<&'static OperationSpec>) {
     for tag in LATER_TAGS {
-        if all.iter().any(|spec| spec.tag == tag && !spec.is_built_in()) {
+        let ours = all.iter().filter(|spec| spec.tag == tag && spec.is_built_in());
+        let paths: Vec<_> = ours.map(|spec| spec.path).collect();
+        let is_taken = |path: &&str| {
+            let mut below = paths.iter().filter_map(|ours| path.strip_prefix(ours));
+            below.any(|rest| rest.is_empty() || rest.starts_with('/'))
+        };
+        let clashes = |spec: &OperationSpec| {
+            spec.tag == tag || is_taken(&spec.path) || spec.aliases.iter().any(is_taken)
+        };
+        if all.iter().any(|spec| clashes(spec) && !spec.is_built_in()) {
             all.retain(|spec| spec.tag != tag || !spec.is_built_in() || spec.is_internal);
         }
     }

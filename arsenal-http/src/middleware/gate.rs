@@ -9,8 +9,10 @@ use std::{
 use arsenal_core::{
     credential::{Origin, Surface},
     error::{Code, OperationError},
+    headers::REQUEST_ID,
     http::{METRICS_PATH, OwnPage, Refusal, problem},
     principal::Principal,
+    request_id::RequestId,
     telemetry::audit::{Record, is_denial},
 };
 use axum::{body::Body, extract::Request, response::Response};
@@ -31,7 +33,7 @@ use super::{
 use crate::{
     connections::OnlyProbes,
     probes::{HEALTH, READINESS},
-    sessions::Sessions,
+    sessions::{Sessions, shown_token},
 };
 
 /// The pages that are answered even if there are too many connections, because monitoring needs
@@ -89,12 +91,17 @@ impl GateRules {
     #[cold]
     fn refuse(&self, error: &OperationError, head: Parts, body: Body) -> Refusal {
         tracing::debug!(%error, method = %head.method, path = head.uri.path(), "refused");
+        let mut response = problem(error, &head.headers);
         if is_denial(error) {
-            self.sessions.access().record(|| {
-                Record::refusal(self.locate(Principal::nobody(), &head), &head.uri, error)
+            let access = self.sessions.access();
+            access.record(|| {
+                let holder = shown_token(&head.headers).and_then(|it| access.tokens.holder(it));
+                let caller = self.locate(holder.unwrap_or_else(Principal::nobody), &head);
+                let id = response.headers().get(REQUEST_ID);
+                let request_id = id.and_then(|id| RequestId::from_client(id.to_str().ok()?));
+                Record { request_id, ..Record::refusal(caller, &head.uri, error) }
             });
         }
-        let mut response = problem(error, &head.headers);
         #[cfg(feature = "sso")]
         if let Some(sso) =
             self.sessions.sso.as_ref().filter(|_| *error.code() == Code::Unauthenticated)

@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 
 use arsenal_core::membership::Mode;
-use axum::{Extension, Router, body::Body, extract::ConnectInfo, routing::any};
+use axum::{Extension, Router, extract::ConnectInfo, routing::any};
 use http::{HeaderMap, StatusCode, Version, request::Builder};
 use http_body_util::BodyExt as _;
 use serde_json::Value;

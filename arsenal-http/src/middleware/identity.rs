@@ -73,6 +73,11 @@ pub(super) fn without_token(
     } else if OPEN_PATHS.contains(&path) || path.starts_with(OPEN_PREFIX) || is_docs_file(path) {
         Ok(Principal::nobody())
     } else {
+        #[cfg(feature = "sso")]
+        if sessions.sso.is_some() {
+            let way = "sign in with the command `login`, or use a named token";
+            return Err(unauthenticated("credentials are required").suggest(way));
+        }
         Err(unauthenticated(match host {
             _ if asks_always => "credentials are required",
             Some(host) if !host::is_loopback(host) => {

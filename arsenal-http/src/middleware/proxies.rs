@@ -47,8 +47,8 @@ pub(super) fn client(request: &Parts, trusted: &[IpNet]) -> Option<IpAddr> {
         return Some(address);
     }
     let lines = request.headers.get_all(FOR).iter().rev();
-    for told in lines.flat_map(|line| line.to_str().unwrap_or_default().rsplit(',')).map(str::trim)
-    {
+    for told in lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b',')) {
+        let told = str::from_utf8(told).unwrap_or_default().trim();
         match told.parse().or_else(|_| told.parse().map(|it: SocketAddr| it.ip())) {
             Ok(told) if is_in(address, trusted) => address = told.to_canonical(),
             _ => break,
@@ -71,4 +71,22 @@ fn peer(request: &Parts) -> Option<IpAddr> {
 
 fn text<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     headers.get(name)?.to_str().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_client_can_neither_choose_nor_hide_its_address() {
+        let seen = |peer: &str, told: &[u8]| {
+            let peer = ConnectInfo(SocketAddr::new(peer.parse().unwrap(), 1));
+            let request =
+                http::Request::get("/").header(FOR, told).extension(peer).body(()).unwrap();
+            client(&request.into_parts().0, &["10.0.0.0/8".parse().unwrap()]).unwrap().to_string()
+        };
+        assert_eq!(seen("192.0.2.9", b"192.0.2.1"), "192.0.2.9");
+        assert_eq!(seen("10.0.0.1", b"192.0.2.1, 192.0.2.9:80, 10.0.0.2"), "192.0.2.9");
+        assert_eq!(seen("10.0.0.1", b"\xe9, 192.0.2.9"), "192.0.2.9");
+    }
 }

@@ -112,7 +112,8 @@ impl Sessions {
         if let Some(value) = session_value(shown) {
             let found = self.keys(|keys| keys.all().find_map(|key| self.open(key, value)));
             let ended = || {
-                unauthenticated("the sign-in has ended").suggest("run the command `login` again")
+                unauthenticated("the sign-in has ended")
+                    .suggest("run `login` again, or `logout` to use other credentials")
             };
             return Some(found.map(|(caller, _)| caller).ok_or_else(ended));
         }

@@ -1,6 +1,6 @@
 //! `/api/v1/access/audit`
 
-use std::{collections::BTreeMap, io, sync::Arc};
+use std::{collections::BTreeMap, io, sync::Arc, time::UNIX_EPOCH};
 
 use arsenal_access::{
     Access,
@@ -15,6 +15,8 @@ use arsenal_core::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::task::spawn_blocking;
+
+use crate::{clock::now, settings::values::duration};
 
 /// The oldest entry that earlier pages have shown, by node and kind.
 type Places = BTreeMap<String, BTreeMap<Log, u64>>;
@@ -35,7 +37,7 @@ async fn list(
     context: NodeContext,
     /// Only entries of this kind.
     kind: Option<Log>,
-    /// Only callers whose name contains this.
+    /// Only callers whose name contains this, in the same case.
     #[param(length(max = 200))]
     by: Option<String>,
     /// Only this operation, or those of this tag.
@@ -47,7 +49,7 @@ async fn list(
     /// Only entries with this text anywhere, in the same case: a name, an address, the id of a request.
     #[param(length(max = 200))]
     text: Option<String>,
-    /// Only entries from this time on (RFC 3339).
+    /// Only entries from this time on (RFC 3339), or of the last `2h` or `7d`.
     #[param(length(max = 64))]
     since: Option<String>,
     /// Only entries before this time.
@@ -62,7 +64,9 @@ async fn list(
     /// The `next_cursor` of the previous page.
     cursor: Option<Cursor>,
 ) -> Result<AuditShare, OperationError> {
-    let time = |name, text: Option<String>| text.map(|text| read_time(name, &text)).transpose();
+    let time = |name, text: Option<String>| {
+        text.map(|text| ago(&text).map_or_else(|| read_time(name, &text), Ok)).transpose()
+    };
     let (since_ms, until_ms) = (time("since", since)?, time("until", until)?);
     let filter = Filter { by, operation, outcome, text, since_ms, until_ms };
     let places: Places = serde_json::from_str(cursor.as_ref().map_or("{}", Cursor::as_str))
@@ -77,8 +81,17 @@ async fn list(
     });
     let mut entries = newest_first(lists.await?, limit + 1);
     // The folder may have belonged to a node with another name, and cursors go by the current one.
-    entries.iter_mut().for_each(|entry| entry.node = context.node().to_string());
+    for entry in &mut entries {
+        entry.node = context.node().to_string();
+    }
     Ok(AuditShare { entries, limit, places })
+}
+
+/// Returns the time that is a duration ago, in milliseconds since 1970.
+fn ago(text: &str) -> Option<i64> {
+    // The library panics on some sums beyond 2^64 seconds.
+    let time = Some(text).filter(|text| text.len() <= 16).and_then(duration)?;
+    now().duration_since(UNIX_EPOCH).ok()?.saturating_sub(time).as_millis().try_into().ok()
 }
 
 fn merge(shares: Vec<NodeAnswer<AuditShare>>) -> Page<AuditEntry> {
@@ -98,12 +111,12 @@ fn merge(shares: Vec<NodeAnswer<AuditShare>>) -> Page<AuditEntry> {
 /// The condition of the audit.
 #[derive(Serialize, Deserialize, JsonSchema)]
 struct AuditReport {
-    /// One row for each server and kind.
-    items: Vec<AuditCheck>,
     /// True if the request names a hash that no entry has.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schemars(transform = Shortfall::Failed)]
     hash_is_missing: bool,
+    /// One row for each server and kind.
+    items: Vec<AuditCheck>,
 }
 
 /// Checks that no entry of the audit was changed or removed.

@@ -18,6 +18,7 @@ use serde::Serialize;
 
 use crate::clock::now;
 
+const SCOPES_MAX: usize = 64;
 const CAUGHT_UP_WITHIN: Duration = Duration::from_secs(5);
 
 /// A token that has just been created.
@@ -42,10 +43,10 @@ async fn create(
     role: TokenRole,
     /// The tags and operations that it may call, such as `trace` or `process.stop`; `metrics` for `/metrics`. Without
     /// any, or with `*`, it has all that is usual for its role.
-    #[param(length(max = 64), default = Vec::new())]
+    #[param(length(max = SCOPES_MAX), default = Vec::new())]
     scopes: Vec<String>,
     /// The time until it expires, such as `12h` or `30d`, or `never`. Without it: 90 days, or the end of the creator.
-    #[param(length(max = 32), example = "90d")]
+    #[param(length(max = 16), example = "90d")]
     ttl: Option<String>,
 ) -> Result<CreatedToken, OperationError> {
     let request = prepare(&context, name, Grant { role, scopes }, ttl).await?;
@@ -68,9 +69,14 @@ async fn rehearse_create(
 async fn prepare(
     context: &NodeContext,
     name: String,
-    grant: Grant,
+    mut grant: Grant,
     ttl: Option<String>,
 ) -> Result<TokenRequest, OperationError> {
+    // As `token list` prints them. Each is valid or refused, so the registry bounds their number.
+    let scopes = grant.scopes.iter().flat_map(|it| it.splitn(SCOPES_MAX, ','));
+    grant.scopes = scopes.map(|it| it.trim().to_owned()).collect();
+    grant.scopes.sort();
+    grant.scopes.dedup();
     let request = TokenRequest::checked(
         (name, grant, ttl.as_deref()),
         context.principal(),
@@ -142,26 +148,19 @@ struct RevokedTokens {
 
 /// Revokes a token, and all tokens that were created with it.
 ///
-/// Their sessions, streams and long operations end. After an error, repeat the request.
+/// Their sessions, streams and long operations end.
 #[operation(delete, "/api/v1/access/tokens/{name}", name = "token.revoke", partition = voters, timeout = "60s")]
 async fn revoke(
     context: NodeContext,
-    /// The name of the token.
+    /// The name of the token, or its id: the 16 digits after `ars_`.
     #[param(length(max = 64), example = "alice")]
     name: String,
 ) -> Result<RevokedTokens, OperationError> {
     let access = Access::of(&context)?;
     access.catch_up(CAUGHT_UP_WITHIN).await?;
-    let (id, mut revoked) = (access.tokens.id_for(&name, context.principal())?, Vec::new());
-    // Until it was revoked, a token may have created more.
-    loop {
-        let more = access.tokens.revoke(&id).await?;
-        if more.is_empty() {
-            return Ok(RevokedTokens { revoked, unanswered: spread(&context).await });
-        }
-        revoked.extend(more);
-        access.catch_up(CAUGHT_UP_WITHIN).await?;
-    }
+    let id = access.tokens.id_for(&name, context.principal())?;
+    let revoked = access.tokens.revoke(&id).await?;
+    Ok(RevokedTokens { revoked, unanswered: spread(&context).await })
 }
 
 /// Waits until all nodes have the current tokens. Returns those that do not confirm it.

@@ -58,7 +58,7 @@ pub(super) fn of_body(
         .map(|(name, field)| Parameter {
             place: Place::Field,
             is_required: is_required && is_named(name),
-            is_secret: schema.get(SECRET).or(field.get(SECRET)).is_some(),
+            is_secret: schema.get(SECRET).or_else(|| field.get(SECRET)).is_some(),
             ..parameter(name, field, definitions)
         })
         .collect()

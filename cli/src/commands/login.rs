@@ -4,8 +4,9 @@ use std::{fs, io, path::PathBuf};
 
 use arsenal_access::files;
 use arsenal_client::{Client, Request};
-use arsenal_core::principal::Caller;
+use arsenal_core::{principal::Caller, registry::Registry};
 use arsenal_sso::{Issuer, PublicClient, SsoError};
+use clap::Subcommand;
 use http::Method;
 use serde::Deserialize;
 use serde_json::json;
@@ -17,6 +18,29 @@ use crate::{
 };
 
 const SESSION: &str = "/-/session";
+
+/// The commands of single sign-on.
+#[derive(Debug, Subcommand)]
+pub(crate) enum LoginCommand {
+    /// Signs in at the identity provider of a server, for the following commands
+    Login(ServerFlags),
+    /// Ends the session that `login` has begun
+    Logout(ServerFlags),
+}
+
+impl LoginCommand {
+    /// Returns false if operations of the program have these names, as they could before the commands came.
+    pub(crate) fn is_offered() -> bool {
+        !Registry::linked().any(|spec| Self::has_subcommand(spec.tag))
+    }
+
+    pub(crate) async fn run(self) -> Result<(), Failure> {
+        match self {
+            Self::Login(flags) => login(&flags).await,
+            Self::Logout(flags) => logout(&flags).await,
+        }
+    }
+}
 
 #[derive(Deserialize)]
 struct Ways {
@@ -30,7 +54,7 @@ struct SignedIn {
 }
 
 /// Signs in, and keeps the session for this server.
-pub(crate) async fn login(flags: &ServerFlags) -> Result<(), Failure> {
+async fn login(flags: &ServerFlags) -> Result<(), Failure> {
     let Place { server, authorities, .. } = flags.place()?;
     let (client, file) = (Client::with_authorities(&server, &authorities)?, file_for(&server)?);
     let ways: Ways = client.call(&Request::get(SESSION)).await?.value;
@@ -66,7 +90,7 @@ pub(crate) async fn login(flags: &ServerFlags) -> Result<(), Failure> {
 }
 
 /// Forgets the session, and ends it on the server.
-pub(crate) async fn logout(flags: &ServerFlags) -> Result<(), Failure> {
+async fn logout(flags: &ServerFlags) -> Result<(), Failure> {
     let Place { server, authorities, .. } = flags.place()?;
     let file = file_for(&server)?;
     let token =

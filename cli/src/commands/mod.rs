@@ -39,12 +39,6 @@ pub(crate) enum OwnCommand {
     /// Names servers, and chooses the one that commands use
     #[command(subcommand)]
     Context(ContextCommand),
-    /// Signs in at the identity provider of a server, for the following commands
-    #[cfg(feature = "sso")]
-    Login(crate::settings::ServerFlags),
-    /// Ends the session that `login` has begun
-    #[cfg(feature = "sso")]
-    Logout(crate::settings::ServerFlags),
     /// Sends any request, with the credentials of the command line
     Api(ApiFlags),
     /// Prints the script that completes commands in a shell

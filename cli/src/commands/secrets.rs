@@ -76,7 +76,9 @@ impl<'a> Wanted<'a> {
         let places = [Place::Header, Place::Field, Place::Body];
         let mut possible = details.parameters.iter().filter(|it| places.contains(&it.place));
         let found = possible.find_map(|parameter| {
-            let rest = name.strip_prefix(&parameter.name).or(name.strip_prefix(&parameter.flag))?;
+            let rest = name
+                .strip_prefix(&parameter.name)
+                .or_else(|| name.strip_prefix(&parameter.flag))?;
             let mut steps = rest.split('.');
             (steps.next() == Some("")).then(|| Self {
                 name,
@@ -97,7 +99,7 @@ impl<'a> Wanted<'a> {
         let bytes = read(Path::new(file)).map_err(|_with_path| unreadable())?;
         let text = plain_text(&bytes).map_err(|_error| unreadable())?;
         // Editors and `echo` end the last line.
-        let text = text.strip_suffix("\r\n").or(text.strip_suffix('\n')).unwrap_or(&text);
+        let text = text.strip_suffix("\r\n").or_else(|| text.strip_suffix('\n')).unwrap_or(&text);
         if text.is_empty() {
             // A command that failed leaves such a file behind.
             return Err(Failure::usage(format!("the file for `{name}` is empty")));

@@ -5,6 +5,8 @@ use std::{collections::VecDeque, ffi::OsString};
 use arsenal_core::registry::Registry;
 use clap::{Arg, ArgMatches, Command, Subcommand as _};
 
+#[cfg(feature = "sso")]
+use super::login::LoginCommand;
 use super::{OwnCommand, groups, kebab};
 use crate::{
     catalogue::{Catalogue, Operation},
@@ -67,6 +69,10 @@ pub(crate) fn with_own(program: &Command) -> Command {
     if help::has_cluster(&program) {
         program = super::cluster::ClusterCommand::augment_subcommands(program);
     }
+    #[cfg(feature = "sso")]
+    if LoginCommand::is_offered() {
+        program = LoginCommand::augment_subcommands(program);
+    }
     program = OwnCommand::augment_subcommands(program).about(about);
     if help::has_cluster(&program) { program } else { without_cluster(program) }
 }
@@ -81,6 +87,10 @@ fn without_cluster(command: Command) -> Command {
 
 /// Returns true if this is the name of a command that is not an operation.
 pub(crate) fn is_own(program: &Command, name: &str) -> bool {
+    #[cfg(feature = "sso")]
+    if LoginCommand::has_subcommand(name) {
+        return LoginCommand::is_offered();
+    }
     let is_of_cluster = cfg!(feature = "cluster") && ["top", "new"].contains(&name);
     OwnCommand::has_subcommand(name) || (is_of_cluster && help::has_cluster(program))
 }

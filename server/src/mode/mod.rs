@@ -61,7 +61,8 @@ impl<S> ModeSwitch<S> {
         let addressed = self.runtime.simulations().addressed();
         Ok(match Asked::of(request.headers())? {
             Asked::Simulated { .. }
-                if !request.method().is_safe() && places::is_shared(request.uri().path()) =>
+                if !request.method().is_safe()
+                    && places::is_shared(request.uri().path(), &self.parts.registry) =>
             {
                 let error =
                     OperationError::conflict("a simulated cluster has no tokens of its own");
@@ -107,7 +108,11 @@ where
             }
         };
         request.headers_mut().remove(MODE);
-        if addressed.mode == Mode::Cluster || places::stays_here(request.uri().path()) {
+        let path = request.uri().path();
+        if addressed.mode == Mode::Cluster
+            || places::stays_here(path)
+            || places::is_shared(path, &self.parts.registry)
+        {
             return Either::Left(self.routes.call(request));
         }
         let simulated = Simulated {

@@ -1,6 +1,6 @@
 //! The paths that always belong to the real node, regardless of the addressed cluster.
 
-use arsenal_core::registry::{DASHBOARD_PATH, OWN_PATHS};
+use arsenal_core::registry::{DASHBOARD_PATH, OWN_PATHS, Registry};
 
 /// The pages of the program, and the operations that control the simulation.
 const OTHERS: [&str; 7] = [
@@ -13,16 +13,15 @@ const OTHERS: [&str; 7] = [
     "/api/v1/cluster/mode",
 ];
 
-/// The tokens and the audit, which a simulated cluster shares with the real one.
-const SHARED: [&str; 2] = ["/api/v1/access/audit", "/api/v1/access/tokens"];
-
-pub(super) fn is_shared(path: &str) -> bool {
-    SHARED.iter().any(|own| is_at_or_below(path, own))
+/// Returns true for the tokens and the audit, which a simulated cluster shares with the real one.
+pub(super) fn is_shared(path: &str, registry: &Registry) -> bool {
+    let mut lists = ["audit.list", "token.list"].into_iter().filter_map(|name| registry.get(name));
+    lists.any(|spec| is_at_or_below(path, spec.path) && spec.is_built_in())
 }
 
 /// Returns true if a path is one of these paths, or below one of them.
 pub(super) fn stays_here(path: &str) -> bool {
-    OWN_PATHS.iter().chain(&OTHERS).chain(&SHARED).any(|own| is_at_or_below(path, own))
+    OWN_PATHS.iter().chain(&OTHERS).any(|own| is_at_or_below(path, own))
 }
 
 fn is_at_or_below(path: &str, own: &str) -> bool {

@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, env, fs, sync::mpsc::channel, thread};
 
 use serde_json::{Value, json};
 
-use super::{AUDIT, create, endings::sign_in, until_told};
+use super::{AUDIT, TOKENS, create, endings::sign_in, revoke, until_told};
 use crate::harness::{Answer, Client, Cluster, until};
 
 const NOTE: &str = "/api/v1/test/note";
@@ -77,6 +77,12 @@ fn one_search_tells_who_did_what_on_all_nodes_and_an_edit_is_found() {
     assert_eq!(found.iter().rev().map(line).collect::<Vec<_>>(), expected);
     assert!(found.iter().all(|it| it["by"] == "token:ann" && it["address"] == "127.0.0.1"));
     assert_eq!(found[6]["request_id"], first.header("arsenal-request-id"));
+
+    a.delete(&format!("{TOKENS}/{}", ann.token())).problem(422, "invalid_input");
+    assert_eq!(entries(a, &format!("text={}", &ann.token()[21..])).len(), 0);
+    revoke(a, &ann.token()[4..20]);
+    note(&ann, "too late").problem(401, "unauthenticated");
+    assert_eq!(entries(a, "by=ann&outcome=unauthenticated&since=1h").len(), 1);
 
     assert_eq!(problems(a), [""; 0]);
     let file = cluster.folder().join("b/audit/changes-000000000001.jsonl");

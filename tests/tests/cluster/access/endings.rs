@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use super::{CALLER, create, revoke};
-use crate::harness::{Client, Cluster, Events, Tab, measured};
+use super::{CALLER, create, revoke, until_told};
+use crate::harness::{Client, Cluster, Events, Tab, until};
 
 const TICKS: &str = "/api/v1/test/ticks?count=1000000&every_ms=100";
 
@@ -48,18 +48,15 @@ fn all_that_a_token_has_opened_on_any_node_ends_with_it() {
     let other = create(a, "other", &json!({ "role": "operate", "scopes": ["trace"], "ttl": "1h" }));
     other.post(&format!("{run}/cancel"), &json!({})).problem(403, "forbidden");
 
-    let ((), took) = measured(|| {
-        assert_eq!(revoke(a, "ann"), json!({ "revoked": ["ann"] }));
-        for node in [a, b, c] {
-            node.using(ann.token()).read(CALLER).problem(401, "unauthenticated");
-            assert_eq!(name_of(node, &cookie), "local");
-        }
-        assert_eq!(tab.goodbye().unwrap(), "the token was revoked");
-        for stream in streams {
-            assert_ends(stream, "the token was revoked");
-        }
-    });
-    println!("refused by all nodes, and all streams closed, after {took:?}");
+    assert_eq!(revoke(a, "ann"), json!({ "revoked": ["ann"] }));
+    for node in [a, b, c] {
+        node.using(ann.token()).read(CALLER).problem(401, "unauthenticated");
+        assert_eq!(name_of(node, &cookie), "local");
+    }
+    assert_eq!(tab.goodbye().unwrap(), "the token was revoked");
+    for stream in streams {
+        assert_ends(stream, "the token was revoked");
+    }
     assert_eq!(a.read(&format!("{run}?wait_ms=30000")).ok(200)["state"], "cancelled");
 }
 
@@ -85,4 +82,24 @@ fn signing_out_ends_one_session_everywhere_and_a_new_token_file_ends_the_rest() 
     assert_eq!(staying.goodbye().unwrap(), "the token was revoked");
     assert_ends(of_file, "the token was revoked");
     assert_ends(of_brief, "the token has expired");
+}
+
+#[test]
+fn a_node_that_starts_without_the_store_remembers_a_sign_out() {
+    let mut cluster = Cluster::planned(2);
+    let [a, b] = ["a", "b"].map(|name| {
+        cluster.start_with_voters(name, "a");
+        cluster.node(name).clone()
+    });
+    until_told(&a, "admin");
+    let (ended, kept) = (sign_in(&a), sign_in(&a));
+    a.request("DELETE", "/-/session").header("cookie", &ended).header("arsenal-csrf", "1").send();
+    until("b has saved it", || {
+        std::fs::metadata(cluster.folder().join("b/sign-outs.json")).map_err(|it| it.to_string())
+    });
+    cluster.kill("b");
+    cluster.kill("a");
+    cluster.start_with_voters("b", "a");
+    until_told(&b, "admin");
+    assert_eq!([name_of(&b, &ended), name_of(&b, &kept)], ["local", "session"]);
 }

@@ -70,7 +70,7 @@ fn scopes_allow_the_work_of_an_operation_and_a_monitor_sees_no_contents() {
     let wide = create(
         admin,
         "wide",
-        &json!({ "role": "operate", "scopes": ["*", "silence.all", "cluster.set_mode"] }),
+        &json!({ "role": "operate", "scopes": ["*,silence.all", "cluster.set_mode"] }),
     );
     usual.post("/api/v1/health/silences", &json!({ "node": "b" })).ok(201);
     for (path, body, status) in
