@@ -17,6 +17,9 @@ impl Client {
 pub struct Caller {
     /// True if the caller presented credentials. Local callers may read without credentials.
     pub is_authenticated: bool,
+    /// The role and the scopes of a named token or of single sign-on. They narrow `role`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limited_to: Option<Grant>,
     /// The name that logs use for the caller.
     pub name: String,
     /// The caller's role. Each role includes the ones before it.
@@ -43,4 +46,13 @@ pub enum CallerRole {
 texts! {
     CallerRole { Nobody = "nobody", Read = "read", Operate = "operate", Admin = "admin",
     }
+}
+
+/// The rights of a named token, or of a person who has signed in at an identity provider.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Grant {
+    /// The role.
+    pub role: TokenRole,
+    /// The tags and operations that may be called; empty for all that the role usually has.
+    pub scopes: Vec<String>,
 }

@@ -2,6 +2,7 @@
 //! OpenAPI document.
 
 mod alert;
+mod audit;
 mod blueprint;
 mod caller;
 mod cluster;
@@ -19,6 +20,7 @@ mod silence;
 mod simulation;
 mod supervisor;
 mod threshold;
+mod token;
 mod tool;
 mod trace;
 mod trouble;
@@ -27,6 +29,7 @@ mod voter;
 use crate::prelude::*;
 
 pub use alert::*;
+pub use audit::*;
 pub use blueprint::*;
 pub use caller::*;
 pub use cluster::*;
@@ -44,6 +47,7 @@ pub use silence::*;
 pub use simulation::*;
 pub use supervisor::*;
 pub use threshold::*;
+pub use token::*;
 pub use tool::*;
 pub use trace::*;
 pub use trouble::*;

@@ -1148,6 +1148,26 @@ pub struct StackFrame {
     pub line: Option<u32>,
 }
 
+/// The role of a named token or of a person; each includes the ones before it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TokenRole {
+    /// Reads, without arguments, states, message contents and values.
+    Monitor,
+    /// Reads all data.
+    Read,
+    /// Also changes what the program does.
+    Operate,
+    /// Everything.
+    Admin,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    TokenRole { Monitor = "monitor", Read = "read", Operate = "operate", Admin = "admin",
+    }
+}
+
 /// A tracing session, with the nodes on which the request failed.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TraceOnNodes {

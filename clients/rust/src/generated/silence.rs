@@ -6,7 +6,8 @@ impl Client {
     /// Silences alerts for a while, for example during a planned restart.
     ///
     /// They are still listed, but nobody is notified of them. Without `alert`, `code` and `node`,
-    /// all alerts are silenced.
+    /// all alerts are silenced; for that, a named token needs the role `admin` or the scope
+    /// `silence.all`.
     ///
     /// `POST /api/v1/health/silences`
     #[inline]

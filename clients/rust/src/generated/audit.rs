@@ -1,0 +1,168 @@
+//! The operations `audit.*` and their types.
+
+use super::*;
+
+impl Client {
+    /// Searches the record of changes, refusals and sign-ins, the newest first.
+    ///
+    /// `GET /api/v1/access/audit`
+    #[inline]
+    pub fn audit_list(
+        &self,
+        query: &AuditListQuery,
+    ) -> Call<Gathered<Page<AuditEntry>>> {
+        Call::json(self, Request::get("/api/v1/access/audit").query_of(query))
+    }
+
+    /// Checks that no entry of the audit was changed or removed.
+    ///
+    /// `GET /api/v1/access/audit/verification`
+    #[inline]
+    pub fn audit_verify(&self, query: &AuditVerifyQuery) -> Call<Gathered<AuditReport>> {
+        Call::json(
+            self,
+            Request::get("/api/v1/access/audit/verification").query_of(query),
+        )
+    }
+}
+
+/// The query of [`Client::audit_list`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct AuditListQuery {
+    /// Only entries of this kind.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kind: Option<AuditKind>,
+    /// Only callers whose name contains this, in the same case.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub by: Option<String>,
+    /// Only this operation, or those of this tag.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub operation: Option<String>,
+    /// Only this outcome, such as `ok` or `forbidden`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub outcome: Option<String>,
+    /// Only entries with this text anywhere, in the same case: a name, an address, the id of a
+    /// request.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub text: Option<String>,
+    /// Only entries from this time on (RFC 3339), or of the last `2h` or `7d`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub since: Option<String>,
+    /// Only entries before this time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+    /// Only the requests that this server received.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub node: Option<String>,
+    /// Maximum number of entries.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u64>,
+    /// The `next_cursor` of the previous page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// The query of [`Client::audit_verify`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct AuditVerifyQuery {
+    /// A `last_hash` from an earlier check, which an entry must still have.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hash: Option<String>,
+    /// Only this server.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub node: Option<String>,
+}
+
+/// The condition of the entries of one kind on one server.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct AuditCheck {
+    /// Number of entries that are kept.
+    pub entries: u64,
+    /// True if an entry has the hash that the request names.
+    pub has_hash: bool,
+    /// True if no line was changed or removed.
+    pub intact: bool,
+    /// The kind of entries.
+    pub kind: AuditKind,
+    /// The hash of the newest entry. Kept elsewhere, it proves later that nothing up to here was
+    /// rewritten.
+    pub last_hash: Option<String>,
+    /// The server.
+    pub node: String,
+    /// Number of entries that were only counted, because of a flood or a failing disk.
+    pub omitted: u64,
+    /// The first problems.
+    pub problems: Vec<String>,
+}
+
+/// A change, a refusal or a sign-in.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct AuditEntry {
+    /// The address of the client.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
+    /// The arguments, without secrets. Long values are shortened.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub arguments: Option<Value>,
+    /// The caller.
+    pub by: String,
+    /// The id of the caller's token, or `sso:` and the subject at the identity provider.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub credential: Option<String>,
+    /// Its kind.
+    pub kind: AuditKind,
+    /// Says whether it was real or simulated.
+    pub mode: Mode,
+    /// The server that recorded it.
+    pub node: String,
+    /// For the outcome `omitted`: the number of entries that were not written.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub omitted: Option<u64>,
+    /// The operation; absent if the request did not reach one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub operation: Option<String>,
+    /// `ok`, the code of an error, or one of `partial`, `replayed`, `started`, `cancelled`,
+    /// `begun`, `signed_out` and `omitted`.
+    pub outcome: String,
+    /// The reason for which access was refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+    /// The id of the request, which its response and the log have, too.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub request_id: Option<String>,
+    /// Its number among the entries of this kind and server.
+    pub sequence: u64,
+    /// The way in: `http`, `cli`, `browser`, `live`, `mcp` or `node`.
+    pub surface: String,
+    /// The requested path.
+    pub target: String,
+    /// The time of the request, by the clock of the server.
+    pub time: String,
+}
+
+/// The kind of an entry of the audit.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AuditKind {
+    /// A change that ran, or may have run.
+    Change,
+    /// A request without the right to it, or a change that did not run.
+    Refusal,
+    /// The beginning or the end of a session.
+    SignIn,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    AuditKind { Change = "change", Refusal = "refusal", SignIn = "sign_in", }
+}
+
+/// The condition of the audit.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct AuditReport {
+    /// True if the request names a hash that no entry has.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hash_is_missing: Option<bool>,
+    /// One row for each server and kind.
+    pub items: Vec<AuditCheck>,
+}
