@@ -94,8 +94,6 @@ stage_lint() {
     in_workspace clippy --test '*' "${denied[@]}"
     # The smallest size.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal "${denied[@]}"
-    # Without the tools, and without OpenTelemetry.
-    cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features "${denied[@]}"
 }
 
 # Further sets of features. Each checks most dependencies once more.
@@ -103,6 +101,8 @@ stage_features() {
     # Without the features that other crates of the workspace turn on.
     cargo check "${locked[@]}" --profile heavy -p arsenal-actors -p arsenal-network -p arsenal-membership \
         -p arsenal-directory -p arsenal-health -p arsenal-http
+    # Without the tools, single sign-on and OpenTelemetry.
+    cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features "${denied[@]}"
     # With commands and tools, but without TLS.
     cargo clippy "${locked[@]}" --profile heavy -p arsenal --features cli,mcp "${denied[@]}"
     # Without ractor.
