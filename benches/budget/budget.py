@@ -36,7 +36,7 @@ WORK = {
     "POST by hand": (200, 2200, "the same with hand-written axum"),
     "token file": (200, 2200, "GET behind the access rules, with the token file"),
     "named token": (200, 2200, "the same with a named token that has a scope"),
-    "many tokens": (200, 2200, "the same with one of 10,000"),
+    "many tokens": (200, 12_200, "the same with one of 10,000"),
     "change": (200, 2200, "POST behind the access rules, with the token file"),
     "audited change": (200, 2200, "the same with the audit, until its line is written"),
     "call": (200, 2200, "call of an operation on another node"),

@@ -17,6 +17,8 @@ use crate::files::{private_options, sync_folder};
 /// Number of segments of a full chain. The oldest is removed as a whole.
 const SEGMENTS: u64 = 16;
 
+const LINE_BYTES_USUAL: usize = 1 << 10;
+
 /// More than any two lines.
 pub(super) const TAIL_BYTES: u64 = 64 << 10;
 
@@ -86,7 +88,7 @@ impl Chain {
             self.segment = self.last.sequence.saturating_add(1);
             (file, length) = self.open_segment()?;
         }
-        let mut lines = Vec::new();
+        let mut lines = Vec::with_capacity(LINE_BYTES_USUAL);
         let last = entries
             .into_iter()
             .fold(self.last.clone(), |last, entry| last.append(entry, &mut lines));
@@ -159,10 +161,12 @@ impl Chain {
 
     /// Overwrites the file in place. Its length is fixed and within one sector, so it is never half written.
     fn write_ends(&self) -> io::Result<File> {
-        let text =
-            [&self.dropped, &self.last].map(|it| format!("{:020} {}\n", it.sequence, it.hash));
+        let mut text = Vec::with_capacity(LINE_BYTES_USUAL);
+        for Link { sequence, hash } in [&self.dropped, &self.last] {
+            writeln!(text, "{sequence:020} {hash}")?;
+        }
         let mut file = private_options().create(true).open(self.ends())?;
-        file.write_all(text.concat().as_bytes())?;
+        file.write_all(&text)?;
         Ok(file)
     }
 

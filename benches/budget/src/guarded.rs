@@ -68,9 +68,10 @@ async fn store_tokens(folder: &Path, registry: &Registry, count: u32) -> Outcome
     let request = TokenRequest::checked(wanted, &admin, registry, SystemTime::now())?;
     let (listed, token) = access.tokens.create(request, &admin).await?;
     let record = settings.get(TOKEN, "ann").ok_or("the token is not stored")?;
+    // Searched once: the cost of a search for a random text differs from run to run.
+    let (start, end) = record.split_once(&listed.id).ok_or("the record has no id")?;
     let ids = (1..count).map(|number| format!("{number:016x}")).chain([listed.id.clone()]);
-    let records: BTreeMap<_, _> =
-        ids.map(|id| (id.clone(), record.replace(&listed.id, &id))).collect();
+    let records: BTreeMap<_, _> = ids.map(|id| (id.clone(), format!("{start}{id}{end}"))).collect();
     fs::write(folder.join("settings.json"), serde_json::json!({ TOKEN: records }).to_string())?;
     Ok(token)
 }
