@@ -310,6 +310,15 @@ class AnyRactor(unittest.TestCase):
             with running("idle", data=data) as program:
                 self.assertIn("1234", program.fetch("GET", "/api/v1/health/thresholds"))
 
+    def test_a_data_directory_keeps_named_tokens_and_the_audit(self):
+        with tempfile.TemporaryDirectory() as data:
+            with running("idle", data=data) as program:
+                program.ask("POST", "/access/tokens/wall", {"role": "monitor"})
+            with running("idle", data=data) as program:
+                (token,) = program.ask("GET", "/access/tokens")["items"]
+                (entry,) = program.ask("GET", "/access/audit")["data"]["items"]
+        self.assertEqual((token["name"], entry["operation"]), ("wall", "token.create"))
+
     def test_all_surfaces_are_in_the_router_of_the_program(self):
         with running("router") as program:
             program.findings(TROUBLES)

@@ -6,7 +6,7 @@ use arsenal_core::{
     prelude::*,
 };
 
-/// Sends an operation to a node in the name of the caller, and returns the status with which that node refuses it.
+/// Sends an operation to a node in the name of the caller, and returns the status of that node.
 #[operation(get, "/api/v1/test/forward", name = "test.forward")]
 pub(crate) async fn forward(
     context: NodeContext,
@@ -33,8 +33,10 @@ pub(crate) async fn forward(
     let answer = cluster
         .call(&to, envelope.encode_for(cluster.wire_version(&to)), context.time_left())
         .await;
-    let refusal = answer.ok().and_then(|answer| decode_answer(answer).ok()?.err());
-    refusal
-        .map(|error| error.status())
-        .ok_or_else(|| OperationError::conflict("the node did not refuse it"))
+    let answer = answer
+        .ok()
+        .and_then(|answer| decode_answer(answer).ok())
+        .ok_or_else(OperationError::internal)?;
+    // A long operation is accepted before its arguments are read.
+    Ok(answer.map_or_else(|error| error.status(), |_| 202))
 }

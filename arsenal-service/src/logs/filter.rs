@@ -15,7 +15,7 @@ use tracing_subscriber::EnvFilter;
 pub const LOG_FILTER: &str = "ractor=off,ractor_cluster=error,openraft=off,rmcp=warn";
 
 /// The released modules that log, and the crates and modules that contain their code.
-const MOVED_MODULES: [(&str, &str); 20] = [
+const MOVED_MODULES: [(&str, &str); 21] = [
     ("arsenal_cluster::alerts", "arsenal_node::alerts"),
     ("arsenal_cluster::component", "arsenal_node::component"),
     ("arsenal_cluster::findings", "arsenal_node::findings"),
@@ -30,6 +30,7 @@ const MOVED_MODULES: [(&str, &str); 20] = [
     ("arsenal_cluster::supervisor", "arsenal_supervisor::supervisor"),
     ("arsenal_server::connections", "arsenal_http::connections"),
     ("arsenal_server::credentials::expiry", "arsenal_service::expiry"),
+    ("arsenal_server::credentials", "arsenal_access"),
     ("arsenal_server::logs", "arsenal_service::logs"),
     ("arsenal_server::reload", "arsenal_service::reload"),
     ("arsenal_server::run", "arsenal_service"),

@@ -18,10 +18,11 @@ use super::{
 use crate::saved;
 
 /// The features of the crate `arsenal` that a new program can have.
-pub(super) const FEATURES: [&str; 16] = [
+pub(super) const FEATURES: [&str; 17] = [
     "cli",
     "mcp",
     "tls",
+    "sso",
     "swagger",
     "actors",
     "observer",

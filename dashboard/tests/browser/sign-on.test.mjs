@@ -111,7 +111,7 @@ describe("single sign-on", () => {
     await page.goto(`${SERVER}/docs/#/operations/caller.show`);
     await signOn(page).click();
     await signInAs(page, "otto");
-    await page.getByRole("heading", { operation: "caller.show" }).waitFor();
+    await page.getByRole("heading", { name: "caller.show" }).waitFor();
     await page.getByRole("button", { name: "Sign out" }).waitFor();
   });
 

@@ -183,6 +183,8 @@ fn every_answer_has_its_type() {
     with_client(async |client| {
         let sandbox = create_counters(&client, 3).await;
         start_kept(&client).await;
+        let wanted = serde_json::from_str(r#"{"role":"monitor"}"#).unwrap();
+        client.token_create("wall", &wanted).await.unwrap();
         let traced =
             TraceCreateBody { type_: String::from("Counter"), ..TraceCreateBody::default() };
         let trace = client.trace_create(&traced).await.unwrap().value.session.id;
@@ -198,6 +200,8 @@ fn every_answer_has_its_type() {
 
         let called = read! { client:
             alert_list(&Default::default()),
+            audit_list(&Default::default()),
+            audit_verify(&Default::default()),
             blueprint_inspect("counter"),
             blueprint_list(&Default::default()),
             caller_show(),
@@ -249,6 +253,7 @@ fn every_answer_has_its_type() {
             supervisor_trees(&Default::default()),
             supervisor_what_if(&Default::default()),
             threshold_list(),
+            token_list(&Default::default()),
             tool_list(&Default::default()),
             voter_list_held(&Default::default()),
             tool_show("gossip", &Default::default()),

@@ -15,6 +15,8 @@ pub(super) fn sign_in(client: &Client) -> String {
 }
 
 fn watching(client: &Client, cookie: &str) -> Tab {
+    // Its event shows that the watch has begun.
+    client.post("/api/v1/test/allocations", &json!({})).ok(200);
     let mut tab = Tab::open(client.address(), &[("cookie", cookie)]).unwrap();
     tab.say(&json!({ "watch": 1, "path": "/api/v1/cluster/activity?replay=1" }));
     assert!(tab.hear().unwrap()["event"].is_object());
