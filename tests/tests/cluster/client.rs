@@ -8,7 +8,7 @@ use arsenal_client::{
         Change, ChildRequestInput, ClusterEvent, ClusterEventsQuery, OperationInspectRunQuery,
         ProcessListQuery, ProfileCompareQuery, ProfileCreateBody, ProfileKind, Sandbox,
         SandboxCreateBody, SandboxLoadBody, SandboxReportQuery, SimulationCreateBody,
-        SupervisorStartChildBody, TraceCreateBody,
+        SupervisorStartChildBody, TokenCreateBody, TokenRole, TraceCreateBody,
     },
 };
 use futures_util::StreamExt as _;
@@ -183,7 +183,8 @@ fn every_answer_has_its_type() {
     with_client(async |client| {
         let sandbox = create_counters(&client, 3).await;
         start_kept(&client).await;
-        let wanted = serde_json::from_str(r#"{"role":"monitor"}"#).unwrap();
+        let wanted =
+            TokenCreateBody { role: TokenRole::Monitor, scopes: Default::default(), ttl: None };
         client.token_create("wall", &wanted).await.unwrap();
         let traced =
             TraceCreateBody { type_: String::from("Counter"), ..TraceCreateBody::default() };
