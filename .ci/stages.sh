@@ -130,6 +130,8 @@ stage_programs() {
     has_python || { skip "programs with each version of ractor" "Python 3.11"; return; }
     build_troubled
     wait_for_background
+    # These programs leave a core idle, and have no quorum that a compiler could disturb.
+    if is_wanted quick; then start_when_idle build_quick; fi
     tests/programs/test_programs.py EachRactor Waits AnyRactor
 }
 
@@ -138,8 +140,12 @@ stage_node() {
     tests/programs/test_programs.py InANode
 }
 
-stage_quick() {
+build_quick() {
     in_workspace test --no-run
+}
+
+stage_quick() {
+    finish build_quick
     wait_for_background
     # cargo has no time limit for a test.
     timeout --foreground 20m cargo test "${locked[@]}" --workspace --profile heavy

@@ -5,7 +5,7 @@
 //! invariants of every run.
 //!
 //! ```sh
-//! cargo test -p arsenal-tests --test seeds                        # a fifth of the seeds
+//! cargo test -p arsenal-tests --test seeds                        # a tenth of the seeds
 //! ARSENAL_SEEDS=all cargo test -p arsenal-tests --test seeds
 //! ARSENAL_SEEDS=1000..2000 cargo test -p arsenal-tests --test seeds every_seed_holds -- --nocapture
 //! ARSENAL_SEED=7 cargo test -p arsenal-tests --test seeds every_seed_holds -- --nocapture

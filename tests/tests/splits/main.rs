@@ -5,7 +5,7 @@
 //! [`judge`] see only what the processes themselves reported.
 //!
 //! ```sh
-//! cargo test -p arsenal-tests --test splits                       # a fifth of the seeds, and the defects
+//! cargo test -p arsenal-tests --test splits                       # a tenth of the seeds, and the defects
 //! ARSENAL_SEEDS=all cargo test -p arsenal-tests --test splits
 //! ARSENAL_SEEDS=0..400 cargo test -p arsenal-tests --test splits every_split -- --nocapture
 //! ARSENAL_SEED=7 cargo test -p arsenal-tests --test splits nothing_acknowledged -- --nocapture
