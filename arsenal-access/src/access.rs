@@ -35,7 +35,7 @@ const COMPARE_AFTER: Duration = Duration::from_secs(60);
 
 const TICK: Duration = Duration::from_secs(1);
 
-/// What a server knows about its callers. Checks use only memory, so they work in a partition.
+/// The knowledge of a server about its callers. Checks use only memory, so they work in a partition.
 #[derive(Debug)]
 pub struct Access {
     /// The named tokens.

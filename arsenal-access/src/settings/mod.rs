@@ -52,7 +52,7 @@ pub struct Change {
     pub before: Before,
 }
 
-/// What a record must be for a change to happen.
+/// The condition of a change.
 #[derive(Clone, Debug)]
 pub enum Before {
     /// Anything.

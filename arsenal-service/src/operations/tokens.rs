@@ -72,7 +72,7 @@ async fn prepare(
     mut grant: Grant,
     ttl: Option<String>,
 ) -> Result<TokenRequest, OperationError> {
-    // As `token list` prints them. Each is valid or refused, so the registry bounds their number.
+    // With commas, as `token list` prints them.
     let scopes = grant.scopes.iter().flat_map(|it| it.splitn(SCOPES_MAX, ','));
     grant.scopes = scopes.map(|it| it.trim().to_owned()).collect();
     grant.scopes.sort();

@@ -46,7 +46,7 @@ struct State {
     writer: Writer,
 }
 
-/// What the writer does, or is asked to do without a new record.
+/// The state of the writer, or its task apart from new records.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 enum Writer {
     Sleeps,
