@@ -4,7 +4,7 @@ import { coverage, kindOf } from "./findings.js";
 import { ago, byName, count, list, span, when } from "./format.js";
 import { now, topology } from "./live.js";
 import { waysOf } from "./pages/now.js";
-import { actions, mark, prose, state } from "./parts.js";
+import { actions, experimentMark, mark, prose, state } from "./parts.js";
 import { link } from "./place.js";
 import { hasCluster } from "./size.js";
 import { cell, computed, each, html, steady, untracked } from "./view.js";
@@ -70,7 +70,7 @@ export function alertsView() {
         ended,
         ({ id, fired_at_ms }) => `${id} ${fired_at_ms}`,
         (alert) => html`
-        <li><time>${() => when(alert.value.ended_at_ms ?? 0, now.value)}</time>${mark(() => "left", "ended")}<span>${() => prose(alert.value.finding.summary)}</span><span class="where">${() => (hasCluster ? list(alert.value.finding.nodes) : "")}</span><span class="since">lasted ${() => span((alert.value.ended_at_ms ?? 0) - Date.parse(alert.value.since))}, <a href=${() => link("profiles", { moment: new Date(alert.value.fired_at_ms).toISOString() })} title="The CPU profile of the moment at which it fired">what ran</a></span></li>`,
+        <li><time>${() => when(alert.value.ended_at_ms ?? 0, now.value)}</time>${mark(() => "left", "ended")}<span>${() => prose(alert.value.finding.summary)}${() => experimentMark(alert.value.finding)}</span><span class="where">${() => (hasCluster ? list(alert.value.finding.nodes) : "")}</span><span class="since">lasted ${() => span((alert.value.ended_at_ms ?? 0) - Date.parse(alert.value.since))}, <a href=${() => link("profiles", { moment: new Date(alert.value.fired_at_ms).toISOString() })} title="The CPU profile of the moment at which it fired">what ran</a></span></li>`,
       )}</ol>
     </div>`;
 }
@@ -90,7 +90,7 @@ function alertRow(alert, silences, again) {
   return html`
     <li data-level=${() => it().level} data-quiet=${() => Boolean(alert.value.acknowledged || alert.value.silenced_by)}>
       ${mark(() => it().level)}
-      <a class="what" data-row href=${() => ways.value[0]?.href}>${() => prose(it().summary)}</a>
+      <a class="what" data-row href=${() => ways.value[0]?.href}>${() => prose(it().summary)}${() => experimentMark(it())}</a>
       <span class="where" hidden=${!hasCluster}>${() =>
         it()
           .nodes.slice(0, 4)

@@ -4,7 +4,9 @@
  * links can only be cut, for a duration that is set in advance.
  */
 import { mode, poll } from "./api.js";
+import { catalogue, hasBuiltIn } from "./catalogue.js";
 import { operations } from "./description.js";
+import { merged, runningInWords } from "./experiment/running.js";
 import { silentIn } from "./findings.js";
 import { list, many } from "./format.js";
 import { outcomeOf, pairsOf, withCuts } from "./impact.js";
@@ -30,6 +32,7 @@ import { cell, computed } from "./view.js";
  */
 
 const FAULTS = "/api/v1/cluster/faults";
+const EXPERIMENT = "/api/v1/cluster/running-experiment";
 const TROUBLE = "/api/v1/trouble";
 const MADE = "leaky,stuck,crashing"; // the actors in the sandbox of “Make trouble”
 export const DURATIONS = /** @type {const} */ ([
@@ -39,7 +42,11 @@ export const DURATIONS = /** @type {const} */ ([
 ]);
 
 /** True if this program has the operation. @param {string} method @param {string} path */
-export const has = (method, path) => operations.value.some((each) => each.method === method && each.path === path);
+export const has = (method, path) =>
+  (catalogue.index.value?.operations ?? []).some((each) => each.method === method && each.path === path);
+
+/** True on the pages that have the STOP button. */
+const hasStop = computed(() => ["lab", "experiments"].includes(place.value.page));
 
 /** @param {string} path @param {unknown=} body @returns {Request} */
 const post = (path, body) => ({
@@ -53,7 +60,7 @@ const post = (path, body) => ({
  * @type {ReturnType<typeof poll<{ data: Faults, failures: import("./types.d.ts").Failure[] }>>}
  */
 export const realFaults = poll(
-  () => (place.value.page === "lab" && mode() === "cluster" && has("GET", FAULTS) ? FAULTS : undefined),
+  () => (hasStop.value && mode() === "cluster" && has("GET", FAULTS) ? FAULTS : undefined),
   1000,
 );
 /**
@@ -69,6 +76,15 @@ const partitions = poll(() => {
 }, 2000);
 
 const simulated = () => (mode() === "simulated" ? simulation.data.value?.simulation : undefined);
+
+const isWatched = computed(() => hasStop.value && (mode() === "cluster" || Boolean(simulated())));
+/** @type {ReturnType<typeof poll<{ data: import("./experiment/running.js").Part[] }>>} */
+const experimentStatus = poll(
+  () => (isWatched.value && hasBuiltIn("experiment.status") ? EXPERIMENT : undefined),
+  1000,
+);
+/** The running experiments, with their active faults. */
+export const runningExperiments = computed(() => merged(experimentStatus.data.value?.data ?? []));
 
 /**
  * The current state of the cluster: exact for simulated nodes; for real ones, the view of the node
@@ -295,6 +311,16 @@ const troubles = () =>
       requests: [{ method: "DELETE", path: TROUBLE }],
     }));
 
+/** @returns {InForce[]} */
+const experiments = () =>
+  runningExperiments.value.map((it) => ({
+    id: `experiment ${it.id}`,
+    state: "warning",
+    text: runningInWords(it),
+    label: "End",
+    requests: [{ method: "DELETE", path: EXPERIMENT }],
+  }));
+
 /** The active faults, each with the requests that end it. */
 export const inForce = computed(
   /** @returns {InForce[]} */ () => {
@@ -309,6 +335,7 @@ export const inForce = computed(
           label: "Heal",
           requests: [heal(between)],
         })),
+        ...experiments(),
         ...troubles(),
       ];
     const cut = truth.links.filter((each) => each.cut);
@@ -355,6 +382,7 @@ export const inForce = computed(
             },
           ]
         : []),
+      ...experiments(),
       ...troubles(),
     ];
   },
@@ -372,4 +400,5 @@ function cutsInWords(links) {
 }
 
 /** Refreshes everything that a fault may have changed. */
-export const refresh = () => [simulation, topology, status, realFaults, sandboxes].forEach((source) => source.again());
+export const refresh = () =>
+  [simulation, topology, status, realFaults, experimentStatus, sandboxes].forEach((source) => source.again());

@@ -1,4 +1,5 @@
 /** The pages: their names, their icons and their modules. A missing or broken page does not affect the others. */
+import { hasBuiltIn } from "./catalogue.js";
 import { hasCluster } from "./size.js";
 import { cell } from "./view.js";
 
@@ -49,15 +50,17 @@ const BUILT_IN = [
   { name: "operations", title: "Operations", sign: "M3.5 5.5L8 10l-4.5 4.5M10 15h6.5" },
   { name: "events", title: "Events", sign: `${dot(10, 10, 7)}M10 6v4l2.7 1.8` },
   { name: "profiles", title: "Profiles", sign: "M3 4.5h14M3 8.2h8.5M14 8.2h3M3 11.9h5.5M3 15.6h2.5" },
+  { name: "experiments", title: "Experiments", sign: "M11.2 2.5L4.5 11.2h4.8l-.8 6.3 7-8.9h-5z" },
   { name: "tokens", title: "Tokens", sign: `${dot(6.5, 13.5, 3.5)}M9 11l7.5-7.5M14.5 5.5L17 8M12 8l1.8 1.8` },
 ];
 const OF_CLUSTER = ["cluster", "registry", "lab"];
+/** @param {string} name */
+const isOffered = (name) =>
+  name === "experiments" ? hasBuiltIn("experiment.list") !== false : hasCluster || !OF_CLUSTER.includes(name);
 const ADDED = added();
 /** The pages that this program offers. Its own ones replace those with the same name. @type {readonly Page[]} */
 export const PAGES = [
-  ...BUILT_IN.filter(
-    ({ name }) => (hasCluster || !OF_CLUSTER.includes(name)) && !ADDED.some((own) => own.name === name),
-  ),
+  ...BUILT_IN.filter(({ name }) => isOffered(name) && !ADDED.some((own) => own.name === name)),
   ...ADDED,
 ];
 

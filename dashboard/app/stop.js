@@ -1,10 +1,13 @@
 /** The STOP button: ends all faults of the cluster that this tab shows, and reports those that remain. */
 import { call, mode, Problem } from "./api.js";
+import { hasBuiltIn } from "./catalogue.js";
+import { stoppedInWords } from "./experiment/running.js";
 import { has, inForce, refresh, silentNodes } from "./faults.js";
 import { clock, list, many } from "./format.js";
 import { changedLinks } from "./link-quality.js";
 import { simulation } from "./live.js";
 import { mark, trouble } from "./parts.js";
+import { WHOLE } from "./size.js";
 import { cell, html } from "./view.js";
 
 /** @typedef {import("./api.js").Request} Request */
@@ -49,6 +52,7 @@ function steps() {
       if (state === "failed") add("POST", `simulation/nodes/${name}/recover`, () => ({ done: `${name} restarted` }));
     }
   }
+  if (hasBuiltIn("experiment.stop")) add("DELETE", "cluster/running-experiment", stoppedInWords);
   if (has("DELETE", "/api/v1/cluster/faults")) add("DELETE", "cluster/faults", faultsEnded);
   if (has("DELETE", "/api/v1/trouble")) add("DELETE", "trouble", troubleEnded);
   return all;
@@ -83,7 +87,7 @@ export function stopButton() {
   const about = () =>
     count() > 0
       ? `Ends these faults: ${inForce.value.map(({ text }) => text).join("; ")}`
-      : "Ends all faults of this cluster";
+      : `Ends all faults of this ${WHOLE}`;
   const stop = async () => {
     clearTimeout(timer);
     isRunning.value = true;

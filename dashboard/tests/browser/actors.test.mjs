@@ -23,6 +23,7 @@ const PAGES = {
   Operations: /process\.list|findings/,
   Events: /ARSENAL_DATA_DIR/,
   Profiles: /None yet/,
+  Experiments: /None yet/,
   Tokens: /ARSENAL_DATA_DIR/,
 };
 /** Names and paths of operations, such as `cluster.findings`, are the same in all programs, and ractor has a feature `cluster`. */

@@ -13,4 +13,5 @@ import "./sign-on.test.mjs";
 import "./forms.test.mjs";
 import "./docs.test.mjs";
 import "./secrets.test.mjs";
+import "./experiments.test.mjs";
 import "./actors.test.mjs";

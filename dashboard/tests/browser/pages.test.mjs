@@ -21,6 +21,7 @@ const PAGES = {
   operations: { title: "Operations", real: /resolve_partition/, simulated: /resolve_partition/ },
   events: { title: "Events", real: /is up|was created/, simulated: /is up|was created/ },
   profiles: { title: "Profiles", real: /where the time goes/, simulated: /where the time goes/ },
+  experiments: { title: "Experiments", real: /experiment run FILE/, simulated: /experiment run FILE/ },
   tokens: { title: "Tokens", real: /Sign in with the role/, simulated: /Sign in with the role/ },
 };
 

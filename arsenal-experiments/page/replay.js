@@ -1,0 +1,450 @@
+/**
+ * The replay of an experiment: lanes on a time axis, the view of each node at a cursor, and the results. The dashboard
+ * imports this module, and an exported replay contains its text, so it has no imports.
+ */
+
+/**
+ * @typedef {number | null | undefined} Maybe
+ * @typedef {Record<(typeof OUTCOMES)[number], number>} Counts
+ * @typedef {{ fault: string, kind: string, nodes: string[], at_ms: number, for_ms: number, actors?: Maybe, detect_ms?: Maybe,
+ *   recover_ms?: Maybe, load: Counts }} Fault
+ * @typedef {{ name: string, holds: string, state: string, held: number, failed: number, unknown: number, detail?: string | null }} Check
+ * @typedef {{ name: string, counts: Counts, skipped: number, p50_ms?: Maybe, p99_ms?: Maybe, errors: Record<string, number> }} Load
+ * @typedef {{ name: string, verdict: string, problem?: string | null, failed_at_ms?: Maybe, stage: string, seed: number,
+ *   runner?: string | null, started_at: string, duration_ms: number, notes: string[], faults: Fault[], checks: Check[], load: Load[] }} Report
+ * @typedef {{ at_ms: number, node: string, kind: string, subject: string, state: string, text: string, is_bad: boolean }} Change
+ * @typedef {{ report: Report, nodes: string[], events: Change[], omitted: number, slice_ms: number, slices: Counts[] }} Replay
+ * @typedef {{ from: number, to: number }} Period in ms; `to` is not part of it
+ * @typedef {Change & Period} Belief a change, until the next one of its subject
+ * @typedef {{ node: string, beliefs: Belief[], faults: (Fault & Period)[] }} Lane
+ * @typedef {Period & { tone: string, text: string }} Bar
+ * @typedef {Node | string | null | undefined | false} Child
+ */
+
+const OUTCOMES = /** @type {const} */ (["acknowledged", "rejected", "failed", "unknown"]);
+const OUTCOME_TONES = { acknowledged: "ok", rejected: "plain", failed: "critical", unknown: "warning" };
+/** The states of each tone, from the best tone to the worst. All other states are warnings. */
+const TONES = {
+  ok: ["passed", "held", "whole", "solo", "up"],
+  plain: ["running", "unknown", "left"],
+  warning: [],
+  critical: ["failed", "critical", "minority", "split_brain", "down", "partitioned"],
+};
+/** The faults under which a node does not run. */
+const STILL = new Map(Object.entries({ kill: "killed", restart: "restarting", freeze: "frozen" }));
+const UNKNOWN = "–";
+
+/** The colour and shape of a verdict or a state. @param {string} state */
+export const toneOf = (state) =>
+  Object.entries(TONES).find(([, states]) => states.some((each) => each === state))?.[0] ?? "warning";
+
+/** A reading of a check may fail without harm, for example that of a `sometimes` check. @param {Change} change */
+const toneOfChange = ({ state, is_bad }) => (state === "failed" && !is_bad ? "plain" : toneOf(state));
+
+/** A time since the start, exact to the millisecond. @param {number} ms */
+const moment = (ms) => `${Math.round(ms) / 1000} s`;
+
+/** @param {Maybe} ms */
+export const duration = (ms) =>
+  ms == null ? UNKNOWN : ms < 1000 ? `${Number(ms.toPrecision(3))} ms` : `${Number((ms / 1000).toFixed(2))} s`;
+
+/** @param {Maybe} n */
+const amount = (n) => n?.toLocaleString("en") ?? UNKNOWN;
+
+/** Sorts a replay into lanes. `stops` are the times at which something changed. @param {Replay} data */
+export function timelineOf({ report, nodes, events }) {
+  const end = Math.max(1, report.duration_ms, report.failed_at_ms ?? 0, events.at(-1)?.at_ms ?? 0);
+  /** @type {Map<string, Lane>} */
+  const lanes = new Map();
+  /** @param {string} node */
+  const laneOf = (node) => {
+    const lane = lanes.get(node) ?? { node, beliefs: [], faults: [] };
+    lanes.set(node, lane);
+    return lane;
+  };
+  nodes.forEach(laneOf);
+  /** @type {Map<string, Belief>} */
+  const latest = new Map();
+  /** @type {{ at: number, text: string }[]} */
+  const stops = [];
+  for (const fault of report.faults.filter(({ at_ms }) => at_ms <= end)) {
+    // A fault that lasts until the end is still active at the last moment.
+    const [from, to] = [fault.at_ms, fault.at_ms + fault.for_ms < end ? fault.at_ms + fault.for_ms : Infinity];
+    for (const node of fault.nodes.length > 0 ? fault.nodes : nodes) laneOf(node).faults.push({ ...fault, from, to });
+    stops.push({ at: from, text: `${fault.fault} begins` });
+    if (from < to && to < end) stops.push({ at: to, text: `${fault.fault} ends` });
+  }
+  if (report.failed_at_ms != null) stops.push({ at: report.failed_at_ms, text: "the experiment fails" });
+  for (const event of events) {
+    const key = JSON.stringify([event.node, event.kind, event.subject]);
+    const [before, belief] = [latest.get(key), { ...event, from: event.at_ms, to: Infinity }];
+    if (before) before.to = belief.from;
+    latest.set(key, belief);
+    if (event.state !== "gone") laneOf(event.node).beliefs.push(belief);
+    const subject = event.kind === "finding" ? event.text || before?.text : event.subject || event.kind;
+    stops.push({ at: event.at_ms, text: `on ${event.node}, ${subject ?? event.subject}: ${event.state}` });
+  }
+  return { end, lanes: [...lanes.values()], stops: stops.sort((one, other) => one.at - other.at) };
+}
+
+/** The state of a node at a time. If it does not run, `still` says why. @param {Lane} lane @param {number} at */
+export function viewAt(lane, at) {
+  const isCurrent = (/** @type {Period} */ { from, to }) => from <= at && at < to;
+  const faults = lane.faults.filter(isCurrent);
+  const still = faults.map(({ kind }) => STILL.get(kind)).find(Boolean);
+  return { node: lane.node, faults, still, beliefs: lane.beliefs.filter(isCurrent) };
+}
+
+/**
+ * Puts each period into the first free row. If all rows are taken, periods overlap in the last one.
+ * @template {Period} T @param {readonly T[]} periods @param {number} most number of rows
+ */
+export function packed(periods, most) {
+  /** @type {number[]} */
+  const ends = [];
+  return periods
+    .toSorted((one, other) => one.from - other.from)
+    .map((period) => {
+      const free = ends.findIndex((end) => end <= period.from);
+      const row = free < 0 ? Math.min(ends.length, most - 1) : free;
+      ends[row] = Math.max(ends[row] ?? 0, period.to, period.from + 1);
+      return { ...period, row };
+    });
+}
+
+/**
+ * The bars of one kind of belief. A new value in the same state continues its bar.
+ * @param {readonly Belief[]} beliefs @param {string} kind @param {(belief: Belief) => string} label
+ */
+export function barsOf(beliefs, kind, label) {
+  /** @type {Map<string, Bar>} */
+  const latest = new Map();
+  /** @type {Bar[]} */
+  const bars = [];
+  for (const belief of beliefs.filter((each) => each.kind === kind)) {
+    const bar = { from: belief.from, to: belief.to, tone: toneOfChange(belief), text: label(belief) };
+    const key = `${belief.state} ${bar.tone} ${belief.subject}`;
+    const before = latest.get(key);
+    if (before?.to === bar.from) before.to = bar.to;
+    else {
+      latest.set(key, bar);
+      bars.push(bar);
+    }
+  }
+  return bars;
+}
+
+/** At most eleven round times for the axis. @param {number} end */
+export function ticksOf(end) {
+  const unit = 10 ** Math.max(0, Math.floor(Math.log10(end / 10)));
+  const step = unit * ([1, 2, 5].find((factor) => end / (unit * factor) <= 10) ?? 10);
+  return Array.from({ length: Math.floor(end / step) + 1 }, (_, i) => i * step);
+}
+
+/**
+ * Creates an element. Strings become text, never markup.
+ * @template {keyof HTMLElementTagNameMap} T @param {T} tag
+ * @param {Record<string, string | undefined>} attributes @param {...(Child | Child[])} children
+ */
+function element(tag, attributes = {}, ...children) {
+  const it = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) {
+    if (value === undefined) continue;
+    // The content security policy of the dashboard forbids the attribute `style`.
+    if (name === "style") it.style.cssText = value;
+    else it.setAttribute(name, value);
+  }
+  for (const child of children.flat()) if (child) it.append(child);
+  return it;
+}
+
+/** @param {string} tone @param {...(Child | Child[])} text */
+const marked = (tone, ...text) => element("span", { class: "replay-state", "data-tone": tone }, ...text);
+/** @param {string} text */
+const prose = (text) => text.split("`").map((part, i) => (i % 2 ? element("code", {}, part) : part));
+/** @param {number} part @param {number} whole */
+const share = (part, whole) => `${(part / whole) * 100}%`;
+/** @param {string} label @param {() => void} onclick */
+const button = (label, onclick) => Object.assign(element("button", { type: "button" }, label), { onclick });
+/** The attributes of an area that the keyboard can scroll. @param {string} name @param {string} label */
+const scrollable = (name, label) => ({ class: name, tabindex: "0", role: "group", "aria-label": label });
+
+/** @param {Replay} data */
+function heading({ report, omitted }) {
+  const { name, verdict, problem, stage, seed, runner, started_at, duration_ms, notes } = report;
+  const facts = [stage, `seed ${seed}`, duration(duration_ms), runner && `run by ${runner}`];
+  if (stage === "real") facts.push(new Date(started_at).toLocaleString("en-GB"));
+  const gaps = omitted > 0 ? [`Events left out: ${amount(omitted)}. The lanes and views are incomplete.`] : [];
+  return [
+    element("h1", {}, element("bdi", {}, name), " ", marked(toneOf(verdict), verdict)),
+    element("small", {}, facts.filter(Boolean).join(" · ")),
+    problem ? element("p", { class: "replay-problem", "data-tone": toneOf(verdict) }, prose(problem)) : "",
+    ...[...notes, ...gaps].map((note) => element("p", {}, marked("plain", prose(note)))),
+  ];
+}
+
+/** @param {string} name @param {...Child[]} tracks */
+const lane = (name, ...tracks) =>
+  element("div", { class: "replay-lane" }, element("b", {}, name), element("div", {}, ...tracks));
+
+/** @param {Lane} lane @param {number} end */
+function nodeLane({ node, beliefs, faults }, end) {
+  /** Good states are a line behind the other bars. @param {string} name @param {Bar[]} bars @param {number} most */
+  const track = (name, bars, most) => {
+    if (bars.length === 0) return [];
+    const [good, others] = [bars.filter(({ tone }) => tone === "ok"), bars.filter(({ tone }) => tone !== "ok")];
+    const rank = (/** @type {Bar} */ { tone }) => Object.keys(TONES).indexOf(tone);
+    const all = [...packed(good, 1), ...packed(others, most)].sort((one, other) => rank(one) - rank(other));
+    const drawn = all.map(({ from, to, tone, text, row }) => {
+      const until = Math.min(to, end);
+      const style = `left: ${share(from, end)}; width: ${share(until - from, end)}; --at-row: ${row}`;
+      const title = `${text}, ${moment(from)} to ${moment(until)}`;
+      return element("span", { "data-tone": tone, style, title }, tone !== "ok" && until - from > end / 50 && text);
+    });
+    const rows = new Set(all.map(({ row }) => row)).size;
+    return [element("small", {}, name), element("div", { class: "replay-track", style: `--rows: ${rows}` }, drawn)];
+  };
+  const injected = faults.map(({ from, to, fault }) => ({ from, to, tone: "fault", text: fault }));
+  const quorum = barsOf(beliefs, "quorum", ({ state }) => state);
+  const findings = barsOf(beliefs, "finding", ({ text }) => text.replaceAll("`", ""));
+  const checks = barsOf(beliefs, "check", ({ subject, state }) => `${subject}: ${state}`);
+  return lane(
+    node,
+    track("faults", injected, 8),
+    track("quorum", quorum, 1),
+    track("findings", findings, 3),
+    track("checks", checks, 3),
+  );
+}
+
+/** @param {Replay} data @param {number} end */
+function loadLane({ slices, slice_ms }, end) {
+  const totals = slices.map((counts) => OUTCOMES.reduce((sum, name) => sum + counts[name], 0));
+  const most = totals.reduce((one, other) => Math.max(one, other), 0);
+  if (most === 0) return "";
+  const columns = slices.map((counts, i) =>
+    element(
+      "span",
+      { style: `left: ${share(i * slice_ms, end)}; width: ${share(slice_ms, end)}` },
+      OUTCOMES.filter((name) => counts[name] > 0).map((name) =>
+        element("i", { "data-tone": OUTCOME_TONES[name], style: `height: ${share(counts[name], most)}` }),
+      ),
+    ),
+  );
+  return lane("Load", [element("small", {}, "calls"), element("div", { class: "replay-calls" }, columns)]);
+}
+
+/** The calls around a time. They are also the legend of the load's lane. @param {Replay} data @param {number} at */
+function callsAt({ report, slices, slice_ms }, at) {
+  if (report.load.length === 0) return [];
+  const i = Math.floor(at / slice_ms);
+  return [
+    `Calls from ${moment(i * slice_ms)} to ${moment((i + 1) * slice_ms)}:`,
+    ...OUTCOMES.map((name) => marked(OUTCOME_TONES[name], `${amount(slices[i]?.[name])} ${name}`)),
+  ];
+}
+
+/** @param {ReturnType<typeof viewAt>} view */
+function card({ node, faults, still, beliefs }) {
+  const sorted = beliefs.toSorted((one, other) => (one.subject < other.subject ? -1 : 1));
+  const { quorum = [], member = [], finding = [], check = [] } = Object.groupBy(sorted, ({ kind }) => kind);
+  const rows = {
+    Faults: faults.map(({ fault }) => element("span", {}, fault)),
+    Quorum: quorum.map(({ state }) => marked(toneOf(state), state)),
+    Members: [...Map.groupBy(member, ({ state }) => state)].map(([state, all]) =>
+      marked(toneOf(state), `${state}: ${all.map(({ subject }) => subject).join(", ")}`),
+    ),
+    Findings: finding.map(({ state, text }) => marked(toneOf(state), prose(text))),
+    Checks: check.map((it) => marked(toneOfChange(it), `${it.subject}: ${it.state} `, element("small", {}, it.text))),
+  };
+  const terms = Object.entries(rows).flatMap(([name, all]) =>
+    all.length > 0 ? [element("dt", {}, name), element("dd", {}, all)] : [],
+  );
+  return element(
+    "div",
+    { "data-still": still },
+    element("h3", {}, element("bdi", {}, node), still && [` is ${still} `, element("small", {}, "its last view")]),
+    terms.length > 0 ? element("dl", {}, terms) : element("small", {}, "Nothing recorded yet."),
+  );
+}
+
+/**
+ * A table with a heading; nothing if there are no rows.
+ * @param {string} title @param {Record<string, Child | Child[]>[]} rows the cells by the names of their columns
+ * @param {string[]} texts the columns that are not numbers @param {string=} note
+ */
+export function table(title, rows, texts, note) {
+  if (!rows[0]) return [];
+  const align = (/** @type {string} */ name) => ({ "data-text": texts.includes(name) ? "" : undefined });
+  const names = Object.keys(rows[0]);
+  const head = names.map((name) => element("th", align(name), name));
+  const body = rows.map((row) => element("tr", {}, ...names.map((name) => element("td", align(name), row[name]))));
+  const whole = element("table", {}, element("thead", {}, element("tr", {}, head)), element("tbody", {}, body));
+  return [
+    element("h2", {}, title),
+    element("small", {}, note),
+    element("div", scrollable("replay-table", title), whole),
+  ];
+}
+
+/** @param {Report} report @param {(at: number) => void} go moves the cursor */
+function results(report, go) {
+  /** @param {Counts} counts */
+  const calls = ({ acknowledged, rejected, failed, unknown }) => ({
+    Acknowledged: amount(acknowledged),
+    Rejected: amount(rejected),
+    Failed: amount(failed),
+    Unknown: amount(unknown),
+  });
+  const faults = report.faults.map((it) => ({
+    Fault: [it.fault, it.actors != null && element("small", {}, ` actors: ${amount(it.actors)}`)],
+    At: button(moment(it.at_ms), () => go(it.at_ms)),
+    For: duration(it.for_ms),
+    "Time to detect": duration(it.detect_ms),
+    "Time to recover": duration(it.recover_ms),
+    ...(report.load.length > 0 && calls(it.load)),
+  }));
+  const checks = report.checks.map((it) => ({
+    Check: it.name,
+    Holds: it.holds,
+    Result: marked(toneOf(it.state), it.state),
+    Held: amount(it.held),
+    Failed: amount(it.failed),
+    Unknown: amount(it.unknown),
+    Detail: prose(it.detail ?? ""),
+  }));
+  const loads = report.load.map((it) => ({
+    Load: it.name,
+    ...calls(it.counts),
+    Skipped: amount(it.skipped),
+    p50: duration(it.p50_ms),
+    p99: duration(it.p99_ms),
+    Errors: Object.entries(it.errors).map(([text, n]) => element("div", {}, `${amount(n)} × `, prose(text))),
+  }));
+  const outcomes = "The program said no to rejected calls. Failed calls did not run; unknown ones may have run.";
+  return [
+    ...table("Faults", faults, ["Fault"], "Recovery counts from the end of the fault. A dash is unknown."),
+    ...table("Checks", checks, ["Check", "Holds", "Result", "Detail"], "The numbers count readings."),
+    ...table("Load", loads, ["Load", "Errors"], outcomes),
+  ];
+}
+
+/** The last changes at or before a time, as text. @param {{ at: number, text: string }[]} stops @param {number} at */
+export function latestAt(stops, at) {
+  const time = stops.findLast((stop) => stop.at <= at)?.at;
+  if (time === undefined) return "";
+  const texts = stops.filter((stop) => stop.at === time).map(({ text }) => text);
+  return `${moment(time)}: ${texts.slice(0, 2).join("; ")}${texts.length > 2 ? `; and ${texts.length - 2} more` : ""}`;
+}
+
+/** Replaces only the children that differ, so that the others keep focus and layout. @param {Element} parent @param {(Node | string)[]} children */
+function renew(parent, children) {
+  const old = [...parent.childNodes];
+  children.forEach((child, i) => {
+    if (!old[i]) parent.append(child);
+    else if (typeof child === "string" || !child.isEqualNode(old[i])) old[i].replaceWith(child);
+  });
+  for (const rest of old.slice(children.length)) rest.remove();
+}
+
+/**
+ * The axis with its slider, and the lanes.
+ * @param {(at: number) => void} go moves the cursor @param {(direction: number) => void} step moves it to an event
+ */
+function chart(go, step) {
+  const slider = element("input", { type: "range", min: "0", "aria-label": "Time" });
+  const [ticks, lanes, cursor] = [element("div"), element("div"), element("i")];
+  const failure = element("i", { "data-tone": "critical" });
+  const lines = element("div", { class: "replay-lines" }, failure, cursor);
+  const axis = element("div", { class: "replay-axis" }, ticks, slider);
+  slider.oninput = () => go(slider.valueAsNumber);
+  slider.onkeydown = (event) => {
+    const direction = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 }[event.key];
+    if (!direction || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    step(direction);
+  };
+  lanes.onclick = ({ clientX }) => {
+    const { left, width } = lines.getBoundingClientRect();
+    if (clientX < left) return;
+    go(Math.round(((clientX - left) / width) * Number(slider.max)));
+    slider.focus({ preventScroll: true });
+  };
+  return {
+    root: element("div", scrollable("replay-chart", "Lanes"), element("div", {}, axis, lanes, lines)),
+    slider,
+    /** @param {Replay} data @param {ReturnType<typeof timelineOf>} timeline */
+    draw(data, { end, lanes: all }) {
+      slider.max = String(end);
+      failure.hidden = data.report.failed_at_ms == null;
+      failure.style.left = share(data.report.failed_at_ms ?? 0, end);
+      const labels = ticksOf(end).map((at) => element("small", { style: `left: ${share(at, end)}` }, moment(at)));
+      renew(ticks, labels);
+      renew(lanes, [loadLane(data, end), ...all.map((each) => nodeLane(each, end))]);
+    },
+    /** @param {number} at */
+    point(at) {
+      slider.value = String(at);
+      slider.ariaValueText = moment(at);
+      cursor.style.left = share(at, Number(slider.max));
+    },
+  };
+}
+
+/**
+ * Renders a replay. The element's `update` shows a later state of the same experiment, and keeps the cursor.
+ * @param {Replay} data
+ */
+export function replay(data) {
+  /** @type {ReturnType<typeof timelineOf>} */
+  let timeline;
+  /** The time that the user chose. Without one, the cursor is at the failure or at the end. @type {number | undefined} */
+  let chosen;
+  const now = () => Math.min(chosen ?? data.report.failed_at_ms ?? Infinity, timeline.end);
+  /** @param {number} direction */
+  const neighbour = (direction) =>
+    direction < 0 ? timeline.stops.findLast(({ at }) => at < now()) : timeline.stops.find(({ at }) => at > now());
+  const step = (/** @type {number} */ direction) => go(neighbour(direction)?.at ?? chosen);
+  const { root, slider, draw, point } = chart(go, step);
+  const [previous, next] = [button("‹ Previous event", () => step(-1)), button("Next event ›", () => step(1))];
+  const toFailure = button("Go to the failure", () => go(undefined));
+  const [header, title, tables] = [element("header"), element("h2"), element("div")];
+  const calls = element("small", { class: "replay-counts" });
+  const latest = element("p", { class: "replay-latest" });
+  const views = element("div", scrollable("replay-views", "Views"));
+
+  /** @param {number | undefined} time */
+  function go(time) {
+    chosen = time;
+    const at = now();
+    point(at);
+    previous.ariaDisabled = String(!neighbour(-1));
+    next.ariaDisabled = String(!neighbour(1));
+    title.textContent = `What ${timeline.lanes.length > 1 ? "each node" : "the program"} believed at ${moment(at)}`;
+    latest.ariaLive = data.report.verdict === "running" ? "off" : "polite";
+    renew(latest, prose(latestAt(timeline.stops, at)));
+    renew(calls, callsAt(data, at));
+    const cards = timeline.lanes.map((each) => card(viewAt(each, at)));
+    renew(views, cards);
+  }
+  /** @param {number} at */
+  function reveal(at) {
+    go(at);
+    slider.focus();
+  }
+  /** @param {Replay} later */
+  function update(later) {
+    data = later;
+    timeline = timelineOf(data);
+    toFailure.hidden = data.report.failed_at_ms == null;
+    renew(header, heading(data));
+    renew(tables, results(data.report, reveal));
+    draw(data, timeline);
+    go(chosen);
+  }
+
+  update(data);
+  const steps = element("div", { class: "replay-steps" }, previous, next, toFailure, calls);
+  const parts = [header, root, steps, element("div", {}, title, latest), views, tables];
+  return Object.assign(element("article", { class: "replay" }, parts), { update });
+}

@@ -1,0 +1,1 @@
+../../../arsenal-experiments/page/replay.js
