@@ -272,7 +272,7 @@ fn rehearse(
             Way::of(spec, context, &OwnedArguments::copied(spec, arguments)).map(drop)
         }),
     };
-    let plan = |()| DryRun::of(spec, addressed, &context.membership())?.into_reply();
+    let plan = |()| DryRun::of(spec, addressed, &context.membership())?.into_reply(None);
     match checked.and_then(plan) {
         Ok(plan) => Running::Known(Some(Ok(plan))),
         Err(error) => refused(spec, context, error),

@@ -51,7 +51,9 @@ impl NodeContext {
     }
 
     /// Returns the context for an operation that this one invokes, for the same caller.
-    pub(crate) fn inner(&self, time: Duration) -> Self {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn inner(&self, time: Duration) -> Self {
         let mut context = self.clone();
         context.invocation.principal.delegate();
         context.invocation.is_from_peer = false;

@@ -54,7 +54,7 @@ pub(crate) async fn rehearse_at_owner(
     let plan = async {
         let addressed =
             owner(spec, &context, named).await?.map_or(Addressed::Here, Addressed::Peer);
-        DryRun::of(spec, &addressed, &context.membership())?.into_reply()
+        DryRun::of(spec, &addressed, &context.membership())?.into_reply(None)
     };
     plan.await.inspect_err(|error: &OperationError| {
         telemetry::refused(&context.node, spec, context.request_id(), error);

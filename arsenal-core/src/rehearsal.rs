@@ -3,8 +3,10 @@
 //!
 //! The dry run of any other operation ends on the node that received the request.
 
-use std::{future::poll_fn, pin::pin};
+use std::{cell::Cell, future::poll_fn, pin::pin};
 
+use serde::Serialize;
+use serde_json::value::{RawValue, to_raw_value};
 use tokio::time::timeout_at;
 
 use crate::{
@@ -19,6 +21,18 @@ use crate::{
     target::Addressed,
     telemetry,
 };
+
+tokio::task_local! {
+    /// Not in the context, which every request carries.
+    static PREVIEW: Cell<Option<Box<RawValue>>>;
+}
+
+impl NodeContext {
+    /// In the function of `rehearse`: adds what the operation would do to the answer of the dry run, as `preview`.
+    pub fn preview(&self, preview: &impl Serialize) {
+        let _outside_of_a_dry_run = PREVIEW.try_with(|it| it.set(to_raw_value(preview).ok()));
+    }
+}
 
 /// Asks the operation where it would run, within the caller's deadline. A panic of its function is
 /// an error, as in a real run. The arguments are decoded before this returns.
@@ -45,9 +59,10 @@ pub(crate) fn rehearse_itself(
             let nodes = timeout_at(context.invocation.deadline, tried).await;
             let nodes = nodes.map_err(|_elapsed| late())??;
             let view = context.membership();
-            DryRun::of(spec, &addressed(&nodes, &view)?, &view)?.into_reply()
+            DryRun::of(spec, &addressed(&nodes, &view)?, &view)?
+                .into_reply(PREVIEW.with(Cell::take))
         };
-        plan.await.inspect_err(|error: &OperationError| {
+        PREVIEW.scope(Cell::new(None), plan).await.inspect_err(|error: &OperationError| {
             telemetry::refused(&node, spec, context.request_id(), error);
         })
     }

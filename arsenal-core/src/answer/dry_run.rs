@@ -1,7 +1,8 @@
 //! The answer to a dry run: the operation, and the nodes on which it would run.
 
-use schemars::JsonSchema;
+use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
+use serde_json::{json, value::RawValue};
 
 use super::Reply;
 use crate::{
@@ -18,6 +19,7 @@ pub const DRY_RUN_MEDIA_TYPE: &str = "application/vnd.arsenal.dry-run+json";
 
 /// The result of a dry run. The operation did not run on any node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = with_preview)]
 pub struct DryRun {
     /// The operation.
     pub operation: String,
@@ -25,6 +27,22 @@ pub struct DryRun {
     pub nodes: Vec<DryRunNode>,
     /// The reason why the operation may run on this side of a network partition.
     pub partition: DryRunPartition,
+}
+
+/// The answer as it is sent. Programs create a [`DryRun`] with all its fields, so that gets no more.
+#[derive(Serialize)]
+struct Previewed {
+    #[serde(flatten)]
+    dry_run: DryRun,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    preview: Option<Box<RawValue>>,
+}
+
+fn with_preview(schema: &mut Schema) {
+    if let Some(fields) = schema.get_mut("properties").and_then(|it| it.as_object_mut()) {
+        let about = "The changes that the operation would make, if it describes them.";
+        fields.insert(String::from("preview"), json!({ "description": about }));
+    }
 }
 
 /// One node on which an operation would run.
@@ -71,8 +89,13 @@ impl DryRun {
         Ok(Self { operation: spec.name.to_owned(), nodes, partition })
     }
 
-    pub(crate) fn into_reply(self) -> Result<Reply, OperationError> {
-        Reply::json(&self).and_then(Reply::into_json).map(Reply::DryRun)
+    pub(crate) fn into_reply(
+        self,
+        preview: Option<Box<RawValue>>,
+    ) -> Result<Reply, OperationError> {
+        Reply::json(&Previewed { dry_run: self, preview })
+            .and_then(Reply::into_json)
+            .map(Reply::DryRun)
     }
 }
 

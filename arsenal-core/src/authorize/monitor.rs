@@ -17,7 +17,7 @@ const WHOLE: &str = "alert.list alert.watch blueprint.inspect blueprint.list cal
     process.find process.list profile.compare profile.export profile.inspect profile.list profile.stacks \
     registry.list_members sandbox.events sandbox.report silence.list simulation.inspect supervisor.list \
     supervisor.list_groups supervisor.show supervisor.trees supervisor.what_if threshold.list tool.list tool.show \
-    trace.list";
+    trace.list experiment.status";
 
 /// The operations that it may call without seeing the members with this name.
 const IN_PART: [(&str, &str); 6] = [

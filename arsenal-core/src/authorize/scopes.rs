@@ -98,6 +98,10 @@ fn covers(grant: &Grant, action: Action<'_>) -> bool {
     if grant.role < TokenRole::Admin && action.is_reserved() {
         return has(grant, name);
     }
+    // Some of them run other operations for their caller, which a tag must not allow.
+    if matches!(action, Action::Operation(spec) if spec.is_internal) {
+        return has(grant, name) || is_unscoped(grant);
+    }
     names(grant, action)
         || is_unscoped(grant)
         || matches!(action, Action::Operation(spec) if UNSCOPED_TAGS.contains(&tag) && spec.is_built_in())
