@@ -29,6 +29,8 @@ pub mod uptime;
 
 pub use attempt::{Attempt, DialError};
 pub use cluster_name::{ClusterName, InvalidClusterName};
+#[doc(hidden)]
+pub use faulty::Direction;
 pub use faulty::{CutChange, CutLink, FaultyNetwork};
 pub use peer::{InvalidPeerId, Peer, PeerId, WantedPeer};
 pub use refusals::{DroppedDatagrams, Refusals, RefusedConnections};

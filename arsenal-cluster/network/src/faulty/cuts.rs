@@ -34,6 +34,15 @@ pub enum CutChange {
     Healed(CutLink),
 }
 
+/// A direction of a link, as one of its ends sees it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
+    /// To the other end.
+    Out,
+    /// From the other end.
+    In,
+}
+
 /// The cuts of one node, at most one for each other node.
 #[derive(Debug, Default)]
 pub(super) struct Cuts {
@@ -50,6 +59,8 @@ pub(super) struct Cuts {
 struct Link {
     cut: CutLink,
     has_begun: bool,
+    /// The direction that still works, if only the other one is cut.
+    open: Option<Direction>,
 }
 
 /// The state of a path in the network below, and as reported to the node above. The two differ only
@@ -74,14 +85,14 @@ pub(super) enum Fate {
 impl Cuts {
     /// Plans a cut. It replaces an earlier cut of the same link; if that has begun, the link stays
     /// cut.
-    pub(super) fn plan(&mut self, mut cut: CutLink) {
+    pub(super) fn plan(&mut self, mut cut: CutLink, open: Option<Direction>) {
         let earlier = self.links.get(&cut.peer.id.name);
         let begun = earlier.filter(|link| link.has_begun && link.cut.peer.id == cut.peer.id);
         let has_begun = begun.is_some();
         if let Some(begun) = begun {
             cut.begins_at = begun.cut.begins_at;
         }
-        self.links.insert(cut.peer.id.name.clone(), Link { cut, has_begun });
+        self.links.insert(cut.peer.id.name.clone(), Link { cut, has_begun, open });
     }
 
     /// Begins the cuts whose time has come.
@@ -122,10 +133,19 @@ impl Cuts {
         self.begun().any(|cut| cut.peer.address == address)
     }
 
-    /// Returns the fate of a frame that the node sends.
-    pub(super) fn fate(&self, to: &PeerId) -> Fate {
+    /// Returns true if a datagram to or from this address is lost.
+    pub(super) fn drops(&self, address: SocketAddr, direction: Direction) -> bool {
+        let mut links = self.links.values().filter(|link| link.cut.peer.address == address);
+        links.any(|link| link.has_begun && link.open != Some(direction))
+    }
+
+    /// Returns the fate of a frame. An open direction carries frames until the path is given up: as with TCP, a new
+    /// one needs both directions.
+    pub(super) fn fate(&self, to: &PeerId, direction: Direction) -> Fate {
+        let open = self.links.get(&to.name).and_then(|link| link.open);
         match (self.is_cut(to), self.is_told(to)) {
             (false, _) => Fate::Passes,
+            (true, true) if open == Some(direction) => Fate::Passes,
             (true, true) => Fate::Lost,
             (true, false) => Fate::NoPath,
         }
@@ -212,7 +232,7 @@ impl Cuts {
     /// Adds the addresses that are not dialled because of a cut, as if a dial had failed.
     pub(super) fn attempts(&self, mut attempts: Vec<Attempt>, now: Instant) -> Vec<Attempt> {
         attempts.retain(|attempt| !self.is_cut_at(attempt.address));
-        let given_up = self.begun().filter(|cut| self.fate(&cut.peer.id) == Fate::NoPath);
+        let given_up = self.begun().filter(|cut| !self.is_told(&cut.peer.id));
         attempts.extend(given_up.map(|cut| Attempt {
             address: cut.peer.address,
             reason: DialError::Cut,

@@ -17,7 +17,7 @@ fn cut_off(now: Instant) -> (Cuts, Peer, Peer) {
     let (b, c) = (peer("b#1", 2), peer("c#1", 3));
     let mut cuts = Cuts::default();
     assert!(cuts.opened(&b.id) && cuts.opened(&c.id));
-    cuts.plan(cut(&b, now));
+    cuts.plan(cut(&b, now), None);
     assert!(!cuts.is_cut(&b.id), "it is planned only");
     cuts.begin(now);
     assert_eq!(cuts.take_changes(), [CutChange::Cut(cut(&b, now))]);
@@ -27,7 +27,10 @@ fn cut_off(now: Instant) -> (Cuts, Peer, Peer) {
 #[test]
 fn frames_and_datagrams_of_a_cut_link_get_lost_and_no_others() {
     let (cuts, b, c) = cut_off(Instant::now());
-    assert_eq!((cuts.fate(&b.id), cuts.fate(&c.id)), (Fate::Lost, Fate::Passes));
+    assert_eq!(
+        (cuts.fate(&b.id, Direction::Out), cuts.fate(&c.id, Direction::Out)),
+        (Fate::Lost, Fate::Passes)
+    );
     assert!(cuts.is_cut_at(b.address) && !cuts.is_cut_at(c.address));
 }
 
@@ -36,11 +39,11 @@ fn a_node_finds_a_cut_by_itself_and_hears_of_no_path_until_it_heals() {
     let now = Instant::now();
     let (mut cuts, b, _) = cut_off(now);
     assert!(!cuts.closed(&b.id), "the other end has given up, which a cut link cannot report");
-    assert_eq!(cuts.fate(&b.id), Fate::Lost);
+    assert_eq!(cuts.fate(&b.id, Direction::Out), Fate::Lost);
     assert!(cuts.given_up(&b.id) && !cuts.given_up(&b.id));
-    assert_eq!(cuts.fate(&b.id), Fate::NoPath);
+    assert_eq!(cuts.fate(&b.id, Direction::Out), Fate::NoPath);
     assert!(!cuts.opened(&b.id), "the other end got through");
-    assert!(cuts.is_hidden(&b.id) && cuts.fate(&b.id) == Fate::NoPath);
+    assert!(cuts.is_hidden(&b.id) && cuts.fate(&b.id, Direction::Out) == Fate::NoPath);
     cuts.heal(&b.id.name, now);
     assert_eq!(cuts.take_changes(), [CutChange::Healed(cut(&b, now))]);
     assert!(!cuts.closed(&b.id), "the node never knew of that path");
@@ -74,14 +77,14 @@ fn a_cut_ends_with_its_time_and_a_later_one_takes_its_place() {
     let now = Instant::now();
     let (mut cuts, b, _) = cut_off(now);
     assert!(cuts.over(now + 9 * SECOND).is_empty());
-    cuts.plan(cut(&b, now + 5 * SECOND));
+    cuts.plan(cut(&b, now + 5 * SECOND), None);
     assert!(cuts.is_cut(&b.id), "it goes on");
     assert_eq!(cuts.all()[0].begins_at, now);
     assert!(cuts.over(now + 14 * SECOND).is_empty());
     assert_eq!(cuts.over(now + 15 * SECOND), std::slice::from_ref(&b.id.name));
     cuts.heal(&b.id.name, now);
     assert_eq!(cuts.take_changes().len(), 1);
-    cuts.plan(cut(&b, now + SECOND));
+    cuts.plan(cut(&b, now + SECOND), None);
     cuts.heal(&b.id.name, now);
     assert_eq!(cuts.take_changes(), [], "it had not begun");
 }
@@ -90,6 +93,18 @@ fn a_cut_ends_with_its_time_and_a_later_one_takes_its_place() {
 fn a_later_start_of_a_node_is_not_cut_off() {
     let (mut cuts, b, _) = cut_off(Instant::now());
     let later: PeerId = "b#2".parse().unwrap();
-    assert!(cuts.opened(&later) && cuts.fate(&later) == Fate::Passes);
+    assert!(cuts.opened(&later) && cuts.fate(&later, Direction::Out) == Fate::Passes);
     assert_eq!(cuts.other_end(&b.id.name), Some(b.id));
+}
+
+#[test]
+fn the_open_direction_of_a_cut_loses_its_path_and_keeps_its_datagrams() {
+    let now = Instant::now();
+    let (mut cuts, b, _) = cut_off(now);
+    cuts.plan(cut(&b, now), Some(Direction::In));
+    let both = [Direction::In, Direction::Out];
+    assert_eq!(both.map(|way| cuts.fate(&b.id, way)), [Fate::Passes, Fate::Lost]);
+    cuts.given_up(&b.id);
+    assert_eq!(both.map(|way| cuts.fate(&b.id, way)), [Fate::NoPath; 2]);
+    assert_eq!(both.map(|way| cuts.drops(b.address, way)), [false, true]);
 }

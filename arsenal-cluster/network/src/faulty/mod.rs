@@ -1,11 +1,12 @@
-//! A network whose links can be cut, to inject faults into a cluster.
+//! A network whose links can be cut or slowed, to inject faults into a cluster.
 //!
 //! It sits between a node and its real network. Frames and datagrams over a cut link are dropped
 //! silently, in both directions. If a path over the link opens or closes, the node is not notified.
-//! So the node has to detect the fault as it would behind a broken switch. While no link is cut, a
-//! frame costs one relaxed load.
+//! So the node has to detect the fault as it would behind a broken switch. Without a fault, a
+//! frame costs two relaxed loads.
 
 mod cuts;
+mod delays;
 mod sink;
 
 use std::{
@@ -15,16 +16,18 @@ use std::{
         Arc, Mutex, MutexGuard, OnceLock,
         atomic::{AtomicBool, Ordering},
     },
+    time::Duration,
 };
 
 use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
 use bytes::Bytes;
 use ractor::ActorCell;
-use tokio::time::Instant;
+use tokio::{sync::broadcast, task::JoinSet, time::Instant};
 
-pub use self::cuts::{CutChange, CutLink};
+pub use self::cuts::{CutChange, CutLink, Direction};
 use self::{
     cuts::{Cuts, Fate},
+    delays::Delays,
     sink::FaultySink,
 };
 use super::{
@@ -32,17 +35,26 @@ use super::{
     WantedPeer,
 };
 
+/// The beginning of a datagram that no fault applies to. Gossip begins otherwise.
+const SIGNAL: &[u8] = b"arsenal-fault-signal:";
+
+/// Maximum number of such datagrams that wait for their reader.
+const SIGNALS_MAX: usize = 16;
+
 /// A network with links that can be cut.
 pub struct FaultyNetwork {
     below: Arc<dyn Network>,
     /// The peers to which the node wants a path.
     wanted: Mutex<Vec<WantedPeer>>,
     faults: Arc<Faults>,
+    /// A task for each slow link.
+    delaying: Mutex<JoinSet<()>>,
 }
 
 /// The state that both directions share.
-#[derive(Default)]
 struct Faults {
+    delays: Delays,
+    signals: broadcast::Sender<Bytes>,
     /// Set if any link is cut.
     is_cutting: AtomicBool,
     cuts: Mutex<Cuts>,
@@ -56,13 +68,46 @@ struct Faults {
 impl FaultyNetwork {
     /// Wraps a network, so that its links can be cut.
     pub fn new(below: Arc<dyn Network>) -> Self {
-        Self { below, wanted: Mutex::default(), faults: Arc::default() }
+        let (delays, is_cutting, cuts, sink, ending) = Default::default();
+        let signals = broadcast::Sender::new(SIGNALS_MAX);
+        let faults = Arc::new(Faults { delays, signals, is_cutting, cuts, sink, ending });
+        Self { below, wanted: Mutex::default(), faults, delaying: Mutex::default() }
     }
 
     /// Plans to cut a link. [`beat`](Self::beat) cuts it once its time has come. A later plan for
     /// the same link replaces an earlier one.
     pub fn cut(&self, link: CutLink) {
-        self.faults.cuts().plan(link);
+        self.faults.cuts().plan(link, None);
+    }
+
+    /// As [`cut`](Self::cut), but one direction may stay open.
+    #[doc(hidden)]
+    pub fn cut_except(&self, link: CutLink, open: Option<Direction>) {
+        self.faults.cuts().plan(link, open);
+    }
+
+    /// Holds back what is sent to a peer, until a time. Must be called inside a runtime.
+    #[doc(hidden)]
+    pub fn delay(&self, peer: &Peer, delay: Duration, until: Instant) {
+        if self.faults.delays.set(peer, delay, until) {
+            let (faults, below) = (Arc::clone(&self.faults), Arc::clone(&self.below));
+            let (mut tasks, peer) = (self.delaying.lock().ignore_poison(), peer.clone());
+            while tasks.try_join_next().is_some() {}
+            tasks.spawn(async move { faults.delays.pass_on(&peer, &*below).await });
+        }
+    }
+
+    /// Sends a datagram past all faults, so that they can be renewed and ended from behind a cut. The network at
+    /// the address must be one of these, too.
+    #[doc(hidden)]
+    pub fn signal(&self, to: SocketAddr, bytes: &[u8]) {
+        self.below.datagram(to, &[SIGNAL, bytes].concat());
+    }
+
+    /// Returns the signals that arrive from now on.
+    #[doc(hidden)]
+    pub fn signals(&self) -> broadcast::Receiver<Bytes> {
+        self.faults.signals.subscribe()
     }
 
     /// Returns the cut links and the planned cuts.
@@ -158,11 +203,9 @@ impl Faults {
 impl FaultyNetwork {
     /// Returns the result for a frame that does not pass; `None` if it does.
     fn fate(&self, to: &PeerId, frame: &Bytes) -> Option<Result<(), SendError>> {
-        if !self.faults.is_cutting() {
-            return None;
-        }
-        match self.faults.cuts().fate(to) {
-            Fate::Passes => None,
+        let cut = self.faults.is_cutting().then(|| self.faults.cuts().fate(to, Direction::Out));
+        match cut.unwrap_or(Fate::Passes) {
+            Fate::Passes => self.faults.delays.holds_frame(to, frame).then_some(Ok(())),
             Fate::NoPath => Some(Err(SendError::NoPath)),
             Fate::Lost if frame.len() > FRAME_BYTES_MAX => Some(Err(SendError::TooLarge)),
             Fate::Lost => Some(Ok(())),
@@ -229,7 +272,8 @@ impl Network for FaultyNetwork {
     }
 
     fn datagram(&self, to: SocketAddr, bytes: &[u8]) {
-        if !self.faults.is_cutting() || !self.faults.cuts().is_cut_at(to) {
+        let is_lost = self.faults.is_cutting() && self.faults.cuts().drops(to, Direction::Out);
+        if !is_lost && !self.faults.delays.holds_datagram(to, bytes) {
             self.below.datagram(to, bytes);
         }
     }

@@ -5,7 +5,7 @@ use std::{net::SocketAddr, sync::Arc};
 use bytes::Bytes;
 use tokio::time::Instant;
 
-use super::{Fate, Faults};
+use super::{Direction, Fate, Faults, SIGNAL};
 use crate::{Down, Peer, PeerId, Sink};
 
 /// The sink that passes on the events that no cut suppresses.
@@ -28,12 +28,14 @@ impl Sink for FaultySink {
     }
 
     fn frame(&self, from: &PeerId, frame: Bytes) {
-        if !self.faults.is_cutting() || self.faults.cuts().fate(from) == Fate::Passes {
+        if !self.faults.is_cutting() || self.faults.cuts().fate(from, Direction::In) == Fate::Passes
+        {
             self.above.frame(from, frame);
         }
     }
 
     fn down(&self, peer: &PeerId, why: Down) {
+        self.faults.delays.forget_frames(peer);
         let is_told = self.faults.cuts().closed(peer);
         if is_told {
             self.above.down(peer, why);
@@ -41,7 +43,9 @@ impl Sink for FaultySink {
     }
 
     fn datagram(&self, from: SocketAddr, bytes: Bytes) {
-        if !self.faults.is_cutting() || !self.faults.cuts().is_cut_at(from) {
+        if bytes.starts_with(SIGNAL) {
+            drop(self.faults.signals.send(bytes.slice(SIGNAL.len()..)));
+        } else if !self.faults.is_cutting() || !self.faults.cuts().drops(from, Direction::In) {
             self.above.datagram(from, bytes);
         }
     }

@@ -2,7 +2,7 @@
 
 use std::{collections::VecDeque, time::Duration};
 
-use rand::{RngExt as _, rngs::SmallRng};
+use rand::{RngExt as _, SeedableRng as _, rngs::SmallRng};
 
 use super::parcel::SimParcel;
 
@@ -49,8 +49,10 @@ impl Default for LinkConditions {
 }
 
 /// The state of one direction.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Link {
+    /// Each link has its own, so that a fault elsewhere does not change its delays.
+    random: SmallRng,
     pub(super) conditions: LinkConditions,
     /// Set if nothing gets through. No error is reported.
     is_cut: bool,
@@ -74,23 +76,27 @@ pub(super) enum Fate {
 }
 
 impl Link {
-    pub(super) fn with(conditions: LinkConditions) -> Self {
-        Self { conditions, ..Self::default() }
+    pub(super) fn new(conditions: LinkConditions, seed: u64) -> Self {
+        Self {
+            conditions,
+            random: SmallRng::seed_from_u64(seed),
+            is_cut: false,
+            is_stalled: false,
+            path_until: Duration::ZERO,
+            held: VecDeque::new(),
+            held_bytes: 0,
+        }
     }
 
     /// Sends a parcel at the time `now`.
-    pub(super) fn send(
-        &mut self,
-        now: Duration,
-        parcel: &SimParcel,
-        random: &mut SmallRng,
-    ) -> Fate {
+    pub(super) fn send(&mut self, now: Duration, parcel: &SimParcel) -> Fate {
+        let random = &mut self.random;
         // Always draw the random numbers, so that a fault changes no more of the run than it must.
         let way = self.conditions.delay.max(DELAY_MIN)
             + self.conditions.jitter.mul_f64(random.random::<f64>());
         let is_lost = random.random::<f64>() < self.conditions.loss;
         if matches!(parcel, SimParcel::Datagram { .. }) {
-            return self.datagram(now + way, is_lost, random);
+            return self.datagram(now + way, is_lost);
         }
         if self.is_cut || self.is_stalled {
             // A dial is not held: the dialler gives up, and dials again.
@@ -102,7 +108,8 @@ impl Link {
         Fate::Arrives(vec![self.path_until])
     }
 
-    fn datagram(&self, at: Duration, is_lost: bool, random: &mut SmallRng) -> Fate {
+    fn datagram(&mut self, at: Duration, is_lost: bool) -> Fate {
+        let random = &mut self.random;
         let (twice, overtaken) = (random.random::<f64>(), random.random::<f64>());
         let later = REORDERING_MAX.mul_f64(random.random::<f64>());
         if is_lost || self.is_cut {

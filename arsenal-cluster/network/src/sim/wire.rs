@@ -5,7 +5,6 @@
 use std::{collections::BTreeMap, fmt, net::SocketAddr, ops::Bound, time::Duration};
 
 use arsenal_core::fnv::Fnv;
-use rand::{SeedableRng as _, rngs::SmallRng};
 
 use super::{
     link::{Fate, Link, LinkConditions},
@@ -27,7 +26,7 @@ pub(super) struct Wire {
     links: BTreeMap<(usize, usize), Link>,
     /// The conditions of links that were not changed.
     usual: LinkConditions,
-    random: SmallRng,
+    seed: u64,
     sequence: u64,
     traffic: Traffic,
 }
@@ -63,7 +62,7 @@ impl Wire {
             addresses: BTreeMap::new(),
             links: BTreeMap::new(),
             usual,
-            random: SmallRng::seed_from_u64(seed),
+            seed,
             sequence: 0,
             traffic: Traffic { fingerprint: Fnv::new().get(), ..Traffic::default() },
         }
@@ -89,9 +88,7 @@ impl Wire {
 
     pub(super) fn send(&mut self, now: Duration, from: usize, to: usize, parcel: &SimParcel) {
         self.note(now, from, to, parcel);
-        let usual = self.usual;
-        let link = self.links.entry((from, to)).or_insert_with(|| Link::with(usual));
-        match link.send(now, parcel, &mut self.random) {
+        match self.link(from, to).send(now, parcel) {
             Fate::Arrives(times) => {
                 for at in times {
                     self.put(to, at, parcel.clone());
@@ -186,8 +183,10 @@ impl Wire {
     }
 
     fn link(&mut self, from: usize, to: usize) -> &mut Link {
-        let usual = self.usual;
-        self.links.entry((from, to)).or_insert_with(|| Link::with(usual))
+        self.links.entry((from, to)).or_insert_with(|| {
+            let seed = Fnv::from_bits(self.seed).with(format!("link {from} {to}").as_bytes());
+            Link::new(self.usual, seed.get())
+        })
     }
 
     fn note(&mut self, now: Duration, from: usize, to: usize, parcel: &SimParcel) {
