@@ -12,8 +12,10 @@ mod background;
 pub mod component;
 pub mod findings;
 pub mod health;
+pub mod load;
 pub mod memory;
 mod node;
+pub mod outage;
 mod readable;
 
 pub use arsenal_access::settings::Settings;

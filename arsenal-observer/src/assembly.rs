@@ -15,6 +15,8 @@ use arsenal_core::{
     name::NodeName,
     registry::Registry,
 };
+#[cfg(feature = "experiments")]
+use arsenal_experiments::{Experiments, Powers};
 use arsenal_node::{
     Node, NodeBasics,
     alerts::Alerts,
@@ -34,18 +36,26 @@ use crate::host::Host;
 /// The generation of a node that is alone.
 const GENERATION: u64 = 1;
 
+/// The settings of the tools.
+#[derive(Clone, Copy)]
+pub(crate) struct Tools {
+    pub(crate) always_profiles: bool,
+    pub(crate) allows_faults: bool,
+}
+
 /// Starts the node on the current runtime.
 pub(crate) async fn assemble(
     registry: Registry,
     equipment: Equipment,
     config: &ServiceConfig,
     runtime: Option<Handle>,
-    #[cfg_attr(
-        not(feature = "profiles"),
-        expect(unused_variables, reason = "a setting of that tool")
-    )]
-    is_always_on: bool,
+    tools: Tools,
 ) -> Result<Arc<NodeParts>, StartError> {
+    #[cfg_attr(
+        not(all(feature = "profiles", feature = "experiments")),
+        expect(unused_variables, reason = "settings of these tools")
+    )]
+    let Tools { always_profiles: is_always_on, allows_faults } = tools;
     let (settings, access) = guard::open_alone(config)?;
     let folder = config.keeps_data.then(|| config.data_dir.clone());
     let name = NodeName::like(registry.program().map_or("", |(name, _)| name));
@@ -61,6 +71,11 @@ pub(crate) async fn assemble(
         cluster: Arc::downgrade(&alone),
         settings,
     }));
+    #[cfg(feature = "experiments")]
+    let experiments = {
+        let powers = if allows_faults { Powers::Actors } else { Powers::None };
+        Experiments::new(Arc::clone(&node), Arc::clone(&table), powers, folder.clone())
+    };
     let host = Arc::new(Host::new(Arc::clone(&table), runtime, clock));
     let monitor = Arc::new(Monitor::new(Arc::clone(&node), Arc::clone(&host) as _, folder));
     let processes = ProcessInspector { table: Arc::clone(&table) };
@@ -72,6 +87,10 @@ pub(crate) async fn assemble(
         Arc::clone(&host) as _,
         #[cfg(feature = "profiles")]
         profiler.inspector(),
+        #[cfg(feature = "experiments")]
+        {
+            Arc::clone(&experiments) as _
+        },
     ];
     let inspection = Arc::new(Inspection::new(Arc::clone(&monitor), inspectors, &["processes"]));
     let cluster_clock = Arc::new(ClusterClock::new(Arc::clone(&node)));
@@ -88,6 +107,8 @@ pub(crate) async fn assemble(
         .with(Arc::clone(&alerts));
     #[cfg(feature = "profiles")]
     let services = services.with(Arc::clone(&profiler));
+    #[cfg(feature = "experiments")]
+    let services = services.with(experiments);
     let parts = standalone::node(registry, equipment, services)?;
     let parts = Arc::new(parts.with_metrics(Arc::clone(&alerts) as _).with_metrics(monitor));
     let components: Vec<Arc<dyn Component>> = vec![

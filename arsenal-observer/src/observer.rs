@@ -54,6 +54,12 @@ impl Observer {
         Self { flags: self.flags.without("always-profile").with("always-profile", "true"), ..self }
     }
 
+    /// Allows experiments to kill and pause actors, and to delay and drop their messages.
+    #[cfg(feature = "experiments")]
+    pub fn allow_faults(self) -> Self {
+        Self { flags: self.flags.without("allow-faults").with("allow-faults", "true"), ..self }
+    }
+
     /// Adds the value for arguments `#[state] x: T` of operations. Each call gets a clone.
     pub fn state<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
         Self { program: self.program.state(value), ..self }

@@ -13,19 +13,22 @@ use arsenal_http::{
 };
 use arsenal_service::{
     StartError,
-    config::{ALWAYS_PROFILE, SETTINGS, ServiceConfig, always_profiles},
+    config::{ALLOW_FAULTS, ALWAYS_PROFILE, SETTINGS, ServiceConfig, always_profiles},
     equipment::{Planned, Title},
     guard::{self, Guarded, guard},
     server,
-    settings::{Flags, Settings, Table},
+    settings::{Flags, Settings, Table, values::switch},
     standalone,
 };
 use axum::Router;
 use tokio::{runtime::Handle, task::JoinSet};
 
-use crate::{Observing, assembly::assemble};
+use crate::{
+    Observing,
+    assembly::{Tools, assemble},
+};
 
-const TABLE: Table = Table(&[SETTINGS, &[ALWAYS_PROFILE]]);
+const TABLE: Table = Table(&[SETTINGS, &[ALLOW_FAULTS, ALWAYS_PROFILE]]);
 
 /// Maximum number of HTTP connections. A guest shares the limit of open files with its program, and does not raise it.
 const CONNECTIONS_MAX: usize = 128;
@@ -47,7 +50,10 @@ impl Guest {
     ) -> Result<Self, StartError> {
         let Title { name, version } = Title::of_program();
         let mut settings = Settings::read(TABLE, flags, |name| env::var(name).ok())?;
-        let always_profiles = always_profiles(&mut settings, cfg!(feature = "profiles"));
+        let tools = Tools {
+            always_profiles: always_profiles(&mut settings, cfg!(feature = "profiles")),
+            allows_faults: switch(&mut settings, "allow-faults"),
+        };
         let config = ServiceConfig::load(settings, name)?;
         let tokens = tokens(&config)?;
         let registry = Registry::standalone_with(|spec| {
@@ -56,8 +62,7 @@ impl Guest {
         });
         let registry = registry.map_err(anyhow::Error::new)?.of_program(name, version);
         let equipment = planned.open(|| Ok(config.data_dir.clone())).await?;
-        let node = assemble(registry.without_commands(), equipment, &config, host, always_profiles)
-            .await?;
+        let node = assemble(registry.without_commands(), equipment, &config, host, tools).await?;
         let (sessions, serving) = guard::start(&config, &tokens, &node)?;
         Ok(Self { config, node, sessions, serving })
     }

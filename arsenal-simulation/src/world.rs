@@ -10,14 +10,17 @@
 
 use std::{fmt, net::SocketAddr, sync::Arc, time::Duration};
 
-use arsenal_actors::{instrument, instrument::NodeScope};
+use arsenal_actors::{instrument, instrument::NodeScope, recording::clock::counting_from};
 use arsenal_core::name::NodeName;
 use arsenal_network::{
     Network as _, PeerId,
     sim::{DELAY_MIN, LinkConditions, SimNetwork, Traffic, Wires},
 };
 use rand::{RngExt as _, SeedableRng as _, rngs::SmallRng};
-use tokio::{runtime::Runtime, time::advance};
+use tokio::{
+    runtime::Runtime,
+    time::{Instant, advance},
+};
 use tracing::Span;
 
 use super::fault::Links;
@@ -51,6 +54,8 @@ struct Running<T> {
     span: Span,
     /// Marks the actors of the node.
     home: NodeScope,
+    /// The time of its start, by its own clock.
+    started: Instant,
     /// The time for which a frozen node has had no turn; `None` if the node is not frozen.
     frozen_for: Option<Duration>,
 }
@@ -58,7 +63,7 @@ struct Running<T> {
 impl<T> Running<T> {
     fn block_on(&self, work: impl Future<Output = ()>) {
         let _at_home = self.home.enter();
-        self.span.in_scope(|| self.runtime.block_on(work));
+        self.span.in_scope(|| counting_from(self.started, || self.runtime.block_on(work)));
     }
 }
 
@@ -104,7 +109,9 @@ impl<T> World<T> {
         let home = NodeScope::simulated();
         let _at_home = home.enter();
         let (address, wires) = (place.address, &self.wires);
-        let (network, node) = span.in_scope(|| {
+        let started = runtime.block_on(async { Instant::now() });
+        let (network, node) = counting_from(started, || {
+            let _in_span = span.enter();
             runtime.block_on(async {
                 let network = Arc::new(wires.network(slot, id, address, now));
                 let node = start(Arc::clone(&network)).await;
@@ -115,7 +122,8 @@ impl<T> World<T> {
             instrument::forget(home);
         }
         let node = Some(node?);
-        place.running = Some(Running { node, network, runtime, span, home, frozen_for: None });
+        place.running =
+            Some(Running { node, network, runtime, span, home, started, frozen_for: None });
         Ok(())
     }
 

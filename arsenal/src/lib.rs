@@ -124,15 +124,17 @@
 //! | `mcp` | the operations as tools for agents |
 //! | `tls` | HTTPS, for the server and for commands |
 //! | `swagger` | Swagger UI at `/docs/swagger` |
-//! | `actors` | `observer` and `profiles` |
+//! | `actors` | `observer`, `profiles` and `experiments` |
 //! | `observer` | `mcp`; `observed`, `observe`, `with_waiting_times` and `factory_stats!`, for a program with any ractor from 0.14.2; the module `dashboard` |
 //! | `profiles` | `observer`; profiles, and the lines at which handlers wait; the module `profiles` |
+//! | `experiments` | `observer`, and chaos experiments on real nodes |
 //! | `history` | `actors`, and its history on disk |
-//! | `cluster` | `actors`, `node` and the three tools below it |
+//! | `cluster` | `actors`, `node` and the four tools below it |
 //! | `node` | `cli`, `tls`, `swagger` and `observer`; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors`, `findings` and `network` |
 //! | `supervisor` | `node`, and children that run on any node; the module `supervisor` |
 //! | `sandboxes` | `supervisor`, and sandboxes; the module `sandboxes` |
 //! | `simulation` | `node`, and simulated clusters; the module `simulation` |
+//! | `search` | `experiments` and `simulation`; the command `experiment search`, `repeatable!` and `testing::search` |
 //! | `sso` | `tls`, and single sign-on at an OpenID Connect provider |
 //! | `otel` | with `node`: traces and metrics for a collector of OpenTelemetry |
 //! | `demo` | with `node`: the blueprints of the demo, which the command `dev` starts |
@@ -189,6 +191,9 @@ pub use arsenal_macros::observed;
 #[cfg(feature = "observer")]
 #[doc(inline)]
 pub use arsenal_observer::{Observer, Observing, observe};
+#[cfg(feature = "search")]
+#[doc(inline)]
+pub use arsenal_server::repeatable;
 #[cfg(feature = "node")]
 #[doc(inline)]
 pub use arsenal_server::{Embedded, Embedding, EmbeddingError, LOG_FILTER, Program, run};

@@ -5,3 +5,6 @@
 
 #[doc(inline)]
 pub use arsenal_core::testing::{Outcome, TestNode, call, node};
+#[cfg(feature = "search")]
+#[doc(inline)]
+pub use arsenal_server::search;

@@ -8,11 +8,14 @@
 mod catalogue;
 mod commands;
 mod error;
+#[doc(hidden)]
+pub mod experiments;
 mod harmless;
 mod help;
 mod manual;
 #[cfg(feature = "cluster")]
 pub mod new;
+mod offer;
 mod output;
 mod program;
 mod saved;

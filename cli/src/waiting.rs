@@ -46,6 +46,7 @@ pub(crate) async fn shown<T>(what: &str, limit: Duration, request: impl Future<O
 }
 
 /// A line on standard error that shows some work, until it is dropped.
+#[derive(Debug)]
 pub(crate) struct Bar(ProgressBar);
 
 impl Bar {

@@ -29,6 +29,7 @@ mod otlp;
 #[cfg(not(feature = "otel"))]
 #[path = "otlp_absent.rs"]
 mod otlp;
+mod outages;
 mod outgoing;
 mod program;
 mod providers;
@@ -36,6 +37,8 @@ mod routes;
 mod run;
 #[cfg(feature = "sandboxes")]
 mod sandboxes;
+#[cfg(feature = "search")]
+mod search;
 
 /// The messages of the demo workload, for operations that use its actors.
 #[cfg(feature = "demo")]
@@ -48,6 +51,8 @@ pub mod demo {
 use std::process::ExitCode;
 
 pub use arsenal_cluster::node::NodeBuilder;
+#[cfg(feature = "search")]
+pub use arsenal_search::repeatable;
 pub use arsenal_service::logs::LOG_FILTER;
 pub use embedding::{Embedded, Embedding, EmbeddingError};
 pub use program::Program;
@@ -66,6 +71,19 @@ arsenal_core::operations!(arsenal_operations);
 /// To configure the nodes beyond their settings, use [`Program`].
 pub fn run() -> ExitCode {
     Program::new().run()
+}
+
+/// In a test: runs an experiment with so many seeds, and panics unless it passes.
+///
+/// ```no_run
+/// arsenal_server::search("experiments/lost-node.toml", 20);
+/// ```
+///
+/// A program with states or components uses [`Program::search`].
+#[cfg(feature = "search")]
+#[track_caller]
+pub fn search(file: impl AsRef<std::path::Path>, seeds: u64) {
+    Program::new().search(file, seeds);
 }
 
 /// The programs of released manuals, which compile unchanged with every later release.

@@ -106,11 +106,35 @@ impl Program {
         Self { equipment: Arc::new(move |builder| equip(earlier(builder))), ..self }
     }
 
+    /// In a test: runs an experiment with so many seeds, like `experiment search`, and panics unless it passes.
+    ///
+    /// Each seed runs the test again in a new process, up to this call. Results go to the folder `experiments` beside
+    /// the built program.
+    #[cfg(feature = "search")]
+    #[track_caller]
+    #[expect(clippy::panic, reason = "that is how a test fails")]
+    pub fn search(self, file: impl AsRef<std::path::Path>, seeds: u64) {
+        let program = (self.service.into_planned(), self.equipment);
+        if let Err(failure) = crate::search::in_test(file.as_ref(), seeds, program) {
+            panic!("{failure}");
+        }
+    }
+
     /// Parses the command line, and returns the exit code when the command has ended: the node, the
     /// development cluster, or a request to a cluster.
     pub fn run(self) -> ExitCode {
         let arguments: Vec<_> = env::args_os().collect();
         let program = CommandLine::program(self.title);
+        #[cfg(feature = "search")]
+        if crate::search::is_asked(&arguments) {
+            return crate::search::as_command(
+                self.title,
+                &arguments,
+                (self.service.into_planned(), self.equipment),
+            );
+        }
+        #[cfg(feature = "search")]
+        arsenal_cli::experiments::offer_search(crate::search::OFFER);
         if arsenal_cli::is_ours(&program, &arguments) {
             return arsenal_cli::run(&program, &arguments);
         }

@@ -218,6 +218,12 @@ pub(crate) async fn start(
     if is_program {
         builder = with_launcher(builder, config, &data_dir)?;
     }
+    #[cfg(feature = "experiments")]
+    if let Some(socket) = env::var_os(crate::outages::VARIABLE) {
+        let dev: Arc<dyn arsenal_experiments::Machines> =
+            Arc::new(crate::outages::Dev(socket.into()));
+        builder = builder.state(|_| dev);
+    }
     if let Some(notifier) = notifier(&config.alerts)? {
         builder = builder.component(|_| notifier);
     }

@@ -69,6 +69,8 @@ impl ToolSettings {
             Box::new(|node| arsenal_simulation::install(node, self.simulated_nodes)),
             #[cfg(feature = "profiles")]
             Box::new(move |node| install_profiler(node, self.profiler)),
+            #[cfg(feature = "experiments")]
+            Box::new(super::experiments::install),
         ]
     }
 }

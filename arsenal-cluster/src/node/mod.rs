@@ -3,6 +3,8 @@
 mod builder;
 pub(crate) mod component;
 mod context;
+#[cfg(feature = "experiments")]
+mod experiments;
 mod forwarded;
 #[cfg(test)]
 #[cfg(feature = "simulation")]

@@ -34,6 +34,13 @@ impl From<Running> for Node {
     }
 }
 
+#[doc(hidden)]
+impl AsRef<Running> for Node {
+    fn as_ref(&self) -> &Running {
+        &self.running
+    }
+}
+
 impl fmt::Debug for Node {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.debug_struct("Node").field("me", self.runtime.me()).finish_non_exhaustive()

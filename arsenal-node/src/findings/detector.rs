@@ -162,34 +162,35 @@ pub fn detecting<D: Detected + 'static>(
     detect.map(Detected::problems).boxed()
 }
 
-/// Runs all detectors of the program at the same time. One that fails, panics or takes long is logged.
-pub(super) async fn own_problems(context: &NodeContext) -> Vec<Problem> {
+/// Runs all detectors of the program at the same time. Returns their problems, and the names of those that failed,
+/// panicked or took long.
+pub(super) async fn own_problems(context: &NodeContext) -> (Vec<Problem>, Vec<String>) {
     let run = |DetectorRegistration { name, detect }: &'static DetectorRegistration| {
         let context = context.clone();
         async move {
             let detecting = AssertUnwindSafe(async move { detect(context).await }).catch_unwind();
-            let mut problems = match timeout(DETECTS_WITHIN, detecting).await {
-                Ok(Ok(Ok(problems))) => problems,
+            match timeout(DETECTS_WITHIN, detecting).await {
+                Ok(Ok(Ok(problems))) => return (*name, Some(problems)),
                 Ok(Ok(Err(error))) => {
                     tracing::warn!(detector = name, %error, "a detector could not look");
-                    Vec::new()
                 }
-                Ok(Err(_panic)) => {
-                    tracing::warn!(detector = name, "a detector panicked");
-                    Vec::new()
-                }
+                Ok(Err(_panic)) => tracing::warn!(detector = name, "a detector panicked"),
                 Err(_elapsed) => {
                     tracing::warn!(detector = name, "a detector took more than 500 ms");
-                    Vec::new()
                 }
-            };
-            problems.truncate(PROBLEMS_MAX);
-            for problem in &mut problems {
-                (*name).clone_into(&mut problem.detector);
             }
-            problems
+            (*name, None)
         }
     };
-    let all = inventory::iter::<DetectorRegistration>.into_iter().map(run);
-    join_all(all).await.into_iter().flatten().collect()
+    let (mut problems, mut failed) = (Vec::new(), Vec::new());
+    for (name, found) in
+        join_all(inventory::iter::<DetectorRegistration>.into_iter().map(run)).await
+    {
+        let named = |problem| Problem { detector: name.to_owned(), ..problem };
+        match found {
+            Some(found) => problems.extend(found.into_iter().take(PROBLEMS_MAX).map(named)),
+            None => failed.push(name.to_owned()),
+        }
+    }
+    (problems, failed)
 }

@@ -51,7 +51,7 @@ pub struct LookedAt {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["summary", "advice"]))]
 pub struct NotJudged {
-    /// The kind of thing: `actors`, `mailboxes` or `runtime`.
+    /// The kind of thing: `actors`, `mailboxes`, `runtime` or `detectors`.
     pub what: String,
     /// Their number; 0 if none was seen at all.
     pub count: usize,
@@ -107,6 +107,9 @@ pub struct Finding {
     /// The line at which the first of the handlers, or one run of the operation, waits.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stack: Option<WaitStack>,
+    /// The experiment that has probably caused it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub experiment: Option<String>,
     /// Operations that show more or help, the best first.
     pub next: Vec<NextOperation>,
 }
@@ -325,6 +328,7 @@ impl Finding {
             processes: Vec::new(),
             actor_type: None,
             stack: None,
+            experiment: None,
             next: Vec::new(),
         }
     }

@@ -1,10 +1,13 @@
 //! The problems that detectors of the program have found: the same one of several nodes is one finding.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use arsenal_core::name::NodeName;
 
-use super::{Facts, Finding, FindingCode, FindingLevel, Problem};
+use super::{Facts, Finding, FindingCode, FindingLevel, NotJudged, Problem};
 
 pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
     let mut groups: BTreeMap<(&str, &str), Vec<(&NodeName, &Problem)>> = BTreeMap::new();
@@ -15,6 +18,17 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
         }
     }
     groups.into_iter().filter_map(|(key, group)| describe(key, &group)).collect()
+}
+
+pub(super) fn not_judged(facts: &Facts) -> Option<NotJudged> {
+    let failed = facts.shares.values().flat_map(|share| &share.failed_detectors);
+    let names: BTreeSet<&str> = failed.map(String::as_str).collect();
+    (!names.is_empty()).then(|| NotJudged {
+        what: String::from("detectors"),
+        count: names.len(),
+        summary: format!("Detectors gave no answer: {}", Vec::from_iter(names).join(", ")),
+        advice: String::from("A detector has 500 ms. The log of its node has the error."),
+    })
 }
 
 fn describe((detector, subject): (&str, &str), group: &[(&NodeName, &Problem)]) -> Option<Finding> {

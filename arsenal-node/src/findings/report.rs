@@ -39,11 +39,14 @@ pub(super) struct Report {
     /// Problems that the detectors of the program found.
     #[serde(deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]
     pub(super) own: Vec<Problem>,
+    /// Detectors of the program that gave no answer.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) failed_detectors: Vec<String>,
 }
 
 impl Report {
     pub(super) async fn of(monitor: &Monitor, context: &NodeContext) -> Self {
-        let own = own_problems(context).await;
+        let (own, failed_detectors) = own_problems(context).await;
         let mut failed_tools = monitor.node.components().list();
         failed_tools.retain(|tool| tool.state == ComponentState::Failed);
         failed_tools.truncate(FAILED_TOOLS_MAX);
@@ -55,6 +58,7 @@ impl Report {
                 Some(format!("the audit is not written: {}", context.parts().audit()?.failure()?))
             }),
             own,
+            failed_detectors,
         }
     }
 
@@ -70,5 +74,6 @@ pub(super) fn detect(evidence: &Evidence, found: &mut Findings) -> Result<(), Op
     let facts: Facts = evidence.read()?;
     let detectors = [tools::detect, disks::detect, measured::detect, own::detect];
     found.findings.extend(detectors.iter().flat_map(|detect| detect(&facts)));
+    found.looked_at.not_judged.extend(own::not_judged(&facts));
     Ok(())
 }

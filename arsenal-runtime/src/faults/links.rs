@@ -1,6 +1,6 @@
 //! The injected faults on the links of a node.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use arsenal_core::{duration::milliseconds, error::OperationError, name::NodeName};
 use arsenal_network::{CutLink, FaultyNetwork, Peer, PeerId};
@@ -59,8 +59,9 @@ pub fn heal_links(node: &ClusterNode, is_meant: impl Fn(&NodeName) -> bool) -> V
     links.iter().map(|link| fault(node, link)).collect()
 }
 
-fn faulty(node: &ClusterNode) -> Result<&FaultyNetwork, OperationError> {
-    node.faulty.as_deref().ok_or_else(|| {
+/// Returns the network of a node that allows faults.
+pub fn faulty(node: &ClusterNode) -> Result<&Arc<FaultyNetwork>, OperationError> {
+    node.faulty.as_ref().ok_or_else(|| {
         let detail = format!("node `{}` does not allow faults", node.me.id.name);
         OperationError::forbidden(detail).suggest(
             "start it with --allow-faults (or ARSENAL_ALLOW_FAULTS=true), or try the fault in a \
@@ -69,14 +70,18 @@ fn faulty(node: &ClusterNode) -> Result<&FaultyNetwork, OperationError> {
     })
 }
 
+/// Returns the current incarnation of another node, with or without a path to it.
+pub fn known_peer(node: &ClusterNode, other: &NodeName) -> Option<Peer> {
+    let members = node.members();
+    let state = members.others().get(other)?;
+    let id = PeerId { name: other.clone(), generation: state.generation };
+    Some(Peer { id, address: state.address? })
+}
+
 /// Returns a peer that this node has a path to. A link without a path cannot be cut.
 fn reached(node: &ClusterNode, other: &NodeName) -> Result<Peer, OperationError> {
-    let members = node.members();
-    let state = members.others().get(other).filter(|state| state.path.is_some());
-    let peer = state.and_then(|state| {
-        let id = PeerId { name: other.clone(), generation: state.generation };
-        Some(Peer { id, address: state.address? })
-    });
+    let has_path = node.members().others().get(other).is_some_and(|state| state.path.is_some());
+    let peer = known_peer(node, other).filter(|_| has_path);
     peer.ok_or_else(|| {
         let detail = format!("node `{}` has no link to node `{other}`", node.me.id.name);
         OperationError::conflict(detail)

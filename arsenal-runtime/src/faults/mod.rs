@@ -3,8 +3,6 @@
 //!
 //! Only nodes that were started with permission allow faults. Both ends of a link hold the cut,
 //! each with its own time limit, so the link heals even if the nodes cannot be reached.
-//!
-//! There are no other faults of a whole real node: the tools of the operating system kill and freeze its process.
 
 mod begin;
 mod end;
@@ -14,7 +12,7 @@ pub mod operations;
 
 pub use begin::begin_cut;
 pub use end::{HealedLinks, end_faults};
-pub use links::{cut_link, faults_of, heal_links};
+pub use links::{cut_link, faults_of, faulty, heal_links, known_peer};
 pub use model::{
     CUT_MS_DEFAULT, CUT_MS_MAX, CUT_MS_MIN, Fault, FaultKind, Faults, NodeFaults, merge_faults,
 };

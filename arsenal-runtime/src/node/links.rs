@@ -8,7 +8,7 @@ use super::ClusterNode;
 
 impl ClusterNode {
     /// Cuts and heals the links that are due.
-    pub(super) fn beat_faults(&self) {
+    pub fn beat_faults(&self) {
         let Some(network) = &self.faulty else { return };
         for change in network.beat(Instant::now()) {
             let change = match change {

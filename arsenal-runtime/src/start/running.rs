@@ -85,3 +85,9 @@ impl fmt::Debug for Running {
         formatter.debug_struct("Running").field("me", self.node.me()).finish_non_exhaustive()
     }
 }
+
+impl AsRef<Self> for Running {
+    fn as_ref(&self) -> &Self {
+        self
+    }
+}

@@ -12,5 +12,5 @@ mod tokens;
 
 pub use self::http::{CONNECTIONS_DEFAULT, HttpConfig, IDLE_DEFAULT};
 pub use service::{Exposure, ServiceConfig};
-pub use table::{ALWAYS_PROFILE, SETTINGS, TABLE, always_profiles};
+pub use table::{ALLOW_FAULTS, ALWAYS_PROFILE, SETTINGS, TABLE, always_profiles};
 pub use tokens::{TokenFiles, unusable};

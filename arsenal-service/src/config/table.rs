@@ -11,6 +11,13 @@ pub const ALWAYS_PROFILE: Setting = Setting::switch(
     "Sample the CPU time 19 times a second, so that a profile can show a moment of the last 15 minutes",
 );
 
+/// A setting of the programs that have actors.
+pub const ALLOW_FAULTS: Setting = Setting::switch(
+    "allow-faults",
+    "Allow operators to run experiments on this node, to cut its links temporarily, and to start blueprints \
+     that hang, leak and crash; for tests",
+);
+
 /// The settings that every program has.
 pub const SETTINGS: &[Setting] = &[
     Setting::one("http", "ADDRESS", "Address of the HTTP server [default: 127.0.0.1:4000]"),

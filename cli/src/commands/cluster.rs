@@ -7,7 +7,7 @@ use tokio::runtime::Runtime;
 
 use crate::{
     error::{Exit, Failure},
-    new::{self, NewCommand, ObserverFlags},
+    new::{self, ExperimentFlags, NewCommand, ObserverFlags},
     settings::ServerFlags,
     top::{self, TopOptions},
 };
@@ -22,7 +22,7 @@ pub(crate) enum ClusterCommand {
         #[command(flatten)]
         server: ServerFlags,
     },
-    /// Writes a new program, or a new operation with its test, or adds Arsenal to a ractor program
+    /// Writes a new program, operation or experiment, or adds Arsenal to a ractor program
     #[command(subcommand, mut_subcommand("app", new::with_features))]
     New(New),
 }
@@ -37,6 +37,11 @@ pub(crate) enum New {
     /// The command adds the dependency, and `#[arsenal::observed]` to each actor in `src/`. It then says
     /// where the one line in `main` goes. In a workspace, it changes all crates below the folder.
     Observer(ObserverFlags),
+    /// Writes a chaos experiment, with its schema for editors and its test
+    ///
+    /// These names give ready ones: lost-node, partition, slow-link, rolling-restart and full-disk. Any other name gives
+    /// one with random faults.
+    Experiment(ExperimentFlags),
 }
 
 /// Runs the command that was chosen; `None` if it is none of these.
@@ -52,6 +57,7 @@ pub(crate) fn run(matches: &ArgMatches, runtime: &Runtime) -> Option<Result<(), 
             let done = match command {
                 New::Create(command) => new::run_with_features(&command, &features, folder, output),
                 New::Observer(flags) => new::add_observer(&flags, folder, output),
+                New::Experiment(flags) => new::add_experiment(&flags, folder, output),
             };
             done.map_err(|error| {
                 let exit = if error.exit_code() == 2 { Exit::Usage } else { Exit::Failed };

@@ -34,12 +34,18 @@ pub(super) fn read(file: &Path) -> Result<Vec<u8>, Failure> {
 /// Reads a file as JSON, YAML or TOML. The content decides, unless the name says TOML. The items of a list
 /// that is sent in batches may also come alone.
 pub(super) fn document(file: &Path, list: Option<&Parameter>) -> Result<Value, Failure> {
+    Ok(with_text(file, list)?.0)
+}
+
+/// As [`document`], with the text of the file.
+pub(super) fn with_text(file: &Path, list: Option<&Parameter>) -> Result<(Value, String), Failure> {
     let bytes = read(file)?;
     let name = if file.as_os_str() == STANDARD_INPUT { Path::new("standard input") } else { file };
     let refused = |reason: String| Failure::usage(format!("{}: {reason}", name.display()));
     let text = plain_text(&bytes).map_err(|error| refused(error.to_string()))?;
     let extension = file.extension().map(|it| it.to_string_lossy().to_ascii_lowercase());
-    parsed(&text, extension.as_deref().unwrap_or_default(), list).map_err(refused)
+    let value = parsed(&text, extension.as_deref().unwrap_or_default(), list).map_err(refused)?;
+    Ok((value, text.into_owned()))
 }
 
 fn parsed(text: &str, extension: &str, list: Option<&Parameter>) -> Result<Value, String> {

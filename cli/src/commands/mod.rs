@@ -10,8 +10,10 @@ mod completion;
 mod confirm;
 mod contexts;
 mod exact;
+mod experiment;
 mod file;
 mod flags;
+mod lines;
 #[cfg(feature = "sso")]
 pub(crate) mod login;
 mod long;
@@ -29,6 +31,7 @@ pub(crate) use api::{ApiFlags, run as run_api};
 pub(crate) use blame::message;
 use clap::Subcommand;
 pub(crate) use contexts::{ContextCommand, run as run_context};
+pub use lines::Document;
 pub(crate) use run::run as run_operation;
 pub(crate) use tree::{flag, groups, kebab};
 pub(crate) use whole::{chosen, is_own, reordered, server_flags, whole, with_own};

@@ -12,8 +12,8 @@ use serde_json::Value;
 use tokio::time::{sleep, timeout};
 
 use super::{
-    arguments, batches::Batches, confirm::confirm, flags::CommonFlags, long, pages, paste::Paste,
-    report::report, stream,
+    arguments, batches::Batches, confirm::confirm, experiment, flags::CommonFlags, long, pages,
+    paste::Paste, report::report, stream,
 };
 use crate::{
     catalogue::{Catalogue, Details, Operation, is_document, is_file, now},
@@ -84,7 +84,19 @@ pub(crate) async fn run(
         return Err(Failure::new(Exit::NotFound, message));
     }
     refuse_useless(operation, &details, &flags)?;
-    let (request, body) = arguments::request(catalogue, &details, matches, &flags.request)?;
+    let document = experiment::document(&details, matches, &mut flags)?;
+    let (request, mut body) = arguments::request(catalogue, &details, matches, &flags.request)?;
+    if let Some(document) = document {
+        let client = unless_interrupted(client(&flags)).await?;
+        unless_interrupted(experiment::prepare(
+            &client,
+            (&details, &document),
+            matches,
+            &mut flags,
+        ))
+        .await?;
+        body = Some(document.value);
+    }
     let batches =
         body.as_ref().and_then(|it| Batches::of(&details, it, flags.request.skip_invalid));
     // Each batch gets a body of its own.

@@ -8,8 +8,11 @@ use clap::{
     error::ErrorKind,
 };
 
-use super::{completion, flags::CommonFlags};
-use crate::catalogue::{Catalogue, Details, Kind, Operation, Parameter, Place};
+use super::{completion, experiment, flags::CommonFlags};
+use crate::{
+    catalogue::{Catalogue, Details, Kind, Operation, Parameter, Place},
+    offer::SEARCH,
+};
 
 /// Short names of usual verbs, for groups that do not use them otherwise.
 const SHORT: [(&str, &str); 3] = [("list", "ls"), ("inspect", "get"), ("delete", "rm")];
@@ -20,7 +23,10 @@ pub(crate) fn groups(catalogue: &Catalogue, wanted: Option<&str>) -> Vec<Command
     let tags = catalogue.by_tag();
     let groups = tags.into_iter().map(|(tag, operations)| {
         let is_wanted = wanted.is_some_and(|wanted| kebab(wanted) == kebab(tag));
-        let verbs: Vec<String> = operations.iter().map(|one| kebab(one.verb())).collect();
+        let mut verbs: Vec<String> = operations.iter().map(|one| kebab(one.verb())).collect();
+        let search =
+            SEARCH.get().filter(|_| tag == "experiment" && !verbs.iter().any(|it| it == "search"));
+        verbs.extend(search.map(|_| String::from("search")));
         let commands = operations.iter().map(|operation| {
             let command = with_names(operation, &verbs);
             if is_wanted { with_flags(command, &operation.details()) } else { command }
@@ -30,7 +36,7 @@ pub(crate) fn groups(catalogue: &Catalogue, wanted: Option<&str>) -> Vec<Command
             .hide(operations.iter().all(|operation| operation.is_missing_there))
             .subcommand_required(true)
             .arg_required_else_help(true)
-            .subcommands(commands)
+            .subcommands(commands.chain(search.map(|offer| (offer.command)())))
     });
     groups.collect()
 }
@@ -82,7 +88,7 @@ fn with_flags(command: Command, details: &Details) -> Command {
         // The parameters of an operation come first. The others are still there by a longer name.
         if taken.contains(&long) { arg.long(format!("arsenal-{long}")) } else { arg }
     });
-    command.long_about(long).args(own).args(common)
+    command.long_about(long).args(own).args(experiment::argument(details)).args(common)
 }
 
 /// True for flags that `-h` leaves out, so that the parameters remain in sight.

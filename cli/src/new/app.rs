@@ -18,7 +18,7 @@ use super::{
 use crate::saved;
 
 /// The features of the crate `arsenal` that a new program can have.
-pub(super) const FEATURES: [&str; 17] = [
+pub(super) const FEATURES: [&str; 19] = [
     "cli",
     "mcp",
     "tls",
@@ -27,12 +27,14 @@ pub(super) const FEATURES: [&str; 17] = [
     "actors",
     "observer",
     "profiles",
+    "experiments",
     "history",
     "cluster",
     "node",
     "supervisor",
     "sandboxes",
     "simulation",
+    "search",
     "otel",
     "demo",
     "async-trait",

@@ -163,7 +163,7 @@ pub fn add_observer(
     print(&observer::add(flags, &folder)?, output)
 }
 
-fn print(report: &[String], output: &mut dyn Write) -> Result<(), NewError> {
+pub(super) fn print(report: &[String], output: &mut dyn Write) -> Result<(), NewError> {
     let report = report.join("\n") + "\n";
     match output.write_all(report.as_bytes()).and_then(|()| output.flush()) {
         // The reader needed no more, as in `arsenal new … | head -1`.

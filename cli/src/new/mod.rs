@@ -5,6 +5,7 @@ mod app;
 mod changes;
 mod command;
 mod error;
+mod experiment;
 mod grammar;
 mod library;
 mod manifest;
@@ -24,3 +25,4 @@ pub use command::{
 };
 pub(crate) use command::{features, with_features};
 pub use error::NewError;
+pub(crate) use experiment::{ExperimentFlags, add_experiment};

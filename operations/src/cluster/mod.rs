@@ -8,6 +8,8 @@ pub mod connections;
 pub mod distribution;
 #[cfg(feature = "cluster")]
 pub mod events;
+#[cfg(feature = "experiments")]
+pub mod experiments;
 #[cfg(feature = "processes")]
 pub mod failures;
 #[cfg(feature = "cluster")]

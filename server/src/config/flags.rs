@@ -95,11 +95,7 @@ const NODE: &[Setting] = &[
          node]",
     )
     .even_if_empty(),
-    Setting::switch(
-        "allow-faults",
-        "Allow operators to cut the links of this node temporarily, and to start blueprints \
-         that hang, leak and crash; for tests",
-    ),
+    arsenal_service::config::ALLOW_FAULTS,
     Setting::list(
         "sandbox-program",
         "PATH",

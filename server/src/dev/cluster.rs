@@ -1,19 +1,15 @@
 //! The node processes of `arsenal dev`, which are started, monitored and stopped together.
 
-use std::{
-    process::{ExitStatus, Stdio},
-    time::Duration,
-};
+use std::{sync::Arc, time::Duration};
 
 use anyhow::Context as _;
-use tokio::{
-    process::{Child, Command},
-    task::JoinSet,
-    time::timeout,
-};
+use tokio::{sync::watch, task::JoinSet, time::timeout};
 
-use super::plan::{NodePlan, Plan};
-use crate::lifeline::Lifeline;
+use super::{node::NodeProcess, plan::Plan};
+use crate::{
+    lifeline::Lifeline,
+    outages::{Listener, Switches},
+};
 
 /// Maximum time for the nodes to stop by themselves.
 const END_MAX: Duration = Duration::from_secs(5);
@@ -21,8 +17,9 @@ const END_MAX: Duration = Duration::from_secs(5);
 /// The running node processes. Dropping this value kills them.
 #[derive(Debug)]
 pub(super) struct Cluster {
-    lifeline: Lifeline,
+    lifeline: Arc<Lifeline>,
     ends: JoinSet<Ended>,
+    outages: JoinSet<()>,
 }
 
 /// The end of a node process.
@@ -38,19 +35,29 @@ impl Cluster {
     /// Starts a process for each node of the plan.
     pub(super) fn start(plan: &Plan) -> anyhow::Result<Self> {
         let lifeline = Lifeline::new().context("cannot create a pipe to the nodes")?;
-        let mut ends = JoinSet::new();
+        let (lifeline, mut ends, mut switches) =
+            (Arc::new(lifeline), JoinSet::new(), Switches::new());
+        let unusable =
+            |error: &_| tracing::warn!(%error, "experiments cannot kill or freeze nodes");
+        let listener = cfg!(feature = "experiments")
+            .then(Listener::open)
+            .and_then(|it| it.inspect_err(unusable).ok());
         for (index, node) in plan.nodes.iter().enumerate() {
-            let mut child = start(plan, node, &lifeline)
-                .with_context(|| format!("cannot start node {}", node.name))?;
-            ends.spawn(async move {
-                let how = match child.wait().await {
-                    Ok(status) => describe(status),
-                    Err(error) => format!("unknown ({error})"),
-                };
-                Ended { index, how }
-            });
+            let process = NodeProcess {
+                program: plan.program.clone(),
+                arguments: node.arguments.clone(),
+                lifeline: Arc::downgrade(&lifeline),
+                socket: listener.as_ref().map(|listener| listener.path.clone()),
+            };
+            let child =
+                process.start().with_context(|| format!("cannot start node {}", node.name))?;
+            let (switch, wanted) = watch::channel(None);
+            switches.insert(node.name.clone(), switch);
+            ends.spawn(async move { Ended { index, how: process.watch(child, wanted).await } });
         }
-        Ok(Self { lifeline, ends })
+        let outages =
+            listener.into_iter().zip([switches]).map(|(it, switches)| it.serve(switches)).collect();
+        Ok(Self { lifeline, ends, outages })
     }
 
     /// Waits for the next node process that ends. Never resolves after all have ended.
@@ -66,8 +73,9 @@ impl Cluster {
 
     /// Stops the nodes, and kills those that do not stop in time.
     pub(super) async fn end(self) {
-        let Self { lifeline, mut ends } = self;
+        let Self { lifeline, mut ends, mut outages } = self;
         drop(lifeline);
+        outages.shutdown().await;
         let all = async { while ends.join_next().await.is_some() {} };
         if timeout(END_MAX, all).await.is_err() {
             tracing::warn!("killing {} nodes that did not stop in time", ends.len());
@@ -76,29 +84,11 @@ impl Cluster {
     }
 }
 
-/// Starts a node in its own process group, so that Ctrl-C in the terminal does not reach it. The
-/// node stops when the lifeline closes.
-fn start(plan: &Plan, node: &NodePlan, lifeline: &Lifeline) -> anyhow::Result<Child> {
-    let mut command = std::process::Command::new(&plan.program);
-    command.args(&node.arguments).stdin(Stdio::null());
-    lifeline.tie(&mut command)?;
-    Ok(Command::from(command).process_group(0).kill_on_drop(true).spawn()?)
-}
-
-fn describe(status: ExitStatus) -> String {
-    use std::os::unix::process::ExitStatusExt as _;
-    match (status.code(), status.signal()) {
-        (Some(code), _) => format!("exit code {code}"),
-        (None, Some(signal)) => format!("signal {signal}"),
-        (None, None) => status.to_string(),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use std::path::PathBuf;
 
-    use super::*;
+    use super::{super::plan::NodePlan, *};
 
     fn plan(scripts: &[&str]) -> Plan {
         let node = |script: &&str| NodePlan {

@@ -5,6 +5,7 @@ mod cluster;
 mod console;
 mod demo;
 mod flags;
+mod node;
 mod plan;
 mod ports;
 mod ready;

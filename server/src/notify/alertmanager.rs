@@ -118,7 +118,14 @@ const fn version(alert: &Alert) -> (bool, i64) {
 fn labels(alert: &Alert, common: &Labels) -> Labels {
     let (code, level) = (alert.finding.code.as_str(), alert.finding.level.as_str());
     let own = [alert_name(code), alert.id.clone(), level.to_owned()];
-    common.clone().into_iter().chain(OF_ALERT.map(str::to_owned).into_iter().zip(own)).collect()
+    // An alert that outlasts its experiment loses the label, and so takes the usual route.
+    let experiment =
+        alert.finding.experiment.clone().map(|name| (String::from("experiment"), name));
+    experiment
+        .into_iter()
+        .chain(common.clone())
+        .chain(OF_ALERT.map(str::to_owned).into_iter().zip(own))
+        .collect()
 }
 
 fn posted(labels: &Labels, alert: &Alert, ends_at_ms: i64) -> Value {

@@ -9,6 +9,7 @@ mod child_specs;
 mod cluster_names;
 mod ends;
 mod failures;
+mod faults;
 mod groups;
 #[cfg(test)]
 mod handle_tests;
@@ -47,6 +48,8 @@ pub use child_specs::{ChildSpec, Claim};
 #[doc(hidden)]
 pub use cluster_names::ClusterNames;
 pub use failures::{FailureQuery, ProcessFailure};
+#[doc(hidden)]
+pub use faults::{ActorFault, ActorLease};
 pub use groups::{GroupQuery, ProcessGroup};
 pub use health::{Health, HealthStatus, ProcessThresholds, Threshold};
 #[cfg(feature = "ractor")]

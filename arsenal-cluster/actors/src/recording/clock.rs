@@ -7,6 +7,7 @@
 //! Of the handlers, one in 64 and one per tick are measured; the others are assumed to take as long.
 
 use std::{
+    cell::Cell,
     sync::{
         OnceLock,
         atomic::{AtomicBool, AtomicU32, Ordering},
@@ -33,6 +34,21 @@ static TICKS: AtomicU32 = AtomicU32::new(0);
 
 /// Set while the tick thread is parked because there are no records.
 static IS_PARKED: AtomicBool = AtomicBool::new(false);
+
+thread_local! {
+    /// The start of the clock of the simulated node that has its turn.
+    static OWN_EPOCH: Cell<Option<Instant>> = const { Cell::new(None) };
+}
+
+/// Does work for a simulated node that started at this time. The start of the process would put the ticks
+/// elsewhere in each run of a seed.
+#[doc(hidden)]
+pub fn counting_from<T>(start: Instant, work: impl FnOnce() -> T) -> T {
+    let before = OWN_EPOCH.replace(start.checked_sub(EARLIER));
+    let result = work();
+    OWN_EPOCH.set(before);
+    result
+}
 
 /// Returns the nanoseconds since the clock of this process started, measured by the clock of the
 /// current runtime.
@@ -61,6 +77,10 @@ pub(crate) fn nanos_of(tick: u32) -> u64 {
 /// Advances ticks as long as there are records. Must be called whenever a record was created.
 pub(crate) fn keep_ticking() {
     static TICKING: OnceLock<Option<Thread>> = OnceLock::new();
+    // Its time must not become that of the real node.
+    if OWN_EPOCH.get().is_some() {
+        return;
+    }
     let ticking = TICKING.get_or_init(|| {
         TICKS.store(exact_tick(), Ordering::Relaxed);
         let spawned = thread::Builder::new().name(String::from("arsenal-ticks")).spawn(advance);
@@ -114,6 +134,9 @@ pub(crate) fn tick_of(nanos: u64) -> u32 {
 #[expect(clippy::disallowed_methods, reason = "all runtimes of the process share it")]
 fn epoch() -> Instant {
     static EPOCH: OnceLock<Instant> = OnceLock::new();
+    if let Some(own) = OWN_EPOCH.get() {
+        return own;
+    }
     *EPOCH.get_or_init(|| {
         let now = std::time::Instant::now();
         Instant::from_std(now.checked_sub(EARLIER).unwrap_or(now))

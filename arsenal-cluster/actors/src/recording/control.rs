@@ -14,7 +14,7 @@ use arsenal_core::locks::IgnorePoison as _;
 use serde_json::value::RawValue;
 use tokio::{
     sync::{Notify, oneshot},
-    time::{Instant, sleep, timeout_at},
+    time::{Instant, timeout_at},
 };
 
 use super::{
@@ -58,6 +58,8 @@ struct Asked {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub struct Disturbance {
+    /// The lease that it belongs to. A later disturbance of the same lease replaces it.
+    pub lease: u64,
     /// The time for which each message waits.
     pub delay: Option<Duration>,
     /// The part of the messages that is dropped, in percent.
@@ -131,26 +133,29 @@ impl Record {
     /// Delays or drops messages, beginning with the next one, in addition to earlier disturbances.
     pub fn disturb(&self, disturbance: Disturbance) {
         let mut asked = self.control().asked();
-        asked.disturbances.retain(|known| known.until > Instant::now());
+        asked.disturbances.retain(|it| it.until > Instant::now() && it.lease != disturbance.lease);
         if asked.disturbances.len() >= DISTURBANCES_MAX {
             asked.disturbances.remove(0);
         }
         asked.disturbances.push(disturbance);
         self.set(Flag::Disturbed, true);
+        drop(asked);
+        self.control().changed.notify_waiters();
     }
 
     /// Ends all disturbances.
     pub fn calm(&self) {
         if let Some(control) = self.control_if_any() {
             control.asked().disturbances.clear();
+            control.changed.notify_waiters();
         }
     }
 
     /// Lets a message suffer from the disturbance of its actor.
     pub(crate) async fn suffer(&self) -> Held {
-        let delay = {
-            let mut asked = self.control().asked();
-            let now = Instant::now();
+        let (control, now) = (self.control(), Instant::now());
+        {
+            let mut asked = control.asked();
             asked.disturbances.retain(|known| known.until > now);
             if asked.disturbances.is_empty() {
                 self.set(Flag::Disturbed, false);
@@ -163,12 +168,18 @@ impl Record {
                 asked.dropped_parts -= 100;
                 return Held::Dropped;
             }
-            asked.disturbances.iter().filter_map(|it| it.delay).max()
-        };
-        if let Some(delay) = delay {
-            sleep(delay).await;
         }
-        Held::Released
+        // A delay ends with its disturbance.
+        loop {
+            let mut changed = std::pin::pin!(control.changed.notified());
+            changed.as_mut().enable();
+            let end = |it: &Disturbance| Some((now + it.delay?).min(it.until));
+            let until = control.asked().disturbances.iter().filter_map(end).max();
+            match until {
+                Some(until) if timeout_at(until, changed).await.is_ok() => {}
+                Some(_) | None => return Held::Released,
+            }
+        }
     }
 
     /// Prepares a stop of the actor. Messages that are held back are lost.

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use arsenal_actors::{
-    instrument::{Disturbance, records},
-    process::below,
+    instrument::records,
+    process::{ActorFault, ActorLease, below},
 };
 use arsenal_core::{
     context::NodeContext,
@@ -112,23 +112,16 @@ pub fn fault_share(
         .truncate(count.map_or(usize::MAX, |count| usize::try_from(count).unwrap_or(usize::MAX)));
     let cells: Vec<ActorCell> = targets.into_iter().map(|target| target.cell).collect();
     let until = Instant::now() + Duration::from_millis(fault.duration_ms.into());
-    let actors = match fault.kind {
-        SandboxFaultKind::Kill => {
-            cells.iter().for_each(ActorCell::kill);
-            cells.len()
+    let (inflicted, cells) = match fault.kind {
+        SandboxFaultKind::Kill => (ActorFault::Kill, cells),
+        SandboxFaultKind::Delay => {
+            (ActorFault::Delay(Duration::from_millis(fault.delay_ms.into())), below(cells))
         }
-        SandboxFaultKind::Delay | SandboxFaultKind::Drop | SandboxFaultKind::Cut => {
-            let is_delay = fault.kind == SandboxFaultKind::Delay;
-            let disturbance = Disturbance {
-                delay: is_delay.then(|| Duration::from_millis(fault.delay_ms.into())),
-                dropped_percent: if is_delay { 0 } else { fault.percent },
-                until,
-            };
-            let records =
-                below(cells).into_iter().filter_map(|cell| records::get(cell.get_id().pid()));
-            records.map(|record| record.disturb(disturbance)).count()
+        SandboxFaultKind::Drop | SandboxFaultKind::Cut => {
+            (ActorFault::Drop(fault.percent), below(cells))
         }
     };
+    let actors = ActorLease::begin(inflicted, cells.into_iter().map(Into::into), until).actors();
     let applied = AppliedFault {
         kind: fault.kind,
         node: context.node().clone(),

@@ -13,9 +13,9 @@ use arsenal_core::{
     name::NodeName,
     process::SandboxId,
 };
+use arsenal_node::load::{Latencies, Template};
 use arsenal_runtime::process::{offered, wants_reply_of};
 use futures_util::future::join_all;
-use hdrhistogram::Histogram;
 use tokio::{
     task::JoinSet,
     time::{Instant, sleep},
@@ -23,16 +23,12 @@ use tokio::{
 
 use super::{
     AppliedFault, LoadRequest, NodeRun, RunReport, RunState, report_run, sender::Sender, targets,
-    template::Template,
 };
 use crate::sandbox::{
     Sandboxes, Share,
     operations::shares::{call_load_share, call_stop_load_share},
     settling::inspect_to_call,
 };
-
-/// The longest latency that is told from longer ones, in microseconds.
-const LATENCY_MAX: u64 = 60_000_000;
 
 /// A run on this node. It ends when this value is dropped.
 #[derive(Debug)]
@@ -45,7 +41,7 @@ pub(in crate::sandbox) struct Run {
 #[derive(Debug)]
 pub(super) struct Results {
     pub(super) report: NodeRun,
-    pub(super) latencies: Histogram<u64>,
+    pub(super) latencies: Latencies,
     started: Instant,
     pub(super) failures_before: u64,
 }
@@ -59,9 +55,7 @@ impl Run {
             report.ran_ms = millis(results.started.elapsed());
             report.failures = failures.saturating_sub(results.failures_before);
         }
-        let recorded = results.latencies.iter_recorded();
-        let recorded = recorded.map(|it| (it.value_iterated_to(), it.count_since_last_iteration()));
-        report.latencies = recorded.collect();
+        report.latencies = results.latencies.counts();
         report
     }
 
@@ -88,11 +82,6 @@ impl Run {
     fn results(&self) -> MutexGuard<'_, Results> {
         self.results.lock().ignore_poison()
     }
-}
-
-/// Returns a histogram of latencies in microseconds, exact to two digits.
-pub(super) fn empty_histogram() -> Histogram<u64> {
-    Histogram::new_with_bounds(1, LATENCY_MAX, 2).expect("the bounds and the digits are allowed")
 }
 
 /// Returns the number of failures in the share of this node.
@@ -201,7 +190,7 @@ pub fn load_share(
             has_no_reply: !offers.is_empty() && offers.iter().all(|(.., wants_reply)| !wants_reply),
             ..NodeRun::default()
         },
-        latencies: empty_histogram(),
+        latencies: Latencies::default(),
         started: Instant::now(),
         failures_before: failures(sandboxes, sandbox),
     }));

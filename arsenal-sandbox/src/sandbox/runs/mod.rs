@@ -10,7 +10,6 @@ mod model;
 mod report;
 mod sender;
 mod targets;
-mod template;
 
 pub(super) use self::load::Run;
 pub use self::{

@@ -8,9 +8,10 @@ use arsenal_core::{
     name::NodeName,
     process::SandboxId,
 };
+use arsenal_node::load::Latencies;
 use futures_util::future::join_all;
 
-use super::{Baseline, NodeRun, RunReport, RunState, load::empty_histogram};
+use super::{Baseline, NodeRun, RunReport, RunState};
 use crate::sandbox::{inspect, operations::shares::call_report_load};
 
 /// Returns the report of a run, or of the last one, and compares it with another run: `RUN`, or `SANDBOX/RUN` for one of
@@ -91,7 +92,7 @@ fn merged(id: &SandboxId, run: &str, parts: Vec<NodeRun>, missing: Vec<NodeName>
         missing,
         ..RunReport::default()
     };
-    let mut latencies = empty_histogram();
+    let mut latencies = Latencies::default();
     let mut errors: BTreeMap<String, u64> = BTreeMap::new();
     for part in parts {
         if part.state == RunState::Running {
@@ -107,26 +108,21 @@ fn merged(id: &SandboxId, run: &str, parts: Vec<NodeRun>, missing: Vec<NodeName>
             *errors.entry(error).or_default() += count;
         }
         for (value, count) in part.latencies {
-            latencies.saturating_record_n(value.max(1), count);
+            latencies.add(Duration::from_micros(value), count);
         }
     }
     report.failed = errors.values().sum();
     report.errors = errors;
     report.faults.sort_by(|a, b| a.at.cmp(&b.at));
-    if !latencies.is_empty() {
-        let at = |part: f64| Some(in_ms(latencies.value_at_quantile(part)));
+    if let Some(longest) = latencies.ms_at(1.0) {
+        let at = |part: f64| latencies.ms_at(part);
         (report.p50_ms, report.p90_ms, report.p99_ms) = (at(0.5), at(0.9), at(0.99));
-        report.longest_ms = Some(in_ms(latencies.max()));
+        report.longest_ms = Some(longest);
         let seconds = number(report.ran_ms) / 1_000.0;
         report.replies_per_second =
             (seconds > 0.0).then(|| rounded(number(report.replied) / seconds));
     }
     report
-}
-
-/// Returns a time in ms with the digits that were measured.
-fn in_ms(micros: u64) -> f64 {
-    number(micros) / 1_000.0
 }
 
 #[expect(clippy::cast_precision_loss, reason = "a time or a count of one run")]

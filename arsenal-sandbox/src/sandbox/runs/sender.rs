@@ -7,29 +7,19 @@ use std::{
 
 use arsenal_actors::message::{MessageError, MessageJson, Reply};
 use arsenal_core::locks::IgnorePoison as _;
+use arsenal_node::load::{Template, count_error, is_skipped};
 use futures_util::{FutureExt as _, StreamExt as _, stream::FuturesUnordered};
 use ractor::{ActorCell, ActorStatus};
 use tokio::time::{Instant, sleep_until, timeout_at};
 
-use super::{
-    LoadRequest, NodeRun, RunState, load::Results, targets, targets::Target, template::Template,
-};
+use super::{LoadRequest, NodeRun, RunState, load::Results, targets, targets::Target};
 use crate::sandbox::Sandboxes;
 
 /// The interval at which messages are sent that are due.
 const SENT_EVERY: Duration = Duration::from_millis(2);
 
-/// Maximum number of messages of one node that wait for their replies.
-const WAITING_MAX: usize = 10_000;
-
-/// Maximum number of different errors; all others are counted together.
-const ERRORS_MAX: usize = 20;
-
 /// Maximum number of messages that are sent before other tasks run.
 const SENT_IN_A_ROW_MAX: usize = 256;
-
-/// Messages that are due for longer are not sent: the node cannot send as many.
-const BEHIND_MAX: Duration = Duration::from_secs(1);
 
 pub(super) struct Sender {
     pub(super) sandboxes: Weak<Sandboxes>,
@@ -67,9 +57,9 @@ impl Sender {
             let now = Instant::now();
             let mut in_a_row = 0;
             while next <= now && next < end && in_a_row < SENT_IN_A_ROW_MAX {
-                let is_late = now.saturating_duration_since(next) > BEHIND_MAX;
+                let late = now.saturating_duration_since(next);
                 for (target, offer, wants_reply) in &self.offers {
-                    if is_late || replies.len() >= WAITING_MAX {
+                    if is_skipped(late, replies.len()) {
                         self.change(|report| report.skipped += 1);
                     } else if let Some(reply) = self.send(target, offer, *wants_reply, number) {
                         replies.push(outcome(reply, next, patience));
@@ -135,19 +125,14 @@ impl Sender {
             Ok(time) => {
                 let mut results = self.results.lock().ignore_poison();
                 results.report.replied += 1;
-                let micros = u64::try_from(time.as_micros()).unwrap_or(u64::MAX);
-                results.latencies.saturating_record(micros.max(1));
+                results.latencies.add(time, 1);
             }
             Err(error) => self.failed(error),
         }
     }
 
     fn failed(&self, error: String) {
-        self.change(|report| {
-            let is_known = report.errors.contains_key(&error) || report.errors.len() < ERRORS_MAX;
-            let error = if is_known { error } else { String::from("other errors") };
-            *report.errors.entry(error).or_default() += 1;
-        });
+        self.change(|report| count_error(&mut report.errors, error));
     }
 
     fn change(&self, change: impl FnOnce(&mut NodeRun)) {

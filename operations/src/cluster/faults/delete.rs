@@ -3,7 +3,7 @@
 use arsenal_cluster::faults::{HealedLinks, end_faults};
 use arsenal_core::prelude::*;
 
-/// Ends all faults that operators started, or the cut of one link.
+/// Ends all faults that operators started, or the cut of one link. Both also stop a running experiment.
 ///
 /// If this node cannot reach a node behind a cut, another node that can reach it forwards the
 /// request. If there is none, the links of that node stay cut until their time is over.
@@ -21,6 +21,11 @@ pub async fn delete_faults(
     #[param(length(min = 2, max = 2), example = vec!["b", "c"])]
     between: Option<Vec<NodeName>>,
 ) -> Result<HealedLinks, OperationError> {
+    // It would renew its cuts.
+    #[cfg(feature = "experiments")]
+    if let Ok(experiments) = arsenal_experiments::Experiments::of(&context) {
+        experiments.stop(&context).await;
+    }
     let between = between.as_deref().and_then(|nodes| <&[NodeName; 2]>::try_from(nodes).ok());
     end_faults(&context, between.map(<[NodeName; 2]>::each_ref)).await
 }

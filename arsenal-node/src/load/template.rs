@@ -7,21 +7,22 @@ const PROCESS: &str = "$process";
 
 /// A message with places to fill.
 #[derive(Clone, Debug)]
-pub(super) struct Template {
+pub struct Template {
     value: Value,
     /// The text, if there is nothing to fill.
     fixed: Option<Vec<u8>>,
 }
 
 impl Template {
-    pub(super) fn new(json: &str) -> Self {
+    /// Reads JSON with `$number` and `$process` in its texts.
+    pub fn new(json: &str) -> Self {
         let value: Value = serde_json::from_str(json).unwrap_or_default();
         let is_fixed = !json.contains(NUMBER) && !json.contains(PROCESS);
         Self { value, fixed: is_fixed.then(|| json.as_bytes().to_vec()) }
     }
 
     /// Returns the message with this number for a process.
-    pub(super) fn message(&self, number: u64, process: &str) -> Vec<u8> {
+    pub fn message(&self, number: u64, process: &str) -> Vec<u8> {
         self.fixed.clone().unwrap_or_else(|| {
             let mut value = self.value.clone();
             fill(&mut value, number, process);

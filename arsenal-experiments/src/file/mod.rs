@@ -1,0 +1,220 @@
+//! The file of an experiment.
+
+mod fault;
+mod mistakes;
+mod span;
+#[cfg(test)]
+pub(crate) mod tests;
+
+use arsenal_core::{Parameters, name::NodeName};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+
+pub(crate) use self::{fault::Subject, mistakes::mistake};
+pub use self::{
+    fault::{ExperimentFault, ExperimentFaultKind, RandomFaults},
+    mistakes::ExperimentFile,
+    span::Span,
+};
+
+/// The check that no detector of the program reports a critical problem.
+pub const DETECTORS: &str = "detectors";
+
+/// The check that no new finding remains in the end.
+pub const FINDINGS: &str = "findings";
+
+/// The check that no code panics, in the simulator.
+pub const PANICS: &str = "panics";
+
+/// The largest seed, which JSON and TOML can still carry.
+pub const SEED_MAX: u64 = (1 << 53) - 1;
+
+/// A chaos experiment.
+#[derive(Clone, Debug, PartialEq, Serialize, Parameters)]
+pub struct Experiment {
+    /// The name, for reports, findings and alerts.
+    #[param(pattern = "^[a-zA-Z0-9][a-zA-Z0-9_.-]{0,63}$", example = "lost-node")]
+    pub name: String,
+    /// Number of simulated nodes, which are called a, b, c and so on. A real run takes those of its cluster.
+    #[param(range(min = 1, max = 9), default = 3)]
+    pub nodes: usize,
+    /// The time with load and faults.
+    #[param(default = Span(60_000))]
+    pub duration: Span,
+    /// The seed of a real run, and the first one of a search.
+    #[param(range(max = SEED_MAX), default = 0)]
+    pub seed: u64,
+    /// Findings that do not count: codes, ids or names of detectors. Also `panics`.
+    #[param(length(max = 100), default = Vec::new())]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub ignore: Vec<String>,
+    /// Calls that prepare the program, in this order.
+    #[param(length(max = 100), default = Vec::new())]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub setup: Vec<ExperimentStep>,
+    /// Calls at a rate.
+    #[param(length(max = 10), default = Vec::new())]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub load: Vec<ExperimentLoad>,
+    /// Faults at fixed times.
+    #[param(length(max = 200), default = Vec::new())]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub faults: Vec<ExperimentFault>,
+    /// Further faults, which the seed chooses.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub random: Option<RandomFaults>,
+    /// The conditions that must hold, besides `detectors`, `findings` and `panics`.
+    #[param(length(max = 20), default = Vec::new())]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub checks: Vec<ExperimentCheck>,
+    /// Calls after a real run whose whole setup has succeeded.
+    #[param(length(max = 100), default = Vec::new())]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub cleanup: Vec<ExperimentStep>,
+    /// The blast radius, and the time to recover.
+    #[param(default = ExperimentLimits::DEFAULT)]
+    #[serde(skip_serializing_if = "ExperimentLimits::is_default")]
+    pub limits: ExperimentLimits,
+}
+
+/// One call of an operation.
+#[derive(Clone, Debug, PartialEq, Serialize, Parameters)]
+pub struct ExperimentStep {
+    /// The operation.
+    #[param(example = "supervisor.start_child")]
+    pub call: String,
+    /// Its parameters by name.
+    #[param(default = Map::new())]
+    #[serde(skip_serializing_if = "Map::is_empty")]
+    pub arguments: Map<String, Value>,
+}
+
+/// Calls of an operation at a rate.
+#[derive(Clone, Debug, PartialEq, Serialize, Parameters)]
+pub struct ExperimentLoad {
+    /// The name, for reports and for `counts`; by default that of the operation.
+    #[param(length(min = 1, max = 100))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The operation.
+    pub call: String,
+    /// Its parameters by name. In their texts, `$number` stands for the number of the call.
+    #[param(default = Map::new())]
+    #[serde(skip_serializing_if = "Map::is_empty")]
+    pub arguments: Map<String, Value>,
+    /// Number of calls per second.
+    #[param(range(min = 1, max = 1000), default = 10)]
+    pub rate: u64,
+    /// The time after which the outcome of a call is unknown.
+    #[param(default = Span(5000))]
+    pub timeout: Span,
+    /// The nodes that get the calls; by default all that run.
+    #[param(length(max = 64), default = Vec::new())]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub via: Vec<NodeName>,
+}
+
+/// A condition on the answer of an operation that reads. Each node asks once a second.
+#[derive(Clone, Debug, PartialEq, Serialize, Parameters)]
+pub struct ExperimentCheck {
+    /// The name, for reports.
+    #[param(length(min = 1, max = 100))]
+    pub name: String,
+    /// The times at which it must hold.
+    #[param(default = CheckHolds::Always)]
+    pub holds: CheckHolds,
+    /// The operation.
+    pub call: String,
+    /// Its parameters by name.
+    #[param(default = Map::new())]
+    #[serde(skip_serializing_if = "Map::is_empty")]
+    pub arguments: Map<String, Value>,
+    /// The value in the answer, as a JSON pointer such as `/items/0/count`; by default the whole answer.
+    #[param(length(max = 200), default = String::new())]
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub pointer: String,
+    /// The value must be this one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub equals: Option<Value>,
+    /// The smallest number, or length of a list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub at_least: Option<f64>,
+    /// The largest number, or length of a list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub at_most: Option<f64>,
+    /// The name of a load. The number must grow by one with each of its acknowledged calls, and may grow with those
+    /// whose outcome is unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub counts: Option<String>,
+    /// For `finally`: the time after `duration` within which it must hold; by default `limits.recovery`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub within: Option<Span>,
+}
+
+/// The times at which a check must hold.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+#[serde(rename_all = "snake_case")]
+pub enum CheckHolds {
+    /// In every answer.
+    Always,
+    /// Before the faults, and again after them.
+    Finally,
+    /// At least once: the experiment has reached the state that it is about.
+    Sometimes,
+}
+
+/// The limits of an experiment.
+#[derive(Clone, Debug, PartialEq, Serialize, Parameters)]
+pub struct ExperimentLimits {
+    /// Maximum number of nodes that are lost or cut off at a time.
+    #[param(range(max = 64), default = ExperimentLimits::DEFAULT.nodes)]
+    pub nodes: usize,
+    /// Allows faults that leave no connected majority of the voters.
+    #[param(default = false)]
+    pub may_lose_majority: bool,
+    /// Maximum part of the actors of a type or name with faults at a time. One actor is always allowed.
+    #[param(range(min = 1, max = 100), default = ExperimentLimits::DEFAULT.actors_percent)]
+    pub actors_percent: usize,
+    /// Isolates a real node that cannot be killed, restarted or frozen, instead of refusing the run.
+    #[param(default = false)]
+    pub may_isolate_instead: bool,
+    /// The time after `duration` within which the findings must be gone.
+    #[param(default = ExperimentLimits::DEFAULT.recovery)]
+    pub recovery: Span,
+}
+
+impl ExperimentLimits {
+    const DEFAULT: Self = Self {
+        nodes: 1,
+        may_lose_majority: false,
+        actors_percent: 34,
+        may_isolate_instead: false,
+        recovery: Span(30_000),
+    };
+
+    fn is_default(&self) -> bool {
+        *self == Self::DEFAULT
+    }
+}
+
+impl ExperimentLoad {
+    /// Returns the name.
+    pub fn title(&self) -> &str {
+        self.name.as_deref().unwrap_or(&self.call)
+    }
+}
+
+impl Experiment {
+    /// Returns the place of the load that a check counts.
+    pub(crate) fn counted_by(&self, check: &ExperimentCheck) -> Option<usize> {
+        self.load.iter().position(|load| Some(load.title()) == check.counts.as_deref())
+    }
+}
+
+/// Returns a variant without fields as JSON spells it.
+pub(crate) fn word(variant: impl Serialize) -> String {
+    serde_json::to_string(&variant).unwrap_or_default().trim_matches('"').to_owned()
+}

@@ -1,0 +1,302 @@
+//! The results of experiments. Nodes store them as JSON, so fields are only ever added.
+
+mod compare;
+mod export;
+
+use std::collections::BTreeMap;
+
+use arsenal_core::{
+    answer::{Shortfall, Unit, columns},
+    name::NodeName,
+};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+pub use self::{
+    compare::{ComparedMeasure, ExperimentComparison},
+    export::{ExperimentExport, ExperimentFormat, junit},
+};
+use crate::file::{CheckHolds, ExperimentFaultKind, word};
+
+/// The outcome of an experiment.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+#[serde(rename_all = "snake_case")]
+pub enum ExperimentVerdict {
+    /// It has not ended yet.
+    Running,
+    /// All faults took effect, and all checks held.
+    Passed,
+    /// A check failed.
+    Failed,
+    /// It was stopped, or something broke outside of its targets.
+    Aborted,
+    /// It has shown nothing: there was no steady state, no target or no answer.
+    Inconclusive,
+}
+
+/// The kind of nodes that an experiment ran on.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+#[serde(rename_all = "snake_case")]
+pub enum ExperimentStage {
+    /// The simulated nodes of a search.
+    Simulated,
+    /// The nodes of a cluster.
+    Real,
+}
+
+/// A run in a list.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["id", "name", "verdict", "stage", "Age=started_at", "problem"]))]
+pub struct ExperimentSummary {
+    /// The id of the run.
+    pub id: String,
+    /// The name of the experiment.
+    pub name: String,
+    /// The outcome.
+    pub verdict: ExperimentVerdict,
+    /// The reason why it has not passed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Shortfall::NotWorking)]
+    pub problem: Option<String>,
+    /// The kind of its nodes.
+    pub stage: ExperimentStage,
+    /// The real node that ran it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub runner: Option<NodeName>,
+    /// The time of its start (RFC 3339).
+    pub started_at: String,
+    /// The time from the start of the load to the verdict.
+    pub duration_ms: u64,
+}
+
+/// The report of one run.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["id", "name", "verdict"]))]
+pub struct ExperimentReport {
+    /// The run and its outcome.
+    #[serde(flatten)]
+    pub summary: ExperimentSummary,
+    /// The seed.
+    pub seed: u64,
+    /// The check that failed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub failed_check: Option<String>,
+    /// The time of that failure, from the start of the load.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(transform = Unit::Milliseconds)]
+    pub failed_at_ms: Option<u64>,
+    /// Remarks that do not change the verdict.
+    pub notes: Vec<String>,
+    /// The faults that began.
+    pub faults: Vec<FaultReport>,
+    /// The checks.
+    pub checks: Vec<CheckReport>,
+    /// The loads.
+    pub load: Vec<LoadReport>,
+}
+
+/// A fault, and its consequences.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "fault", "at_ms", "for_ms", "detect_ms", "recover_ms", "Acknowledged=load.acknowledged", "Rejected=load.rejected",
+    "Failed=load.failed", "Unknown=load.unknown",
+]))]
+pub struct FaultReport {
+    /// The kind and the target, as text.
+    pub fault: String,
+    /// The kind.
+    pub kind: ExperimentFaultKind,
+    /// The nodes that it was aimed at.
+    pub nodes: Vec<NodeName>,
+    /// Its beginning, from the start of the load.
+    #[schemars(transform = Unit::Milliseconds)]
+    pub at_ms: u64,
+    /// Its duration.
+    pub for_ms: u64,
+    /// Number of actors that had it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub actors: Option<usize>,
+    /// The time until a node noticed trouble at its targets; absent if none did.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub detect_ms: Option<u64>,
+    /// The time from its end until members, findings, checks and load were as before; absent if they never were.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recover_ms: Option<u64>,
+    /// The calls during the fault.
+    pub load: CallCounts,
+}
+
+/// Calls by their outcome.
+#[derive(Copy, Default, Eq, Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+pub struct CallCounts {
+    /// The operation succeeded.
+    pub acknowledged: u64,
+    /// The operation ran and said no (4xx).
+    pub rejected: u64,
+    /// The operation did not run.
+    pub failed: u64,
+    /// The operation may have taken effect.
+    pub unknown: u64,
+}
+
+/// The state of a check.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+#[serde(rename_all = "snake_case")]
+pub enum CheckState {
+    /// The condition is true.
+    Held,
+    /// There is no answer.
+    Unknown,
+    /// The condition is false.
+    Failed,
+}
+
+/// A check over a whole run.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["name", "holds", "state", "held", "failed", "unknown", "detail"]))]
+pub struct CheckReport {
+    /// The name.
+    pub name: String,
+    /// The times at which it must hold.
+    pub holds: CheckHolds,
+    /// The outcome.
+    pub state: CheckState,
+    /// Number of readings in which it held.
+    pub held: u64,
+    /// Number of readings in which it failed.
+    pub failed: u64,
+    /// Number of readings without an answer.
+    pub unknown: u64,
+    /// The reason, unless it held.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub detail: Option<String>,
+}
+
+/// A load over a whole run.
+#[derive(Default, Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns([
+    "name", "Acknowledged=counts.acknowledged", "Rejected=counts.rejected", "Failed=counts.failed",
+    "Unknown=counts.unknown", "skipped", "p50_ms", "p99_ms",
+]))]
+pub struct LoadReport {
+    /// The name.
+    pub name: String,
+    /// Its calls.
+    pub counts: CallCounts,
+    /// Number of calls that were not sent, because no node could take them or too many waited.
+    pub skipped: u64,
+    /// Median time of the acknowledged calls.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub p50_ms: Option<f64>,
+    /// The time of 99 % of them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub p99_ms: Option<f64>,
+    /// The other calls, by error.
+    pub errors: BTreeMap<String, u64>,
+}
+
+/// A run with all that its nodes saw.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(extend("x-arsenal-document" = true))]
+pub struct ExperimentReplay {
+    /// The report.
+    pub report: ExperimentReport,
+    /// The nodes.
+    pub nodes: Vec<NodeName>,
+    /// The changes, in the order of time.
+    pub events: Vec<ReplayEvent>,
+    /// Number of changes that did not fit.
+    pub omitted: u64,
+    /// The length of a slice.
+    pub slice_ms: u64,
+    /// The calls of all loads, by the time at which they were sent.
+    pub slices: Vec<CallCounts>,
+}
+
+/// A change in the view of one node. It holds until the next one with the same node, kind and subject.
+#[derive(Eq, Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+pub struct ReplayEvent {
+    /// The time, from the start of the load.
+    #[schemars(transform = Unit::Milliseconds)]
+    pub at_ms: u64,
+    /// The node that saw it.
+    pub node: NodeName,
+    /// The kind of the subject.
+    pub kind: ReplayEventKind,
+    /// The other node, the finding or the check.
+    pub subject: String,
+    /// Its new state.
+    pub state: String,
+    /// The summary of a finding, or the value of a check.
+    pub text: String,
+    /// The nodes that it concerns.
+    pub about: Vec<NodeName>,
+    /// True if the state is worse than before the faults.
+    pub is_bad: bool,
+}
+
+/// The subject of a change.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+#[serde(rename_all = "snake_case")]
+pub enum ReplayEventKind {
+    /// The side of the node.
+    Quorum,
+    /// Another node.
+    Member,
+    /// A finding.
+    Finding,
+    /// A check.
+    Check,
+}
+
+impl std::fmt::Display for ExperimentVerdict {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str(&word(self))
+    }
+}
+
+impl ExperimentReplay {
+    /// Returns the replay of a run of which nothing is known but its end.
+    pub fn empty(summary: ExperimentSummary, seed: u64, nodes: Vec<NodeName>) -> Self {
+        let (failed_check, failed_at_ms, notes, faults, checks, load) = Default::default();
+        let report = ExperimentReport {
+            summary,
+            seed,
+            failed_check,
+            failed_at_ms,
+            notes,
+            faults,
+            checks,
+            load,
+        };
+        Self { report, nodes, events: Vec::new(), omitted: 0, slice_ms: 1000, slices: Vec::new() }
+    }
+
+    /// Sets the verdict, with its reason.
+    pub fn conclude(&mut self, verdict: ExperimentVerdict, problem: String) {
+        (self.report.summary.verdict, self.report.summary.problem) = (verdict, Some(problem));
+    }
+}
+
+/// Returns a text that is short enough for a report.
+pub fn brief(text: &str) -> String {
+    const BYTES_MAX: usize = 240;
+    match text.char_indices().find(|(place, _)| *place >= BYTES_MAX) {
+        Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),
+        None => text.to_owned(),
+    }
+}
+
+/// Returns a count as a number to compute with.
+#[expect(clippy::cast_precision_loss, reason = "counts and times are far below 2^52")]
+pub(crate) const fn number(count: u64) -> f64 {
+    count as f64
+}

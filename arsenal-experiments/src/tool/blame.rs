@@ -1,0 +1,78 @@
+//! Gives findings the name of the experiment that has probably caused them.
+
+use std::{collections::BTreeSet, time::Duration};
+
+use arsenal_core::{error::OperationError, name::NodeName};
+use arsenal_node::findings::{Detector, Evidence, FindingCode, Findings, Inspector};
+use async_trait::async_trait;
+use serde::{Deserialize, Serialize};
+
+use super::Experiments;
+use crate::lease::looks_back;
+
+/// The time after a run in which its faults still show. What lasts longer is a problem of its own.
+const RECOVERS_WITHIN: Duration = Duration::from_secs(15);
+
+/// The same for findings about the last minutes.
+const REMEMBERED_FOR: Duration = Duration::from_secs(6 * 60);
+
+/// The member of the evidence.
+const EXPERIMENT: &str = "experiment";
+
+#[derive(Serialize, Deserialize)]
+struct Suspect {
+    name: String,
+    targets: BTreeSet<NodeName>,
+    /// The findings from before its faults.
+    known: BTreeSet<String>,
+    is_recent: bool,
+}
+
+#[async_trait]
+impl Inspector for Experiments {
+    async fn report(&self, _report: &mut Evidence) -> Result<bool, OperationError> {
+        Ok(false)
+    }
+
+    fn observe(&self, facts: &mut Evidence) {
+        let Some(share) = self.current() else { return };
+        let (lease, end) = share.lease();
+        if !lease.targets.is_empty() && end.elapsed() < REMEMBERED_FOR {
+            let targets =
+                lease.targets.iter().filter_map(|it| share.briefing.nodes.get(*it).cloned());
+            let (name, is_recent) =
+                (share.briefing.run.name.clone(), end.elapsed() < RECOVERS_WITHIN);
+            facts.set(
+                EXPERIMENT,
+                &Suspect {
+                    name,
+                    targets: targets.collect(),
+                    known: share.known_findings(),
+                    is_recent,
+                },
+            );
+        }
+    }
+
+    fn detector(&self) -> Detector {
+        |_, _| Ok(())
+    }
+
+    fn annotator(&self) -> Option<Detector> {
+        Some(|facts, found| {
+            facts.get(EXPERIMENT).inspect(|suspect| blame(suspect, found));
+            Ok(())
+        })
+    }
+}
+
+fn blame(suspect: &Suspect, found: &mut Findings) {
+    for finding in found.findings.iter_mut().filter(|it| !suspect.known.contains(&it.id)) {
+        let is_near = matches!(finding.code, FindingCode::Custom | FindingCode::Minority)
+            || finding.nodes.is_empty()
+            || finding.nodes.iter().any(|node| suspect.targets.contains(node));
+        if looks_back(finding.code) || (suspect.is_recent && is_near) {
+            finding.experiment = Some(suspect.name.clone());
+        }
+    }
+}

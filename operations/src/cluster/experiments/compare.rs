@@ -1,0 +1,25 @@
+//! `GET /api/v1/cluster/experiments/{id}/comparison`
+
+use arsenal_core::prelude::*;
+use arsenal_experiments::{Experiments, report::ExperimentComparison};
+
+/// Compares two runs: the times to detect and to recover, and what the load saw.
+#[operation(
+    get,
+    "/api/v1/cluster/experiments/{id}/comparison",
+    name = "experiment.compare",
+    timeout = "10s"
+)]
+pub async fn compare(
+    context: NodeContext,
+    /// The run.
+    #[param(length(max = 200), values = "experiment.list")]
+    id: String,
+    /// The other run.
+    #[param(length(max = 200), values = "experiment.list")]
+    baseline: String,
+) -> Result<ExperimentComparison, OperationError> {
+    let experiments = Experiments::of(&context)?;
+    let baseline = experiments.find(&context, &baseline).await?.report;
+    Ok(experiments.find(&context, &id).await?.report.compare(&baseline))
+}

@@ -1,0 +1,17 @@
+//! `DELETE /api/v1/cluster/experiments/{id}`
+
+use arsenal_core::prelude::*;
+use arsenal_experiments::Experiments;
+
+/// Deletes a run, and stops it if it goes on. Returns the nodes that knew it.
+///
+/// It needs neither the runner nor a majority. A node that does not answer keeps its report.
+#[operation(delete, "/api/v1/cluster/experiments/{id}", name = "experiment.delete", partition = any)]
+pub async fn delete(
+    context: NodeContext,
+    /// The run.
+    #[param(length(max = 200), values = "experiment.list")]
+    id: String,
+) -> Result<FanOut<Vec<NodeName>>, OperationError> {
+    Experiments::delete(&context, &id).await
+}

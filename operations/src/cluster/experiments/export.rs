@@ -1,0 +1,21 @@
+//! `GET /api/v1/cluster/experiments/{id}/export`
+
+use arsenal_core::prelude::*;
+use arsenal_experiments::{
+    Experiments,
+    report::{ExperimentExport, ExperimentFormat},
+};
+
+/// Exports a run as one HTML page, or as XML for CI servers.
+#[operation(get, "/api/v1/cluster/experiments/{id}/export", name = "experiment.export")]
+pub async fn export(
+    context: NodeContext,
+    /// The run.
+    #[param(length(max = 200), values = "experiment.list")]
+    id: String,
+    /// The format of the file.
+    #[param(default = ExperimentFormat::Html)]
+    format: ExperimentFormat,
+) -> Result<ExperimentExport, OperationError> {
+    Ok(Experiments::of(&context)?.find(&context, &id).await?.export(format))
+}

@@ -1,0 +1,15 @@
+//! `GET /api/v1/cluster/experiments/{id}`
+
+use arsenal_core::prelude::*;
+use arsenal_experiments::{Experiments, report::ExperimentReport};
+
+/// Shows the report of a run: its verdict, and what each fault did.
+#[operation(get, "/api/v1/cluster/experiments/{id}", name = "experiment.inspect")]
+pub async fn inspect(
+    context: NodeContext,
+    /// The run.
+    #[param(length(max = 200), values = "experiment.list")]
+    id: String,
+) -> Result<ExperimentReport, OperationError> {
+    Ok(Experiments::of(&context)?.find(&context, &id).await?.report)
+}

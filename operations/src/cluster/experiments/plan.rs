@@ -1,0 +1,29 @@
+//! `POST /api/v1/cluster/experiment-plans`
+
+use arsenal_core::prelude::*;
+use arsenal_experiments::{
+    ExperimentPlan, Experiments,
+    file::{ExperimentFile, SEED_MAX},
+};
+
+/// Checks an experiment, and shows its faults, its blast radius and the node that can run it.
+///
+/// Nothing runs.
+#[operation(
+    post,
+    "/api/v1/cluster/experiment-plans",
+    name = "experiment.plan",
+    timeout = "15s",
+    concurrency = 2
+)]
+pub async fn plan(
+    context: NodeContext,
+    /// The experiment.
+    #[param(body)]
+    experiment: ExperimentFile,
+    /// The seed of its random faults, instead of that in the file.
+    #[param(query, range(max = SEED_MAX))]
+    seed: Option<u64>,
+) -> Result<ExperimentPlan, OperationError> {
+    Ok(Experiments::of(&context)?.plan(&context, experiment, seed).await?.1)
+}

@@ -1,0 +1,41 @@
+//! `POST /api/v1/cluster/experiments`
+
+use arsenal_core::prelude::*;
+use arsenal_experiments::{
+    Experiments,
+    file::{ExperimentFile, SEED_MAX},
+    report::ExperimentReport,
+};
+
+/// Runs a chaos experiment on the real nodes, and returns its report.
+///
+/// The nodes need `--allow-faults`. Setup, load and cleanup change real data, as the caller; the dry run shows them with
+/// the targets and the blast radius. No fault begins unless all checks hold. The run ends early if an `always` check
+/// fails, if something breaks outside of its targets, or on `experiment.stop`. If this node is lost, all faults end
+/// within ten seconds.
+#[operation(post, "/api/v1/cluster/experiments", name = "experiment.run", access = admin, long, timeout = "4h", rehearse = rehearse)]
+pub async fn run(
+    context: NodeContext,
+    /// The experiment.
+    #[param(body)]
+    experiment: ExperimentFile,
+    /// The seed of its random faults, instead of that in the file.
+    #[param(query, range(max = SEED_MAX))]
+    seed: Option<u64>,
+) -> Result<ExperimentReport, OperationError> {
+    let experiments = Experiments::of(&context)?;
+    let (plan, preview) = experiments.plan(&context, experiment, seed).await?;
+    preview.check_runner(context.node())?;
+    experiments.run(&context, plan).await
+}
+
+async fn rehearse(
+    context: NodeContext,
+    experiment: ExperimentFile,
+    seed: Option<u64>,
+) -> Result<Vec<NodeName>, OperationError> {
+    let (plan, preview) = Experiments::of(&context)?.plan(&context, experiment, seed).await?;
+    preview.check_runner(context.node())?;
+    context.preview(&preview);
+    Ok(plan.stage.nodes)
+}

@@ -1,0 +1,14 @@
+//! `GET /api/v1/cluster/running-experiment`
+
+use arsenal_core::prelude::*;
+use arsenal_experiments::{Experiments, RunningExperiment};
+
+/// Shows the running experiment with its active faults, as each node knows it.
+#[operation(get, "/api/v1/cluster/running-experiment", name = "experiment.status", target = all_nodes, gather = of_all, timeout = "1s")]
+pub async fn status(context: NodeContext) -> Result<Vec<RunningExperiment>, OperationError> {
+    Ok(Experiments::of(&context)?.status().into_iter().collect())
+}
+
+pub(super) fn of_all(answers: Vec<NodeAnswer<Vec<RunningExperiment>>>) -> Vec<RunningExperiment> {
+    answers.into_iter().flat_map(|node| node.answer).collect()
+}
