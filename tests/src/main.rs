@@ -23,8 +23,11 @@ mod shop;
 mod slow;
 mod stubborn;
 mod ticks;
+mod unruly;
 mod vault;
 mod waiting;
+
+arsenal_server::repeatable!();
 
 fn main() -> std::process::ExitCode {
     arsenal_server::run()

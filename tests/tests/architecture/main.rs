@@ -15,7 +15,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 37] = [
+const OURS: [(&str, &[&str]); 40] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
@@ -79,6 +79,7 @@ const OURS: [(&str, &[&str]); 37] = [
     (
         "arsenal-cluster",
         &[
+            "arsenal-experiments",
             "arsenal-actors",
             "arsenal-core",
             "arsenal-directory",
@@ -99,6 +100,7 @@ const OURS: [(&str, &[&str]); 37] = [
     (
         "arsenal-operations",
         &[
+            "arsenal-experiments",
             "arsenal-actors",
             "arsenal-cluster",
             "arsenal-core",
@@ -123,6 +125,7 @@ const OURS: [(&str, &[&str]); 37] = [
     (
         "arsenal-observer",
         &[
+            "arsenal-experiments",
             "arsenal-access",
             "arsenal-actors",
             "arsenal-core",
@@ -138,6 +141,8 @@ const OURS: [(&str, &[&str]); 37] = [
     (
         "arsenal-server",
         &[
+            "arsenal-experiments",
+            "arsenal-search",
             "arsenal-access",
             "arsenal-cli",
             "arsenal-client",
@@ -165,6 +170,19 @@ const OURS: [(&str, &[&str]); 37] = [
             "arsenal-service",
         ],
     ),
+    ("arsenal-experiments", &["arsenal-access", "arsenal-actors", "arsenal-core", "arsenal-node"]),
+    (
+        "arsenal-search",
+        &[
+            "arsenal-actors",
+            "arsenal-core",
+            "arsenal-experiments",
+            "arsenal-network",
+            "arsenal-runtime",
+            "arsenal-simulation",
+        ],
+    ),
+    ("booking", &["arsenal"]),
     ("custom-operation", &["arsenal"]),
     ("embed", &["arsenal"]),
     ("greeter", &["arsenal"]),
@@ -240,11 +258,12 @@ fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal-http", &["ractor", "openraft", "chitchat", "rustls"]);
     let tools = ["arsenal-supervisor", "arsenal-sandbox", "arsenal-simulation", "arsenal-stacks"];
     assert_needs_none("arsenal-server", &tools);
+    assert_needs_none("arsenal --features node", &["arsenal-experiments", "arsenal-search"]);
     assert_needs_none("arsenal --features observer", &["arsenal-stacks", "backtrace"]);
 }
 
 /// The crates that each size compiles on Linux, ours included. A commit that needs more says why.
-const CRATES_MAX: [(&str, usize); 3] = [("", 102), ("actors", 197), ("cluster", 389)];
+const CRATES_MAX: [(&str, usize); 3] = [("", 102), ("actors", 197), ("cluster", 391)];
 
 #[test]
 fn no_size_compiles_more_crates_than_its_budget() {

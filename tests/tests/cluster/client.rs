@@ -5,10 +5,11 @@ use std::{collections::BTreeSet, fs};
 use arsenal_client::{
     Call, Client, Error, Method, Request, Run, RunStatus,
     types::{
-        Change, ChildRequestInput, ClusterEvent, ClusterEventsQuery, OperationInspectRunQuery,
-        ProcessListQuery, ProfileCompareQuery, ProfileCreateBody, ProfileKind, Sandbox,
-        SandboxCreateBody, SandboxLoadBody, SandboxReportQuery, SimulationCreateBody,
-        SupervisorStartChildBody, TokenCreateBody, TokenRole, TraceCreateBody,
+        Change, ChildRequestInput, ClusterEvent, ClusterEventsQuery, ExperimentCompareQuery,
+        OperationInspectRunQuery, ProcessListQuery, ProfileCompareQuery, ProfileCreateBody,
+        ProfileKind, Sandbox, SandboxCreateBody, SandboxLoadBody, SandboxReportQuery,
+        SimulationCreateBody, SupervisorStartChildBody, TokenCreateBody, TokenRole,
+        TraceCreateBody,
     },
 };
 use futures_util::StreamExt as _;
@@ -195,6 +196,7 @@ fn every_answer_has_its_type() {
         let names = client.registry_list(&Default::default()).await.unwrap().value.data.items;
         let name = &names.first().expect("the processes have names").name;
 
+        let tried = crate::experiments::import_sample(cluster.node("a"));
         let (run, profile) = record_profile(&client).await;
         let compared =
             ProfileCompareQuery { baseline: Some(profile.clone()), ..Default::default() };
@@ -230,6 +232,12 @@ fn every_answer_has_its_type() {
             profile_export(&profile, &Default::default()),
             profile_inspect(&profile, &Default::default()),
             profile_list(),
+            experiment_compare(&tried, &ExperimentCompareQuery { baseline: tried.clone() }),
+            experiment_export(&tried, &Default::default()),
+            experiment_inspect(&tried),
+            experiment_list(),
+            experiment_replay(&tried),
+            experiment_status(),
             profile_stacks(&profile),
             process_failures(&Default::default()),
             process_find(name),

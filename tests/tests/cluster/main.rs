@@ -37,6 +37,8 @@ mod discovery;
 #[cfg(test)]
 mod events;
 #[cfg(test)]
+mod experiments;
+#[cfg(test)]
 mod faults;
 #[cfg(test)]
 mod findings;

@@ -4,6 +4,7 @@
 
 use std::{cell::Cell, time::Duration};
 
+use arsenal_experiments::plan::Change;
 use serde_json::{Value, json};
 
 use crate::{
@@ -67,31 +68,31 @@ impl<'a> Scene<'a> {
     pub(crate) fn start(&mut self, node: &str) {
         self.note_fault();
         let node = self.index(node);
-        self.stage.start(node);
+        self.stage.change(Change::Start(node));
     }
 
     pub(crate) fn leave(&mut self, node: &str) {
         self.note_fault();
         let node = self.index(node);
-        self.stage.leave(node);
+        self.stage.change(Change::Leave(node));
     }
 
     pub(crate) fn kill(&mut self, node: &str) {
         self.note_fault();
         let node = self.index(node);
-        self.stage.kill(node);
+        self.stage.change(Change::Kill(node));
     }
 
     pub(crate) fn freeze(&mut self, node: &str) {
         self.note_fault();
         let node = self.index(node);
-        self.stage.freeze(node);
+        self.stage.change(Change::Freeze(node));
     }
 
     pub(crate) fn thaw(&mut self, node: &str) {
         self.note_fault();
         let node = self.index(node);
-        self.stage.thaw(node);
+        self.stage.change(Change::Thaw(node));
     }
 
     /// Cuts the links from each node in `from` to each node in `to`, in this direction only.
@@ -100,7 +101,7 @@ impl<'a> Scene<'a> {
         for from in from {
             for to in to {
                 let (from, to) = (self.index(from), self.index(to));
-                self.stage.cut(from, to);
+                self.stage.change(Change::Cut(from, to));
             }
         }
     }
@@ -121,7 +122,8 @@ impl<'a> Scene<'a> {
     pub(crate) fn slow(&mut self, one: &str, other: &str, delay: Duration) {
         self.note_fault();
         let (one, other) = (self.index(one), self.index(other));
-        self.stage.slow(one, other, delay);
+        let delay_ms = delay.as_millis().try_into().unwrap();
+        self.stage.change(Change::Quality { between: (one, other), delay_ms, lost_percent: 0 });
     }
 
     pub(crate) fn pass(&mut self, time: Duration) {

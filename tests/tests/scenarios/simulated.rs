@@ -15,6 +15,7 @@ use arsenal_core::{
     principal::{Principal, Role},
     registry::Registry,
 };
+use arsenal_experiments::plan::Change;
 use axum::{
     body::{Body, to_bytes},
     http::Request as HttpRequest,
@@ -70,38 +71,16 @@ impl Stage for Simulated {
         Kind::Simulated
     }
 
-    fn start(&mut self, node: usize) {
-        self.cluster.start(node).expect("the node starts");
-    }
-
-    fn leave(&mut self, node: usize) {
-        self.cluster.ask(node, PATIENCE, Node::leave).expect("the node leaves");
-        self.cluster.world_mut().kill(node);
-    }
-
-    fn kill(&mut self, node: usize) {
-        self.cluster.world_mut().kill(node);
-    }
-
-    fn freeze(&mut self, node: usize) {
-        self.cluster.world_mut().freeze(node);
-    }
-
-    fn thaw(&mut self, node: usize) {
-        self.cluster.world_mut().thaw(node);
-    }
-
-    fn cut(&mut self, from: usize, to: usize) {
-        self.cluster.world().links().cut_one_way(&[from], &[to]);
+    fn change(&mut self, change: Change) {
+        let task = arsenal_search::apply(&mut self.cluster, change).expect("the node starts");
+        if let (Change::Leave(node), Some(task)) = (change, task) {
+            assert!(self.cluster.run_until(PATIENCE, |_| task.is_finished()), "the node leaves");
+            self.change(Change::Kill(node));
+        }
     }
 
     fn heal(&mut self) {
         self.cluster.world().links().heal();
-    }
-
-    fn slow(&mut self, one: usize, other: usize, delay: Duration) {
-        let conditions = LinkConditions { delay, ..LinkConditions::default() };
-        self.cluster.world().links().set(one, other, conditions);
     }
 
     fn ask(&mut self, node: usize, request: &Request) -> Option<Answer> {

@@ -2,6 +2,7 @@
 
 use std::{fmt, time::Duration};
 
+use arsenal_experiments::plan::Change;
 use serde_json::Value;
 
 /// One node of a scenario. It does not run until it is started.
@@ -50,26 +51,11 @@ pub(crate) enum Kind {
 pub(crate) trait Stage {
     fn kind(&self) -> Kind;
 
-    fn start(&mut self, node: usize);
-
-    /// Terminates a node, and waits until it has ended.
-    fn leave(&mut self, node: usize);
-
-    /// Kills a node. Its kernel closes its connections.
-    fn kill(&mut self, node: usize);
-
-    fn freeze(&mut self, node: usize);
-
-    fn thaw(&mut self, node: usize);
-
-    /// Drops everything that one node sends to another, without any notification.
-    fn cut(&mut self, from: usize, to: usize);
+    /// Makes a change, and waits until a node that starts or leaves has done so.
+    fn change(&mut self, change: Change);
 
     /// Ends all cuts.
     fn heal(&mut self);
-
-    /// Delays everything that two nodes send each other.
-    fn slow(&mut self, one: usize, other: usize, delay: Duration);
 
     /// Sends a request. Returns `None` if the node does not answer.
     fn ask(&mut self, node: usize, request: &Request) -> Option<Answer>;

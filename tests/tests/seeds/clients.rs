@@ -21,9 +21,9 @@ use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
 use super::{
-    fault::letter,
     history::{Answer, Question, Request},
     operations::NodeClock,
+    schedule::letter,
 };
 
 /// Range of the time that clients wait.

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, fmt, time::Duration};
 use arsenal_cluster::membership::Electorate;
 use arsenal_core::membership::{NodeStatus, Ran, Verdict};
 
-use super::{fault::letter, truth::Truth};
+use super::{schedule::letter, truth::Truth};
 
 /// The data that the invariants check.
 #[derive(Clone, Debug)]

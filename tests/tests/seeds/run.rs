@@ -3,7 +3,7 @@
 use std::{
     collections::BTreeMap,
     sync::{Arc, Mutex},
-    time::{Duration, SystemTime},
+    time::Duration,
 };
 
 use arsenal_cluster::{
@@ -19,22 +19,20 @@ use arsenal_core::{
     name::NodeName,
     registry::Registry,
 };
+use arsenal_experiments::plan::Change as Fault;
+use arsenal_search::{apply, beginning};
 use axum::Router;
 
 use super::{
     clients::{Clients, Entry, Requests},
-    fault::{Fault, letter},
     history::{Answer, History, Request, Run, Sample},
     operations::{Ledger, NodeClock},
-    schedule::{RUN, Schedule},
+    schedule::{RUN, Schedule, letter},
     truth::Truth,
 };
 
 /// Interval at which nodes are sampled, and clients send requests.
 const TICK: Duration = Duration::from_millis(100);
-
-/// Start time of the world, by the clocks of its nodes.
-pub(crate) const BEGAN_AT_S: u64 = 1_764_288_000;
 
 /// The result of a run.
 #[derive(Debug)]
@@ -47,7 +45,7 @@ pub(crate) struct Outcome {
 
 /// Runs a seed to its end, on this thread.
 pub(crate) fn run(seed: u64, panics: &Mutex<Vec<String>>) -> Outcome {
-    let schedule = Schedule::of(seed);
+    let schedule = Schedule::of(seed, 20);
     let mut running = Running::new(seed, schedule.nodes);
     for (at, fault) in schedule.steps {
         running.go_on_until(at);
@@ -77,7 +75,7 @@ impl Running {
         let runs = Arc::<Mutex<Vec<Run>>>::default();
         let now = Arc::<Mutex<Duration>>::default();
         let make = maker(nodes, &runs, &now);
-        let began_at = SystemTime::UNIX_EPOCH + Duration::from_secs(BEGAN_AT_S);
+        let began_at = beginning();
         let usual = LinkConditions::default();
         let mut cluster = SimulatedCluster::new(seed, usual, began_at, make);
         let history = History {
@@ -112,10 +110,10 @@ impl Running {
         self.look();
         let now = self.cluster.world().now();
         *self.now.lock().ignore_poison() = now;
-        fault.bring_about(&mut self.cluster);
+        apply(&mut self.cluster, *fault).expect("it started before");
         self.history.truth.add(now, fault);
-        self.log.push((now, format!("*** {fault}")));
-        if let Fault::Restart(slot) = fault {
+        self.log.push((now, format!("*** {fault:?}")));
+        if let Fault::Start(slot) = fault {
             self.open(*slot);
         }
     }

@@ -4,7 +4,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::{Arc, Mutex},
-    time::{Duration, SystemTime},
+    time::Duration,
 };
 
 use arsenal_cluster::{
@@ -15,14 +15,14 @@ use arsenal_cluster::{
     simulation::{Place, SimulatedCluster},
 };
 use arsenal_core::{locks::IgnorePoison as _, membership::Cluster as _, registry::Registry};
+use arsenal_experiments::plan::Change as Fault;
+use arsenal_search::{apply, beginning};
 use ractor::{Actor, ActorProcessingErr, ActorRef};
 use rand::{RngExt as _, SeedableRng as _, rngs::SmallRng};
 use serde_json::{Value, json};
 
 use super::{
-    fault::{Fault, letter},
-    run::BEGAN_AT_S,
-    schedule::{QUIET_FROM, Schedule},
+    schedule::{QUIET_FROM, Schedule, letter},
     truth::Truth,
 };
 
@@ -68,19 +68,20 @@ struct Known {
 
 /// Runs a seed to its end, on this thread. Returns a summary, or the first difference.
 pub(crate) fn run(seed: u64) -> Result<String, String> {
-    let schedule = Schedule::dense(seed);
+    let schedule = Schedule::of(seed, 40);
     let faults = schedule.steps.len();
     let mut running = Running::new(seed, schedule.nodes);
     running.go_on_until(FORMED);
     for _ in 0..SANDBOXES_FIRST {
         running.request();
     }
+    let mut last_asked = None;
     for (at, fault) in schedule.steps {
         running.go_on_until(at);
-        fault.bring_about(&mut running.cluster);
+        apply(&mut running.cluster, fault).expect("it started before");
         running.truth.add(at, &fault);
-        running.story.push(format!("{:>9.3} {fault}", at.as_secs_f64()));
-        if !matches!(fault, Fault::Heal | Fault::Calm) {
+        running.story.push(format!("{:>9.3} {fault:?}", at.as_secs_f64()));
+        if !matches!(fault, Fault::Heal(..)) && last_asked.replace(at) != Some(at) {
             running.request();
             running.request();
         }
@@ -116,7 +117,7 @@ impl Running {
                 .voters((0..nodes).map(|slot| letter(slot).to_string().parse().expect("a name")))
                 .state(move |_| super::operations::Ledger::unused())
         };
-        let began_at = SystemTime::UNIX_EPOCH + Duration::from_secs(BEGAN_AT_S);
+        let began_at = beginning();
         let usual = LinkConditions::default();
         let mut cluster = SimulatedCluster::new(seed, usual, began_at, Box::new(make));
         for slot in 0..nodes {

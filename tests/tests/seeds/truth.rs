@@ -3,7 +3,7 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use super::fault::Fault;
+use arsenal_experiments::plan::Change as Fault;
 
 /// The state of the world between two faults.
 #[derive(Clone, Debug, Default)]
@@ -36,7 +36,7 @@ impl State {
                 state.running[*slot] = None;
                 state.frozen.remove(slot);
             }
-            Fault::Restart(slot) => {
+            Fault::Start(slot) => {
                 state.generations[*slot] += 1;
                 state.running[*slot] = Some(state.generations[*slot]);
             }
@@ -46,18 +46,14 @@ impl State {
             Fault::Thaw(slot) => {
                 state.frozen.remove(slot);
             }
-            Fault::Partition(groups) => {
-                let side = |slot| groups.iter().position(|group| group.contains(&slot));
-                let all = 0..state.running.len();
-                let pairs = all.clone().flat_map(|from| all.clone().map(move |to| (from, to)));
-                state.broken = pairs.filter(|(from, to)| side(*from) != side(*to)).collect();
-            }
-            Fault::Cut(one, other) => state.broken.extend([(*one, *other), (*other, *one)]),
-            Fault::CutOneWay(from, to) | Fault::Stall(from, to) => {
+            Fault::Cut(from, to) | Fault::Stall(from, to) => {
                 state.broken.insert((*from, *to));
             }
-            Fault::Heal => state.broken.clear(),
-            Fault::Reset(..) | Fault::Conditions(..) | Fault::Calm => {}
+            Fault::Heal(from, to) => {
+                state.broken.remove(&(*from, *to));
+            }
+            Fault::Reset(..) | Fault::Quality { .. } => {}
+            Fault::Leave(_) | Fault::FullDisk(..) => panic!("no schedule has {fault:?}"),
         }
         state
     }
@@ -154,12 +150,12 @@ mod tests {
     #[test]
     fn sides_follow_from_faults() {
         let mut truth = Truth::new(3);
-        truth.add(s(1), &Fault::CutOneWay(0, 1));
+        truth.add(s(1), &Fault::Cut(0, 1));
         truth.add(s(2), &Fault::Freeze(2));
         truth.add(s(4), &Fault::Thaw(2));
         truth.add(s(5), &Fault::Kill(2));
-        truth.add(s(9), &Fault::Restart(2));
-        truth.add(s(9), &Fault::Heal);
+        truth.add(s(9), &Fault::Start(2));
+        truth.add(s(9), &Fault::Heal(0, 1));
         let side = |at, slot| truth.at(s(at)).side(slot).into_iter().collect::<Vec<_>>();
         assert_eq!(side(0, 0), [0, 1, 2]);
         assert_eq!((side(1, 0), side(1, 1), side(1, 2)), (vec![0, 2], vec![1, 2], vec![0, 1, 2]));

@@ -17,39 +17,33 @@
 use arsenal_operations as _;
 
 #[cfg(test)]
-mod child;
-#[cfg(test)]
 #[path = "../seeds/chosen.rs"]
 mod chosen;
 #[cfg(test)]
 mod counter;
 #[cfg(test)]
+#[path = "../seeds/jobs.rs"]
+mod jobs;
+#[cfg(test)]
 mod judge;
 #[cfg(test)]
 mod ledger;
-#[cfg(test)]
-#[path = "../seeds/randomness.rs"]
-mod randomness;
 #[cfg(test)]
 mod story;
 
 #[cfg(test)]
 mod tests {
-    use std::{
-        env,
-        ops::Range,
-        sync::{
-            Mutex,
-            atomic::{AtomicU64, Ordering},
-        },
-        thread,
-    };
+    use std::{env, fmt, ops::Range};
 
     use arsenal_core::defect::Defect;
+    use tracing_subscriber::fmt::format::Writer;
 
     use super::{
-        child::{Report, Story, in_child},
         chosen::chosen_seeds,
+        counter,
+        jobs::{Report, Seeds, Story},
+        judge::{Outcome, judge},
+        ledger, story,
     };
 
     /// Number of seeds of each story in the long run.
@@ -58,87 +52,50 @@ mod tests {
     /// Maximum number of seeds in which a defect has to show.
     const SEEDS_FOR_DEFECTS: Range<u64> = 0..120;
 
-    /// Runs seeds on all processors. Stops after the first red one if that is wanted.
-    fn run(
-        story: Story,
-        seeds: Range<u64>,
-        defect: Option<Defect>,
-        until_red: bool,
-    ) -> Vec<Report> {
-        let (next, reports) = (AtomicU64::new(seeds.start), Mutex::new(Vec::new()));
-        let work = || loop {
-            let seed = next.fetch_add(1, Ordering::Relaxed);
-            if !seeds.contains(&seed) {
-                return;
-            }
-            let report = in_child(story, seed, defect, false);
-            if until_red && !report.is_green {
-                next.store(seeds.end, Ordering::Relaxed);
-            }
-            reports.lock().unwrap().push(report);
-        };
-        thread::scope(|scope| {
-            for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
-                scope.spawn(work);
-            }
-        });
-        let mut reports = reports.into_inner().unwrap();
-        reports.sort_by_key(|report| report.seed);
-        reports
-    }
+    const SPLITS: Story = |seed, prints_log| report(story::run, seed, prints_log);
+    const LEDGER: Story = |seed, prints_log| report(ledger::run, seed, prints_log);
 
     #[test]
     fn every_split_leaves_each_child_once() {
-        assert_green(Story::Splits);
+        Seeds::of(SPLITS).assert_green(chosen_seeds(SEEDS));
     }
 
     #[test]
     fn nothing_acknowledged_is_lost() {
-        assert_green(Story::Ledger);
+        Seeds::of(LEDGER).assert_green(chosen_seeds(SEEDS));
     }
 
     #[test]
     fn every_defect_turns_a_split_red() {
-        assert_detected(Story::Splits, &Defect::OF_DIRECTORY);
+        Seeds::of(SPLITS).assert_detected(SEEDS_FOR_DEFECTS, &Defect::OF_DIRECTORY);
     }
 
     #[test]
     fn every_defect_that_loses_something_turns_a_seed_red() {
-        assert_detected(Story::Ledger, &Defect::OF_DURABILITY);
+        Seeds::of(LEDGER).assert_detected(SEEDS_FOR_DEFECTS, &Defect::OF_DURABILITY);
     }
 
-    fn assert_green(story: Story) {
-        if let Ok(seed) = env::var("ARSENAL_SEED") {
-            let seed = seed.parse().expect("ARSENAL_SEED is a number");
-            let defect = env::var("ARSENAL_DEFECT").ok().and_then(|name| Defect::named(&name));
-            let report = in_child(story, seed, defect, true);
-            println!("{}\n{}", report.text, report.summary);
-            assert!(report.is_green);
-            return;
+    fn report(run: fn(u64) -> Outcome, seed: u64, prints_log: bool) -> Report {
+        if prints_log {
+            let filter = env::var("RUST_LOG").unwrap_or_else(|_| String::from("info,openraft=off"));
+            let time: fn(&mut Writer<'_>) -> fmt::Result =
+                |line| write!(line, "{:>9.3}", counter::time().as_secs_f64());
+            tracing_subscriber::fmt()
+                .with_env_filter(filter)
+                .with_timer(time)
+                .with_ansi(false)
+                .init();
         }
-        let reports = run(story, chosen_seeds(SEEDS), None, false);
-        for report in &reports {
-            println!("seed {}: {}", report.seed, report.summary);
-        }
-        let red: Vec<u64> = reports.iter().filter(|it| !it.is_green).map(|it| it.seed).collect();
-        assert!(red.is_empty(), "red seeds: {red:?}; replay one with ARSENAL_SEED");
+        let outcome = run(seed);
+        let (plot, log) = (&outcome.plot, &outcome.log);
+        let story =
+            outcome.story.iter().map(|(at, line)| format!("{:>9.3} *** {line}", at.as_secs_f64()));
+        let lines =
+            log.iter().map(ToString::to_string).chain(story).chain(outcome.problems.clone());
+        let text = lines.take_while(|_| prints_log).collect::<Vec<_>>().join("\n");
+        let broken = judge(&outcome, log);
+        let summary =
+            broken.first().map_or_else(|| format!("{} events", log.len()), ToString::to_string);
+        Report { seed, summary: format!("{summary} ({plot})"), is_green: broken.is_empty(), text }
     }
-
-    fn assert_detected(story: Story, defects: &[Defect]) {
-        for defect in defects.iter().copied() {
-            let reports = run(story, SEEDS_FOR_DEFECTS, Some(defect), true);
-            let red = reports.iter().find(|report| !report.is_green);
-            let red = red.unwrap_or_else(|| panic!("no seed detects {}", defect.as_str()));
-            println!("{}: seed {}: {}", defect.as_str(), red.seed, red.summary);
-            let without = in_child(story, red.seed, None, false);
-            assert!(without.is_green, "it is red without a defect: {}", without.summary);
-        }
-    }
-}
-
-#[cfg(test)]
-#[test]
-#[ignore = "entry point of the child processes"]
-fn child() {
-    child::child();
 }

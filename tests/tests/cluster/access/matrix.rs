@@ -11,7 +11,12 @@ use super::{create, revoke, until_told};
 use crate::harness::{Client, Cluster, Request, Tab};
 
 /// The reads that `monitor` lacks. The product lists those that it has, so a new one fails here until it is decided.
-const WITH_CONTENT: [&str; 7] = [
+const WITH_CONTENT: [&str; 12] = [
+    "experiment.compare",
+    "experiment.export",
+    "experiment.inspect",
+    "experiment.list",
+    "experiment.replay",
     "operation.inspect_run",
     "operation.list_runs",
     "process.state",

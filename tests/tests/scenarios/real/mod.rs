@@ -14,6 +14,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use arsenal_experiments::plan::Change;
 use tempfile::TempDir;
 
 use self::ground::Ground;
@@ -92,12 +93,6 @@ impl Real {
         }
         std::iter::once(String::from("serve")).chain(arguments).collect()
     }
-}
-
-impl Stage for Real {
-    fn kind(&self) -> Kind {
-        Kind::Real
-    }
 
     fn start(&mut self, node: usize) {
         let (arguments, folder) = (self.arguments(node), self.folder.path());
@@ -129,21 +124,32 @@ impl Stage for Real {
         process.signal("STOP");
         until("the node is frozen", || process.is_stopped());
     }
+}
 
-    fn thaw(&mut self, node: usize) {
-        self.process(node).signal("CONT");
+impl Stage for Real {
+    fn kind(&self) -> Kind {
+        Kind::Real
     }
 
-    fn cut(&mut self, from: usize, to: usize) {
-        self.ground.cut(from, to);
+    fn change(&mut self, change: Change) {
+        match change {
+            Change::Start(node) => self.start(node),
+            Change::Leave(node) => self.leave(node),
+            Change::Kill(node) => self.kill(node),
+            Change::Freeze(node) => self.freeze(node),
+            Change::Thaw(node) => self.process(node).signal("CONT"),
+            Change::Cut(from, to) => self.ground.cut(from, to),
+            Change::Quality { between: (one, other), delay_ms, .. } => {
+                self.ground.slow(one, other, Duration::from_millis(delay_ms))
+            }
+            Change::Stall(..) | Change::Heal(..) | Change::Reset(..) | Change::FullDisk(..) => {
+                panic!("real processes cannot have {change:?}")
+            }
+        }
     }
 
     fn heal(&mut self) {
         self.ground.heal();
-    }
-
-    fn slow(&mut self, one: usize, other: usize, delay: Duration) {
-        self.ground.slow(one, other, delay);
     }
 
     fn ask(&mut self, node: usize, request: &Request) -> Option<Answer> {

@@ -9,9 +9,8 @@ use arsenal_core::{
 
 use crate::{
     bounds::{AGREED, CALLED},
-    fault::letter,
     history::{History, Question, Request, Sample},
-    schedule::QUIET_FROM,
+    schedule::{QUIET_FROM, letter},
 };
 
 /// Some time after the last fault, all live nodes agree on the status of each node, on the quorum

@@ -10,8 +10,8 @@ use arsenal_core::membership::Ran;
 use super::deciding::{is_minority, letters, met_lately};
 use crate::{
     bounds::{LATENESS_UNSEEN, ROUNDING, SILENCE_NOTICED},
-    fault::letter,
     history::{Answer, History, Question, Request},
+    schedule::letter,
 };
 
 /// If a node once had a quorum, and could not reach a majority of the voters at any time within the

@@ -6,8 +6,8 @@ use arsenal_cluster::membership::LEASE;
 
 use crate::{
     bounds::SILENCE_NOTICED,
-    fault::letter,
     history::{History, Sample},
+    schedule::letter,
     truth::Truth,
 };
 

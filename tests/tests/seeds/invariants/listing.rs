@@ -6,8 +6,8 @@ use arsenal_core::membership::NodeStatus;
 
 use crate::{
     bounds::NOT_UP,
-    fault::letter,
     history::{History, Sample},
+    schedule::letter,
     truth::State,
 };
 

@@ -1,0 +1,141 @@
+//! Experiments on real nodes: whatever happens to the runner, no fault remains.
+
+mod search;
+
+use serde_json::{Value, json};
+
+use crate::harness::{Client, Cluster, Dev, until};
+
+const RUNS: &str = "/api/v1/cluster/experiments";
+const RUNNING: &str = "/api/v1/cluster/running-experiment";
+
+fn until_read(node: &Client, path: &str, holds: impl Fn(&Value) -> bool) -> Value {
+    until(path, || {
+        let answer = node.get(path).json();
+        if holds(&answer) { Ok(answer) } else { Err(answer.to_string()) }
+    })
+}
+
+fn fault(kind: &str, node: &str) -> Value {
+    json!({ "kind": kind, "node": node, "at": "0s", "for": "5m" })
+}
+
+fn long(faults: &[Value]) -> Value {
+    json!({ "name": "long", "duration": "5m", "faults": faults })
+}
+
+/// Isolates c and pauses an actor of b, from a. Returns the path of the run, once b has noticed.
+fn begin(cluster: &Cluster) -> String {
+    cluster.until_voters_work();
+    let child = json!({ "blueprint": "counter", "name": "tally", "nodes": ["b"] });
+    cluster.node("a").post("/api/v1/supervisor/children", &child).ok(201);
+    let mut pause = fault("pause_actors", "b");
+    pause["actors"] = "tally".into();
+    cluster.node("a").post(RUNS, &long(&[fault("isolate", "c"), pause])).ok(202);
+    let b = cluster.node("b");
+    until_read(b, "/api/v1/cluster/findings", |it| it["findings"][0]["experiment"] == "long");
+    until_read(b, "/api/v1/processes/tally", |it| it.to_string().contains("paused_for_ms"));
+    cluster.until_seen("b", "c", &["down"]);
+    format!("{RUNS}/{}", b.get(RUNNING).ok(200)["data"][0]["id"].as_str().unwrap())
+}
+
+fn assert_aborted_without_faults(cluster: &Cluster, run: &str, reason: &str) {
+    let b = cluster.node("b");
+    cluster.until_seen("b", "c", &["up"]);
+    until_read(b, RUNNING, |it| it["data"] == json!([]));
+    until_read(b, "/api/v1/cluster/faults", |it| !it.to_string().contains("experiment"));
+    b.post("/api/v1/processes/tally/message", &json!({ "message": "get" })).ok(200);
+    until_read(b, run, |it| {
+        it["verdict"] == "aborted" && it["problem"].to_string().contains(reason)
+    });
+    b.delete(run).ok(200);
+    b.get(run).problem(404, "not_found");
+}
+
+#[test]
+fn a_killed_runner_leaves_no_fault() {
+    let mut cluster = Cluster::start_all_with(3, &["--allow-faults"]);
+    let run = begin(&cluster);
+    cluster.kill("a");
+    assert_aborted_without_faults(&cluster, &run, "lost the runner a");
+    cluster.start_node("a");
+    until_read(cluster.node("a"), &run, |it| it["problem"] == "The runner a ended during the run.");
+}
+
+#[test]
+fn a_frozen_runner_leaves_no_fault_and_does_not_go_on() {
+    let cluster = Cluster::start_all_with(3, &["--allow-faults"]);
+    let run = begin(&cluster);
+    cluster.freeze("a");
+    cluster.until_seen("b", "c", &["up"]);
+    cluster.thaw("a");
+    assert_aborted_without_faults(&cluster, &run, "stood still");
+}
+
+#[test]
+fn a_runner_that_is_cut_off_aborts() {
+    let cluster = Cluster::start_all_with(3, &["--allow-faults"]);
+    let run = begin(&cluster);
+    cluster.node("a").post("/api/v1/cluster/faults", &json!({ "between": ["a", "b"] })).ok(201);
+    cluster.until_seen("b", "c", &["up"]);
+    cluster.until_seen("c", "a", &["up"]);
+    cluster.node("c").delete("/api/v1/cluster/faults").ok(200);
+    assert_aborted_without_faults(&cluster, &run, "");
+}
+
+#[test]
+fn guards_refuse_and_an_isolated_node_can_stop_the_run() {
+    let cluster = Cluster::start_all_with(3, &["--allow-faults"]);
+    let refused = [
+        (vec![fault("isolate", "b"), fault("isolate", "c")], "would take the majority"),
+        (vec![fault("kill", "b")], "arsenal dev"),
+        (vec![fault("full_disk", "b")], "only the simulator"),
+    ];
+    for (faults, reason) in refused {
+        let answer = cluster.node("a").post("/api/v1/cluster/experiment-plans", &long(&faults));
+        assert!(
+            answer.problem(422, "invalid_input").to_string().contains(reason),
+            "{}",
+            answer.text()
+        );
+    }
+    let run = begin(&cluster);
+    cluster.node("b").post("/api/v1/cluster/experiment-plans", &long(&[])).problem(409, "conflict");
+    cluster.node("c").delete(RUNNING).ok(200);
+    assert_aborted_without_faults(&cluster, &run, "stopped by");
+}
+
+#[test]
+fn dev_kills_and_slows_a_node_and_the_run_passes() {
+    let dev = Dev::start(&["--no-demo"]);
+    let a = dev.node(0);
+    let faults = json!([
+        { "kind": "slow_link", "between": ["a", "c"], "delay": "100ms", "at": "0s", "for": "2s" },
+        { "kind": "kill", "node": "c", "at": "2s", "for": "3s" },
+    ]);
+    let load = json!([{ "call": "caller.show", "via": ["c"] }]);
+    a.post(RUNS, &json!({ "name": "x", "duration": "5s", "faults": faults, "load": load })).ok(202);
+    let runs = until_read(&a, RUNS, |it| {
+        it["data"][0]["verdict"].as_str().is_some_and(|it| it != "running")
+    });
+    let report = a.get(&format!("{RUNS}/{}", runs["data"][0]["id"].as_str().unwrap())).ok(200);
+    assert_eq!(report["verdict"], "passed", "{report}");
+    assert!(
+        report["faults"][1]["detect_ms"].is_u64() && report["faults"][1]["recover_ms"].is_u64(),
+        "{report}"
+    );
+    assert!(report["load"][0]["p99_ms"].as_f64().unwrap() >= 190.0, "{report}");
+}
+
+/// Imports a run without events, and returns its id.
+pub(crate) fn import_sample(node: &Client) -> String {
+    let report = json!({
+        "id": "x", "name": "x", "verdict": "passed", "stage": "simulated", "started_at": "2025-11-28T00:00:00Z",
+        "duration_ms": 1, "seed": 0, "notes": [], "faults": [], "checks": [], "load": [],
+    });
+    let replay = json!({ "report": report, "nodes": [], "events": [], "omitted": 0, "slice_ms": 1, "slices": [] });
+    node.post("/api/v1/cluster/experiment-imports", &replay).ok(201)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned()
+}

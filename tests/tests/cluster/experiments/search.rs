@@ -1,0 +1,84 @@
+//! `experiment search`: nothing passes that was not shown.
+
+use std::{fs, path::Path, process::Command};
+
+use serde_json::{Value, json};
+
+use crate::harness::Dev;
+
+fn run(folder: &Path, words: &str) -> (i32, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_arsenal-under-test"));
+    let output = command.args(words.split(' ')).current_dir(folder).output().unwrap();
+    (
+        output.status.code().unwrap(),
+        String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
+    )
+}
+
+fn assert_search(mut file: Value, flags: &str, code: i32, texts: &[&str]) {
+    let start = |name| json!({ "call": "supervisor.start_child", "arguments": { "blueprint": name, "name": name } });
+    (file["name"], file["duration"]) = ("x".into(), "2s".into());
+    file["setup"] = json!([start("unruly"), start("counter")]);
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("x.json"), format!("{file:#}")).unwrap();
+    let (ended, said) =
+        run(folder.path(), &format!("experiment search x.json --seeds=1 --shrink-for=0s{flags}"));
+    assert!(ended == code && texts.iter().all(|text| said.contains(text)), "{ended}: {said}");
+}
+
+fn load(pid: &str, message: &Value) -> Value {
+    json!([{ "call": "process.message", "arguments": { "pid": pid, "message": message } }])
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_clock_is_not_repeatable_and_a_spin_has_hung() {
+    assert_search(json!({ "load": load("counter", &json!("get")) }), "", 0, &["repeated exactly"]);
+    let texts = ["x: inconclusive", "not repeatable", "`process.message` on", "SystemTime::now"];
+    assert_search(json!({ "load": load("unruly", &json!("time")) }), "", 1, &texts);
+    let spinning = json!({ "nodes": 1, "load": load("unruly", &json!("spin")) });
+    assert_search(spinning, " --hung-after=5s", 1, &["x: failed", "hung", "Unruly"]);
+}
+
+#[test]
+fn no_answer_and_no_target_are_inconclusive_and_a_lost_update_fails() {
+    let check = |pid| json!([{ "name": "sum", "call": "process.state", "arguments": { "pid": pid }, "pointer": "/state/count", "counts": "process.message" }]);
+    let file = |pid, actors| {
+        let faults = json!([{ "kind": "drop_messages", "actors": actors, "percent": 50, "at": "0s", "for": "1s" }]);
+        json!({ "load": load("counter", &json!({ "add": 1 })), "checks": check(pid), "faults": faults })
+    };
+    assert_search(file("nobody", "counter"), "", 1, &["x: inconclusive", "`sum` gets no answer"]);
+    assert_search(
+        file("counter", "nobody"),
+        "",
+        1,
+        &["x: inconclusive", "found no instrumented actor"],
+    );
+    assert_search(file("counter", "counter"), "", 1, &["x: failed", "calls were acknowledged"]);
+    assert_search(json!({ "checks": check("counter") }), "", 2, &["x.json:", "no load is called"]);
+}
+
+#[test]
+fn the_ready_experiments_pass() {
+    let folder = tempfile::tempdir().unwrap();
+    for name in ["lost-node", "partition", "slow-link", "rolling-restart", "full-disk", "own"] {
+        for words in [
+            format!("new experiment {name}"),
+            format!("experiment search experiments/{name}.toml --seeds=1"),
+        ] {
+            let (code, said) = run(folder.path(), &words);
+            assert_eq!(code, 0, "{said}");
+        }
+    }
+}
+
+#[test]
+fn keys_and_tokens_come_from_the_kernel_in_a_program_with_the_macro() {
+    let [one, other] = [(); 2].map(|()| {
+        let dev = Dev::start(&["--no-demo"]);
+        let line = dev.until_printed("token ");
+        let token = Path::new(line.split_whitespace().last().unwrap());
+        [token.to_owned(), token.with_file_name("secret")].map(|file| fs::read(file).unwrap())
+    });
+    assert!(one[0] != other[0] && one[1] != other[1]);
+}
