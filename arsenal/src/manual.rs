@@ -26,6 +26,7 @@ pages! {
     Embedding: "docs/embedding.md",
     Health: "docs/health.md",
     NamesAndSupervision: "docs/names-and-supervision.md",
+    Experiments: "docs/experiments.md",
     Profiles: "docs/profiles.md",
     Secrets: "docs/secrets.md",
     Service: "docs/service.md",

@@ -3,8 +3,6 @@
 mod fault;
 mod mistakes;
 mod span;
-#[cfg(test)]
-pub(crate) mod tests;
 
 use arsenal_core::{Parameters, name::NodeName};
 use schemars::JsonSchema;

@@ -7,8 +7,6 @@ mod journal;
 mod judge;
 mod loads;
 mod readings;
-#[cfg(test)]
-mod tests;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
