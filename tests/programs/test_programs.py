@@ -126,6 +126,7 @@ def running(*arguments, http="127.0.0.1:0", data=None, file=TARGET / "debug/trou
             "XDG_STATE_HOME": home,
             "XDG_RUNTIME_DIR": home,
             "ARSENAL_HTTP": http,
+            "ARSENAL_ALLOW_FAULTS": "true",
         } | ({"ARSENAL_DATA_DIR": data} if data else {})
         with (
             open(Path(home) / "log", "w") as log,
@@ -246,6 +247,28 @@ class AnyRactor(unittest.TestCase):
         with running("blocked") as program:
             found = program.findings({"stuck_handler:runtime", "stuck_handler:Blocker.Crunch"})
             self.assertIn("blocked by Blocker", found["stuck_handler:runtime"]["advice"])
+
+    def test_an_experiment_pauses_and_kills_an_actor(self):
+        paused = {"call": "process.inspect", "arguments": {"pid": "slow"}, "holds": "sometimes"}
+        experiment = {
+            "name": "actors",
+            "duration": "4s",
+            "ignore": [it.split(":")[0] for it in TROUBLES] + ["process_unwell"],
+            "faults": [
+                {"kind": "pause_actors", "actors": "slow", "at": "0s", "for": "3s"},
+                {"kind": "kill_actors", "actors": "slow", "at": "3s"},
+            ],
+            "checks": [paused | {"name": "paused", "pointer": "/counts/paused_for_ms"}],
+        }
+        with running() as program:
+            program.ask("POST", "/cluster/experiments", experiment)
+            (run,) = until(
+                "the verdict",
+                lambda: program.ask("GET", "/cluster/experiments")["data"],
+                lambda runs: runs and runs[0]["verdict"] != "running",
+            )
+            self.assertEqual(run["verdict"], "passed", run)
+            self.assertIn("killed", program.ask("GET", "/processes/slow")["detail"])
 
     def test_it_is_quiet_keeps_nothing_and_says_why_it_sees_no_actor(self):
         with running("idle") as program:

@@ -164,6 +164,16 @@ async fn run_load(client: &Client, sandbox: &Sandbox) {
     client.sandbox_report(&sandbox.id, &until_done).await.unwrap();
 }
 
+/// Imports a run without events, and returns its id.
+async fn import_run(client: &Client) -> String {
+    let report = serde_json::json!({
+        "id": "x", "name": "x", "verdict": "passed", "stage": "simulated", "started_at": "2025-11-28T00:00:00Z",
+        "duration_ms": 1, "seed": 0, "notes": [], "faults": [], "checks": [], "load": [],
+    });
+    let replay = serde_json::json!({ "report": report, "nodes": [], "events": [], "omitted": 0, "slice_ms": 1, "slices": [] });
+    client.experiment_import(&serde_json::from_value(replay).unwrap()).await.unwrap().value.id
+}
+
 /// Returns the ids of the run and of its profile.
 async fn record_profile(client: &Client) -> (String, String) {
     let plan = ProfileCreateBody {
@@ -196,7 +206,7 @@ fn every_answer_has_its_type() {
         let names = client.registry_list(&Default::default()).await.unwrap().value.data.items;
         let name = &names.first().expect("the processes have names").name;
 
-        let tried = crate::experiments::import_sample(cluster.node("a"));
+        let tried = import_run(&client).await;
         let (run, profile) = record_profile(&client).await;
         let compared =
             ProfileCompareQuery { baseline: Some(profile.clone()), ..Default::default() };

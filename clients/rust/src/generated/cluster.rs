@@ -726,7 +726,7 @@ pub struct NotJudged {
     pub count: u64,
     /// Short description.
     pub summary: String,
-    /// The kind of thing: `actors`, `mailboxes` or `runtime`.
+    /// The kind of thing: `actors`, `mailboxes`, `runtime` or `detectors`.
     pub what: String,
 }
 

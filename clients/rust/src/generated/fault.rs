@@ -20,7 +20,8 @@ impl Client {
         )
     }
 
-    /// Ends all faults that operators started, or the cut of one link.
+    /// Ends all faults that operators started, or the cut of one link. Both also stop a running
+    /// experiment.
     ///
     /// If this node cannot reach a node behind a cut, another node that can reach it forwards the
     /// request. If there is none, the links of that node stay cut until their time is over.

@@ -186,6 +186,9 @@ pub struct DryRun {
     pub operation: String,
     /// The reason why the operation may run on this side of a network partition.
     pub partition: DryRunPartition,
+    /// The changes that the operation would make, if it describes them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub preview: Option<Value>,
 }
 
 /// One node on which an operation would run.
@@ -250,6 +253,9 @@ pub struct Finding {
     pub detector: Option<String>,
     /// Evidence of the problem, as text.
     pub evidence: String,
+    /// The experiment that has probably caused it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub experiment: Option<String>,
     /// Identifier, which stays the same while the problem lasts.
     pub id: String,
     /// Severity of the problem.

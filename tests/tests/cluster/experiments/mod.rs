@@ -126,16 +126,3 @@ fn dev_kills_and_slows_a_node_and_the_run_passes() {
     );
     assert!(report["load"][0]["p99_ms"].as_f64().unwrap() >= 190.0, "{report}");
 }
-
-/// Imports a run without events, and returns its id.
-pub(crate) fn import_sample(node: &Client) -> String {
-    let report = json!({
-        "id": "x", "name": "x", "verdict": "passed", "stage": "simulated", "started_at": "2025-11-28T00:00:00Z",
-        "duration_ms": 1, "seed": 0, "notes": [], "faults": [], "checks": [], "load": [],
-    });
-    let replay = json!({ "report": report, "nodes": [], "events": [], "omitted": 0, "slice_ms": 1, "slices": [] });
-    node.post("/api/v1/cluster/experiment-imports", &replay).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned()
-}
