@@ -38,6 +38,10 @@ const GENERATION: u64 = 1;
 
 /// The settings of the tools.
 #[derive(Clone, Copy)]
+#[cfg_attr(
+    not(all(feature = "profiles", feature = "experiments")),
+    expect(dead_code, reason = "each is read by its tool")
+)]
 pub(crate) struct Tools {
     pub(crate) always_profiles: bool,
     pub(crate) allows_faults: bool,
@@ -49,13 +53,12 @@ pub(crate) async fn assemble(
     equipment: Equipment,
     config: &ServiceConfig,
     runtime: Option<Handle>,
+    #[cfg_attr(
+        not(any(feature = "profiles", feature = "experiments")),
+        expect(unused_variables, reason = "only tools have settings")
+    )]
     tools: Tools,
 ) -> Result<Arc<NodeParts>, StartError> {
-    #[cfg_attr(
-        not(all(feature = "profiles", feature = "experiments")),
-        expect(unused_variables, reason = "settings of these tools")
-    )]
-    let Tools { always_profiles: is_always_on, allows_faults } = tools;
     let (settings, access) = guard::open_alone(config)?;
     let folder = config.keeps_data.then(|| config.data_dir.clone());
     let name = NodeName::like(registry.program().map_or("", |(name, _)| name));
@@ -73,17 +76,18 @@ pub(crate) async fn assemble(
     }));
     #[cfg(feature = "experiments")]
     let experiments = {
-        let powers = if allows_faults { Powers::Actors } else { Powers::None };
+        let powers = if tools.allows_faults { Powers::Actors } else { Powers::None };
         Experiments::new(Arc::clone(&node), Arc::clone(&table), powers, folder.clone())
     };
     let host = Arc::new(Host::new(Arc::clone(&table), runtime, clock));
     let monitor = Arc::new(Monitor::new(Arc::clone(&node), Arc::clone(&host) as _, folder));
-    let processes = ProcessInspector { table: Arc::clone(&table) };
     #[cfg(feature = "profiles")]
-    let profiler =
-        Profiler::new(Arc::clone(&node), Arc::clone(&table), ProfilerSettings { is_always_on });
+    let profiler = {
+        let settings = ProfilerSettings { is_always_on: tools.always_profiles };
+        Profiler::new(Arc::clone(&node), Arc::clone(&table), settings)
+    };
     let inspectors = vec![
-        Arc::new(processes) as _,
+        Arc::new(ProcessInspector { table: Arc::clone(&table) }) as _,
         Arc::clone(&host) as _,
         #[cfg(feature = "profiles")]
         profiler.inspector(),
@@ -119,9 +123,7 @@ pub(crate) async fn assemble(
         #[cfg(feature = "profiles")]
         profiler,
     ];
-    node.components()
-        .start(&parts, Handle::current(), components, Vec::new())
-        .await
-        .map_err(anyhow::Error::new)?;
+    let started = node.components().start(&parts, Handle::current(), components, Vec::new());
+    started.await.map_err(anyhow::Error::new)?;
     Ok(parts)
 }

@@ -38,7 +38,7 @@ impl Actor for Unruly {
     ) -> Result<(), ActorProcessingErr> {
         match message {
             UnrulyMessage::Time(reply) => {
-                drop(reply.send(wall_clock().duration_since(UNIX_EPOCH)?.as_secs()))
+                drop(reply.send(wall_clock().duration_since(UNIX_EPOCH)?.as_secs()));
             }
             UnrulyMessage::Spin => {
                 while std::hint::black_box(true) {

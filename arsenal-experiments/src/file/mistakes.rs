@@ -9,7 +9,7 @@ use arsenal_core::{
     arguments::Arguments,
     decode::{Field, Parameters, Subject as Decoded, UnknownNames, decode_for},
     effect::Effect,
-    error::{OperationError, Violation, ViolationPlace},
+    error::{InvalidInput, OperationError, Violation, ViolationPlace},
     name::NodeName,
     registry::Registry,
     spec::Access,
@@ -42,7 +42,9 @@ const BYTES_MAX: usize = 256 << 10;
 pub struct ExperimentFile(pub Value);
 
 pub(crate) fn mistake(pointer: impl Into<String>, message: impl Into<String>) -> Violation {
-    Violation { pointer: pointer.into(), ..Violation::of(ViolationPlace::Body, "", message) }
+    let pointer = pointer.into();
+    let name = pointer.split('/').nth(1).unwrap_or_default().to_owned();
+    Violation { place: ViolationPlace::Body, name, pointer, message: message.into() }
 }
 
 impl ExperimentFile {
@@ -88,7 +90,7 @@ impl ExperimentFile {
             UnknownNames::Refused,
         );
         let mut reader = Reader { registry, nodes, found: Vec::new() };
-        for refused in decoded.as_ref().err().into_iter().flat_map(|it| it.violations()) {
+        for refused in decoded.as_ref().err().into_iter().flat_map(InvalidInput::violations) {
             let pointer = pointer_of(refused);
             if let Some((parent, name)) = pointer.rsplit_once('/') {
                 file.pointer_mut(parent).and_then(|it| it.as_object_mut()?.remove(name));
@@ -135,7 +137,9 @@ impl Reader<'_> {
 
     fn check(&mut self, file: &Value) {
         for list in ["setup", "load", "checks", "cleanup"] {
-            each::<Value>(file, list).iter().for_each(|(at, step)| self.call(at, list, step));
+            for (at, step) in each::<Value>(file, list) {
+                self.call(&at, list, &step);
+            }
         }
         let duration = file.get("duration").and_then(part).unwrap_or(Span(60_000));
         if duration < Span(1000) {

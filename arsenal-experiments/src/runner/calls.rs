@@ -135,7 +135,7 @@ impl Runner {
         match outcome {
             Outcome::Acknowledged => self.enter(next),
             Outcome::Failed(_) if self.phase_ms() < RETRIES_MS => {
-                self.retry_at = self.now + RETRY_EVERY
+                self.retry_at = self.now + RETRY_EVERY;
             }
             Outcome::Failed(error) | Outcome::Rejected(error) | Outcome::Unknown(error) => {
                 if self.has_verdict() {

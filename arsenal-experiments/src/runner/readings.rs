@@ -91,7 +91,7 @@ impl Runner {
                 self.check(source, BUILT_IN + check, state, text + &miscount.unwrap_or_default());
             }
             Seen::NoValue { check, reason } => {
-                self.check(source, BUILT_IN + check, CheckState::Unknown, reason)
+                self.check(source, BUILT_IN + check, CheckState::Unknown, reason);
             }
             Seen::Actors(census) => {
                 if let Some(peer) = self.peers.get_mut(node) {

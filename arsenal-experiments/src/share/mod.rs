@@ -115,10 +115,12 @@ impl Share {
             while !signals.is_closed() {
                 let lease =
                     signals.recv().await.ok().and_then(|it| serde_json::from_slice(&it).ok());
-                lease.into_iter().for_each(|lease| self.renew(lease));
+                if let Some(lease) = lease {
+                    self.renew(lease);
+                }
             }
         }
-        std::future::pending().await
+        std::future::pending::<()>().await;
     }
 
     async fn hold(&self, context: &NodeContext, links: Option<&dyn Links>) {

@@ -69,7 +69,6 @@ impl Experiments {
         &self,
         context: &NodeContext,
         file: ExperimentFile,
-        seed: Option<u64>,
     ) -> Result<(Plan, ExperimentPlan), OperationError> {
         let view = context.membership();
         let members =
@@ -80,8 +79,7 @@ impl Experiments {
                 "an experiment takes at most {NODES_MAX} nodes"
             )));
         }
-        let mut experiment = file.read(context.registry(), &nodes)?;
-        experiment.seed = seed.unwrap_or(experiment.seed);
+        let experiment = file.read(context.registry(), &nodes)?;
         let changes = authorized_changes(context, &experiment)?;
         let random = experiment.random.iter().map(|random| &random.actors);
         let actors = experiment.faults.iter().map(|fault| &fault.actors).chain(random);

@@ -75,7 +75,6 @@ impl Experiments {
             );
         }
         replay.events.sort_by_key(|event| event.at_ms);
-        replay.slice_ms = replay.slice_ms.max(1);
         replay.report.summary.id = self.new_id();
         // The import has succeeded, whatever became of the run.
         let summary = ExperimentSummary { problem: None, ..replay.report.summary.clone() };

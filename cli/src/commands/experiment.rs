@@ -44,21 +44,18 @@ pub(super) fn document(
 /// Shows the mistakes of the file at their lines. For a run, chooses its node and says what it will do.
 pub(super) async fn prepare(
     client: &Client,
-    (details, document): (&Details, &Document),
-    matches: &ArgMatches,
+    details: &Details,
+    document: &Document,
     flags: &mut CommonFlags,
 ) -> Result<(), Failure> {
-    let Some(seed) = details.parameter("seed") else { return Ok(()) };
+    if details.path == IMPORTS {
+        return Ok(());
+    }
     let request = Request::new(Method::POST, PLANS).json(document.value.clone());
-    let seed = matches.get_one::<String>(&super::tree::id(seed));
-    let request = seed.into_iter().fold(request, |request, seed| request.query("seed", seed));
     let plan = client.call::<Tree>(&request).await.map_err(|error| {
         let failure = Failure::from(error);
         let violations = failure.problem.iter().flat_map(|problem| &problem.violations);
-        let mistakes: Vec<_> = violations
-            .filter(|it| it.name.is_empty())
-            .map(|it| (&*it.pointer, &*it.message))
-            .collect();
+        let mistakes: Vec<_> = violations.map(|it| (&*it.pointer, &*it.message)).collect();
         if mistakes.is_empty() || !flags.output.drops_data() {
             failure
         } else {

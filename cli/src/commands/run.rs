@@ -86,15 +86,12 @@ pub(crate) async fn run(
     refuse_useless(operation, &details, &flags)?;
     let document = experiment::document(&details, matches, &mut flags)?;
     let (request, mut body) = arguments::request(catalogue, &details, matches, &flags.request)?;
-    if let Some(document) = document {
+    if let Some(mut document) = document {
+        if let (Value::Object(own), Some(Value::Object(flagged))) = (&mut document.value, body) {
+            own.extend(flagged);
+        }
         let client = unless_interrupted(client(&flags)).await?;
-        unless_interrupted(experiment::prepare(
-            &client,
-            (&details, &document),
-            matches,
-            &mut flags,
-        ))
-        .await?;
+        unless_interrupted(experiment::prepare(&client, &details, &document, &mut flags)).await?;
         body = Some(document.value);
     }
     let batches =

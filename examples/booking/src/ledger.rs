@@ -67,10 +67,10 @@ impl Actor for Ledger {
                 drop(reply.send(sales.guests.last_key_value().map_or(0, |(seat, _)| *seat)));
             }
             LedgerMessage::Write(epoch, seat, guest, reply) => {
-                drop(reply.send(sales.write(epoch, seat, guest)))
+                drop(reply.send(sales.write(epoch, seat, guest)));
             }
             LedgerMessage::Count(reply) => {
-                drop(reply.send(sales.guests.values().flatten().count() as u64))
+                drop(reply.send(sales.guests.values().flatten().count() as u64));
             }
             LedgerMessage::Doubled(reply) => {
                 let doubled = sales.guests.iter().filter(|(_, guests)| guests.len() > 1);

@@ -5,6 +5,7 @@ mod results;
 mod seed;
 
 use std::{
+    cell::Cell,
     env,
     ffi::{OsStr, OsString},
     io::{self, Write as _},
@@ -68,6 +69,15 @@ pub(crate) fn in_test(
     seeds: u64,
     program: (Planned, Equipment),
 ) -> Result<(), Failure> {
+    thread_local!(static CALLS: Cell<u32> = const { Cell::new(0) });
+    // A seed must reach the same call of its test, which may have another program. To the harness, this is the name of
+    // a test that does not exist.
+    let call = OsString::from(format!("search-{}", CALLS.replace(CALLS.get() + 1)));
+    if is_for_seed() && env::args_os().all(|argument| argument != call) {
+        return Ok(());
+    }
+    let process = SeedProcess::of_test()
+        .map(|it| SeedProcess { command: [it.command, vec![call]].concat(), ..it });
     let seeds = format!("--seeds={seeds}");
     let flags = SearchFlags::try_parse_from([
         OsStr::new("search"),
@@ -80,7 +90,7 @@ pub(crate) fn in_test(
     let built =
         env::current_exe().ok().and_then(|it| Some(it.ancestors().nth(2)?.join("experiments")));
     flags.out = built.unwrap_or(flags.out).join(file.file_name().unwrap_or_default());
-    let (text, has_passed) = run(&flags, SeedProcess::of_test(), program)?;
+    let (text, has_passed) = run(&flags, process, program)?;
     has_passed.then(|| println!("{text}")).ok_or_else(|| Failure::failed(text))
 }
 
@@ -109,10 +119,10 @@ fn run(
     let found = search.run(&|progress| match (&shown, progress) {
         (None, _) => {}
         (Some(shown), Progress::Seeds(done, seed, run)) => {
-            shown.show(Some((done, search.seeds)), &format!("seed {seed} {}", run.verdict))
+            shown.show(Some((done, search.seeds)), &format!("seed {seed} {}", run.verdict));
         }
         (Some(shown), Progress::Shrinking(faults)) => {
-            shown.show(None, &format!("shrinking a failure; faults left: {faults}"))
+            shown.show(None, &format!("shrinking a failure; faults left: {faults}"));
         }
     });
     drop(shown);

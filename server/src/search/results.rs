@@ -102,10 +102,10 @@ pub(super) fn write(found: &Found, flags: &SearchFlags) -> io::Result<Vec<String
 fn toml(experiment: &Experiment) -> Option<String> {
     let mut document = toml_edit::ser::to_document(experiment).ok()?;
     for (_, item) in document.iter_mut() {
-        let tables = std::mem::take(item).into_array_of_tables().map(Item::ArrayOfTables);
-        *item = tables
-            .or_else(|other| other.into_table().map(Item::Table))
-            .unwrap_or_else(|value| value);
+        *item = match std::mem::take(item).into_array_of_tables() {
+            Ok(tables) => Item::ArrayOfTables(tables),
+            Err(other) => other.into_table().map_or_else(|value| value, Item::Table),
+        };
     }
     let text = document.to_string();
     let read: serde_json::Value = toml_edit::de::from_str(&text).ok()?;

@@ -74,7 +74,11 @@ pub(super) fn play(
     let (answers, answered) = mpsc::channel();
     let mut stage = Stage { shared, cluster, leaving: BTreeMap::new(), answers };
     slots.into_iter().try_for_each(|slot| stage.change(Change::Start(slot)))?;
-    if !stage.cluster.run_until(FORMS_WITHIN, has_formed) {
+    let is_formed = stage.cluster.run_until(FORMS_WITHIN, |cluster| {
+        shared.lock().seconds = cluster.world().now().as_secs();
+        has_formed(cluster)
+    });
+    if !is_formed {
         return Err(String::from("they did not form a cluster"));
     }
     let mut damage = Damage::default();

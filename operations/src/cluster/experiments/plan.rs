@@ -1,10 +1,7 @@
 //! `POST /api/v1/cluster/experiment-plans`
 
 use arsenal_core::prelude::*;
-use arsenal_experiments::{
-    ExperimentPlan, Experiments,
-    file::{ExperimentFile, SEED_MAX},
-};
+use arsenal_experiments::{ExperimentPlan, Experiments, file::ExperimentFile};
 
 /// Checks an experiment, and shows its faults, its blast radius and the node that can run it.
 ///
@@ -21,9 +18,6 @@ pub async fn plan(
     /// The experiment.
     #[param(body)]
     experiment: ExperimentFile,
-    /// The seed of its random faults, instead of that in the file.
-    #[param(query, range(max = SEED_MAX))]
-    seed: Option<u64>,
 ) -> Result<ExperimentPlan, OperationError> {
-    Ok(Experiments::of(&context)?.plan(&context, experiment, seed).await?.1)
+    Ok(Experiments::of(&context)?.plan(&context, experiment).await?.1)
 }

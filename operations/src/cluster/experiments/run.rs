@@ -1,11 +1,7 @@
 //! `POST /api/v1/cluster/experiments`
 
 use arsenal_core::prelude::*;
-use arsenal_experiments::{
-    Experiments,
-    file::{ExperimentFile, SEED_MAX},
-    report::ExperimentReport,
-};
+use arsenal_experiments::{Experiments, file::ExperimentFile, report::ExperimentReport};
 
 /// Runs a chaos experiment on the real nodes, and returns its report.
 ///
@@ -19,12 +15,9 @@ pub async fn run(
     /// The experiment.
     #[param(body)]
     experiment: ExperimentFile,
-    /// The seed of its random faults, instead of that in the file.
-    #[param(query, range(max = SEED_MAX))]
-    seed: Option<u64>,
 ) -> Result<ExperimentReport, OperationError> {
     let experiments = Experiments::of(&context)?;
-    let (plan, preview) = experiments.plan(&context, experiment, seed).await?;
+    let (plan, preview) = experiments.plan(&context, experiment).await?;
     preview.check_runner(context.node())?;
     experiments.run(&context, plan).await
 }
@@ -32,9 +25,8 @@ pub async fn run(
 async fn rehearse(
     context: NodeContext,
     experiment: ExperimentFile,
-    seed: Option<u64>,
 ) -> Result<Vec<NodeName>, OperationError> {
-    let (plan, preview) = Experiments::of(&context)?.plan(&context, experiment, seed).await?;
+    let (plan, preview) = Experiments::of(&context)?.plan(&context, experiment).await?;
     preview.check_runner(context.node())?;
     context.preview(&preview);
     Ok(plan.stage.nodes)

@@ -22,7 +22,32 @@ pub(super) struct Place {
     pub(super) read_and_remove: fn(&Client, &str, &Value),
 }
 
-pub(super) const PLACES: [Place; 12] = [
+pub(super) const PLACES: [Place; 13] = [
+    Place {
+        // All of them end in a report, whose address has none of them.
+        inputs: &[
+            "experiment.run name",
+            "experiment.run checks.name",
+            "experiment.run load.name",
+            "experiment.plan name",
+            "experiment.plan checks.name",
+            "experiment.plan load.name",
+            "experiment.import report.name",
+            "experiment.import report.checks.name",
+            "experiment.import report.load.name",
+        ],
+        create: |node, name| {
+            let report = json!({
+                "id": name, "name": name, "verdict": "passed", "stage": "real", "started_at": "2026-01-01T00:00:00Z",
+                "duration_ms": 1, "seed": 0, "notes": [], "faults": [], "checks": [], "load": [],
+            });
+            let body = json!({ "report": report, "nodes": [], "events": [], "omitted": 0, "slice_ms": 1, "slices": [] });
+            let kept = node.post("/api/v1/cluster/experiment-imports", &body).ok(201);
+            node.get(&at("/api/v1/cluster/experiments", text(&kept["id"])))
+        },
+        list: None,
+        read_and_remove: |_, name, report| assert_eq!(report["name"], name),
+    },
     Place {
         inputs: &["profile.import frames.name"],
         create: |node, name| {

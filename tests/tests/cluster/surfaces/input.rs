@@ -116,6 +116,14 @@ impl Input {
 
     /// Returns the values as one object.
     pub(super) fn arguments(&self) -> Map<String, Value> {
+        // Their whole body is one parameter.
+        if ["experiment.plan", "experiment.run"].contains(&self.name.as_str()) {
+            return self
+                .body()
+                .into_iter()
+                .map(|body| (String::from("experiment"), body))
+                .collect();
+        }
         self.values.iter().map(|given| (given.name.clone(), given.value.clone())).collect()
     }
 
