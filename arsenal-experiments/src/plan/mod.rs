@@ -147,7 +147,8 @@ impl Plan {
         Err(why)
     }
 
-    fn excess(&self, damage: &Damage) -> Option<String> {
+    /// Returns the limits that a state breaks.
+    pub(crate) fn excess(&self, damage: &Damage) -> Option<String> {
         let (limits, (lost, voters)) = (&self.experiment.limits, self.radius_of(damage));
         let mut reasons = Vec::new();
         if !limits.may_lose_majority && !self.stage.is_majority(voters) {

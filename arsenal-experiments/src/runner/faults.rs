@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use arsenal_core::name::NodeName;
+use arsenal_node::outage::Outage;
+
 use super::{Runner, Verdict};
 use crate::{dice::Dice, file::ExperimentFault, plan::Damage, report::CallCounts};
 
@@ -40,7 +43,7 @@ impl Runner {
             if self.begun.contains_key(&place) {
                 continue;
             }
-            let targets = match self.targets(&fault) {
+            let targets = match self.check_radius().and_then(|()| self.targets(&fault)) {
                 Ok(targets) => targets,
                 Err(why) => {
                     return self
@@ -50,6 +53,19 @@ impl Runner {
             let (effects, load) = Default::default();
             self.begun.insert(place, Begun { fault, targets, effects, load });
         }
+    }
+
+    /// The plan knew only its own faults. A node may also have died, or not have come back.
+    fn check_radius(&self) -> Result<(), String> {
+        if self.down.is_empty() {
+            return Ok(());
+        }
+        let mut damage = self.damage.clone();
+        damage.outages.extend(self.down.iter().map(|node| (*node, Outage::Killed)));
+        let down = NodeName::listed(&self.plan.stage.names(self.down.clone()));
+        self.plan
+            .excess(&damage)
+            .map_or(Ok(()), |why| Err(format!("did not begin: with {down} down, it {why}")))
     }
 
     fn targets(&self, fault: &ExperimentFault) -> Result<BTreeMap<usize, usize>, String> {

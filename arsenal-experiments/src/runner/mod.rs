@@ -106,6 +106,8 @@ pub struct Runner {
     begun: BTreeMap<usize, Begun>,
     active: Vec<usize>,
     damage: Damage,
+    /// The nodes that a real runner sees down, for whatever reason.
+    down: BTreeSet<usize>,
 
     checks: Vec<Check>,
     /// The warnings from before the faults.
@@ -151,6 +153,7 @@ impl Runner {
             begun: BTreeMap::new(),
             active: Vec::new(),
             damage: Damage::default(),
+            down: BTreeSet::new(),
             checks: Check::all(experiment),
             known_warnings: BTreeSet::new(),
             journal: Journal::default(),

@@ -156,6 +156,11 @@ impl Runner {
                 format!("The runner {} has lost the majority.", source.node),
             );
         }
+        if source.guards {
+            let down =
+                others.iter().filter(|it| matches!(it.1, NodeStatus::Down | NodeStatus::Left));
+            self.down = down.filter_map(|(node, _)| self.plan.stage.place(node)).collect();
+        }
         for (other, status) in others {
             let event = source.event(
                 Kind::Member,
@@ -167,7 +172,7 @@ impl Runner {
             if source.guards && !status.is_callable() && !self.explains(&about, false) {
                 self.end(
                     Verdict::Aborted,
-                    format!("Node {other} is {status}, and no fault is aimed at it."),
+                    format!("Node {other} is {status}, which no fault explains."),
                 );
             }
             self.journal.add(ReplayEvent { about, ..event });
@@ -179,11 +184,11 @@ impl Runner {
         let since = self.time_ms().saturating_sub(self.plan.experiment.limits.recovery.0);
         let places: Vec<usize> =
             nodes.iter().filter_map(|node| self.plan.stage.place(node)).collect();
-        let recent = self.begun.values().filter(|it| it.fault.end_ms() >= since);
-        recent.filter(|it| is_of_actors || it.fault.actors.is_none()).any(|begun| {
+        let mut recent = self.begun.values().filter(|it| it.fault.end_ms() >= since);
+        recent.any(|begun| {
             let damage = Damage::of([&begun.fault], &self.plan.stage.nodes);
             let is_hit = |node: &usize| {
-                begun.targets.contains_key(node)
+                (is_of_actors && begun.targets.contains_key(node))
                     || self.plan.runner.is_some_and(|it| !damage.connects(it, *node))
             };
             places.is_empty() || places.iter().any(is_hit)

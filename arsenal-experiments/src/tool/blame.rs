@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 
 use super::Experiments;
-use crate::lease::looks_back;
+use crate::{file::Subject, lease::looks_back};
 
 /// The time after a run in which its faults still show. What lasts longer is a problem of its own.
 const RECOVERS_WITHIN: Duration = Duration::from_secs(15);
@@ -23,6 +23,8 @@ const EXPERIMENT: &str = "experiment";
 struct Suspect {
     name: String,
     targets: BTreeSet<NodeName>,
+    /// The nodes that its faults take as a whole.
+    taken: BTreeSet<NodeName>,
     /// The findings from before its faults.
     known: BTreeSet<String>,
     is_recent: bool,
@@ -42,11 +44,17 @@ impl Inspector for Experiments {
                 lease.targets.iter().filter_map(|it| share.briefing.nodes.get(*it).cloned());
             let (name, is_recent) =
                 (share.briefing.run.name.clone(), end.elapsed() < RECOVERS_WITHIN);
+            let whole = share
+                .briefing
+                .faults
+                .iter()
+                .filter(|it| matches!(it.kind.subject(), Subject::Node | Subject::Side));
             facts.set(
                 EXPERIMENT,
                 &Suspect {
                     name,
                     targets: targets.collect(),
+                    taken: whole.flat_map(|fault| fault.named().cloned()).collect(),
                     known: share.known_findings(),
                     is_recent,
                 },
@@ -68,6 +76,12 @@ impl Inspector for Experiments {
 
 fn blame(suspect: &Suspect, found: &mut Findings) {
     for finding in found.findings.iter_mut().filter(|it| !suspect.known.contains(&it.id)) {
+        // The name may keep an alert from paging, and a fault of a link ends no node.
+        if finding.code == FindingCode::NodeDown
+            && finding.nodes.iter().any(|node| !suspect.taken.contains(node))
+        {
+            continue;
+        }
         let is_near = matches!(finding.code, FindingCode::Custom | FindingCode::Minority)
             || finding.nodes.is_empty()
             || finding.nodes.iter().any(|node| suspect.targets.contains(node));

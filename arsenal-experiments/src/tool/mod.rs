@@ -15,8 +15,12 @@ use std::{
 
 use arsenal_actors::process::ProcessTable;
 use arsenal_core::{
-    answer::columns, context::NodeContext, duration::milliseconds, error::OperationError,
-    locks::IgnorePoison as _, name::NodeName,
+    answer::{FanOut, columns},
+    context::NodeContext,
+    duration::milliseconds,
+    error::OperationError,
+    locks::IgnorePoison as _,
+    name::NodeName,
 };
 use arsenal_node::{Node, outage::Outage, service};
 use async_trait::async_trait;
@@ -176,8 +180,19 @@ impl Experiments {
         })
     }
 
+    /// Ends the run of the cluster, and returns it. One node that knows it is enough, as that tells all others.
+    pub async fn stop_all(
+        context: &NodeContext,
+    ) -> Result<FanOut<Vec<RunningExperiment>>, OperationError> {
+        let FanOut { data, nodes, mut failures, failures_omitted } =
+            operations::call_stop(context).await?;
+        let data: Vec<_> = data.into_values().flatten().take(1).collect();
+        failures.retain(|_| data.is_empty());
+        Ok(FanOut { data, nodes, failures, failures_omitted })
+    }
+
     /// Ends the run that this node takes part in, and returns it.
-    pub async fn stop(&self, context: &NodeContext) -> Option<RunningExperiment> {
+    async fn stop(&self, context: &NodeContext) -> Option<RunningExperiment> {
         let running = self.status()?;
         let reason = format!("It was stopped by {}.", context.principal().name());
         if let Some(led) = self.led().as_mut() {
@@ -195,7 +210,7 @@ impl Experiments {
             // Otherwise their lease ends them.
             drop(machines.hold(Some(BTreeMap::new())).await);
         }
-        Some(running)
+        Some(RunningExperiment { lease_ms: 0, ..running })
     }
 
     fn signal(&self, peer: &NodeName, lease: &Lease) {

@@ -97,3 +97,11 @@ pub(super) async fn forget(
 ) -> Result<bool, OperationError> {
     Experiments::of(&context)?.forget(&context, id).await
 }
+
+/// Stops the run that each node takes part in.
+///
+/// Used between nodes. To stop a run, use `experiment.stop`.
+#[operation(delete, "/api/v1/cluster/experiment-leases", name = "experiment.stop_share", target = all_nodes, partition = any, timeout = "500ms", internal, call)]
+pub(super) async fn stop(context: NodeContext) -> Result<Vec<RunningExperiment>, OperationError> {
+    Ok(Experiments::of(&context)?.stop(&context).await.into_iter().collect())
+}

@@ -6,10 +6,10 @@ use arsenal_client::{
     Call, Client, Error, Method, Request, Run, RunStatus,
     types::{
         Change, ChildRequestInput, ClusterEvent, ClusterEventsQuery, ExperimentCompareQuery,
-        OperationInspectRunQuery, ProcessListQuery, ProfileCompareQuery, ProfileCreateBody,
-        ProfileKind, Sandbox, SandboxCreateBody, SandboxLoadBody, SandboxReportQuery,
-        SimulationCreateBody, SupervisorStartChildBody, TokenCreateBody, TokenRole,
-        TraceCreateBody,
+        ExperimentImportBody, OperationInspectRunQuery, ProcessListQuery, ProfileCompareQuery,
+        ProfileCreateBody, ProfileKind, Sandbox, SandboxCreateBody, SandboxLoadBody,
+        SandboxReportQuery, SimulationCreateBody, SupervisorStartChildBody, TokenCreateBody,
+        TokenRole, TraceCreateBody,
     },
 };
 use futures_util::StreamExt as _;
@@ -170,8 +170,10 @@ async fn import_run(client: &Client) -> String {
         "id": "x", "name": "x", "verdict": "passed", "stage": "simulated", "started_at": "2025-11-28T00:00:00Z",
         "duration_ms": 1, "seed": 0, "notes": [], "faults": [], "checks": [], "load": [],
     });
-    let replay = serde_json::json!({ "report": report, "nodes": [], "events": [], "omitted": 0, "slice_ms": 1, "slices": [] });
-    client.experiment_import(&serde_json::from_value(replay).unwrap()).await.unwrap().value.id
+    let report = serde_json::from_value(report).unwrap();
+    let (nodes, events, omitted, slices) = Default::default();
+    let body = ExperimentImportBody { report, nodes, events, omitted, slice_ms: 1, slices };
+    client.experiment_import(&body).await.unwrap().value.id
 }
 
 /// Returns the ids of the run and of its profile.

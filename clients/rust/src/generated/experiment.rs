@@ -90,16 +90,10 @@ impl Client {
     ///
     /// `POST /api/v1/cluster/experiment-plans`
     #[inline]
-    pub fn experiment_plan(
-        &self,
-        query: &ExperimentPlanQuery,
-        body: &ExperimentPlanBody,
-    ) -> Call<ExperimentPlan> {
+    pub fn experiment_plan(&self, body: &ExperimentPlanBody) -> Call<ExperimentPlan> {
         Call::json(
             self,
-            Request::new(Method::POST, "/api/v1/cluster/experiment-plans")
-                .query_of(query)
-                .json_of(body),
+            Request::new(Method::POST, "/api/v1/cluster/experiment-plans").json_of(body),
         )
     }
 
@@ -124,16 +118,10 @@ impl Client {
     ///
     /// `POST /api/v1/cluster/experiments`
     #[inline]
-    pub fn experiment_run(
-        &self,
-        query: &ExperimentRunQuery,
-        body: &ExperimentRunBody,
-    ) -> Call<Value> {
+    pub fn experiment_run(&self, body: &ExperimentRunBody) -> Call<Value> {
         Call::json(
             self,
-            Request::new(Method::POST, "/api/v1/cluster/experiments")
-                .query_of(query)
-                .json_of(body),
+            Request::new(Method::POST, "/api/v1/cluster/experiments").json_of(body),
         )
     }
 
@@ -151,7 +139,7 @@ impl Client {
     ///
     /// `DELETE /api/v1/cluster/running-experiment`
     #[inline]
-    pub fn experiment_stop(&self) -> Call<Gathered<Vec<RunningExperiment>>> {
+    pub fn experiment_stop(&self) -> Call<FanOutOfArrayOfRunningExperiment> {
         Call::json(
             self,
             Request::new(Method::DELETE, "/api/v1/cluster/running-experiment"),
@@ -175,27 +163,25 @@ pub struct ExperimentExportQuery {
 }
 
 /// The body of [`Client::experiment_import`].
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct ExperimentImportBody {}
-/// The query of [`Client::experiment_plan`].
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct ExperimentPlanQuery {
-    /// The seed of its random faults, instead of that in the file.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub seed: Option<u64>,
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct ExperimentImportBody {
+    /// The changes that they saw.
+    pub events: Vec<ReplayEvent>,
+    /// The nodes.
+    pub nodes: Vec<String>,
+    /// Number of changes that did not fit.
+    pub omitted: u64,
+    /// The report.
+    pub report: ExperimentReport,
+    /// The length of a slice.
+    pub slice_ms: u64,
+    /// The calls of all loads, by the time at which they were sent.
+    pub slices: Vec<CallCounts>,
 }
 
 /// The body of [`Client::experiment_plan`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ExperimentPlanBody {}
-/// The query of [`Client::experiment_run`].
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct ExperimentRunQuery {
-    /// The seed of its random faults, instead of that in the file.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub seed: Option<u64>,
-}
-
 /// The body of [`Client::experiment_run`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ExperimentRunBody {}
@@ -670,6 +656,20 @@ texts! {
 pub struct FanOutOfArrayOfNodeName {
     /// The answers, gathered. Without a gathering function, one answer for each node, by name.
     pub data: Vec<String>,
+    /// The nodes that did not answer.
+    pub failures: Vec<crate::NodeFailure>,
+    /// Number of failed nodes that are not listed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub failures_omitted: Option<u64>,
+    /// Number of nodes that were asked, and number of nodes that answered.
+    pub nodes: crate::NodeCount,
+}
+
+/// The answers of many nodes, and the nodes that did not answer.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct FanOutOfArrayOfRunningExperiment {
+    /// The answers, gathered. Without a gathering function, one answer for each node, by name.
+    pub data: Vec<RunningExperiment>,
     /// The nodes that did not answer.
     pub failures: Vec<crate::NodeFailure>,
     /// Number of failed nodes that are not listed.

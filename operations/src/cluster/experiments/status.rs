@@ -9,6 +9,6 @@ pub async fn status(context: NodeContext) -> Result<Vec<RunningExperiment>, Oper
     Ok(Experiments::of(&context)?.status().into_iter().collect())
 }
 
-pub(super) fn of_all(answers: Vec<NodeAnswer<Vec<RunningExperiment>>>) -> Vec<RunningExperiment> {
+fn of_all(answers: Vec<NodeAnswer<Vec<RunningExperiment>>>) -> Vec<RunningExperiment> {
     answers.into_iter().flat_map(|node| node.answer).collect()
 }

@@ -23,17 +23,7 @@ pub async fn delete_faults(
 ) -> Result<HealedLinks, OperationError> {
     // It would renew its cuts.
     #[cfg(feature = "experiments")]
-    if let Ok(experiments) = arsenal_experiments::Experiments::of(&context)
-        && experiments.stop(&context).await.is_none()
-        && context
-            .registry()
-            .get("experiment.stop")
-            .is_some_and(arsenal_core::spec::OperationSpec::is_built_in)
-    {
-        // During its setup, only the runner knows of it.
-        let briefly = context.inner(std::time::Duration::from_millis(300));
-        drop(crate::cluster::experiments::stop::call_stop(&briefly).await);
-    }
+    drop(arsenal_experiments::Experiments::stop_all(&context).await);
     let between = between.as_deref().and_then(|nodes| <&[NodeName; 2]>::try_from(nodes).ok());
     end_faults(&context, between.map(<[NodeName; 2]>::each_ref)).await
 }

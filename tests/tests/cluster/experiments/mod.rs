@@ -84,6 +84,20 @@ fn a_runner_that_is_cut_off_aborts() {
 }
 
 #[test]
+fn a_node_that_dies_behind_a_cut_keeps_the_next_fault_from_taking_the_majority() {
+    let mut cluster = Cluster::start_all_with(3, &["--allow-faults"]);
+    let cut = json!({ "kind": "cut", "between": ["a", "b"], "at": "0s", "for": "6s" });
+    cluster
+        .node("a")
+        .post(RUNS, &long(&[cut, json!({ "kind": "isolate", "node": "c", "at": "9s" })]))
+        .ok(202);
+    until_read(cluster.node("c"), RUNNING, |it| it["data"][0]["faults"] == json!(["cut a-b"]));
+    cluster.kill("b");
+    let runs = until_read(cluster.node("a"), RUNS, |it| it["data"][0]["verdict"] == "aborted");
+    assert!(runs.to_string().contains("with b down, it would take the majority"), "{runs}");
+}
+
+#[test]
 fn guards_refuse_and_an_isolated_node_can_stop_the_run() {
     let cluster = Cluster::start_all_with(3, &["--allow-faults"]);
     let refused = [
