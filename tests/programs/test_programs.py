@@ -258,7 +258,9 @@ class AnyRactor(unittest.TestCase):
                 {"kind": "pause_actors", "actors": "slow", "at": "0s", "for": "3s"},
                 {"kind": "kill_actors", "actors": "slow", "at": "3s"},
             ],
-            "checks": [paused | {"name": "paused", "pointer": "/counts/paused_for_ms"}],
+            "checks": [
+                paused | {"name": "paused", "pointer": "/counts/paused_for_ms", "at_least": 1}
+            ],
         }
         with running() as program:
             program.ask("POST", "/cluster/experiments", experiment)

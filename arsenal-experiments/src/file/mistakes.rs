@@ -61,8 +61,10 @@ impl ExperimentFile {
 
     /// Returns the names of the simulated nodes.
     pub fn simulated_nodes(&self) -> Vec<NodeName> {
-        let count = self.0.get("nodes").map_or(Some(3), |it| usize::deserialize(it).ok());
-        let letters = ('a'..='z').take(count.filter(|it| *it > 0).unwrap_or(usize::MAX));
+        // `3.0` is 3. With a count that is refused, any name may be meant.
+        let given = self.0.get("nodes").map_or(Some(3.0), Value::as_f64);
+        let count = (1..=26_u8).find(|count| Some(f64::from(*count)) == given).map(usize::from);
+        let letters = ('a'..='z').take(count.unwrap_or(usize::MAX));
         letters.filter_map(|letter| letter.to_string().parse().ok()).collect()
     }
 
@@ -150,7 +152,10 @@ impl Reader<'_> {
             let end = Span(fault.at.0 + fault.for_ms());
             let is_known = !self.has("/duration") && !self.has(&format!("{at}/for"));
             if is_known && (end > duration || fault.at == duration) {
-                self.add(at, format!("ends at {end}, and the `duration` is only {duration}"));
+                self.add(
+                    at,
+                    format!("`{}` ends after the `duration` of {duration}", fault.timed()),
+                );
             }
         }
         if let Some(random) = file.get("random").and_then(part) {
@@ -263,6 +268,12 @@ impl Reader<'_> {
         }
         if let Some(name) = check.counts.as_ref().filter(|name| !loads.contains(*name)) {
             self.add(format!("{at}/counts"), format!("no load is called `{name}`"));
+        }
+        let compares = check.equals.is_some()
+            || check.at_least.or(check.at_most).is_some()
+            || check.counts.is_some();
+        if !compares && !check.pointer.is_empty() {
+            self.add(format!("{at}/pointer"), "needs `equals`, `at_least`, `at_most` or `counts`");
         }
         if check.within.is_some() && check.holds != CheckHolds::Finally {
             self.add(format!("{at}/within"), "applies to `finally` only");

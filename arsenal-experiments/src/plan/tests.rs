@@ -29,6 +29,13 @@ fn a_wrong_type_hides_no_other_mistake() {
 }
 
 #[test]
+fn whole_numbers_may_have_a_point() {
+    assert_eq!(plan(json!({ "nodes": 3.0 })).unwrap().stage.nodes.len(), 3);
+    let faults = json!([{ "kind": "kill_actors", "count": 2.0, "at": "0s" }]);
+    assert_eq!(plan(json!({ "faults": faults })).unwrap_err(), ["/faults/0/actors"]);
+}
+
+#[test]
 fn the_majority_is_taken_only_with_permission() {
     let faults = |at| json!([{ "kind": "kill", "node": "a", "at": "0s" }, { "kind": "cut", "between": ["b", "c"], "at": at }]);
     assert_eq!(
