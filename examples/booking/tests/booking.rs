@@ -25,8 +25,10 @@ fn the_bug_is_found_shrunk_and_fixed() {
     };
     let read = |name: &str| fs::read_to_string(folder.path().join(name)).unwrap();
 
-    let (code, said) =
-        search(concat!(env!("CARGO_MANIFEST_DIR"), "/experiments/takeover.toml"), "200", false);
+    // Shorter, because this build is not optimised.
+    let file = include_str!("../experiments/takeover.toml").replace("60s", "10s");
+    fs::write(folder.path().join("short.toml"), file.replace("count = 20", "count = 4")).unwrap();
+    let (code, said) = search("short.toml", "200", false);
     assert!(code == Some(1) && said.contains("is sold twice"), "{said}");
     assert_eq!(said.contains("repeated exactly"), cfg!(target_os = "linux"), "{said}");
     assert!((1..=3).contains(&read("takeover.shrunk.toml").matches("[[faults]]").count()));
