@@ -151,7 +151,7 @@ impl Search {
         if goals.is_some() {
             // Another seed may reach what this one has missed.
             replay.report.summary.verdict = Verdict::Passed;
-            replay.report.notes.extend(replay.report.summary.problem.take());
+            replay.report.summary.problem = None;
         }
         let (number, verdict) =
             (seed.abs_diff(self.job.experiment.seed), replay.report.summary.verdict);

@@ -67,6 +67,12 @@ impl Runner {
         let missed = self.goals().into_iter().filter(|(_, is_met)| !is_met).map(|(doubt, _)| doubt);
         let doubts: Vec<String> = missed.collect();
         let verdict = if doubts.is_empty() { Verdict::Passed } else { Verdict::Inconclusive };
+        for load in
+            self.loads.iter().map(|load| &load.report).filter(|it| it.counts.acknowledged == 0)
+        {
+            let usual = load.errors.iter().max_by_key(|(_, count)| **count);
+            self.notes.extend(usual.map(|(error, _)| format!("`{}` answered {error}.", load.name)));
+        }
         let problem = (!doubts.is_empty()).then(|| doubts.join(" "));
         for check in self.checks.iter_mut().filter(|check| check.report.state != CheckState::Held) {
             check.report.detail = check.worst(&self.plan.stage.nodes).map(|(_, detail)| detail);

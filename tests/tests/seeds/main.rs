@@ -68,7 +68,7 @@ mod tests {
     fn sandboxes_are_as_wanted_after_all_faults() {
         let story = |seed, _| {
             let result = sandboxes::run(seed);
-            let (is_green, (Ok(summary) | Err(summary))) = (result.is_ok(), result);
+            let (is_green, Ok(summary) | Err(summary)) = (result.is_ok(), result);
             Report { seed, summary, is_green, text: String::new() }
         };
         Seeds::of(story).assert_green(chosen_seeds(SANDBOX_SEEDS));

@@ -3,9 +3,10 @@
 use arsenal_core::prelude::*;
 use arsenal_experiments::Experiments;
 
-/// Deletes a run, and stops it if it goes on. Returns the nodes that knew it.
+/// Deletes a run, and stops it if it goes on.
 ///
-/// It needs neither the runner nor a majority. A node that does not answer keeps its report.
+/// It needs neither the runner nor a majority. A node that does not answer keeps its report. The answer
+/// names the nodes that knew the run.
 #[operation(delete, "/api/v1/cluster/experiments/{id}", name = "experiment.delete", partition = any)]
 pub async fn delete(
     context: NodeContext,

@@ -59,6 +59,7 @@ fn a_killed_runner_leaves_no_fault() {
     cluster.kill("a");
     assert_aborted_without_faults(&cluster, &run, "lost the runner a");
     cluster.start_node("a");
+    cluster.until_whole();
     until_read(cluster.node("a"), &run, |it| it["problem"] == "The runner a ended during the run.");
 }
 
@@ -122,7 +123,9 @@ fn guards_refuse_and_an_isolated_node_can_stop_the_run() {
 #[test]
 fn dev_kills_and_slows_a_node_and_the_run_passes() {
     let dev = Dev::start(&["--no-demo"]);
-    let a = dev.node(0);
+    let line = dev.until_printed("token ");
+    let token = std::fs::read_to_string(line.split_whitespace().last().unwrap()).unwrap();
+    let a = dev.node(0).using(token.trim());
     let faults = json!([
         { "kind": "slow_link", "between": ["a", "c"], "delay": "100ms", "at": "0s", "for": "2s" },
         { "kind": "kill", "node": "c", "at": "2s", "for": "3s" },
