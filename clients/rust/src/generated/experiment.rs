@@ -20,9 +20,10 @@ impl Client {
         )
     }
 
-    /// Deletes a run, and stops it if it goes on. Returns the nodes that knew it.
+    /// Deletes a run, and stops it if it goes on.
     ///
     /// It needs neither the runner nor a majority. A node that does not answer keeps its report.
+    /// The answer names the nodes that knew the run.
     ///
     /// `DELETE /api/v1/cluster/experiments/{id}`
     #[inline]
