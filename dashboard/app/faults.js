@@ -325,9 +325,11 @@ const experiments = () =>
 export const inForce = computed(
   /** @returns {InForce[]} */ () => {
     const truth = simulated();
+    // An experiment counts once, with all its cuts.
+    const byHand = (realFaults.data.value?.data.faults ?? []).filter(({ by }) => !by.startsWith("experiment "));
     if (!truth)
       return [
-        ...(realFaults.data.value?.data.faults ?? []).map(({ kind, between, by, ends_at }) => ({
+        ...byHand.map(({ kind, between, by, ends_at }) => ({
           id: `${kind} ${between.join(" ")}`,
           state: "critical",
           text: `${between.join(" – ")} ${kind === "cut" ? "is cut" : kind}, by ${by}`,

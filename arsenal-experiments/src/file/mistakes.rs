@@ -99,7 +99,14 @@ impl ExperimentFile {
             }
             reader.add(pointer, &refused.message);
         }
-        reader.check(&file);
+        for (at, _) in each::<Value>(&file, "checks")
+            .iter()
+            .filter(|it| it.1.get("equals") == Some(&Value::Null))
+        {
+            reader.add(format!("{at}/equals"), "cannot be null");
+        }
+        // The decoder takes more spellings than the parts do, such as `2.0` for 2.
+        reader.check(&decoded.as_ref().map_or(file, |experiment| json!(experiment)));
         let is_valid = reader.found.is_empty();
         decoded.ok().filter(|_| is_valid).ok_or_else(|| OperationError::invalid_input(reader.found))
     }
@@ -178,12 +185,6 @@ impl Reader<'_> {
             if !names.insert(check.name) {
                 self.add(format!("{at}/name"), "is the name of another check");
             }
-        }
-        for (at, _) in each::<Value>(file, "checks")
-            .iter()
-            .filter(|it| it.1.get("equals") == Some(&Value::Null))
-        {
-            self.add(format!("{at}/equals"), "cannot be null");
         }
     }
 

@@ -11,7 +11,7 @@ use arsenal_experiments::{ExperimentPlan, Experiments, file::ExperimentFile};
     "/api/v1/cluster/experiment-plans",
     name = "experiment.plan",
     timeout = "15s",
-    concurrency = 2
+    concurrency = 2, rehearse = rehearse
 )]
 pub async fn plan(
     context: NodeContext,
@@ -20,4 +20,12 @@ pub async fn plan(
     experiment: ExperimentFile,
 ) -> Result<ExperimentPlan, OperationError> {
     Ok(Experiments::of(&context)?.plan(&context, experiment).await?.1)
+}
+
+/// The mistakes of a file are found by the function, and not before it.
+async fn rehearse(
+    context: NodeContext,
+    experiment: ExperimentFile,
+) -> Result<Vec<NodeName>, OperationError> {
+    plan(context, experiment).await.map(|_| Vec::new())
 }
