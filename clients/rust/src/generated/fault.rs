@@ -20,11 +20,11 @@ impl Client {
         )
     }
 
-    /// Ends all faults that operators started, or the cut of one link. Both also stop a running
-    /// experiment.
+    /// Ends all faults that operators started, or the cut of one link.
     ///
     /// If this node cannot reach a node behind a cut, another node that can reach it forwards the
-    /// request. If there is none, the links of that node stay cut until their time is over.
+    /// request. If there is none, the links of that node stay cut until their time is over. A
+    /// running experiment is stopped in any case.
     ///
     /// `DELETE /api/v1/cluster/faults`
     #[inline]
