@@ -29,6 +29,7 @@ tokio::task_local! {
 
 impl NodeContext {
     /// In the function of `rehearse`: adds what the operation would do to the answer of the dry run, as `preview`.
+    #[expect(clippy::unused_self, reason = "like `progress`, it belongs to the invocation")]
     pub fn preview(&self, preview: &impl Serialize) {
         let _outside_of_a_dry_run = PREVIEW.try_with(|it| it.set(to_raw_value(preview).ok()));
     }

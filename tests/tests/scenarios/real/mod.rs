@@ -140,7 +140,7 @@ impl Stage for Real {
             Change::Thaw(node) => self.process(node).signal("CONT"),
             Change::Cut(from, to) => self.ground.cut(from, to),
             Change::Quality { between: (one, other), delay_ms, .. } => {
-                self.ground.slow(one, other, Duration::from_millis(delay_ms))
+                self.ground.slow(one, other, Duration::from_millis(delay_ms));
             }
             Change::Stall(..) | Change::Heal(..) | Change::Reset(..) | Change::FullDisk(..) => {
                 panic!("real processes cannot have {change:?}")
