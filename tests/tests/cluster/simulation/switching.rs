@@ -75,6 +75,8 @@ fn processes(client: &Client) -> (Vec<Value>, Value) {
     let answer = client.get("/api/v1/cluster/processes?limit=1000&include_internal=true").ok(200);
     let items = answer["data"]["items"].as_array().unwrap();
     let topology = client.get("/api/v1/cluster/topology?include_processes=true").ok(200);
-    let counts = topology["nodes"][0]["processes"].clone();
+    let mut counts = topology["nodes"][0]["processes"].clone();
+    // These are no counts, and appear with the second measurement of the node.
+    counts.as_object_mut().unwrap().retain(|name, _| !name.starts_with("busy"));
     (items.iter().map(|row| row["pid"].clone()).collect(), counts)
 }
