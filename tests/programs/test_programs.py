@@ -263,6 +263,8 @@ class AnyRactor(unittest.TestCase):
             ],
         }
         with running() as program:
+            # The program answers before it has started its actors.
+            until("the target", lambda: program.ask("GET", "/processes/slow").get("instrumented"))
             program.ask("POST", "/cluster/experiments", experiment)
             (run,) = until(
                 "the verdict",
