@@ -271,21 +271,26 @@ impl Alert {
         }
     }
 
-    /// Takes the current finding. Returns true if it is worse than before, or concerns a further node: others are not
-    /// told of each number that moves, nor of a level or a node that comes and goes.
+    /// Takes the current finding. Returns true if it is worse than before, concerns a further node, or has outlasted its
+    /// experiment: others are not told of each number that moves, nor of a level or a node that comes and goes.
     fn update(&mut self, finding: &Finding) -> bool {
         let is_worse = finding.level < self.finding.level;
         let level = finding.level.min(self.finding.level);
         self.concerned.extend(self.finding.nodes.iter().cloned());
         let known = self.concerned.len();
         self.concerned.extend(finding.nodes.iter().cloned());
-        let before = std::mem::replace(&mut self.finding, Finding { level, ..finding.clone() });
+        // The name may keep an alert from paging, so an alert can lose it but never get one.
+        let has_outlasted =
+            self.finding.experiment.take_if(|it| finding.experiment.as_ref() != Some(it)).is_some();
+        let current =
+            Finding { level, experiment: self.finding.experiment.take(), ..finding.clone() };
+        let before = std::mem::replace(&mut self.finding, current);
         if self.named_node().is_some() {
             // They leave the alert in `end_gone`.
             let gone = before.nodes.into_iter().filter(|node| !finding.nodes.contains(node));
             self.finding.nodes.extend(gone);
         }
-        let is_news = is_worse || self.concerned.len() > known;
+        let is_news = is_worse || has_outlasted || self.concerned.len() > known;
         if is_news {
             // Whoever takes care of it does not know of this yet.
             self.acknowledged = None;

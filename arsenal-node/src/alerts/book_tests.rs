@@ -38,6 +38,20 @@ fn a_finding_that_lasts_is_an_alert_until_it_has_been_gone_for_a_while() {
 }
 
 #[test]
+fn an_alert_loses_the_name_of_its_experiment_for_good_and_others_are_told() {
+    let mut book = Book::default();
+    let mut look_at = |second, name: Option<&str>| {
+        let found = Finding { experiment: name.map(String::from), ..finding("x", "critical") };
+        look(&mut book, &seen(&[found], &[]), second);
+        book.firing().next().map(|it| (it.finding.experiment.is_some(), it.changed_at_ms))
+    };
+    look_at(0, Some("drill"));
+    assert_eq!([10, 15].map(|second| look_at(second, Some("drill"))), [Some((true, 10_000)); 2]);
+    assert_eq!(look_at(20, None), Some((false, 20_000)));
+    assert_eq!(look_at(25, Some("drill")), Some((false, 20_000)));
+}
+
+#[test]
 fn a_node_that_does_not_answer_ends_no_alert() {
     let (mut book, stuck) = (Book::default(), seen(&[finding("x", "critical")], &[]));
     look(&mut book, &stuck, 0);

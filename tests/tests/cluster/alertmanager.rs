@@ -125,6 +125,38 @@ fn a_node_that_dies_twice_while_another_is_down_pages_twice() {
 }
 
 #[test]
+fn a_node_that_dies_in_an_experiment_pages_without_its_name_afterwards() {
+    let mut cluster = Cluster::planned(3);
+    let Some(manager) = Alertmanager::start(&cluster) else { return };
+    let address = format!("http://{}", manager.client.address());
+    // The node that watches has no Alertmanager.
+    cluster.start_node_with("a", &["--allow-faults"]);
+    cluster.start_node_with("b", &["--allow-faults", "--alertmanager", &address]);
+    cluster.start_node_with("c", &["--allow-faults"]);
+    cluster.until_whole();
+    be_impatient(&cluster);
+    let until_paged = |experiment: Value, status: &str| {
+        until(&format!("a page of the experiment {experiment} is {status}"), || {
+            let pages: Vec<Value> = manager.pager.taken().into_iter().map(|it| it.json()).collect();
+            let is_paged = pages.iter().filter(|page| page["status"] == status).any(|page| {
+                let labels = &page["commonLabels"];
+                labels["finding"] == "node_down:c" && labels["experiment"] == experiment
+            });
+            if is_paged { Ok(()) } else { Err(format!("{pages:?}")) }
+        });
+    };
+
+    let faults = json!([{ "kind": "isolate", "node": "c", "at": "0s", "for": "5m" }]);
+    let drill = json!({ "name": "drill", "duration": "5m", "faults": faults });
+    cluster.node("a").post("/api/v1/cluster/experiments", &drill).ok(202);
+    until_paged(json!("drill"), "firing");
+    cluster.kill("c");
+    cluster.node("a").delete("/api/v1/cluster/running-experiment").ok(200);
+    until_paged(Value::Null, "firing");
+    until_paged(json!("drill"), "resolved");
+}
+
+#[test]
 fn two_named_clusters_do_not_end_each_others_alerts() {
     let mut clusters = [Cluster::planned(1), Cluster::planned(1)];
     let Some(manager) = Alertmanager::start(&clusters[0]) else { return };
