@@ -1,19 +1,18 @@
 /** Experiments: the running one, and the reports and replays of earlier ones. */
-import { call, madeUp, poll } from "../api.js";
+import { madeUp, poll } from "../api.js";
 import { catalogue, hasBuiltIn } from "../catalogue.js";
 import { toneOf } from "../experiment/replay.js";
 import { EXPERIMENTS, report } from "../experiment/report.js";
 import { runningInWords } from "../experiment/running.js";
 import { runningExperiments } from "../faults.js";
 import { span, when } from "../format.js";
-import { problemOf } from "../http.js";
+import { importField } from "../importing.js";
 import { now } from "../live.js";
-import { mark, refusedNote, state, trouble } from "../parts.js";
+import { mark, state } from "../parts.js";
 import { link, place } from "../place.js";
-import { refusal } from "../session.js";
 import { hasCluster } from "../size.js";
 import { stopButton } from "../stop.js";
-import { cell, computed, each, html, untracked } from "../view.js";
+import { computed, each, html, untracked } from "../view.js";
 
 /** @typedef {import("../experiment/report.js").Summary} Summary */
 
@@ -83,27 +82,10 @@ function row(it) {
 
 /** @param {() => void} again reads the list again */
 function importing(again) {
-  const said = cell(/** @type {unknown} */ (null));
-  /** @param {{ target: HTMLInputElement }} event */
-  const open = async ({ target }) => {
-    const [file] = target.files ?? [];
-    const refused = refusal("operate", IMPORTS);
-    said.value = refused ? refusedNote(refused) : null;
-    try {
-      if (!file || refused) return;
-      const body = JSON.parse(await file.text());
-      if (!body?.report) throw new SyntaxError("no report");
-      const { data } = await call({ method: "POST", path: IMPORTS, body });
-      again();
-      location.hash = link("experiments", { experiment: data.id });
-    } catch (error) {
-      said.value =
-        error instanceof SyntaxError
-          ? html`<p class="wrong" role="alert"><bdi>${file?.name}</bdi> is not the JSON replay of an experiment.</p>`
-          : trouble(problemOf(error));
-    } finally {
-      target.value = "";
-    }
-  };
-  return html`<label class="opening note"><span>Import a JSON file of <code>experiment search</code></span><input type="file" accept=".json" @change=${open}></label>${said}`;
+  const label = html`Import a JSON file of <code>experiment search</code>`;
+  const expected = "the JSON replay of an experiment";
+  return importField({ label, path: IMPORTS, expected, body: (json) => json?.report && json }, (id) => {
+    again();
+    location.hash = link("experiments", { experiment: id });
+  });
 }

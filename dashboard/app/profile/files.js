@@ -1,9 +1,9 @@
 /** Saves a profile as a file, and opens one that was saved. */
 import { call, Problem, withQuery } from "../api.js";
-import { refusedNote, trouble } from "../parts.js";
+import { importField } from "../importing.js";
+import { trouble } from "../parts.js";
 import { link } from "../place.js";
 import { save } from "../sandbox/files.js";
-import { refusal } from "../session.js";
 import { cell, html } from "../view.js";
 
 const IMPORTS = "/api/v1/cluster/profile-imports";
@@ -38,29 +38,12 @@ export function downloads(path, sides, profile) {
 
 /** @param {() => void} again reads the list of profiles again */
 export function opening(again) {
-  const said = cell(/** @type {unknown} */ (null));
-  /** @param {{ target: HTMLInputElement }} event */
-  const open = async ({ target }) => {
-    const [file] = target.files ?? [];
-    const refused = refusal("operate", IMPORTS);
-    said.value = refused ? refusedNote(refused) : null;
-    try {
-      if (!file || refused) return;
-      const body = JSON.parse(await file.text());
-      if (!body?.summary?.kind) throw new SyntaxError("no summary");
-      // In the list, it would look like its original.
-      body.summary.title ??= file.name;
-      const { data } = await call({ method: "POST", path: IMPORTS, body });
-      again();
-      location.hash = link("profiles", { profile: data.id });
-    } catch (error) {
-      said.value =
-        error instanceof SyntaxError
-          ? html`<p class="wrong" role="alert"><bdi>${file?.name}</bdi> is not a profile that was saved as JSON.</p>`
-          : trouble(asProblem(error));
-    } finally {
-      target.value = "";
-    }
-  };
-  return html`<label class="opening note">Open a profile saved as JSON <input type="file" accept=".json" @change=${open}></label>${() => said.value}`;
+  /** Without a title, it would look like its original in the list. @param {any} json @param {string} name */
+  const body = (json, name) =>
+    json?.summary?.kind && { ...json, summary: { ...json.summary, title: json.summary.title ?? name } };
+  const expected = "a profile that was saved as JSON";
+  return importField({ label: "Open a profile saved as JSON", path: IMPORTS, expected, body }, (id) => {
+    again();
+    location.hash = link("profiles", { profile: id });
+  });
 }
