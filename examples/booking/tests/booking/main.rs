@@ -2,6 +2,8 @@
 
 #![cfg(test)]
 
+mod in_a_test;
+
 use std::{fs, process::Command};
 
 #[test]
@@ -26,7 +28,7 @@ fn the_bug_is_found_shrunk_and_fixed() {
     let read = |name: &str| fs::read_to_string(folder.path().join(name)).unwrap();
 
     // Shorter, because this build is not optimised.
-    let file = include_str!("../experiments/takeover.toml").replace("60s", "10s");
+    let file = include_str!("../../experiments/takeover.toml").replace("60s", "10s");
     fs::write(folder.path().join("short.toml"), file.replace("count = 20", "count = 4")).unwrap();
     let (code, said) = search("short.toml", "200", false);
     assert!(code == Some(1) && said.contains("is sold twice"), "{said}");
