@@ -3,28 +3,17 @@
 use std::{
     fs,
     io::{BufRead as _, BufReader},
-    process::{Command, Stdio},
+    process::Stdio,
 };
 
 use serde_json::{Value, json};
 
 use crate::{
-    harness::{Cluster, PROGRAM, create_counters, until, violations},
+    harness::{Cluster, command, create_counters, until, violations},
     released::{start_released, states},
 };
 
 const RESTORE: &str = "/api/v1/supervisor/restore";
-
-/// Returns the command line for node `a`, in the directory of its cluster.
-fn command(cluster: &Cluster, line: &str) -> Command {
-    let node = cluster.node("a");
-    let mut command = Command::new(PROGRAM);
-    command.args(line.split(' ')).current_dir(cluster.folder()).env("HOME", cluster.folder());
-    command.env("ARSENAL_SERVER", format!("http://{}", node.address()));
-    command.env("ARSENAL_TOKEN", node.token()).env("ARSENAL_OUTPUT", "table");
-    command.env_remove("XDG_CACHE_HOME").env_remove("XDG_CONFIG_HOME");
-    command
-}
 
 /// Runs a command that ends with this code. Returns its standard output and its standard error.
 #[track_caller]

@@ -4,7 +4,7 @@ mod search;
 
 use serde_json::{Value, json};
 
-use crate::harness::{Client, Cluster, Dev, until};
+use crate::harness::{Client, Cluster, Dev, command, until};
 
 const RUNS: &str = "/api/v1/cluster/experiments";
 const RUNNING: &str = "/api/v1/cluster/running-experiment";
@@ -96,6 +96,10 @@ fn a_node_that_dies_behind_a_cut_keeps_the_next_fault_from_taking_the_majority()
     cluster.kill("b");
     let runs = until_read(cluster.node("a"), RUNS, |it| it["data"][0]["verdict"] == "aborted");
     assert!(runs.to_string().contains("with b down, it would take the majority"), "{runs}");
+    let found = until_read(cluster.node("a"), "/api/v1/cluster/findings", |it| {
+        it["findings"][0]["id"] == "node_down:b"
+    });
+    assert_eq!(found["findings"][0].get("experiment"), None, "a cut ends no node");
 }
 
 #[test]
@@ -118,6 +122,21 @@ fn guards_refuse_and_an_isolated_node_can_stop_the_run() {
     cluster.node("b").post("/api/v1/cluster/experiment-plans", &long(&[])).problem(409, "conflict");
     cluster.node("c").delete(RUNNING).ok(200);
     assert_aborted_without_faults(&cluster, &run, "stopped by");
+}
+
+#[test]
+fn flags_replace_values_of_the_file_and_fault_delete_ends_a_run_in_its_setup() {
+    let cluster = Cluster::start_all_with(1, &["--allow-faults"]);
+    let (a, mut file) = (cluster.node("a"), long(&[]));
+    file["setup"] = json!([{ "call": "bound.alone", "arguments": { "node": "a" } }]);
+    std::fs::write(cluster.folder().join("x.json"), file.to_string()).unwrap();
+    let mut run = command(&cluster, "experiment run x.json --name=other");
+    let run = std::thread::spawn(move || run.output().unwrap());
+    until_read(a, "/api/v1/test/lingering/a", |it| *it == 1);
+    assert_eq!(a.get(RUNNING).ok(200)["data"][0]["name"], "other");
+    a.delete("/api/v1/cluster/faults").ok(200);
+    assert_eq!(run.join().unwrap().status.code(), Some(1));
+    assert_eq!(a.get(RUNS).ok(200)["data"][0]["verdict"], "aborted");
 }
 
 #[test]

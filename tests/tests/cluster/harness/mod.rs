@@ -3,6 +3,7 @@
 mod answer;
 mod client;
 mod cluster;
+mod command;
 mod dev;
 mod events;
 mod process;
@@ -14,6 +15,7 @@ mod wait;
 pub(crate) use answer::{Answer, violations};
 pub(crate) use client::{Client, Request};
 pub(crate) use cluster::Cluster;
+pub(crate) use command::command;
 pub(crate) use dev::Dev;
 pub(crate) use events::{Event, Events};
 pub(crate) use process::{PROGRAM, Process, is_running, send};
