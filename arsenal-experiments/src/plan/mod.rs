@@ -1,6 +1,8 @@
 //! An experiment, its seed and its stage → faults at fixed times, within the blast radius. Pure.
 
 mod damage;
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod random;
 mod stage;
 #[cfg(test)]
