@@ -14,14 +14,17 @@ use arsenal_core::{
     registry::Registry,
     spec::Access,
 };
-use arsenal_node::load::Template;
+use arsenal_node::{
+    findings::{DetectorRegistration, FindingCode},
+    load::Template,
+};
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
 
 use super::{
-    CheckHolds, DETECTORS, Experiment, ExperimentCheck, ExperimentFault, ExperimentLoad, FINDINGS,
-    PANICS, RandomFaults, Span, Subject, word,
+    CLOCKS, CheckHolds, DETECTORS, Experiment, ExperimentCheck, ExperimentFault, ExperimentLoad,
+    FINDINGS, PANICS, RandomFaults, Span, Subject, word,
 };
 
 /// The longest fault.
@@ -150,6 +153,9 @@ impl Reader<'_> {
                 self.call(&at, list, &step);
             }
         }
+        for (at, name) in each::<String>(file, "ignore") {
+            self.ignored(at, &name);
+        }
         let duration = file.get("duration").and_then(part).unwrap_or(Span(60_000));
         if duration < Span(1000) {
             self.add(String::from("/duration"), "must be at least 1s");
@@ -185,6 +191,17 @@ impl Reader<'_> {
             if !names.insert(check.name) {
                 self.add(format!("{at}/name"), "is the name of another check");
             }
+        }
+    }
+
+    fn ignored(&mut self, at: String, name: &str) {
+        let id = name.strip_prefix("custom:").unwrap_or(name);
+        let kind = id.split_once(':').map_or(id, |(kind, _subject)| kind);
+        let is_known = [PANICS, CLOCKS].contains(&name)
+            || DetectorRegistration::exists(kind)
+            || part::<FindingCode>(&json!(kind)).is_some();
+        if !is_known {
+            self.add(at, format!("`{kind}` is neither the code of a finding nor a detector"));
         }
     }
 

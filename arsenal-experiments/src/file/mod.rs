@@ -25,6 +25,9 @@ pub const FINDINGS: &str = "findings";
 /// The check that no code panics, in the simulator.
 pub const PANICS: &str = "panics";
 
+/// The check that no actor reads the clocks of the machine, in the simulator.
+pub const CLOCKS: &str = "clocks";
+
 /// The largest seed, which JSON and TOML can still carry.
 pub const SEED_MAX: u64 = (1 << 53) - 1;
 
@@ -43,7 +46,7 @@ pub struct Experiment {
     /// The seed of a real run, and the first one of a search.
     #[param(range(max = SEED_MAX), default = 0)]
     pub seed: u64,
-    /// Findings that do not count: codes, ids or names of detectors. Also `panics`.
+    /// Findings that do not count: codes, ids or names of detectors. Also `panics` and `clocks`.
     #[param(length(max = 100), default = Vec::new())]
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ignore: Vec<String>,
@@ -62,7 +65,7 @@ pub struct Experiment {
     /// Further faults, which the seed chooses.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub random: Option<RandomFaults>,
-    /// The conditions that must hold, besides `detectors`, `findings` and `panics`.
+    /// The conditions that must hold, besides the built-in ones.
     #[param(length(max = 20), default = Vec::new())]
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<ExperimentCheck>,

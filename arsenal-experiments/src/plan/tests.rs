@@ -29,6 +29,19 @@ fn a_wrong_type_hides_no_other_mistake() {
 }
 
 #[test]
+fn only_what_exists_can_be_ignored() {
+    let names = ["node_down:c", "node_dwon", "custom", "custom:nobody", "panics", "clocks"];
+    assert_eq!(plan(json!({ "ignore": names })).unwrap_err(), ["/ignore/1", "/ignore/3"]);
+}
+
+#[test]
+fn a_pointer_needs_a_comparison() {
+    let checks = json!([{ "name": "x", "call": "no.such", "pointer": "/count" }]);
+    let found = plan(json!({ "checks": checks })).unwrap_err();
+    assert_eq!(found, ["/checks/0/call", "/checks/0/pointer"]);
+}
+
+#[test]
 fn whole_numbers_may_have_a_point() {
     assert_eq!(plan(json!({ "nodes": 3.0 })).unwrap().stage.nodes.len(), 3);
     let faults = json!([{ "kind": "kill_actors", "count": 2.0, "at": "0s" }]);

@@ -154,6 +154,13 @@ pub type Detecting = BoxFuture<'static, Result<Vec<Problem>, OperationError>>;
 
 inventory::collect!(DetectorRegistration);
 
+impl DetectorRegistration {
+    /// Returns true if the program has a detector with this name.
+    pub fn exists(name: &str) -> bool {
+        inventory::iter::<Self>.into_iter().any(|detector| detector.name == name)
+    }
+}
+
 /// Runs the function of a detector.
 #[doc(hidden)]
 pub fn detecting<D: Detected + 'static>(

@@ -271,7 +271,7 @@ pub struct ComparedMeasure {
 /// A chaos experiment.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Experiment {
-    /// The conditions that must hold, besides `detectors`, `findings` and `panics`.
+    /// The conditions that must hold, besides the built-in ones.
     #[serde(default, skip_serializing_if = "is_default")]
     pub checks: Vec<ExperimentCheck>,
     /// Calls after a real run whose whole setup has succeeded.
@@ -283,7 +283,7 @@ pub struct Experiment {
     /// Faults at fixed times.
     #[serde(default, skip_serializing_if = "is_default")]
     pub faults: Vec<ExperimentFault>,
-    /// Findings that do not count: codes, ids or names of detectors. Also `panics`.
+    /// Findings that do not count: codes, ids or names of detectors. Also `panics` and `clocks`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub ignore: Vec<String>,
     /// The blast radius, and the time to recover.
