@@ -11,6 +11,8 @@ use ractor::{Actor, ActorProcessingErr, ActorRef, RpcReplyPort};
 enum UnrulyMessage {
     /// Reads the clock of the machine, in seconds.
     Time(RpcReplyPort<u64>),
+    /// Reads the clock of the machine, and tells nobody.
+    Glance,
     /// Never returns, and never waits.
     Spin,
 }
@@ -40,6 +42,7 @@ impl Actor for Unruly {
             UnrulyMessage::Time(reply) => {
                 drop(reply.send(wall_clock().duration_since(UNIX_EPOCH)?.as_secs()));
             }
+            UnrulyMessage::Glance => _ = wall_clock(),
             UnrulyMessage::Spin => {
                 while std::hint::black_box(true) {
                     std::thread::yield_now();

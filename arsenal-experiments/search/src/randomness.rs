@@ -15,25 +15,6 @@ thread_local! {
     static DICE: Cell<Option<Dice>> = const { Cell::new(None) };
 }
 
-/// Makes the seeds of experiments repeat exactly. Write it once, beside `main`, and never in a library.
-///
-/// It defines `getrandom` in the program, on Linux. That function asks the kernel, except on the one thread that runs
-/// the simulated nodes of a seed.
-#[macro_export]
-macro_rules! repeatable {
-    () => {
-        #[cfg(target_os = "linux")]
-        const _: () = {
-            // The linker exports it, because the C library has the same name.
-            #[unsafe(no_mangle)]
-            unsafe extern "C" fn getrandom(buffer: *mut u8, length: usize, flags: u32) -> isize {
-                // SAFETY: the caller keeps the contract of getrandom(2).
-                unsafe { $crate::randomness::getrandom(buffer, length, flags) }
-            }
-        };
-    };
-}
-
 /// Fills a buffer from the seed of this thread, or from the kernel.
 ///
 /// # Safety
@@ -81,7 +62,7 @@ pub fn is_repeatable() -> bool {
 mod tests {
     use super::*;
 
-    repeatable!();
+    crate::repeatable!();
 
     #[test]
     fn only_the_thread_of_a_seed_repeats() {

@@ -37,6 +37,9 @@ const CRASHES: &str = "crashes";
 const CAUSES: &str = "The usual causes: `SystemTime::now` or `std::time::Instant` instead of the clocks of the node \
     and of tokio; threads and `spawn_blocking`; sockets and files; a `HashMap` that `main` has created.";
 
+const CLOCK_ADVICE: &str = "That clock is not simulated: use `tokio::time::Instant`. If the time decides nothing, as \
+    in a log, add `ignore = [\"clocks\"]` to the experiment.";
+
 /// The settings of a search.
 #[derive(Clone, Debug)]
 pub struct Search {
@@ -145,7 +148,7 @@ impl Search {
     fn try_seed(&self, seed: u64, can_repeat: bool) -> io::Result<Tried> {
         let (experiment, began) =
             (Experiment { seed, ..self.job.experiment.clone() }, Instant::now());
-        let Played { mut replay, goals, trail } =
+        let Played { mut replay, goals, trail, clock_reader } =
             self.play(experiment.clone(), self.process.shows_output)?;
         let duration_ms = arsenal_core::duration::milliseconds(began.elapsed());
         if goals.is_some() {
@@ -156,22 +159,31 @@ impl Search {
         let (number, verdict) =
             (seed.abs_diff(self.job.experiment.seed), replay.report.summary.verdict);
         let is_due = verdict == Verdict::Failed || number.is_multiple_of(self.repeat_every);
-        let mut has_repeated = can_repeat && is_due && !has_hung(&replay);
-        if has_repeated {
+        let runs_twice = can_repeat && is_due && !has_hung(&replay);
+        let mut causes = Vec::new();
+        if runs_twice {
             while number == 0 && began.elapsed() < CLOCK_GAP {
                 thread::park_timeout(CLOCK_GAP.saturating_sub(began.elapsed()));
             }
-            if let Some(difference) = trail.difference(&self.play(experiment, false)?.trail) {
-                has_repeated = false;
-                let before =
-                    replay.report.summary.problem.take().map(|it| it + " ").unwrap_or_default();
-                let verdict =
-                    if verdict == Verdict::Passed { Verdict::Inconclusive } else { verdict };
-                replay.conclude(
-                    verdict,
-                    format!("{before}The seed is not repeatable. {difference} {CAUSES}"),
-                );
+            let difference = trail.difference(&self.play(experiment, false)?.trail);
+            causes.extend(difference.map(|difference| format!("{difference} {CAUSES}")));
+        }
+        match clock_reader {
+            Some(reader) if !causes.is_empty() => causes.push(reader),
+            Some(reader) if verdict == Verdict::Passed => {
+                causes.push(format!("{reader} {CLOCK_ADVICE}"));
             }
+            _ => {}
+        }
+        let has_repeated = runs_twice && causes.is_empty();
+        if !causes.is_empty() {
+            let before =
+                replay.report.summary.problem.take().map(|it| it + " ").unwrap_or_default();
+            let verdict = if verdict == Verdict::Passed { Verdict::Inconclusive } else { verdict };
+            replay.conclude(
+                verdict,
+                format!("{before}The seed is not repeatable. {}", causes.join(" ")),
+            );
         }
         let summary = ExperimentSummary { duration_ms, ..replay.report.summary.clone() };
         let replay = (number == 0 || summary.verdict != Verdict::Passed).then_some(replay);

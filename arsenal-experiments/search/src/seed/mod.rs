@@ -13,7 +13,7 @@ use std::{
 use arsenal_actors::process::ProcessTable;
 use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
 use arsenal_experiments::{
-    file::{Experiment, ExperimentFault, PANICS},
+    file::{CLOCKS, Experiment, ExperimentFault, PANICS},
     plan::{Plan, Stage},
     report::{ExperimentReplay, ExperimentVerdict, brief},
     runner::Runner,
@@ -23,7 +23,7 @@ use serde::{Deserialize, Serialize};
 
 pub use self::stage::time_ms;
 use self::trail::Trail;
-use crate::{randomness::seeded, world::beginning};
+use crate::{clocks, randomness::seeded, world::beginning};
 
 /// The check that virtual time passes.
 pub(crate) const PROGRESS: &str = "time passes";
@@ -54,12 +54,14 @@ pub struct Played {
     pub(crate) replay: ExperimentReplay,
     pub(crate) goals: Option<Vec<(String, bool)>>,
     pub(crate) trail: Trail,
+    /// A sentence about an actor that has read a clock of the machine.
+    pub(crate) clock_reader: Option<String>,
 }
 
 impl Played {
     /// Returns the result of a seed that has left nothing else.
     pub(crate) fn of(replay: ExperimentReplay) -> Self {
-        Self { replay, goals: None, trail: Trail::default() }
+        Self { replay, goals: None, trail: Trail::default(), clock_reader: None }
     }
 }
 
@@ -114,6 +116,9 @@ impl Job {
         if !self.experiment.ignore.iter().any(|name| name == PANICS) {
             note_panics();
         }
+        if !self.experiment.ignore.iter().any(|name| name == CLOCKS) {
+            clocks::watch();
+        }
         let (playing, (is_done, done)) = (shared.clone(), mpsc::channel());
         let (seed, nodes) = (self.experiment.seed, self.nodes);
         seeded(seed, move || {
@@ -153,7 +158,12 @@ impl Job {
         }
         let summary = &replay.report.summary;
         trail.add(summary.duration_ms, summary.problem.as_deref().unwrap_or("it passes"));
-        Ok(Played { goals: runner.goals_at_rest(), trail: std::mem::take(trail), replay })
+        Ok(Played {
+            goals: runner.goals_at_rest(),
+            trail: std::mem::take(trail),
+            clock_reader: clocks::first_reader(),
+            replay,
+        })
     }
 }
 

@@ -41,6 +41,16 @@ fn a_clock_is_not_repeatable_and_a_spin_has_hung() {
 }
 
 #[test]
+#[cfg(all(target_os = "linux", target_env = "gnu", target_pointer_width = "64"))]
+fn a_clock_that_changes_no_answer_passes_only_if_it_is_ignored() {
+    let mut file = json!({ "nodes": 1, "load": load("unruly", &json!("glance")) });
+    let texts = ["x: inconclusive", "not repeatable", "Unruly` reads a clock", "in `glance`"];
+    assert_search(file.clone(), "", 1, &texts);
+    file["ignore"] = json!(["clocks", "late_orders"]);
+    assert_search(file, "", 0, &["repeated exactly"]);
+}
+
+#[test]
 fn no_answer_and_no_target_are_inconclusive_and_a_lost_update_fails() {
     let check = |pid| json!([{ "name": "sum", "call": "process.state", "arguments": { "pid": pid }, "pointer": "/state/count", "counts": "process.message" }]);
     let file = |pid, actors| {
