@@ -38,7 +38,7 @@ impl ExperimentReplay {
         let (ending, media_type, text) = match format {
             ExperimentFormat::Html => ("html", "text/html", self.html()),
             ExperimentFormat::Junit => {
-                ("xml", "application/xml", junit(&run.name, &[(String::from("run"), run)]))
+                ("xml", "application/xml", junit(&run.name, &[(run.id.clone(), run)]))
             }
         };
         ExperimentExport {

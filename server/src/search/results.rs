@@ -82,7 +82,9 @@ pub(super) fn write(found: &Found, flags: &SearchFlags) -> io::Result<Vec<String
     if let Some(file) = &flags.junit {
         let cases: Vec<_> =
             found.seeds.iter().map(|(seed, run)| (format!("seed {seed}"), run)).collect();
-        files.push((file.clone(), junit(&run.name, &cases), "for CI"));
+        // A shrunk file has the name of its original, and GitLab shows only the first case of a name.
+        let suite = flags.file.file_stem().unwrap_or_default().to_string_lossy();
+        files.push((file.clone(), junit(&suite, &cases), "for CI"));
     }
     // A shrunk file that is searched again stays as it is.
     let input = flags.file.canonicalize().ok();
