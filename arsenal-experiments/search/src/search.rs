@@ -35,7 +35,8 @@ const TRIAL_TAIL_MS: u64 = 10_000;
 const CRASHES: &str = "crashes";
 
 const CAUSES: &str = "The usual causes: `SystemTime::now` or `std::time::Instant` instead of the clocks of the node \
-    and of tokio; threads and `spawn_blocking`; sockets and files; a `HashMap` that `main` has created.";
+    and of tokio; threads and `spawn_blocking`; sockets and files; a `HashMap` that `main` has created; `fastrand`, \
+    or `rand` before 0.9.";
 
 const CLOCK_ADVICE: &str = "That clock is not simulated: use `tokio::time::Instant`. If the time decides nothing, as \
     in a log, add `ignore = [\"clocks\"]` to the experiment.";
