@@ -45,6 +45,8 @@ struct State {
     effects: Vec<(usize, usize)>,
     /// The findings from before the faults.
     known: BTreeSet<String>,
+    /// Those of the latest reading after them.
+    latest: BTreeSet<String>,
 }
 
 impl Share {
@@ -98,6 +100,11 @@ impl Share {
         self.state().known.clone()
     }
 
+    /// Returns the ids of the findings that were read last, once faults had begun.
+    pub(crate) fn latest_findings(&self) -> BTreeSet<String> {
+        self.state().latest.clone()
+    }
+
     /// Holds faults and takes readings until the share ends.
     pub(crate) async fn live(&self, context: &NodeContext, links: Option<&dyn Links>) {
         tokio::select! {
@@ -136,8 +143,9 @@ impl Share {
 
     fn add(&self, is_final: bool, seen: Seen) {
         let (is_calm, mut state) = (self.lease.borrow().0.targets.is_empty(), self.state());
-        if let (Seen::Findings { list, .. }, true) = (&seen, is_calm) {
-            state.known = list.iter().map(|finding| finding.id.clone()).collect();
+        if let Seen::Findings { list, .. } = &seen {
+            let ids = if is_calm { &mut state.known } else { &mut state.latest };
+            *ids = list.iter().map(|finding| finding.id.clone()).collect();
         }
         if state.readings.len() < READINGS_MAX {
             state.last_number += 1;

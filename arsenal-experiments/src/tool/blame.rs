@@ -27,6 +27,8 @@ struct Suspect {
     taken: BTreeSet<NodeName>,
     /// The findings from before its faults.
     known: BTreeSet<String>,
+    /// Those at its end.
+    left_behind: BTreeSet<String>,
     is_recent: bool,
 }
 
@@ -56,6 +58,7 @@ impl Inspector for Experiments {
                     targets: targets.collect(),
                     taken: whole.flat_map(|fault| fault.named().cloned()).collect(),
                     known: share.known_findings(),
+                    left_behind: share.latest_findings(),
                     is_recent,
                 },
             );
@@ -85,8 +88,36 @@ fn blame(suspect: &Suspect, found: &mut Findings) {
         let is_near = matches!(finding.code, FindingCode::Custom | FindingCode::Minority)
             || finding.nodes.is_empty()
             || finding.nodes.iter().any(|node| suspect.targets.contains(node));
-        if looks_back(finding.code) || (suspect.is_recent && is_near) {
+        // Calls fail on every node that needs a target.
+        let is_caused = if looks_back(finding.code) {
+            suspect.is_recent || suspect.left_behind.contains(&finding.id)
+        } else {
+            suspect.is_recent && is_near
+        };
+        if is_caused {
             finding.experiment = Some(suspect.name.clone());
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use arsenal_node::findings::{Finding, FindingLevel, LookedAt};
+
+    use super::*;
+
+    #[test]
+    fn failures_that_begin_after_a_run_are_not_its_own() {
+        let failing =
+            |name| Finding::new(FindingCode::OperationFailing, FindingLevel::Critical, name);
+        let (targets, taken, known) = Default::default();
+        let left_behind = BTreeSet::from([failing("during").id]);
+        let suspect =
+            Suspect { name: "drill".into(), targets, taken, known, left_behind, is_recent: false };
+        let findings = vec![failing("during"), failing("after")];
+        let mut found = Findings { findings, looked_at: LookedAt::default(), at: String::new() };
+        blame(&suspect, &mut found);
+        let names: Vec<_> = found.findings.iter().map(|it| it.experiment.as_deref()).collect();
+        assert_eq!(names, [Some("drill"), None]);
     }
 }

@@ -312,9 +312,12 @@ impl Alert {
         let fired_at_ms = self.fired_at_ms.min(other.fired_at_ms);
         let acknowledged = self.merged_acknowledgement(&other).cloned();
         let notified_at_ms = self.notified_at_ms.max(other.notified_at_ms);
+        let is_of_experiment =
+            self.finding.experiment.is_some() && other.finding.experiment.is_some();
         if other.changed_at_ms >= self.changed_at_ms {
             *self = other;
         }
+        self.finding.experiment.take_if(|_| !is_of_experiment);
         (self.fired_at_ms, self.acknowledged) = (fired_at_ms, acknowledged);
         self.notified_at_ms = notified_at_ms;
     }
@@ -324,7 +327,8 @@ impl Alert {
         let at = |alert: &Self| alert.acknowledged.as_ref().map(|one| one.at_ms);
         let (last, before) = if at(other) > at(self) { (other, self) } else { (self, other) };
         let knows_all = before.concerned.is_subset(&last.concerned)
-            && before.finding.level >= last.finding.level;
+            && before.finding.level >= last.finding.level
+            && (last.finding.experiment.is_none() || before.finding.experiment.is_some());
         last.acknowledged.as_ref().filter(|_| knows_all)
     }
 }

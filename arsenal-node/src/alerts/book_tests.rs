@@ -52,6 +52,25 @@ fn an_alert_loses_the_name_of_its_experiment_for_good_and_others_are_told() {
 }
 
 #[test]
+fn an_acknowledged_drill_does_not_hide_the_problem_that_outlasts_it() {
+    let real = finding("x", "critical");
+    let drill = seen(&[Finding { experiment: Some("drill".into()), ..real.clone() }], &[]);
+    let (mut one, mut other) = (Book::default(), Book::default());
+    look(&mut one, &drill, 0);
+    look(&mut one, &drill, 10);
+    other.merge(one.changed_since(0), false);
+    look(&mut one, &seen(&[real], &[]), 20);
+    other.acknowledge("x", Acknowledgement { by: "ada".into(), at_ms: 21_000, note: None });
+    let told = other.changed_since(0);
+    other.merge(one.changed_since(0), false);
+    one.merge(told, true);
+    for book in [one, other] {
+        let alert = book.firing().next().unwrap();
+        assert_eq!((&alert.finding.experiment, &alert.acknowledged), (&None, &None));
+    }
+}
+
+#[test]
 fn a_node_that_does_not_answer_ends_no_alert() {
     let (mut book, stuck) = (Book::default(), seen(&[finding("x", "critical")], &[]));
     look(&mut book, &stuck, 0);

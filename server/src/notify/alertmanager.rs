@@ -20,7 +20,7 @@ use arsenal_core::name::NodeName;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use super::labels::{FURTHER_NODE, Labels, OF_ALERT};
+use super::labels::{EXPERIMENT, FURTHER_NODE, Labels, OF_ALERT};
 
 /// The interval at which alerts that last are repeated.
 pub(super) const REPEAT_EVERY: Duration = Duration::from_mins(1);
@@ -119,8 +119,7 @@ fn labels(alert: &Alert, common: &Labels) -> Labels {
     let (code, level) = (alert.finding.code.as_str(), alert.finding.level.as_str());
     let own = [alert_name(code), alert.id.clone(), level.to_owned()];
     // An alert that outlasts its experiment loses the label, and so takes the usual route.
-    let experiment =
-        alert.finding.experiment.clone().map(|name| (String::from("experiment"), name));
+    let experiment = alert.finding.experiment.clone().map(|name| (EXPERIMENT.to_owned(), name));
     experiment
         .into_iter()
         .chain(common.clone())

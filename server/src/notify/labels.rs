@@ -16,6 +16,9 @@ pub(super) const OF_ALERT: [&str; 3] = ["alertname", "finding", "severity"];
 /// The label with a node that an alert concerns, but is not named after.
 pub(super) const FURTHER_NODE: &str = "further_node";
 
+/// The label with the experiment that has probably caused an alert.
+pub(super) const EXPERIMENT: &str = "experiment";
+
 /// Returns the labels that all alerts have: the configured ones, and the name of the cluster.
 pub(super) fn common(configured: &Labels, cluster: Option<ClusterName>) -> Labels {
     let cluster = cluster.map(|name| (CLUSTER.to_owned(), name.to_string()));
@@ -40,7 +43,7 @@ pub(crate) fn parse_label(text: &str) -> Result<(String, String), String> {
         ))
     } else if key == CLUSTER {
         Err(format!("the label `{key}` is the name of the cluster: use --cluster-name"))
-    } else if OF_ALERT.contains(&key) || key == FURTHER_NODE {
+    } else if OF_ALERT.contains(&key) || [FURTHER_NODE, EXPERIMENT].contains(&key) {
         Err(format!("Arsenal sets the label `{key}` itself: choose another key"))
     } else {
         Ok((key.to_owned(), value.to_owned()))
