@@ -3,9 +3,9 @@
 //! Its items are public for the other crates of Arsenal. Programs may rely on those that `arsenal` re-exports.
 
 pub mod clocks;
+mod macros;
 pub mod processes;
 pub mod randomness;
-mod repeatable;
 mod search;
 pub mod seed;
 mod shrink;

@@ -33,3 +33,25 @@ macro_rules! repeatable {
         };
     };
 }
+
+#[cfg(test)]
+#[cfg(target_os = "linux")]
+#[expect(unsafe_code, reason = "the macro is expanded in its own crate")]
+mod tests {
+    use std::thread;
+
+    use crate::randomness::{is_repeatable, seeded};
+
+    repeatable!();
+
+    #[test]
+    fn only_the_thread_of_a_seed_repeats() {
+        let draw = || getrandom::u64().unwrap();
+        let both = |seed| {
+            seeded(seed, move || (draw(), thread::spawn(draw).join().unwrap())).join().unwrap()
+        };
+        let [one, again, other] = [1, 1, 2].map(both);
+        assert!(is_repeatable() && one.0 == again.0 && one.0 != other.0);
+        assert_ne!(one.1, again.1, "every other thread asks the kernel");
+    }
+}
