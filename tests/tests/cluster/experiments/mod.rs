@@ -130,7 +130,7 @@ fn flags_replace_values_of_the_file_and_fault_delete_ends_a_run_in_its_setup() {
     let (a, mut file) = (cluster.node("a"), long(&[]));
     file["setup"] = json!([{ "call": "bound.alone", "arguments": { "node": "a" } }]);
     std::fs::write(cluster.folder().join("x.json"), file.to_string()).unwrap();
-    let mut run = command(&cluster, "experiment run x.json --name=other");
+    let mut run = command(&cluster, "experiment run x.json --name=other --yes");
     let run = std::thread::spawn(move || run.output().unwrap());
     until_read(a, "/api/v1/test/lingering/a", |it| *it == 1);
     assert_eq!(a.get(RUNNING).ok(200)["data"][0]["name"], "other");
