@@ -8,7 +8,10 @@ use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 
 use super::Experiments;
-use crate::{file::Subject, lease::looks_back};
+use crate::{
+    file::{ExperimentFault, ExperimentFaultKind as Kind},
+    lease::{Briefing, looks_back},
+};
 
 /// The time after a run in which its faults still show. What lasts longer is a problem of its own.
 const RECOVERS_WITHIN: Duration = Duration::from_secs(15);
@@ -23,7 +26,7 @@ const EXPERIMENT: &str = "experiment";
 struct Suspect {
     name: String,
     targets: BTreeSet<NodeName>,
-    /// The nodes that its faults take as a whole.
+    /// The nodes that its faults hide from this one.
     taken: BTreeSet<NodeName>,
     /// The findings from before its faults.
     known: BTreeSet<String>,
@@ -41,28 +44,23 @@ impl Inspector for Experiments {
     fn observe(&self, facts: &mut Evidence) {
         let Some(share) = self.current() else { return };
         let (lease, end) = share.lease();
-        if !lease.targets.is_empty() && end.elapsed() < REMEMBERED_FOR {
-            let targets =
-                lease.targets.iter().filter_map(|it| share.briefing.nodes.get(*it).cloned());
-            let (name, is_recent) =
-                (share.briefing.run.name.clone(), end.elapsed() < RECOVERS_WITHIN);
-            let whole = share
-                .briefing
-                .faults
-                .iter()
-                .filter(|it| matches!(it.kind.subject(), Subject::Node | Subject::Side));
-            facts.set(
-                EXPERIMENT,
-                &Suspect {
-                    name,
-                    targets: targets.collect(),
-                    taken: whole.flat_map(|fault| fault.named().cloned()).collect(),
-                    known: share.known_findings(),
-                    left_behind: share.latest_findings(),
-                    is_recent,
-                },
-            );
+        if lease.targets.is_empty() || end.elapsed() >= REMEMBERED_FOR {
+            return;
         }
+        let Briefing { run, nodes, faults, .. } = &share.briefing;
+        let targets: BTreeSet<NodeName> =
+            lease.targets.iter().filter_map(|it| nodes.get(*it).cloned()).collect();
+        let aimed = faults.iter().filter(|fault| fault.named().all(|it| targets.contains(it)));
+        let is_taken = |node: &&NodeName| aimed.clone().any(|it| hides(it, node, self.node.name()));
+        let suspect = Suspect {
+            name: run.name.clone(),
+            taken: nodes.iter().filter(is_taken).cloned().collect(),
+            targets,
+            known: share.known_findings(),
+            left_behind: share.latest_findings(),
+            is_recent: end.elapsed() < RECOVERS_WITHIN,
+        };
+        facts.set(EXPERIMENT, &suspect);
     }
 
     fn detector(&self) -> Detector {
@@ -77,17 +75,26 @@ impl Inspector for Experiments {
     }
 }
 
+/// Returns true if a fault makes a node look down to an observer. That of a single link does not.
+fn hides(fault: &ExperimentFault, node: &NodeName, observer: &NodeName) -> bool {
+    let names = |wanted| fault.named().any(|it| it == wanted);
+    if matches!(fault.kind, Kind::Isolate | Kind::Partition) {
+        names(node) != names(observer)
+    } else {
+        fault.kind.is_outage() && names(node)
+    }
+}
+
 fn blame(suspect: &Suspect, found: &mut Findings) {
     for finding in found.findings.iter_mut().filter(|it| !suspect.known.contains(&it.id)) {
-        // The name may keep an alert from paging, and a fault of a link ends no node.
-        if finding.code == FindingCode::NodeDown
-            && finding.nodes.iter().any(|node| !suspect.taken.contains(node))
-        {
-            continue;
-        }
-        let is_near = matches!(finding.code, FindingCode::Custom | FindingCode::Minority)
-            || finding.nodes.is_empty()
-            || finding.nodes.iter().any(|node| suspect.targets.contains(node));
+        let is_near = if finding.code == FindingCode::NodeDown {
+            // The name may keep an alert from paging.
+            finding.nodes.iter().all(|node| suspect.taken.contains(node))
+        } else {
+            matches!(finding.code, FindingCode::Custom | FindingCode::Minority)
+                || finding.nodes.is_empty()
+                || finding.nodes.iter().any(|node| suspect.targets.contains(node))
+        };
         // Calls fail on every node that needs a target.
         let is_caused = if looks_back(finding.code) {
             suspect.is_recent || suspect.left_behind.contains(&finding.id)

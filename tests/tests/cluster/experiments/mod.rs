@@ -120,6 +120,11 @@ fn guards_refuse_and_an_isolated_node_can_stop_the_run() {
     }
     let run = begin(&cluster);
     cluster.node("b").post("/api/v1/cluster/experiment-plans", &long(&[])).problem(409, "conflict");
+    // Its own alerts must not page anybody either.
+    until_read(cluster.node("c"), "/api/v1/cluster/findings", |it| {
+        let mut found = it["findings"].as_array().into_iter().flatten();
+        found.any(|it| it["id"] == "node_down:a" && it["experiment"] == "long")
+    });
     cluster.node("c").delete(RUNNING).ok(200);
     assert_aborted_without_faults(&cluster, &run, "stopped by");
 }
