@@ -74,7 +74,7 @@ pub(crate) fn add_experiment(
             "To search with its own actors, the crate needs the feature `cluster` of `arsenal`.",
         ));
     }
-    let program = if searching.is_some() { "cargo run --release --" } else { "arsenal" };
+    let program = if searching.is_some() { "cargo run --" } else { "arsenal" };
     report.push(format!(
         "\nNext, put your own operations into the file. Then:\n  {program} experiment search {file}   # on simulated nodes\n  \
          {program} experiment run {file}      # on nodes that are running"
