@@ -30,6 +30,10 @@ pub enum Defect {
     LeftChildrenKept,
     /// A voter that starts from an old copy of its store is not caught up.
     OldCopyIgnored,
+    /// A remedy acts although its attempt was not claimed.
+    NoClaim,
+    /// A remedy acts although its budget is spent.
+    NoBudget,
 }
 
 impl Defect {
@@ -50,10 +54,16 @@ impl Defect {
         Self::OldCopyIgnored,
     ];
 
+    /// The defects of remedies.
+    pub const OF_REMEDIES: [Self; 2] = [Self::NoClaim, Self::NoBudget];
+
     /// Returns the defect with this name.
     pub fn named(name: &str) -> Option<Self> {
-        let mut all =
-            Self::OF_MEMBERS.into_iter().chain(Self::OF_DIRECTORY).chain(Self::OF_DURABILITY);
+        let mut all = Self::OF_MEMBERS
+            .into_iter()
+            .chain(Self::OF_DIRECTORY)
+            .chain(Self::OF_DURABILITY)
+            .chain(Self::OF_REMEDIES);
         all.find(|defect| defect.as_str() == name)
     }
 
@@ -72,6 +82,8 @@ impl Defect {
             Self::ArrivalEnded => "arrival_ended",
             Self::LeftChildrenKept => "left_children_kept",
             Self::OldCopyIgnored => "old_copy_ignored",
+            Self::NoClaim => "no_claim",
+            Self::NoBudget => "no_budget",
         }
     }
 

@@ -56,14 +56,37 @@ pub fn dispatch(
 ) -> Dispatching {
     let view = context.membership();
     let is_stale = is_stale(&view.quorum);
-    let admitted = authorize(spec, context.principal())
-        .and_then(|()| admit_here(spec, &view.quorum, &*context.node.cluster));
-    let running = match (admitted, spec.target) {
+    let running = match (admitted(spec, &context, &view), spec.target) {
         (Ok(()), Target::Owner { parameter }) => owned(spec, context, parameter, arguments),
         (Ok(()), _) => planned(spec, context, &view, arguments),
         (Err(error), _) => refused(spec, &context, error),
     };
     Dispatching { running, view, is_stale }
+}
+
+/// Runs an operation that names no node on another one.
+pub(crate) fn dispatch_to(
+    spec: &'static OperationSpec,
+    context: NodeContext,
+    member: &Member,
+    arguments: Arguments<'_>,
+) -> Dispatching {
+    let view = context.membership();
+    let running = match admitted(spec, &context, &view) {
+        Ok(()) => peer(spec, context, member, arguments),
+        Err(error) => refused(spec, &context, error),
+    };
+    Dispatching { running, is_stale: is_stale(&view.quorum), view }
+}
+
+#[inline]
+fn admitted(
+    spec: &OperationSpec,
+    context: &NodeContext,
+    view: &MembershipView,
+) -> Result<(), OperationError> {
+    authorize(spec, context.principal())?;
+    admit_here(spec, &view.quorum, &*context.node.cluster)
 }
 
 /// Runs the operation on nodes that are known from the request and the membership view alone.

@@ -13,6 +13,7 @@ pub mod __private;
 pub mod address;
 pub mod answer;
 pub mod arguments;
+mod audited;
 pub mod authorize;
 #[doc(hidden)]
 pub mod blocking;
@@ -88,6 +89,8 @@ pub mod testing;
 #[doc(hidden)]
 pub mod time_text;
 mod typed_call;
+#[doc(hidden)]
+pub mod unattended;
 pub mod versions;
 
 #[doc(hidden)]

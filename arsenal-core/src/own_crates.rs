@@ -1,7 +1,7 @@
 //! Tells the operations and types of Arsenal from those of a program.
 
 /// The crates of Arsenal that have operations, or types in their schemas.
-const OWN_CRATES: [&str; 19] = [
+const OWN_CRATES: [&str; 20] = [
     "arsenal_core",
     "arsenal_access",
     "arsenal_service",
@@ -21,6 +21,7 @@ const OWN_CRATES: [&str; 19] = [
     "arsenal_server",
     "arsenal_profiler",
     "arsenal_experiments",
+    "arsenal_remedies",
 ];
 
 /// Returns true if a crate, or the package of that name, is part of Arsenal.

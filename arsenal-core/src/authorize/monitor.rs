@@ -20,9 +20,13 @@ const WHOLE: &str = "alert.list alert.watch blueprint.inspect blueprint.list cal
     trace.list experiment.status";
 
 /// The operations that it may call without seeing the members with this name.
-const IN_PART: [(&str, &str); 6] = [
+const IN_PART: [(&str, &str); 10] = [
     ("process.inspect", "arguments"),
     ("registry.list", "value"),
+    ("remedy.explain", "arguments"),
+    ("remedy.history", "arguments"),
+    ("remedy.list", "arguments"),
+    ("remedy.proposals", "arguments"),
     ("sandbox.inspect", "arguments"),
     ("sandbox.list", "arguments"),
     ("supervisor.inspect_child", "arguments"),

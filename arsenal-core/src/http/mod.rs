@@ -1,7 +1,6 @@
 //! Operations over HTTP: the routes of a catalogue, independent of the code that runs behind them.
 
 mod accept;
-mod audited;
 mod body;
 mod control;
 mod direct;

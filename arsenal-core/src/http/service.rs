@@ -19,9 +19,7 @@ use tokio::time::Instant;
 use tower_service::Service;
 
 use super::{
-    accept,
-    audited::Audited,
-    body,
+    accept, body,
     control::Controls,
     drain::Refusal,
     json::JsonArguments,
@@ -31,6 +29,7 @@ use super::{
 use crate::{
     answer::Reply,
     arguments::{Arguments, parameter_headers},
+    audited::Audited,
     authorize::{access_ended, authorize, hidden_member, without_member},
     context::{Invocation, NodeContext},
     dispatch::{Answered, Dispatching, dispatch},

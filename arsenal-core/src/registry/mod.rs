@@ -28,7 +28,7 @@ use crate::{
 };
 
 /// The tags of built-in operations that came after a release in which programs could use them.
-const LATER_TAGS: [&str; 4] = ["audit", "experiment", "profile", "token"];
+const LATER_TAGS: [&str; 5] = ["audit", "experiment", "profile", "remedy", "token"];
 
 /// The catalogue of operations. It cannot be changed or removed at run time.
 #[derive(Clone, Debug, Default)]

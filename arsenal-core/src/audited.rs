@@ -16,15 +16,15 @@ use crate::{
 };
 
 /// A change in progress. It is recorded as it is if it is dropped before its end.
-pub(super) struct Audited<'a> {
-    pub(super) queue: &'a Queue,
-    pub(super) record: Option<Record>,
+pub(crate) struct Audited<'a> {
+    pub(crate) queue: &'a Queue,
+    pub(crate) record: Option<Record>,
 }
 
 impl Audited<'_> {
     /// Takes over the request. It counts as cancelled until it has an outcome.
     #[inline]
-    pub(super) fn begin(
+    pub(crate) fn begin(
         &mut self,
         spec: &'static OperationSpec,
         context: &NodeContext,
@@ -46,7 +46,7 @@ impl Audited<'_> {
     }
 
     /// Writes that the change is about to run, and refuses it if that fails.
-    pub(super) async fn announce(&self) -> Result<(), OperationError> {
+    pub(crate) async fn announce(&self) -> Result<(), OperationError> {
         let Some(record) = self.record.clone().filter(is_real) else { return Ok(()) };
         if self.queue.written(self.queue.add(Record { outcome: "begun".into(), ..record })).await {
             return Ok(());
@@ -58,7 +58,7 @@ impl Audited<'_> {
     }
 
     /// Records the outcome. Returns the ticket for which the response has to wait.
-    pub(super) fn end(&mut self, outcome: &Result<Answered, OperationError>) -> Option<Ticket> {
+    pub(crate) fn end(&mut self, outcome: &Result<Answered, OperationError>) -> Option<Ticket> {
         let record = self.record.as_mut()?;
         record.outcome = match outcome {
             Ok(Answered { reply: Reply::Replayed(_), .. }) => "replayed".into(),
@@ -89,10 +89,14 @@ fn is_real(record: &Record) -> bool {
     record.mode == Mode::Cluster
 }
 
+/// Returns false if it is certain that the function of the operation has run on no node.
+pub fn may_have_run(error: &OperationError) -> bool {
+    error.has_run() || error.failures().iter().any(|it| it.ran != Ran::No)
+}
+
 fn is_refusal(record: &Record, error: &OperationError) -> bool {
-    let may_have_run = error.has_run() || error.failures().iter().any(|it| it.ran != Ran::No);
     // Arsenal's functions check before they act. One of the program may have changed something first.
     let is_checked_first = record.spec.is_some_and(OperationSpec::is_built_in)
         && (is_denial(error) || *error.code() == Code::InvalidInput);
-    is_checked_first || !may_have_run
+    is_checked_first || !may_have_run(error)
 }
