@@ -84,6 +84,10 @@ fn of_trait(mut block: ItemImpl, crates: &Crates, errors: &mut Errors) -> TokenS
         }
     }
     let Crates { arsenal, ractor } = crates;
+    let supervises = block
+        .items
+        .iter()
+        .any(|item| matches!(item, ImplItem::Fn(it) if it.sig.ident == "handle_supervisor_evt"));
     let factory = (kind == Kind::Worker).then(|| quote!(use #ractor::factory as __factory;));
     let (actor, (generics, _, bounds)) = (&block.self_ty, block.generics.split_for_impl());
     quote! {
@@ -91,7 +95,9 @@ fn of_trait(mut block: ItemImpl, crates: &Crates, errors: &mut Errors) -> TokenS
             use #arsenal::__private::observed as __arsenal;
             #factory
             __arsenal::ractor_library!(__Ractor, #ractor);
-            impl #generics __arsenal::Observed for #actor #bounds {}
+            impl #generics __arsenal::Observed for #actor #bounds {
+                const SUPERVISES: bool = #supervises;
+            }
             #block
         };
     }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{ending::Ending, workers::Unstarted};
+use super::{Observed, ending::Ending, workers::Unstarted};
 use crate::{
     callbacks::{self, Failure, watched},
     library::{Library, any_actor, remember},
@@ -27,8 +27,11 @@ pub(super) enum Start {
 
 impl Call {
     /// Begins the record of the actor `A`, with the messages `M` and the state `S`.
-    pub fn pre_start<L: Library, A, M: 'static, S>(cell: &L::Cell) -> Self {
-        Self::starting::<L>(cell, Types::of_attribute::<A, M, S>())
+    pub fn pre_start<L: Library, A: Observed, M: 'static, S>(cell: &L::Cell) -> Self {
+        Self::starting::<L>(
+            cell,
+            Types { ends_with_child: !A::SUPERVISES, ..Types::of_attribute::<A, M, S>() },
+        )
     }
 
     fn starting<L: Library>(cell: &L::Cell, types: Types) -> Self {

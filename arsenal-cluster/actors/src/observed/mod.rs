@@ -35,7 +35,10 @@ pub use crate::{
     label = "this `impl` has no callbacks",
     note = "put it on `impl Actor`, `impl ThreadLocalActor` or `impl Worker`, or beside `#[ractor::actor]`"
 )]
-pub trait Observed {}
+pub trait Observed {
+    /// True if the actor has its own `handle_supervisor_evt`.
+    const SUPERVISES: bool;
+}
 
 /// Compiles only for a type with the attribute.
 pub fn assert_observed<A: Observed + ?Sized>() {}

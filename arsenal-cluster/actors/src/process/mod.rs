@@ -25,6 +25,7 @@ mod position;
 mod profiling;
 mod query;
 mod ranking;
+mod replacement;
 mod result_cache;
 mod sandbox;
 mod simulated_actors;
@@ -48,7 +49,6 @@ pub use child_specs::{ChildSpec, Claim};
 #[doc(hidden)]
 pub use cluster_names::ClusterNames;
 pub use failures::{FailureQuery, ProcessFailure};
-#[doc(hidden)]
 pub use faults::{ActorFault, ActorLease};
 pub use groups::{GroupQuery, ProcessGroup};
 pub use health::{Health, HealthStatus, ProcessThresholds, Threshold};
@@ -61,6 +61,9 @@ pub use observing::millis;
 pub use position::{Position, SortedBy, Sorting};
 pub use query::ProcessQuery;
 pub use ranking::{NodeRanking, Order, Rank, RankUnit, Ranked, SortKey, Standing, merge_rankings};
+#[doc(hidden)]
+#[doc(hidden)]
+pub use replacement::{ProcessFacts, Replacement, TypeFacts};
 pub use sandbox::ProcessSandbox;
 #[expect(deprecated, reason = "programs still name it")]
 pub use simulated_actors::Elsewhere;

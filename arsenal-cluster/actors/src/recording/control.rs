@@ -143,6 +143,13 @@ impl Record {
         self.control().changed.notify_waiters();
     }
 
+    /// Returns true while messages are delayed or dropped on purpose.
+    pub(crate) fn is_disturbed(&self) -> bool {
+        self.control_if_any().is_some_and(|control| {
+            control.asked().disturbances.iter().any(|it| it.until > Instant::now())
+        })
+    }
+
     /// Ends all disturbances.
     pub fn calm(&self) {
         if let Some(control) = self.control_if_any() {

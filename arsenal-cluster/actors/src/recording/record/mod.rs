@@ -94,6 +94,8 @@ pub struct Types {
     pub is_of_attribute: bool,
     /// True if the actor implements `Worker`. The type of its messages is then that of its jobs.
     pub(crate) is_worker: bool,
+    /// True if it is known to have ractor's default supervision, which stops it when a child ends.
+    pub(crate) ends_with_child: bool,
 }
 
 /// Metadata of a message that is about to be handled.
@@ -216,6 +218,7 @@ impl Types {
             state_spec: None,
             is_of_attribute: true,
             is_worker: false,
+            ends_with_child: false,
         }
     }
 }
