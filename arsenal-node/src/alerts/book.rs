@@ -271,8 +271,9 @@ impl Alert {
         }
     }
 
-    /// Takes the current finding. Returns true if it is worse than before, concerns a further node, or has outlasted its
-    /// experiment: others are not told of each number that moves, nor of a level or a node that comes and goes.
+    /// Takes the current finding. Returns true if it is worse than before, concerns a further node, has outlasted its
+    /// experiment, or has a new proposal: others are not told of each number that moves, nor of a level or a node that
+    /// comes and goes.
     fn update(&mut self, finding: &Finding) -> bool {
         let is_worse = finding.level < self.finding.level;
         let level = finding.level.min(self.finding.level);
@@ -295,7 +296,7 @@ impl Alert {
             // Whoever takes care of it does not know of this yet.
             self.acknowledged = None;
         }
-        is_news
+        is_news || finding.proposals().any(|proposal| !before.next.contains(proposal))
     }
 
     /// True if this state of an alert has nothing that is worth storing for those who have the known one.

@@ -104,7 +104,7 @@ impl Alerts {
     }
 
     /// Returns the interval between two looks.
-    fn every(&self) -> Duration {
+    pub fn every(&self) -> Duration {
         let nodes = u32::try_from(self.node.view().map_or(0, |view| view.members.len()))
             .unwrap_or(u32::MAX);
         let by_actors = self.inspection.report_time() * PAUSE_PER_LOOK;

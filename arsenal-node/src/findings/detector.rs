@@ -111,6 +111,27 @@ impl Problem {
         self.next.push(operation);
         self
     }
+
+    /// Offers an operation by its name, with its arguments as an object, or `()`. It becomes a button, and a step that
+    /// rules of remedies can name. Everyone who may read findings sees the arguments.
+    pub fn offer(self, label: &str, operation: &str, arguments: impl Serialize) -> Self {
+        let object = serde_json::to_value(arguments).and_then(serde_json::from_value::<Option<_>>);
+        let body = object.ok().map(Option::unwrap_or_default);
+        self.next(NextOperation::new(label, operation, "", "", body))
+    }
+
+    fn completed(mut self, detector: &str, context: &NodeContext) -> Self {
+        self.next.retain_mut(|next| {
+            let completed =
+                if next.method.is_empty() { next.complete(context.registry()) } else { Ok(()) };
+            completed
+                .inspect_err(|why| {
+                    tracing::warn!(detector, next.operation, why, "an offer is left out")
+                })
+                .is_ok()
+        });
+        Self { detector: detector.to_owned(), ..self }
+    }
 }
 
 /// The result of a detector.
@@ -193,7 +214,7 @@ pub(super) async fn own_problems(context: &NodeContext) -> (Vec<Problem>, Vec<St
     for (name, found) in
         join_all(inventory::iter::<DetectorRegistration>.into_iter().map(run)).await
     {
-        let named = |problem| Problem { detector: name.to_owned(), ..problem };
+        let named = |problem: Problem| problem.completed(name, context);
         match found {
             Some(found) => problems.extend(found.into_iter().take(PROBLEMS_MAX).map(named)),
             None => failed.push(name.to_owned()),

@@ -204,6 +204,8 @@ pub enum FindingCode {
     Failures,
     /// The program has found a problem by itself.
     Custom,
+    /// A remedy has not helped, and tries no more.
+    RemedyExhausted,
 }
 
 /// The severity of a finding.
@@ -299,6 +301,7 @@ impl FindingCode {
             Self::VersionSkew => "version_skew",
             Self::Failures => "failures",
             Self::Custom => "custom",
+            Self::RemedyExhausted => "remedy_exhausted",
         }
     }
 }
@@ -331,6 +334,12 @@ impl Finding {
             experiment: None,
             next: Vec::new(),
         }
+    }
+
+    /// Returns the requests that approve the proposals of remedies.
+    #[doc(hidden)]
+    pub fn proposals(&self) -> impl Iterator<Item = &NextOperation> {
+        self.next.iter().filter(|next| next.operation == super::next::APPROVE)
     }
 
     /// Adds processes, up to the maximum number that a finding names.
