@@ -103,6 +103,18 @@ impl VoterStore {
         }
     }
 
+    /// Returns true if a restart of the node comes to this list.
+    #[doc(hidden)]
+    pub fn keeps(&self, list: &Electorate) -> bool {
+        !list.is_chosen() || self.lists().kept.as_ref().is_some_and(|kept| kept.is_same(list))
+    }
+
+    /// Returns true if it has somewhere to write.
+    #[doc(hidden)]
+    pub const fn can_keep(&self) -> bool {
+        self.save.is_some()
+    }
+
     /// Returns true if the voters that were chosen last are kept.
     #[doc(hidden)]
     pub fn is_kept(&self) -> bool {

@@ -46,6 +46,17 @@ pub(super) fn plan_voters(voters: &BTreeSet<NodeName>) -> NextOperation {
     NextOperation::new(label, "cluster.resolve_partition", "POST", path, Some(body))
 }
 
+pub(super) fn replace_voter(node: &NodeName) -> NextOperation {
+    let path = &address("/cluster/nodes/{}/replace-voter", &[node]);
+    NextOperation::new(
+        &format!("Replace the voter {node}"),
+        "voter.replace",
+        "POST",
+        path,
+        Some(Map::new()),
+    )
+}
+
 pub(super) fn plan_repair() -> NextOperation {
     let path = "/cluster/voters/repair";
     NextOperation::new("Preview the repair", "voter.repair", "POST", path, Some(Map::new()))

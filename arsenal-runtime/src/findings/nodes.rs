@@ -2,7 +2,10 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use arsenal_core::{membership::NodeStatus, name::NodeName};
+use arsenal_core::{
+    membership::{NodeStatus, Quorum},
+    name::NodeName,
+};
 use arsenal_membership::{REASON_CLOSED, topology::NodeInfo};
 use arsenal_node::findings::wording::{list, many, sentence};
 
@@ -32,7 +35,16 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
     groups
         .into_iter()
         .filter_map(|((code, reason), nodes)| describe(code, reason, &nodes))
+        .map(|found| with_replacements(found, &facts.partitions.quorum))
         .collect()
+}
+
+fn with_replacements(mut found: Finding, quorum: &Quorum) -> Finding {
+    if found.code == FindingCode::NodeDown && quorum.live.len() * 2 > quorum.expected.len() {
+        let voters = found.nodes.iter().filter(|node| quorum.expected.contains(*node));
+        found.next.extend(voters.map(next::replace_voter));
+    }
+    found
 }
 
 /// True if the node is still expected to start, and is not late yet.

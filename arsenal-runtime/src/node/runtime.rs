@@ -6,6 +6,7 @@ use std::{
     fmt,
     net::SocketAddr,
     sync::{Arc, Mutex, MutexGuard, OnceLock, RwLock, Weak},
+    time::Duration,
 };
 
 use arsenal_actors::{
@@ -51,6 +52,7 @@ pub struct ClusterNode {
     pub(crate) cluster_name: Option<ClusterName>,
     pub(crate) clock: WallClock,
     pub(crate) uptime: Uptime,
+    pub(crate) started: Instant,
     pub(crate) root: OnceLock<ActorCell>,
     /// Weak, because the endpoint owns its handler, which owns this runtime.
     pub(crate) endpoint: OnceLock<Weak<Endpoint>>,
@@ -104,6 +106,11 @@ impl ClusterNode {
     /// Returns the id of this node, and the address at which it serves other nodes.
     pub fn me(&self) -> &Peer {
         &self.me
+    }
+
+    /// Returns the time since the node has started.
+    pub fn age(&self) -> Duration {
+        self.started.elapsed()
     }
 
     /// Returns the name of the cluster: the one that this node was started with, or else the one

@@ -98,6 +98,7 @@ impl Config {
             cluster_name,
             clock,
             uptime,
+            started: Instant::now(),
             network,
             faulty,
             blueprints,

@@ -2,6 +2,7 @@
 
 mod backup;
 mod held;
+mod replacement;
 mod unreadable;
 
 use std::{
@@ -24,6 +25,7 @@ pub use self::{
         fields, reads,
     },
     held::{HeldChoice, HeldOutcome, HeldRow},
+    replacement::{VoterReplacement, plan_replacement, replace_voter},
 };
 use crate::node::ClusterNode;
 

@@ -2,12 +2,13 @@
 //! way.
 
 use std::{
+    collections::BTreeSet,
     io,
     sync::{Arc, atomic::Ordering},
     time::Duration,
 };
 
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use tokio::time::{Instant, timeout};
 
@@ -120,6 +121,18 @@ impl Agreement {
             is_led: leader.is_some(),
             led_by: leader.map(|leader| leader.store),
         })
+    }
+
+    /// Returns the nodes that vote in the log, as far as this voter knows. They follow the voter list with a delay.
+    #[doc(hidden)]
+    pub fn voting_nodes(&self) -> BTreeSet<NodeName> {
+        self.voter().iter().flat_map(|voter| voter.members()).map(|id| id.node).collect()
+    }
+
+    /// Returns true if this node has a disk for the log, and no error from it.
+    #[doc(hidden)]
+    pub fn can_store(&self) -> bool {
+        !matches!(self.storage, Storage::Memory) && self.store_error().is_none()
     }
 
     /// Identifies the log that this node knows decisions of.

@@ -20,7 +20,8 @@ pub(super) use self::kinds::kinds_of_node;
 use crate::voters::Voters;
 
 /// The kinds of records in the format of a backup. A backup has all of them, also those of a tool that this node lacks.
-const KINDS: [&str; 7] = ["child", "group", SETTING, "sandbox", SILENCE, THRESHOLD, TOKEN];
+const KINDS: [&str; 8] =
+    ["child", "group", "remedy", SETTING, "sandbox", SILENCE, THRESHOLD, TOKEN];
 
 /// The kind of the records with settings of the cluster.
 pub const SETTING: &str = "setting";

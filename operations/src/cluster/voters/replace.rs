@@ -1,0 +1,37 @@
+//! `POST /api/v1/cluster/nodes/{node}/replace-voter`
+
+use arsenal_core::prelude::*;
+use arsenal_runtime::voters::{VoterReplacement, plan_replacement, replace_voter};
+
+/// Gives the vote of a lost node to a spare one.
+///
+/// The spare is added first, and the lost voter is removed once the spare has caught up, so the list never shrinks. It
+/// needs a majority of the voters, and every node that answers must see the voter as down or left. The dry run shows the
+/// spare. If the request is interrupted, repeat it.
+#[operation(
+    post,
+    "/api/v1/cluster/nodes/{node}/replace-voter",
+    name = "voter.replace",
+    access = admin,
+    timeout = "60s",
+    rehearse = rehearse
+)]
+pub async fn replace(
+    context: NodeContext,
+    /// The lost voter.
+    node: NodeName,
+    /// The node that takes its place. By default, one that has run for a minute, in the zone with the fewest voters.
+    spare: Option<NodeName>,
+) -> Result<VoterReplacement, OperationError> {
+    replace_voter(&context, &node, spare.as_ref()).await
+}
+
+async fn rehearse(
+    context: NodeContext,
+    node: NodeName,
+    spare: Option<NodeName>,
+) -> Result<Vec<NodeName>, OperationError> {
+    let plan = plan_replacement(&context, &node, spare.as_ref()).await?;
+    context.preview(&plan);
+    Ok(vec![plan.added])
+}
