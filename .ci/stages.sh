@@ -81,8 +81,8 @@ stage_install() {
 
 stage_tools() {
     local kept
-    # Without simulation; without sandboxes; without those and the supervisor, on which they stand; profiles or experiments alone.
-    for kept in sandboxes supervisor,arsenal-server/simulation simulation profiles experiments; do
+    # Without simulation; without sandboxes; without those and the supervisor, on which they stand; each other tool alone.
+    for kept in sandboxes supervisor,arsenal-server/simulation simulation profiles experiments remedies; do
         cargo test "${locked[@]}" -p arsenal-cluster -p arsenal-operations -p arsenal-server --tests --no-fail-fast \
             --no-default-features --features "arsenal-server/demo,arsenal-server/$kept"
     done

@@ -1,6 +1,6 @@
-//! Puts the node together: processes, traces, profiles, history, findings and alerts.
+//! Puts the node together: processes, traces, history, findings, alerts and the tools.
 
-use std::sync::Arc;
+use std::{path::PathBuf, sync::Arc};
 
 use arsenal_actors::{
     findings::ProcessInspector,
@@ -21,7 +21,7 @@ use arsenal_node::{
     Node, NodeBasics,
     alerts::Alerts,
     component::Component,
-    findings::{ClusterClock, Inspection},
+    findings::{ClusterClock, Inspection, Inspector},
     health::Monitor,
 };
 #[cfg(feature = "profiles")]
@@ -47,16 +47,60 @@ pub(crate) struct Tools {
     pub(crate) allows_faults: bool,
 }
 
+/// What the tools add to the node.
+#[derive(Default)]
+struct Added {
+    services: Services,
+    inspectors: Vec<Arc<dyn Inspector>>,
+    components: Vec<Arc<dyn Component>>,
+}
+
+impl Tools {
+    #[cfg_attr(
+        not(feature = "experiments"),
+        allow(
+            unused_variables,
+            unused_mut,
+            clippy::unused_self,
+            reason = "each is used by its tools"
+        )
+    )]
+    fn make(self, node: &Arc<Node>, table: &Arc<ProcessTable>, folder: Option<&PathBuf>) -> Added {
+        let mut added = Added::default();
+        #[cfg(feature = "profiles")]
+        {
+            let settings = ProfilerSettings { is_always_on: self.always_profiles };
+            let profiler = Profiler::new(Arc::clone(node), Arc::clone(table), settings);
+            added.inspectors.push(profiler.inspector());
+            added.components.push(Arc::clone(&profiler) as _);
+            added.services = added.services.with(profiler);
+        }
+        #[cfg(feature = "experiments")]
+        {
+            let powers = if self.allows_faults { Powers::Actors } else { Powers::None };
+            let experiments =
+                Experiments::new(Arc::clone(node), Arc::clone(table), powers, folder.cloned());
+            added.inspectors.push(Arc::clone(&experiments) as _);
+            added.services = added.services.with(experiments);
+        }
+        #[cfg(feature = "remedies")]
+        {
+            let site = crate::site::LoneSite::new(node.name().clone(), folder.cloned());
+            let remedies = arsenal_remedies::Remedies::new(Arc::clone(node), site);
+            added.inspectors.push(Arc::clone(&remedies) as _);
+            added.components.push(Arc::clone(&remedies) as _);
+            added.services = added.services.with(remedies);
+        }
+        added
+    }
+}
+
 /// Starts the node on the current runtime.
 pub(crate) async fn assemble(
     registry: Registry,
     equipment: Equipment,
     config: &ServiceConfig,
     runtime: Option<Handle>,
-    #[cfg_attr(
-        not(any(feature = "profiles", feature = "experiments")),
-        expect(unused_variables, reason = "only tools have settings")
-    )]
     tools: Tools,
 ) -> Result<Arc<NodeParts>, StartError> {
     let (settings, access) = guard::open_alone(config)?;
@@ -74,32 +118,17 @@ pub(crate) async fn assemble(
         cluster: Arc::downgrade(&alone),
         settings,
     }));
-    #[cfg(feature = "experiments")]
-    let experiments = {
-        let powers = if tools.allows_faults { Powers::Actors } else { Powers::None };
-        Experiments::new(Arc::clone(&node), Arc::clone(&table), powers, folder.clone())
-    };
     let host = Arc::new(Host::new(Arc::clone(&table), runtime, clock));
+    let mut added = tools.make(&node, &table, folder.as_ref());
     let monitor = Arc::new(Monitor::new(Arc::clone(&node), Arc::clone(&host) as _, folder));
-    #[cfg(feature = "profiles")]
-    let profiler = {
-        let settings = ProfilerSettings { is_always_on: tools.always_profiles };
-        Profiler::new(Arc::clone(&node), Arc::clone(&table), settings)
-    };
-    let inspectors = vec![
-        Arc::new(ProcessInspector { table: Arc::clone(&table) }) as _,
-        Arc::clone(&host) as _,
-        #[cfg(feature = "profiles")]
-        profiler.inspector(),
-        #[cfg(feature = "experiments")]
-        {
-            Arc::clone(&experiments) as _
-        },
-    ];
+    let mut inspectors =
+        vec![Arc::new(ProcessInspector { table: Arc::clone(&table) }) as _, Arc::clone(&host) as _];
+    inspectors.append(&mut added.inspectors);
     let inspection = Arc::new(Inspection::new(Arc::clone(&monitor), inspectors, &["processes"]));
     let cluster_clock = Arc::new(ClusterClock::new(Arc::clone(&node)));
     let alerts = Arc::new(Alerts::new(Arc::clone(&inspection), Arc::clone(&cluster_clock)));
-    let services = Services::default()
+    let services = added
+        .services
         .with(access)
         .with(alone)
         .with(table)
@@ -109,20 +138,11 @@ pub(crate) async fn assemble(
         .with(Arc::clone(&monitor))
         .with(Arc::clone(&inspection))
         .with(Arc::clone(&alerts));
-    #[cfg(feature = "profiles")]
-    let services = services.with(Arc::clone(&profiler));
-    #[cfg(feature = "experiments")]
-    let services = services.with(experiments);
     let parts = standalone::node(registry, equipment, services)?;
     let parts = Arc::new(parts.with_metrics(Arc::clone(&alerts) as _).with_metrics(monitor));
-    let components: Vec<Arc<dyn Component>> = vec![
-        host,
-        inspection,
-        alerts,
-        Arc::new(TracingPart(traces)),
-        #[cfg(feature = "profiles")]
-        profiler,
-    ];
+    let mut components: Vec<Arc<dyn Component>> =
+        vec![host, inspection, alerts, Arc::new(TracingPart(traces))];
+    components.append(&mut added.components);
     let started = node.components().start(&parts, Handle::current(), components, Vec::new());
     started.await.map_err(anyhow::Error::new)?;
     Ok(parts)

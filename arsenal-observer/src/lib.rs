@@ -9,6 +9,8 @@ mod host;
 mod observer;
 mod observing;
 mod serving;
+#[cfg(feature = "remedies")]
+mod site;
 
 pub use observer::{Observer, observe};
 pub use observing::Observing;

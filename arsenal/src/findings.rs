@@ -2,7 +2,7 @@
 //! Arsenal finds, and become alerts if they last.
 
 #[doc(inline)]
-pub use arsenal_cluster::findings::{NextOperation, Problem};
+pub use arsenal_node::findings::{NextOperation, Problem};
 
 #[doc(inline)]
 pub use crate::macros::detector;

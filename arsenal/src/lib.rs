@@ -124,13 +124,14 @@
 //! | `mcp` | the operations as tools for agents |
 //! | `tls` | HTTPS, for the server and for commands |
 //! | `swagger` | Swagger UI at `/docs/swagger` |
-//! | `actors` | `observer`, `profiles` and `experiments` |
+//! | `actors` | `observer`, `profiles`, `experiments` and `remedies` |
 //! | `observer` | `mcp`; `observed`, `observe`, `with_waiting_times` and `factory_stats!`, for a program with any ractor from 0.14.2; the module `dashboard` |
 //! | `profiles` | `observer`; profiles, and the lines at which handlers wait; the module `profiles` |
 //! | `experiments` | `observer`, and chaos experiments on real nodes |
+//! | `remedies` | `observer`, and rules that answer alerts with operations |
 //! | `history` | `actors`, and its history on disk |
 //! | `cluster` | `actors`, `node` and the four tools below it |
-//! | `node` | `cli`, `tls`, `swagger` and `observer`; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors`, `findings` and `network` |
+//! | `node` | `cli`, `tls`, `swagger` and `observer`; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors` and `network` |
 //! | `supervisor` | `node`, and children that run on any node; the module `supervisor` |
 //! | `sandboxes` | `supervisor`, and sandboxes; the module `sandboxes` |
 //! | `simulation` | `node`, and simulated clusters; the module `simulation` |
@@ -154,7 +155,7 @@ pub mod answer;
 #[cfg(feature = "observer")]
 pub mod dashboard;
 pub mod error;
-#[cfg(feature = "node")]
+#[cfg(feature = "observer")]
 pub mod findings;
 pub mod hooks;
 pub mod http;

@@ -7,12 +7,16 @@ mod documented {
     #[cfg(feature = "node")]
     pub use arsenal_cluster::message::ArsenalMessage;
     pub use arsenal_core::OperationError;
+    #[cfg(all(doc, feature = "observer"))]
+    pub use arsenal_macros::detector;
     #[cfg(all(doc, feature = "node"))]
-    pub use arsenal_macros::{ArsenalState, blueprint, detector};
+    pub use arsenal_macros::{ArsenalState, blueprint};
     #[cfg(doc)]
     pub use arsenal_macros::{Parameters, operation};
 }
 
+#[cfg(all(not(doc), feature = "observer"))]
+pub use arsenal_macros::front_detector as detector;
 #[cfg(not(doc))]
 pub use arsenal_macros::{
     FrontError as OperationError, FrontParameters as Parameters, front_operation as operation,
@@ -20,6 +24,5 @@ pub use arsenal_macros::{
 #[cfg(all(not(doc), feature = "node"))]
 pub use arsenal_macros::{
     FrontMessage as ArsenalMessage, FrontState as ArsenalState, front_blueprint as blueprint,
-    front_detector as detector,
 };
 pub use documented::*;

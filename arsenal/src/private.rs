@@ -6,7 +6,12 @@ pub use arsenal_cluster;
 pub use arsenal_core;
 
 #[cfg(all(feature = "observer", not(feature = "node")))]
-pub use arsenal_actors::__private::observed;
+pub use {
+    // `#[detector]` needs no cluster.
+    crate as arsenal_cluster,
+    arsenal_actors::__private::observed,
+    arsenal_node::findings::{DetectorRegistration, detecting},
+};
 
 // With `crate = path`, an expansion takes this crate itself for its root.
 #[cfg(feature = "node")]

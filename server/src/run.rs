@@ -224,7 +224,9 @@ pub(crate) async fn start(
             Arc::new(crate::outages::Dev(socket.into()));
         builder = builder.state(|_| dev);
     }
-    if let Some(notifier) = notifier(&config.alerts)? {
+    if let Some(notifier) =
+        notifier(&config.alerts, format!("{}://{http}", config.service.scheme()))?
+    {
         builder = builder.component(|_| notifier);
     }
     let peers = KnownPeers::new(data_dir.peers_file(), data_dir.peers());
@@ -270,7 +272,7 @@ fn with_access(builder: NodeBuilder, config: &ServiceConfig) -> NodeBuilder {
 }
 
 /// Creates the component that notifies others of alerts, if there are any.
-fn notifier(config: &AlertConfig) -> Result<Option<Notifier>, StartError> {
+fn notifier(config: &AlertConfig, own_url: String) -> Result<Option<Notifier>, StartError> {
     if config.targets.is_empty() {
         return Ok(None);
     }
@@ -280,6 +282,7 @@ fn notifier(config: &AlertConfig) -> Result<Option<Notifier>, StartError> {
         list: config.targets.clone(),
         key,
         labels: config.labels.clone(),
+        dashboard: config.link_url.clone().unwrap_or(own_url),
     })))
 }
 

@@ -13,4 +13,4 @@ pub use changes::TOKENS_MAX;
 pub use record::{NamedToken, TOKEN, TokenRecord, TokenState, check_name};
 pub use rules::TokenRequest;
 pub(crate) use table::CALLER_PREFIX;
-pub use table::{NamedTokens, is_named};
+pub use table::{NamedTokens, is_named, is_of_named};

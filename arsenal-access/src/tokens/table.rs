@@ -73,7 +73,8 @@ pub fn is_named(shown: &[u8]) -> bool {
     parts(shown).is_some()
 }
 
-pub(super) fn is_of_named(caller: &Principal) -> bool {
+/// Returns true if a caller has a named token.
+pub fn is_of_named(caller: &Principal) -> bool {
     caller
         .credential()
         .is_some_and(|it| it.id.len() == ID_BYTES && it.id.bytes().all(|it| it.is_ascii_hexdigit()))

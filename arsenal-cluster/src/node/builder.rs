@@ -71,6 +71,8 @@ impl ToolSettings {
             Box::new(move |node| install_profiler(node, self.profiler)),
             #[cfg(feature = "experiments")]
             Box::new(super::experiments::install),
+            #[cfg(feature = "remedies")]
+            Box::new(super::remedies::install),
         ]
     }
 }

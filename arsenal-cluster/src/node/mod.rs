@@ -6,6 +6,8 @@ mod context;
 #[cfg(feature = "experiments")]
 mod experiments;
 mod forwarded;
+#[cfg(feature = "remedies")]
+mod remedies;
 #[cfg(test)]
 #[cfg(feature = "simulation")]
 mod resolution_tests;

@@ -176,7 +176,7 @@ impl Alerts {
 
     /// Tells the alerts that this node raised to the one that watches now, which ends them in time.
     async fn hand_over(&self, parts: &Arc<NodeParts>) {
-        let alerts: Vec<Alert> = self.book().firing().cloned().collect();
+        let alerts = self.firing();
         let from = self.node.name();
         for some in alerts.chunks(ALERTS_AT_ONCE) {
             let context = parts.own_context(TOLD_WITHIN);
@@ -281,6 +281,11 @@ impl Alerts {
             book.firing().map(|alert| silenced(alert.clone(), &silences, now)).collect();
         firing.sort_by_key(|alert| (alert.finding.level, alert.finding.code, alert.fired_at_ms));
         (firing, book.ended().cloned().collect())
+    }
+
+    /// Returns the alerts that fire, without their silences.
+    pub fn firing(&self) -> Vec<Alert> {
+        self.book().firing().cloned().collect()
     }
 
     /// Returns the alerts that have changed since a moment, in the order of their changes.

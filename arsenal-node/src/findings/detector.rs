@@ -126,7 +126,7 @@ impl Problem {
                 if next.method.is_empty() { next.complete(context.registry()) } else { Ok(()) };
             completed
                 .inspect_err(|why| {
-                    tracing::warn!(detector, next.operation, why, "an offer is left out")
+                    tracing::warn!(detector, next.operation, why, "an offer is left out");
                 })
                 .is_ok()
         });

@@ -27,14 +27,14 @@ impl NextOperation {
             let name = parameter.name;
             match (parameter.location, value) {
                 (Location::Path, value) => {
-                    path = path.replace(&format!("{{{name}}}"), &encoded(&value))
+                    path = path.replace(&format!("{{{name}}}"), &encoded(&value));
                 }
                 (Location::Query, Value::Array(items)) => {
-                    query.extend(items.iter().map(|it| format!("{name}={}", encoded(it))))
+                    query.extend(items.iter().map(|it| format!("{name}={}", encoded(it))));
                 }
                 (Location::Query, value) => query.push(format!("{name}={}", encoded(&value))),
                 (Location::Body, value) => {
-                    drop(self.body.get_or_insert_default().insert(name.to_owned(), value))
+                    self.body.get_or_insert_default().insert(name.to_owned(), value);
                 }
                 (Location::WholeBody, Value::Object(body)) => self.body = Some(body),
                 _ => return Err(format!("an offer has no place for `{name}`")),

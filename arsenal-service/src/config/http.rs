@@ -115,6 +115,13 @@ fn certificate(settings: &mut Settings) -> Option<HttpCertificate> {
     None
 }
 
+/// Reads the address at which people reach a server, without a slash at its end.
+pub fn public_url(text: &str) -> Option<String> {
+    let url = text.parse::<Uri>().ok().filter(|url| url.query().is_none())?;
+    matches!(url.scheme_str(), Some("http" | "https"))
+        .then(|| url.to_string().trim_end_matches('/').to_owned())
+}
+
 #[cfg(test)]
 mod tests {
     use arsenal_core::limits::STREAMS_MAX;

@@ -5,7 +5,6 @@ use std::time::Duration;
 use arsenal_core::principal::TokenRole;
 use arsenal_http::sessions::SESSION_LASTS;
 use arsenal_sso::{SsoSettings, check_address, parse_algorithm};
-use http::Uri;
 
 use crate::settings::{
     Settings,
@@ -44,7 +43,7 @@ pub(super) fn of(settings: &mut Settings) -> Option<SsoSettings> {
         public_url: settings.one(
             "oidc-public-url",
             "an address such as https://ops.example.org",
-            public_url,
+            super::public_url,
         ),
         session_lasts: lasts.unwrap_or(SESSION_LASTS),
     };
@@ -82,10 +81,4 @@ fn split_roles(text: &str) -> Vec<String> {
 fn role(text: &str) -> Option<(String, TokenRole)> {
     let (group, role) = text.rsplit_once('=').filter(|(group, _)| !group.trim().is_empty())?;
     Some((group.trim().to_owned(), TokenRole::parse(role.trim())?))
-}
-
-fn public_url(text: &str) -> Option<String> {
-    let url = text.parse::<Uri>().ok().filter(|url| url.query().is_none())?;
-    matches!(url.scheme_str(), Some("http" | "https"))
-        .then(|| url.to_string().trim_end_matches('/').to_owned())
 }

@@ -18,7 +18,7 @@ use super::{
 use crate::saved;
 
 /// The features of the crate `arsenal` that a new program can have.
-pub(super) const FEATURES: [&str; 19] = [
+pub(super) const FEATURES: [&str; 20] = [
     "cli",
     "mcp",
     "tls",
@@ -28,6 +28,7 @@ pub(super) const FEATURES: [&str; 19] = [
     "observer",
     "profiles",
     "experiments",
+    "remedies",
     "history",
     "cluster",
     "node",

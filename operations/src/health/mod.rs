@@ -4,6 +4,8 @@ pub mod alerts;
 pub mod history;
 pub mod history_shares;
 pub mod metrics;
+#[cfg(feature = "remedies")]
+pub mod remedies;
 pub mod silences;
 pub mod thresholds;
 #[cfg(feature = "processes")]

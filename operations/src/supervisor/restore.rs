@@ -31,7 +31,7 @@ pub async fn restore(
     #[param(default = false)]
     replace: bool,
 ) -> Result<Restored, OperationError> {
-    check_tokens(&context, &records)?;
+    check_rights(&context, &records)?;
     // The rest is for the answer, which says how many records were written.
     let time = context.time_left().mul_f32(0.9);
     context.runtime()?.restore(Backup { records }, replace, time).await
@@ -42,17 +42,21 @@ async fn rehearse_restore(
     records: Vec<BackupRecord>,
     _replace: bool,
 ) -> Result<Vec<NodeName>, OperationError> {
-    check_tokens(&context, &records)?;
+    check_rights(&context, &records)?;
     context.runtime()?.check_backup(Backup { records }).await?;
     Ok(vec![context.node().clone()])
 }
 
-/// A record can be any token, so only a caller without limits may write one.
-fn check_tokens(context: &NodeContext, records: &[BackupRecord]) -> Result<(), OperationError> {
-    if context.principal().grant().is_some() && records.iter().any(|record| record.kind == "token")
-    {
-        return Err(OperationError::forbidden("only the token file may restore named tokens")
-            .suggest("use --token-file, or remove the records of the kind `token`"));
+/// A record can be any token, or a rule of any author, so only a caller without limits may write one.
+fn check_rights(context: &NodeContext, records: &[BackupRecord]) -> Result<(), OperationError> {
+    for (kind, what) in [("token", "named tokens"), ("remedy", "rules of remedies")] {
+        if context.principal().grant().is_some() && records.iter().any(|record| record.kind == kind)
+        {
+            return Err(OperationError::forbidden(format!(
+                "only the token file may restore {what}"
+            ))
+            .suggest(format!("use --token-file, or remove the records of the kind `{kind}`")));
+        }
     }
     Ok(())
 }

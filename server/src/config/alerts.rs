@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, path::PathBuf};
 
-use arsenal_service::settings::Settings;
+use arsenal_service::{config::public_url, settings::Settings};
 
 use super::values::{PATH, path};
 use crate::notify::{Target, TargetKind, parse_label};
@@ -15,6 +15,8 @@ pub(crate) struct AlertConfig {
     pub(crate) secret: Option<PathBuf>,
     /// The labels that all alerts get.
     pub(crate) labels: BTreeMap<String, String>,
+    /// The address of the dashboard in links.
+    pub(crate) link_url: Option<String>,
 }
 
 impl AlertConfig {
@@ -28,6 +30,11 @@ impl AlertConfig {
             targets: Target::numbered(targets.collect()),
             secret: settings.one("alert-secret-file", PATH, path),
             labels: settings.list_explained("alert-label", parse_label).into_iter().collect(),
+            link_url: settings.one(
+                "alert-link-url",
+                "an address that begins with http:// or https://",
+                public_url,
+            ),
         }
     }
 }

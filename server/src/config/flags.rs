@@ -52,6 +52,12 @@ const NODE: &[Setting] = &[
         "Label of all alerts in Alertmanager and webhooks, such as team=shop; may be given \
          several times, or as a list separated by commas. Set the same on all nodes",
     ),
+    Setting::one(
+        "alert-link-url",
+        "URL",
+        "Address at which people reach the dashboard, for the links to proposals in notifications; by \
+         default the HTTP address of the node",
+    ),
     Setting::list(
         "join",
         "ADDRESS",

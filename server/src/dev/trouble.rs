@@ -13,11 +13,14 @@ use arsenal_operations::cluster::{
     },
 };
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, de::IgnoredAny};
 use serde_json::json;
 
 /// The name of the sandbox with the problems.
 const NAME: &str = "trouble";
+
+/// The name of the rule that makes a proposal.
+const RULE: &str = "trouble-stuck";
 
 /// The blueprints in the sandbox. They distinguish it from other sandboxes with the same name.
 const BLUEPRINTS: [&str; 3] = ["leaky", "stuck", "crashing"];
@@ -52,7 +55,8 @@ pub(super) struct EndedTrouble {
 /// Starts processes with problems, for trying out the dashboard.
 ///
 /// The problems are a growing mailbox, a hanging handler, and an actor that fails repeatedly. If
-/// the nodes allow faults, the link between two of them is cut, too. `DELETE` ends all of them.
+/// the nodes allow faults, the link between two of them is cut, too. For an `admin`, a remedy
+/// proposes to restart the hanging actor. `DELETE` ends all of them.
 #[operation(post, "/api/v1/trouble", tag = "trouble", status = 201, timeout = "40s")]
 pub(super) async fn create_trouble(context: NodeContext) -> Result<Trouble, OperationError> {
     if !sandboxes(&context).await?.is_empty() {
@@ -66,12 +70,16 @@ pub(super) async fn create_trouble(context: NodeContext) -> Result<Trouble, Oper
     }
     let children = json!([
         { "blueprint": leaky },
-        { "blueprint": stuck, "arguments": { "hang_ms": 3_600_000 } },
+        { "blueprint": stuck },
         { "blueprint": crashing },
     ]);
     let definition = serde_json::from_value(json!({ "name": NAME, "children": children }));
     let definition = definition.map_err(|error| OperationError::internal().because(error))?;
     let Sandbox { id, .. } = call_create_sandbox(&context, definition, false).await?;
+    // By a message, so that a restart helps.
+    let hang = json!({ "pid": format!("{id}.{stuck}.0"), "message": { "hang": { "duration_ms": 3_600_000 } } });
+    context.invoke::<IgnoredAny>("process.message", &hang).await?;
+    set_rule(&context).await;
     let (cut_between, not_cut) = match cut(&context).await {
         Ok(nodes) => (Some(nodes), None),
         Err(reason) => (None, Some(reason)),
@@ -91,7 +99,23 @@ pub(super) async fn delete_trouble(context: NodeContext) -> Result<EndedTrouble,
         call_delete_sandbox(&context, id.to_string(), STOP_MS).await?;
         ended.push(id);
     }
+    if let Err(error) =
+        context.invoke::<IgnoredAny>("remedy.delete", &json!({ "name": RULE })).await
+    {
+        tracing::debug!(%error, "the rule for the hanging handler was not removed");
+    }
     Ok(EndedTrouble { sandboxes: ended })
+}
+
+/// Lets a remedy propose the restart of the hanging handler, if the node has remedies and the caller may set rules.
+async fn set_rule(context: &NodeContext) {
+    let rule = json!({
+        "name": RULE, "mode": "ask", "after_s": 0, "proof_s": 10, "unguarded": ["upgrade"],
+        "when": { "code": "stuck_handler", "type": "Stuck" }, "steps": [{ "call": "process.restart" }],
+    });
+    if let Err(error) = context.invoke::<IgnoredAny>("remedy.set", &rule).await {
+        tracing::debug!(%error, "there will be no proposal");
+    }
 }
 
 /// Ends the cut that `POST` made, and no other.

@@ -21,6 +21,7 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::labels::{EXPERIMENT, FURTHER_NODE, Labels, OF_ALERT};
+use super::proposal;
 
 /// The interval at which alerts that last are repeated.
 pub(super) const REPEAT_EVERY: Duration = Duration::from_mins(1);
@@ -40,7 +41,7 @@ impl Ledger {
     pub(super) fn due(
         &self,
         alerts: &[Alert],
-        common: &Labels,
+        (common, dashboard): (&Labels, &str),
         now_ms: i64,
         now: Instant,
     ) -> Option<(String, Self)> {
@@ -57,13 +58,14 @@ impl Ledger {
                     labels,
                     alert,
                     alert.ended_at_ms.map_or(now_ms + ENDS_AFTER_MS, |ended| ended.min(now_ms)),
+                    proposal::link(alert, dashboard),
                 ));
             }
         }
         for (labels, alert) in &self.alerts {
             if alert.is_firing && !alerts.contains_key(labels) {
                 is_due = true;
-                list.push(posted(labels, alert, now_ms));
+                list.push(posted(labels, alert, now_ms, None));
             }
         }
         is_due |= self.posted_at.is_none_or(|posted_at| now >= posted_at + REPEAT_EVERY);
@@ -127,17 +129,19 @@ fn labels(alert: &Alert, common: &Labels) -> Labels {
         .collect()
 }
 
-fn posted(labels: &Labels, alert: &Alert, ends_at_ms: i64) -> Value {
+fn posted(labels: &Labels, alert: &Alert, ends_at_ms: i64, proposal: Option<String>) -> Value {
     let finding = &alert.finding;
     let time = |ms: i64| time_of(u32::try_from(ms / 1000).unwrap_or_default());
+    let mut annotations = BTreeMap::from([
+        ("summary", finding.summary.clone()),
+        ("description", format!("{}. {}", finding.evidence, finding.meaning)),
+        ("help", finding.advice.clone()),
+        ("nodes", NodeName::listed(&finding.nodes)),
+    ]);
+    annotations.extend(proposal.map(|link| ("proposal_url", link)));
     json!({
         "labels": labels,
-        "annotations": {
-            "summary": finding.summary,
-            "description": format!("{}. {}", finding.evidence, finding.meaning),
-            "help": finding.advice,
-            "nodes": NodeName::listed(&finding.nodes),
-        },
+        "annotations": annotations,
         // It may have been raised by a node whose clock is ahead.
         "startsAt": time(alert.fired_at_ms.min(ends_at_ms)),
         "endsAt": time(ends_at_ms),

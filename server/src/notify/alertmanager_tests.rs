@@ -19,7 +19,7 @@ impl Manager {
 
     fn posted(&mut self, alerts: &[Alert], second: u32) -> Vec<Value> {
         let now = self.began + Duration::from_secs(second.into());
-        let due = self.ledger.due(alerts, &self.common, i64::from(second) * 1000, now);
+        let due = self.ledger.due(alerts, (&self.common, ""), i64::from(second) * 1000, now);
         let Some((body, ledger)) = due else { return Vec::new() };
         self.ledger = ledger;
         serde_json::from_str(&body).unwrap()

@@ -7,6 +7,7 @@
 mod alertmanager;
 mod labels;
 mod operation;
+mod proposal;
 mod retries;
 #[cfg(test)]
 mod samples;
@@ -116,7 +117,14 @@ impl Notifier {
                 if is_behind || self.is_pausing(*index) {
                     continue;
                 }
-                let due = |now| ledger.due(&alerts, &self.labels(runtime), now, Instant::now());
+                let due = |now| {
+                    ledger.due(
+                        &alerts,
+                        (&self.labels(runtime), &self.targets.dashboard),
+                        now,
+                        Instant::now(),
+                    )
+                };
                 let mut post = due(now);
                 if post.is_some() {
                     // With the times of one wrong clock, this node would end the alerts that the others post.
@@ -177,7 +185,7 @@ impl Notifier {
         }
         let mut is_told = true;
         for alert in delivered.due(alerts) {
-            let body = webhook::body(alert, &self.labels(runtime));
+            let body = webhook::body(alert, &self.labels(runtime), &self.targets.dashboard);
             let post = Post::signed(target, webhook::id(alert), body, self.targets.key.as_ref());
             match self.send(index, target, post).await {
                 Ok(()) => delivered.insert(alert),

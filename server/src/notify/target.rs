@@ -16,6 +16,8 @@ pub(crate) struct Targets {
     pub(crate) list: Vec<Target>,
     pub(crate) key: Option<SigningKey>,
     pub(crate) labels: BTreeMap<String, String>,
+    /// The address of the dashboard.
+    pub(crate) dashboard: String,
 }
 
 /// A system that is notified of alerts. Its address may contain a secret, so it is never logged as a whole.

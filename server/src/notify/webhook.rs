@@ -6,7 +6,10 @@ use arsenal_cluster::{alerts::Alert, findings::FindingLevel, health::time_of};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde_json::{Value, json};
 
-use super::labels::{CLUSTER, Labels};
+use super::{
+    labels::{CLUSTER, Labels},
+    proposal,
+};
 
 /// The characters of an alert's id that an id of a notification must not have: a header takes no line breaks, and a full
 /// stop separates the id from what else is signed. With `%` unchanged, the names `a.b` and `a%2Eb` would share an id.
@@ -63,15 +66,20 @@ pub(super) fn id(alert: &Alert) -> String {
 }
 
 /// Returns the body: the kind of the event, the alert, and a text for chat programs.
-pub(super) fn body(alert: &Alert, labels: &Labels) -> String {
+pub(super) fn body(alert: &Alert, labels: &Labels, dashboard: &str) -> String {
     let kind = match (alert.is_firing, alert.changed_at_ms == alert.fired_at_ms) {
         (true, true) => "alert.fired",
         (true, false) => "alert.changed",
         (false, _) => "alert.ended",
     };
     let at = u32::try_from(alert.changed_at_ms / 1000).unwrap_or_default();
-    let event = json!({ "type": kind, "timestamp": time_of(at), "data": alert });
-    addressed(event, &text(alert), labels)
+    let mut event = json!({ "type": kind, "timestamp": time_of(at), "data": alert });
+    let mut text = text(alert);
+    if let Some((link, members)) = proposal::link(alert, dashboard).zip(event.as_object_mut()) {
+        text = format!("{text} A remedy waits for approval: {link}");
+        members.insert(String::from("proposal_url"), link.into());
+    }
+    addressed(event, &text, labels)
 }
 
 /// Returns the body of an event with its text and its origin.
@@ -105,7 +113,7 @@ mod tests {
     use crate::notify::{labels::common, samples::alert};
 
     fn sent(alert: &Alert, labels: &Labels) -> Value {
-        serde_json::from_str(&body(alert, labels)).unwrap()
+        serde_json::from_str(&body(alert, labels, "")).unwrap()
     }
 
     #[test]

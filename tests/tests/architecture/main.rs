@@ -15,7 +15,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 40] = [
+const OURS: [(&str, &[&str]); 42] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
@@ -80,6 +80,7 @@ const OURS: [(&str, &[&str]); 40] = [
         "arsenal-cluster",
         &[
             "arsenal-experiments",
+            "arsenal-remedies",
             "arsenal-actors",
             "arsenal-core",
             "arsenal-directory",
@@ -101,6 +102,7 @@ const OURS: [(&str, &[&str]); 40] = [
         "arsenal-operations",
         &[
             "arsenal-experiments",
+            "arsenal-remedies",
             "arsenal-actors",
             "arsenal-cluster",
             "arsenal-core",
@@ -126,6 +128,7 @@ const OURS: [(&str, &[&str]); 40] = [
         "arsenal-observer",
         &[
             "arsenal-experiments",
+            "arsenal-remedies",
             "arsenal-access",
             "arsenal-actors",
             "arsenal-core",
@@ -164,12 +167,15 @@ const OURS: [(&str, &[&str]); 40] = [
             "arsenal-core",
             "arsenal-dashboard",
             "arsenal-macros",
+            "arsenal-node",
             "arsenal-observer",
             "arsenal-profiler",
             "arsenal-server",
             "arsenal-service",
         ],
     ),
+    ("arsenal-remedies", &["arsenal-access", "arsenal-actors", "arsenal-core", "arsenal-node"]),
+    ("self-healing", &["arsenal"]),
     ("arsenal-experiments", &["arsenal-access", "arsenal-actors", "arsenal-core", "arsenal-node"]),
     (
         "arsenal-search",
@@ -258,12 +264,15 @@ fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal-http", &["ractor", "openraft", "chitchat", "rustls"]);
     let tools = ["arsenal-supervisor", "arsenal-sandbox", "arsenal-simulation", "arsenal-stacks"];
     assert_needs_none("arsenal-server", &tools);
-    assert_needs_none("arsenal --features node", &["arsenal-experiments", "arsenal-search"]);
+    assert_needs_none(
+        "arsenal --features node",
+        &["arsenal-experiments", "arsenal-remedies", "arsenal-search"],
+    );
     assert_needs_none("arsenal --features observer", &["arsenal-stacks", "backtrace"]);
 }
 
 /// The crates that each size compiles on Linux, ours included. A commit that needs more says why.
-const CRATES_MAX: [(&str, usize); 3] = [("", 102), ("actors", 198), ("cluster", 391)];
+const CRATES_MAX: [(&str, usize); 3] = [("", 102), ("actors", 199), ("cluster", 392)];
 
 #[test]
 fn no_size_compiles_more_crates_than_its_budget() {

@@ -375,6 +375,8 @@ pub enum FindingCode {
     Failures,
     /// The program has found a problem by itself.
     Custom,
+    /// A remedy has not helped, and tries no more.
+    RemedyExhausted,
     /// A value that this version of the client does not know.
     Other(String),
 }
@@ -395,7 +397,7 @@ texts! {
     SandboxLost = "sandbox_lost", SandboxStopped = "sandbox_stopped", SandboxOrphaned =
     "sandbox_orphaned", ChildMisplaced = "child_misplaced", NodeDiffers = "node_differs",
     Anomaly = "anomaly", VoterMissing = "voter_missing", VersionSkew = "version_skew",
-    Failures = "failures", Custom = "custom", }
+    Failures = "failures", Custom = "custom", RemedyExhausted = "remedy_exhausted", }
 }
 
 /// The severity of a finding.

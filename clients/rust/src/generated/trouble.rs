@@ -6,8 +6,8 @@ impl Client {
     /// Starts processes with problems, for trying out the dashboard.
     ///
     /// The problems are a growing mailbox, a hanging handler, and an actor that fails repeatedly.
-    /// If the nodes allow faults, the link between two of them is cut, too. `DELETE` ends all of
-    /// them.
+    /// If the nodes allow faults, the link between two of them is cut, too. For an `admin`, a
+    /// remedy proposes to restart the hanging actor. `DELETE` ends all of them.
     ///
     /// `POST /api/v1/trouble`
     #[inline]

@@ -51,6 +51,28 @@ impl Client {
             Request::new(Method::POST, "/api/v1/cluster/voters/repair").json_of(body),
         )
     }
+
+    /// Gives the vote of a lost node to a spare one.
+    ///
+    /// The spare is added first, and the lost voter is removed once the spare has caught up, so the
+    /// list never shrinks. It needs a majority of the voters, and every node that answers must see
+    /// the voter as down or left. The dry run shows the spare. If the request is interrupted,
+    /// repeat it.
+    ///
+    /// `POST /api/v1/cluster/nodes/{node}/replace-voter`
+    #[inline]
+    pub fn voter_replace(
+        &self,
+        node: impl Display,
+        body: &VoterReplaceBody,
+    ) -> Call<VoterReplacement> {
+        Call::json(
+            self,
+            Request::new(Method::POST, "/api/v1/cluster/nodes/{node}/replace-voter")
+                .path("node", node)
+                .json_of(body),
+        )
+    }
 }
 
 /// The body of [`Client::voter_drop_held`].
@@ -95,6 +117,15 @@ pub struct VoterRepairBody {
     /// Applies the repair. Without it, the response only shows the differences.
     #[serde(default, skip_serializing_if = "is_default")]
     pub confirm: bool,
+}
+
+/// The body of [`Client::voter_replace`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct VoterReplaceBody {
+    /// The node that takes its place. By default, one that has run for a minute, in the zone with
+    /// the fewest voters.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub spare: Option<String>,
 }
 
 /// A record that is not the same on all voters.
@@ -148,5 +179,16 @@ pub struct Repair {
     /// without their state.
     pub restarted: Vec<String>,
     /// The voters that were compared, the leader first.
+    pub voters: Vec<String>,
+}
+
+/// The replacement of a voter.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct VoterReplacement {
+    /// The node that votes in its place.
+    pub added: String,
+    /// The lost voter.
+    pub removed: String,
+    /// The voters afterwards.
     pub voters: Vec<String>,
 }

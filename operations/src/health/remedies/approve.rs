@@ -1,0 +1,31 @@
+//! `POST /api/v1/health/remedy-proposals/{id}/approve`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::{Remedies, RemedyAttempt};
+
+/// Approves a proposal, and makes its call.
+///
+/// The caller needs the right to that call, which may restart a process or change the cluster. The finding is read
+/// again first: if it is gone, or its process has been replaced, the answer is `conflict`. The response is the attempt,
+/// with an `error` if the call has failed. `remedy.attempt` shows later if it has helped.
+#[operation(
+    post,
+    "/api/v1/health/remedy-proposals/{id}/approve",
+    name = "remedy.approve",
+    timeout = "110s",
+    concurrency = 4,
+    rehearse = rehearse
+)]
+pub async fn approve(
+    context: NodeContext,
+    /// Its number.
+    #[param(range(min = 1, max = 1_000_000_000))]
+    id: u64,
+) -> Result<RemedyAttempt, OperationError> {
+    Remedies::of(&context)?.approve(&context, id).await
+}
+
+async fn rehearse(context: NodeContext, id: u64) -> Result<Vec<NodeName>, OperationError> {
+    context.preview(&Remedies::of(&context)?.check_approval(&context, id).await?.call);
+    Ok(Vec::new())
+}

@@ -1,0 +1,15 @@
+//! `GET /api/v1/health/remedy-attempts/{id}`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::{Remedies, RemedyAttempt};
+
+/// Shows an attempt or a proposal, with the evidence that was saved before it.
+#[operation(get, "/api/v1/health/remedy-attempts/{id}", name = "remedy.attempt")]
+pub async fn attempt(
+    context: NodeContext,
+    /// Its number.
+    #[param(range(min = 1, max = 1_000_000_000))]
+    id: u64,
+) -> Result<RemedyAttempt, OperationError> {
+    Remedies::of(&context)?.attempt(id)
+}

@@ -1,0 +1,19 @@
+//! `GET /api/v1/health/remedy-attempts`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::{Remedies, RemedyAttempt};
+
+/// Lists what the rules did, proposed or would have done, the newest first.
+#[operation(get, "/api/v1/health/remedy-attempts", name = "remedy.history")]
+pub async fn history(
+    context: NodeContext,
+    /// Only of this rule.
+    #[param(length(max = 64))]
+    rule: Option<String>,
+    /// Maximum number of entries.
+    #[param(range(min = 1, max = 1000), default = 50)]
+    limit: usize,
+) -> Result<Vec<RemedyAttempt>, OperationError> {
+    Ok(Remedies::of(&context)?
+        .history(limit, |it| rule.as_ref().is_none_or(|rule| it.rule == *rule)))
+}

@@ -1,0 +1,15 @@
+//! `GET /api/v1/health/remedies/{name}`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::{Remedies, RemedyRule};
+
+/// Shows a rule in the form that `remedy.set` and `remedy.replay` take.
+#[operation(get, "/api/v1/health/remedies/{name}", name = "remedy.inspect")]
+pub async fn inspect(
+    context: NodeContext,
+    /// The name of the rule.
+    #[param(pattern = "^[a-zA-Z0-9_-]{1,64}$", example = "stuck-handler")]
+    name: String,
+) -> Result<RemedyRule, OperationError> {
+    Ok(Remedies::of(&context)?.row(&context, &name)?.rule)
+}

@@ -1,0 +1,17 @@
+//! `/api/v1/health/remedies/…`, and their attempts and proposals
+
+pub mod approve;
+pub mod attempt;
+pub mod delete;
+pub mod explain;
+pub mod history;
+pub mod inspect;
+pub mod list;
+pub mod pause;
+pub mod proposals;
+pub mod reject;
+pub mod replay;
+pub mod reset;
+pub mod resume;
+pub mod set;
+pub mod update;

@@ -1,0 +1,24 @@
+//! `PUT /api/v1/health/remedy-pause`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::{Remedies, RemedyPause};
+
+/// Stops all remedies until `remedy.resume`.
+///
+/// A call that has begun runs to its end.
+#[operation(
+    put,
+    "/api/v1/health/remedy-pause",
+    name = "remedy.pause",
+    partition = voters,
+    timeout = "10s",
+    idempotent
+)]
+pub async fn pause(
+    context: NodeContext,
+    /// The reason, for others.
+    #[param(length(max = 1000))]
+    reason: Option<String>,
+) -> Result<RemedyPause, OperationError> {
+    Remedies::of(&context)?.pause(&context, reason).await
+}

@@ -1,0 +1,23 @@
+//! `POST /api/v1/health/remedy-proposals/{id}/reject`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::{Remedies, RemedyAttempt};
+
+/// Rejects a proposal.
+///
+/// The rule makes no other for the same alert and process.
+#[operation(
+    post,
+    "/api/v1/health/remedy-proposals/{id}/reject",
+    name = "remedy.reject",
+    partition = voters,
+    timeout = "10s"
+)]
+pub async fn reject(
+    context: NodeContext,
+    /// Its number.
+    #[param(range(min = 1, max = 1_000_000_000))]
+    id: u64,
+) -> Result<RemedyAttempt, OperationError> {
+    Remedies::of(&context)?.reject(&context, id).await
+}

@@ -1,0 +1,24 @@
+//! `POST /api/v1/health/remedy-replays`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::{Remedies, RemedyReplay, RemedyRule};
+
+/// Shows when a rule would have acted on the alerts of the last seven days.
+///
+/// Nothing is stored or called.
+#[operation(
+    post,
+    "/api/v1/health/remedy-replays",
+    name = "remedy.replay",
+    partition = any,
+    timeout = "30s",
+    concurrency = 2
+)]
+pub async fn replay(
+    context: NodeContext,
+    /// The rule.
+    #[param(flatten)]
+    rule: RemedyRule,
+) -> Result<RemedyReplay, OperationError> {
+    Remedies::of(&context)?.replay(&context, rule).await
+}

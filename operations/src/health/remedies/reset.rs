@@ -1,0 +1,28 @@
+//! `POST /api/v1/health/remedies/{name}/reset`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::Remedies;
+
+/// Gives a rule its budget back, which ends `remedy_exhausted`.
+///
+/// The response lists the targets. The budget of the whole cluster stays as it is.
+#[operation(
+    post,
+    "/api/v1/health/remedies/{name}/reset",
+    name = "remedy.reset",
+    access = admin,
+    partition = voters,
+    timeout = "10s",
+    idempotent
+)]
+pub async fn reset(
+    context: NodeContext,
+    /// The name of the rule.
+    #[param(pattern = "^[a-zA-Z0-9_-]{1,64}$", example = "stuck-handler")]
+    name: String,
+    /// Only for this target.
+    #[param(length(max = 1000))]
+    target: Option<String>,
+) -> Result<Vec<String>, OperationError> {
+    Remedies::of(&context)?.reset(&context, &name, target.as_deref()).await
+}

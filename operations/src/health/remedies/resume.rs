@@ -1,0 +1,20 @@
+//! `DELETE /api/v1/health/remedy-pause`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::{Remedies, RemedyOverview};
+
+/// Ends the pause of all remedies.
+#[operation(
+    delete,
+    "/api/v1/health/remedy-pause",
+    name = "remedy.resume",
+    access = admin,
+    partition = voters,
+    timeout = "10s",
+    idempotent
+)]
+pub async fn resume(context: NodeContext) -> Result<RemedyOverview, OperationError> {
+    let remedies = Remedies::of(&context)?;
+    remedies.resume().await?;
+    Ok(remedies.overview(&context))
+}

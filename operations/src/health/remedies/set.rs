@@ -1,0 +1,38 @@
+//! `PUT /api/v1/health/remedies/{name}`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::{Remedies, RemedyRow, RemedyRule};
+
+/// Creates or replaces a rule that answers alerts with operations.
+///
+/// The rule has the rights of its author, and stops with a named token that ends. The dry run checks it.
+#[operation(
+    put,
+    "/api/v1/health/remedies/{name}",
+    name = "remedy.set",
+    access = admin,
+    partition = voters,
+    timeout = "10s",
+    idempotent,
+    rehearse = rehearse
+)]
+pub async fn set(
+    context: NodeContext,
+    /// The name of the rule.
+    #[param(pattern = "^[a-zA-Z0-9_-]{1,64}$", example = "stuck-handler")]
+    name: String,
+    /// The rule.
+    #[param(flatten)]
+    rule: RemedyRule,
+) -> Result<RemedyRow, OperationError> {
+    Remedies::of(&context)?.set(&context, &name, |_| Ok(rule)).await
+}
+
+#[expect(clippy::unused_async, reason = "the signature of a dry run")]
+async fn rehearse(
+    context: NodeContext,
+    name: String,
+    rule: RemedyRule,
+) -> Result<Vec<NodeName>, OperationError> {
+    Remedies::of(&context)?.check(&context, &name, &rule).map(|()| Vec::new())
+}

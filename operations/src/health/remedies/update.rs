@@ -1,0 +1,28 @@
+//! `PATCH /api/v1/health/remedies/{name}`
+
+use arsenal_core::prelude::*;
+use arsenal_remedies::{Remedies, RemedyChange, RemedyRow};
+
+/// Changes the mode or the limits of a rule, also of a built-in one.
+///
+/// The caller becomes its author.
+#[operation(
+    patch,
+    "/api/v1/health/remedies/{name}",
+    name = "remedy.update",
+    access = admin,
+    partition = voters,
+    timeout = "10s",
+    idempotent
+)]
+pub async fn update(
+    context: NodeContext,
+    /// The name of the rule.
+    #[param(pattern = "^[a-zA-Z0-9_-]{1,64}$", example = "stuck-handler")]
+    name: String,
+    /// The changes.
+    #[param(flatten)]
+    change: RemedyChange,
+) -> Result<RemedyRow, OperationError> {
+    Remedies::of(&context)?.set(&context, &name, |rule| Ok(change.applied(rule?))).await
+}
