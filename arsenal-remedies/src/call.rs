@@ -88,14 +88,19 @@ impl Call {
                 Replacement::None(why) => {
                     return Err(format!("{} cannot be restarted: {why}", process.pid));
                 }
-                Replacement::Blueprint => arguments
-                    .get_or_insert_default()
-                    .insert(String::from("pid"), json!(process.pid)),
+                Replacement::Blueprint => {
+                    let given = arguments.get_or_insert_default();
+                    given.insert(String::from("pid"), json!(process.pid));
+                    if process.child.is_some() {
+                        // A child is killed after its own `shutdown_ms`, which the answer has to outlast.
+                        given.entry("timeout_ms").or_insert_with(|| 60_000.into());
+                    }
+                }
                 Replacement::Supervisor => {
                     let kill = with(STOP, json!({ "pid": process.pid, "mode": "kill" }));
                     return Ok(Self { replaces: Some(process.actor_type.clone()), ..kill });
                 }
-            };
+            }
         }
         let mut offers =
             case.finding.next.iter().filter(|it| arguments.is_none() && it.operation == step.call);

@@ -58,7 +58,7 @@ fn case<'a>(
     let (code, state) = (finding.code, node.and_then(|node| view.nodes.get(node)));
     let subject = finding.id.split_once(':').map_or(finding.id.as_str(), |(_, subject)| subject);
     let child =
-        if is_of_child(code) { Some(subject) } else { process.and_then(|it| it.name.as_deref()) };
+        if is_of_child(code) { Some(subject) } else { process.and_then(|it| it.child.as_deref()) };
     let names = |node: &NodeName| {
         subject.strip_prefix(node.as_str()).is_some_and(|it| it.is_empty() || it.starts_with('.'))
     };

@@ -146,7 +146,7 @@ fn assumed(pid: &ProcessId, alert: &Alert, parts: &NodeParts) -> ProcessFacts {
     let actor_type = alert.finding.actor_type.clone().unwrap_or_default();
     ProcessFacts {
         pid: pid.clone(),
-        name: None,
+        child: None,
         actor_type,
         age_ms: u64::MAX,
         handling_ms: None,

@@ -51,7 +51,7 @@ pub(crate) struct View {
     pub(crate) findings: Vec<Finding>,
     pub(crate) looked_at: LookedAt,
     pub(crate) nodes: BTreeMap<NodeName, NodeState>,
-    /// The processes of the findings. Only children have a `name` here.
+    /// The processes of the findings.
     pub(crate) processes: BTreeMap<ProcessId, ProcessFacts>,
     /// Their types, for each node that answered.
     pub(crate) types: BTreeMap<NodeName, BTreeMap<String, TypeFacts>>,

@@ -346,6 +346,30 @@ class AnyRactor(unittest.TestCase):
                 (entry,) = program.ask("GET", "/access/audit")["data"]["items"]
         self.assertEqual((token["name"], entry["operation"]), ("wall", "token.create"))
 
+    def test_a_stuck_actor_is_ended_only_if_its_supervisor_can_start_another(self):
+        with tempfile.TemporaryDirectory() as data, running("healing", data=data) as program:
+            for name, value in [("alert_after_s", 0), ("handling_ms", 1000)]:
+                limits = {"warning": value, "critical": value}
+                program.ask("PUT", f"/health/thresholds/{name}", limits)
+            quick = {"mode": "act", "after_s": 0, "proof_s": 1}
+            own = {"when": {"detector": "jam"}, "steps": [{"call": "jam.clear"}]}
+            program.ask("PATCH", "/health/remedies/stuck-handler", quick)
+            program.ask("PUT", "/health/remedies/jam", quick | own)
+
+            def outcomes():
+                rows = program.ask("GET", "/health/remedy-attempts")
+                return sorted((it["target"].split("@")[0], it["outcome"]) for it in rows)
+
+            expected = [("Dropped", "not_helped"), ("Kept", "helped"), ("jam", "helped")]
+            until("attempts", outcomes, expected.__eq__)
+            self.assertEqual(program.ask("GET", "/processes/kept-again")["type"], "Kept")
+            self.assertIn("started no other", program.fetch("GET", "/api/v1/cluster/findings"))
+            for actor, reason in [("Orphan", "no supervisor"), ("Burden", "would end with it")]:
+                (row,) = program.ask("GET", f"/health/alerts/stuck_handler:{actor}.Hang/remedies")
+                self.assertIn(reason, row["reason"])
+            with running("idle", data=data) as copy:
+                self.assertIn("another copy", copy.ask("GET", "/health/remedies")["blocked"])
+
     def test_all_surfaces_are_in_the_router_of_the_program(self):
         with running("router") as program:
             program.findings(TROUBLES)

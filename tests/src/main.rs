@@ -12,6 +12,8 @@ mod fault;
 mod forward;
 mod greedy;
 mod hashing;
+mod hoarding;
+mod mailer;
 mod named;
 mod note;
 mod panicking;
@@ -30,5 +32,10 @@ mod waiting;
 arsenal_server::repeatable!();
 
 fn main() -> std::process::ExitCode {
+    if std::env::var_os(mailer::VARIABLE).is_some() {
+        return arsenal_server::Program::new()
+            .node(|node| node.component(|_| mailer::Mailer::default()))
+            .run();
+    }
     arsenal_server::run()
 }

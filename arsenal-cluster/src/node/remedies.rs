@@ -79,26 +79,27 @@ impl Site for Member {
     }
 
     #[cfg(feature = "supervisor")]
-    fn is_child(&self, context: &NodeContext, name: &str) -> bool {
-        name.parse()
-            .is_ok_and(|name| Supervisor::of(context).is_ok_and(|it| it.child(&name).is_some()))
+    fn child_of(&self, context: &NodeContext, local: u64) -> Option<String> {
+        Some(Supervisor::of(context).ok()?.child_of_process(local)?.to_string())
     }
 
     async fn objection(&self, context: &NodeContext, call: &RemedyCall) -> Option<String> {
         let node = |parameter| call.arguments.get(parameter)?.as_str()?.parse::<NodeName>().ok();
-        let checked = match call.operation.as_str() {
+        match call.operation.as_str() {
             "voter.replace" => {
-                plan_replacement(context, &node("node")?, node("spare").as_ref()).await.map(drop)
+                let plan = plan_replacement(context, &node("node")?, node("spare").as_ref()).await;
+                Some(plan.err()?.detail().to_owned())
             }
             #[cfg(feature = "supervisor")]
-            "supervisor.drain" => {
-                return against_drain(Supervisor::of(context).ok()?, &node("node")?);
-            }
+            "supervisor.drain" => against_drain(Supervisor::of(context).ok()?, &node("node")?),
             #[cfg(feature = "supervisor")]
-            "supervisor.rebalance" => Supervisor::of(context).ok()?.check_moves(),
-            _ => Ok(()),
-        };
-        checked.err().map(|error| error.detail().to_owned())
+            "supervisor.resume" if !Supervisor::of(context).ok()?.redistribution().is_paused => {
+                Some(String::from(
+                    "moves are not paused; `supervisor.inspect_child` shows why they fail",
+                ))
+            }
+            _ => None,
+        }
     }
 }
 

@@ -13,10 +13,11 @@ pub(crate) fn built_in() -> impl Iterator<Item = (&'static str, RemedyRule)> {
             "after_s": 120, "proof_s": 300,
         })
     };
-    // After a node has come back, children of all other nodes may belong there.
+    // The supervisor keeps trying to move such a child, so a rebalance adds nothing. Only a forgotten pause of moves
+    // can be mended, and that concerns all nodes.
     let misplaced = json!({
-        "when": { "code": "child_misplaced" }, "steps": [{ "call": "supervisor.rebalance" }],
-        "after_s": 300, "unguarded": ["common_cause"],
+        "when": { "code": "child_misplaced" }, "steps": [{ "call": "supervisor.resume" }],
+        "after_s": 3600, "unguarded": ["common_cause"],
     });
     let rules = [
         ("stuck-handler", offered("stuck_handler", RESTART, 60)),

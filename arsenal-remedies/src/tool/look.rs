@@ -90,10 +90,7 @@ impl Remedies {
         .await?;
         for (node, share) in shares.data {
             view.types.insert(node, share.types);
-            for mut process in share.processes {
-                process.name.take_if(|name| !self.site.is_child(context, name));
-                view.processes.insert(process.pid.clone(), process);
-            }
+            view.processes.extend(share.processes.into_iter().map(|it| (it.pid.clone(), it)));
         }
         Ok(())
     }
@@ -178,8 +175,12 @@ async fn process_share(
     #[param(length(max = 2000))]
     types: Vec<String>,
 ) -> Result<ProcessShare, OperationError> {
+    let site = &Remedies::of(&context)?.site;
+    let own = pids.into_iter().filter(|pid| pid.node == *context.node());
+    let own: Vec<_> = own.map(|pid| (site.child_of(&context, pid.local), pid)).collect();
     let share = ProcessTable::of(&context)?.run_blocking(move |table| {
-        let processes: Vec<_> = pids.iter().filter_map(|pid| table.process_facts(pid)).collect();
+        let processes: Vec<_> =
+            own.into_iter().filter_map(|(child, pid)| table.process_facts(&pid, child)).collect();
         let types: Vec<_> = processes.iter().map(|it| it.actor_type.clone()).chain(types).collect();
         ProcessShare { types: table.type_facts(&types), processes }
     });

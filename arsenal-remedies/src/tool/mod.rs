@@ -51,9 +51,9 @@ pub trait Site: Send + Sync + 'static {
     /// Returns all nodes, with this one.
     fn nodes(&self) -> BTreeMap<NodeName, NodeState>;
 
-    /// Returns true if a process with this name is a child of the cluster.
-    fn is_child(&self, _context: &NodeContext, _name: &str) -> bool {
-        false
+    /// Returns the child of the cluster that a process of this node runs.
+    fn child_of(&self, _context: &NodeContext, _local: u64) -> Option<String> {
+        None
     }
 
     /// Returns the reason for which a call cannot help, or would do harm.

@@ -192,7 +192,7 @@ impl Supervisor {
     }
 
     /// Returns the child that a process of this node belongs to.
-    pub(crate) fn child_of_process(&self, local: u64) -> Option<ProcessName> {
+    pub fn child_of_process(&self, local: u64) -> Option<ProcessName> {
         let name = self.node.processes().names().of(local)?;
         self.own_claim(&name).is_some().then_some(name)
     }

@@ -18,6 +18,7 @@ mod factories;
 mod forms;
 mod guest;
 mod hangs;
+mod healing;
 #[path = "../../src/places.rs"]
 #[rustfmt::skip]
 mod places;
@@ -67,6 +68,8 @@ async fn main() -> Outcome {
         hangs::block().await?;
     } else if has("waits") {
         waits::start();
+    } else if has("healing") {
+        healing::start().await?;
     } else if has("by-hand") {
         crashes::start_by_hand().await;
     } else if !has("idle") {

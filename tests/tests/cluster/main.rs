@@ -95,6 +95,8 @@ mod released;
 #[cfg(test)]
 mod reload;
 #[cfg(test)]
+mod remedies;
+#[cfg(test)]
 mod resolve;
 #[cfg(test)]
 mod runs;

@@ -1,5 +1,5 @@
 //! Runs clusters with children on virtual time, and judges what ran: through network partitions ([`story`]), and through
-//! faults of nodes, disks and clocks ([`ledger`]).
+//! faults of nodes, disks and clocks ([`ledger`]). [`remedies`] does the same for rules that act.
 //!
 //! A seed determines the kind of cluster and of its children, the faults and all randomness. The checks in
 //! [`judge`] see only what the processes themselves reported.
@@ -29,6 +29,8 @@ mod judge;
 #[cfg(test)]
 mod ledger;
 #[cfg(test)]
+mod remedies;
+#[cfg(test)]
 mod story;
 
 #[cfg(test)]
@@ -43,7 +45,7 @@ mod tests {
         counter,
         jobs::{Report, Seeds, Story},
         judge::{Outcome, judge},
-        ledger, story,
+        ledger, remedies, story,
     };
 
     /// Number of seeds of each story in the long run.
@@ -73,6 +75,16 @@ mod tests {
     #[test]
     fn every_defect_that_loses_something_turns_a_seed_red() {
         Seeds::of(LEDGER).assert_detected(SEEDS_FOR_DEFECTS, &Defect::OF_DURABILITY);
+    }
+
+    #[test]
+    fn remedies_act_once_and_within_their_budgets() {
+        Seeds::of(remedies::run).assert_green(chosen_seeds(SEEDS));
+    }
+
+    #[test]
+    fn every_defect_of_remedies_turns_a_seed_red() {
+        Seeds::of(remedies::run).assert_detected(SEEDS_FOR_DEFECTS, &Defect::OF_REMEDIES);
     }
 
     fn report(run: fn(u64) -> Outcome, seed: u64, prints_log: bool) -> Report {

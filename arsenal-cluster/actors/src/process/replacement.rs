@@ -14,8 +14,8 @@ use crate::recording::{Callback, Record, clock, records, short_type};
 pub struct ProcessFacts {
     /// Its id.
     pub pid: ProcessId,
-    /// Its name in Arsenal.
-    pub name: Option<String>,
+    /// The child of the cluster that it runs.
+    pub child: Option<String>,
     /// The type of the actor.
     pub actor_type: String,
     /// Time since its start, in ms.
@@ -53,20 +53,20 @@ pub struct TypeFacts {
 #[doc(hidden)]
 impl ProcessTable {
     /// Describes an instrumented process of this node.
-    pub fn process_facts(&self, pid: &ProcessId) -> Option<ProcessFacts> {
+    pub fn process_facts(&self, pid: &ProcessId, child: Option<String>) -> Option<ProcessFacts> {
         let actor = self.locate(&ProcessAddress::Id(pid.clone())).ok()?;
         let (record, row) = (records::get(pid.local)?, self.row(&*actor));
         let counts = row.counts?;
         Some(ProcessFacts {
             pid: row.pid,
-            name: row.name,
             actor_type: row.actor_type?,
             age_ms: counts.age_ms,
             handling_ms: counts.handling.map(|handling| handling.for_ms),
             is_disturbed: counts.paused_for_ms.is_some() || record.is_disturbed(),
             replacement: self
-                .replacement(&actor, &record)
+                .replacement(&actor, &record, child.is_some())
                 .unwrap_or_else(|why| Replacement::None(why.to_owned())),
+            child,
         })
     }
 
@@ -82,7 +82,8 @@ impl ProcessTable {
             let name = short_type(actor).into_owned();
             if wanted.contains(&name) {
                 // If it has ended meanwhile, actors of the type come and go.
-                let youngest_ms = self.process_facts(&self.id(last)).map_or(0, |it| it.age_ms);
+                let youngest_ms =
+                    self.process_facts(&self.id(last), None).map_or(0, |it| it.age_ms);
                 let known = types.entry(name).or_insert(TypeFacts { count: 0, youngest_ms });
                 *known = TypeFacts {
                     count: known.count + count,
@@ -93,7 +94,12 @@ impl ProcessTable {
         types
     }
 
-    fn replacement(&self, actor: &AnyActor, record: &Record) -> Result<Replacement, &'static str> {
+    fn replacement(
+        &self,
+        actor: &AnyActor,
+        record: &Record,
+        is_child: bool,
+    ) -> Result<Replacement, &'static str> {
         if self.ever_below(actor).iter().any(|it| self.is_protected(&**it)) {
             return Err("it is protected, or a process below it is");
         }
@@ -101,7 +107,7 @@ impl ProcessTable {
         if handling.is_some_and(|it| !it.waits && it.duration.as_secs() > 0) {
             return Err("its handler keeps a thread busy, and cannot be ended");
         }
-        if self.recipe(record.local).is_some() {
+        if is_child || self.recipe(record.local).is_some() {
             return Ok(Replacement::Blueprint);
         }
         let callback = handling.and_then(|it| Callback::named(it.message?));
