@@ -8,6 +8,8 @@ import { now, topology } from "../live.js";
 import { hasValues, IMPORTANT, RANGES, seriesIn, withoutEmptyStart } from "../measurements.js";
 import { mark, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
+import { hasRemedies } from "../remedy/attempt.js";
+import { remediesView } from "../remedy/rules.js";
 import { REMEMBERED_MS } from "../rewind.js";
 import { everyNode, isOrdinary } from "../sandbox/nodes.js";
 import { hasCluster, WHOLE } from "../size.js";
@@ -19,6 +21,7 @@ import { computed, each, html, steady, untracked } from "../view.js";
 const VIEWS = /** @type {const} */ ([
   ["measurements", "Measurements"],
   ["alerts", "Alerts"],
+  ["remedies", "Remedies"],
   ["thresholds", "Thresholds"],
 ]);
 const CHIPS_MAX = 24; // with more nodes, a list selects one
@@ -27,19 +30,17 @@ const CHIPS_MAX = 24; // with more nodes, a list selects one
 const MARKS = { healthy: "ok", warning: "warning", degraded: "critical", critical: "critical", unknown: "plain" };
 
 export function healthPage() {
-  const view = computed(() => VIEWS.find(([name]) => name === place.value.query.view)?.[0] ?? "measurements");
+  const views = steady(() => VIEWS.filter(([name]) => name !== "remedies" || hasRemedies()));
+  const view = computed(() => views.value.find(([name]) => name === place.value.query.view)?.[0] ?? "measurements");
   const alerts = watchAlerts();
   const firing = computed(() => alerts.data.value?.firing.length ?? 0);
   return html`
     <section class="health">
       <header>
         <h1>Health</h1>
-        <span class="choice" role="group" aria-label="Show">${VIEWS.map(([name, title]) => html`<button aria-pressed=${() => String(view.value === name)} @click=${() => choose({ view: name === "measurements" ? undefined : name })}>${title}${() => (name === "alerts" && firing.value > 0 ? html`<b class="number-of">${count(firing.value)}</b>` : null)}</button>`)}</span>
+        <span class="choice" role="group" aria-label="Show">${() => views.value.map(([name, title]) => html`<button aria-pressed=${() => String(view.value === name)} @click=${() => choose({ view: name === "measurements" ? undefined : name })}>${title}${() => (name === "alerts" && firing.value > 0 ? html`<b class="number-of">${count(firing.value)}</b>` : null)}</button>`)}</span>
       </header>
-      ${() => {
-        const shown = view.value;
-        return untracked(shown === "alerts" ? alertsView : shown === "thresholds" ? thresholdsView : measurements);
-      }}
+      ${() => untracked({ measurements, alerts: alertsView, remedies: remediesView, thresholds: thresholdsView }[view.value])}
     </section>`;
 }
 

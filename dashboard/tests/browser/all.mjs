@@ -6,6 +6,7 @@ import "./changes.test.mjs";
 import "./names.test.mjs";
 import "./children.test.mjs";
 import "./sandboxes.test.mjs";
+import "./remedies.test.mjs"; // before an alert about the same trouble is acknowledged
 import "./health.test.mjs";
 import "./profiles.test.mjs";
 import "./access.test.mjs";

@@ -1,0 +1,44 @@
+// A proposal on the page Now, its link, and its attempt on the page Health.
+import assert from "node:assert/strict";
+import { cluster, findBarriers, scene, unlock } from "./stage.mjs";
+
+const HEALTH = "/api/v1/health";
+
+scene("a proposal is refused, then approved, and its link says so", { isSignedIn: true }, async (page) => {
+  await cluster.call("PUT", `${HEALTH}/thresholds/alert_after_s`, { warning: 0, critical: 0 });
+  await cluster.call("PUT", `${HEALTH}/thresholds/handling_ms`, { warning: 1000, critical: 2000 });
+  try {
+    await cluster.call("POST", "/api/v1/trouble");
+    await unlock(page);
+    const finding = page.getByRole("listitem").filter({ hasText: "rule trouble-stuck" });
+    await finding.getByText("process.restart").waitFor();
+    const [{ id }] = await cluster.call("GET", `${HEALTH}/remedy-proposals`);
+    const top = page.getByRole("region", { name: `Proposal ${id}` });
+
+    await cluster.call("PUT", `${HEALTH}/remedy-pause`, {});
+    await finding.getByRole("button", { name: /^Approve/ }).click();
+    await top.getByRole("alert").getByText("paused").waitFor();
+    await cluster.call("DELETE", `${HEALTH}/remedy-pause`);
+    await top.getByRole("button", { name: /^Approve/ }).click();
+    await top.getByText("approved by").waitFor();
+
+    await top.getByRole("link", { name: "Remedies" }).click();
+    await page.getByRole("list", { name: "History" }).getByText(", approved by").waitFor();
+    await page
+      .locator('[data-rule="trouble-stuck"]')
+      .getByText(/1 attempt, \d helped/)
+      .waitFor();
+    assert.deepEqual(await findBarriers(page, "light"), []);
+
+    await page.goto(`/#/now?proposal=${id}`);
+    const { detail } = await cluster.call("GET", `${HEALTH}/remedy-attempts/${id}`);
+    await top.getByText(`Closed: ${detail}`).waitFor();
+    assert.equal(await top.getByRole("button", { name: /^Approve/ }).count(), 0);
+    await page.goto("/#/now?proposal=999999");
+    await page.getByText("There is no such proposal").waitFor();
+  } finally {
+    await cluster.call("DELETE", "/api/v1/trouble");
+    for (const path of ["remedy-pause", "thresholds/alert_after_s", "thresholds/handling_ms"])
+      await cluster.call("DELETE", `${HEALTH}/${path}`);
+  }
+});
