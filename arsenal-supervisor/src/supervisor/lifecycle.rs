@@ -222,6 +222,8 @@ impl Run {
             }
             None => {
                 own.phase = Phase::GaveUp;
+                // At once: an experiment takes a calm second for a recovery.
+                self.supervisor.missing_since().entry(name.clone()).or_insert_with(Instant::now);
                 tracing::error!(%name, error = own.last_error, "a child was restarted too often");
             }
         }
@@ -340,7 +342,13 @@ impl Run {
             // Its end starts it again.
             Phase::Running(cell) => {
                 own.is_to_restart = true;
-                cell.stop(Some(String::from("restart requested")));
+                let cell = cell.clone();
+                self.stop_process(
+                    name,
+                    cell,
+                    String::from("restart requested"),
+                    Outcome::Restarting,
+                );
             }
             Phase::Waiting | Phase::GaveUp => {
                 let number = own.number;
