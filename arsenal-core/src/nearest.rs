@@ -37,7 +37,7 @@ pub(crate) fn nearest_within<T>(
 }
 
 /// Returns the known name that was probably meant.
-pub fn meant(given: &str, known: impl IntoIterator<Item = &'static str>) -> Option<&'static str> {
+pub fn meant<'a>(given: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     nearest(known, |name| text_distance(given, name)).into_iter().next()
 }
 

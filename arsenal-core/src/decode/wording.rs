@@ -54,6 +54,12 @@ fn plain(message: &str) -> Option<String> {
         return Some(format!("is empty: it must be {expected}"));
     }
     if let Some(variant) = found.strip_prefix("unknown variant ") {
+        let choices = expected.split('`').skip(1).step_by(2);
+        if choices.clone().count() > CHOICES_LISTED_MAX
+            && let Some(meant) = crate::nearest::meant(variant.trim_matches('`'), choices)
+        {
+            return Some(format!("cannot be {variant}; did you mean `{meant}`?"));
+        }
         return Some(format!("must be {expected}, not {variant}"));
     }
     if let Some(field) = found.strip_prefix("unknown field ") {
@@ -67,6 +73,9 @@ fn plain(message: &str) -> Option<String> {
         found.strip_prefix("invalid type: ").or_else(|| found.strip_prefix("invalid value: "))?;
     Some(format!("must be {}, not {}", kind(expected), value(found)))
 }
+
+/// Maximum number of choices that are listed for a typo. A longer list would be cut off.
+const CHOICES_LISTED_MAX: usize = 20;
 
 /// Adjusts the bounds in the message if the rules of the parameter narrow a whole number.
 pub(super) fn narrowed_by(rules: &[Rule], message: String) -> String {
