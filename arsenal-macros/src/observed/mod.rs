@@ -77,6 +77,7 @@ fn of_trait(mut block: ItemImpl, crates: &Crates, errors: &mut Errors) -> TokenS
                        `impl`, with the attribute";
         errors.at(item.span(), message);
     }
+    let supervises = block.items.iter().any(handles_ends);
     defaults::add(&mut block, kind, &crates.ractor);
     for item in &mut block.items {
         if let ImplItem::Fn(function) = item {
@@ -84,10 +85,6 @@ fn of_trait(mut block: ItemImpl, crates: &Crates, errors: &mut Errors) -> TokenS
         }
     }
     let Crates { arsenal, ractor } = crates;
-    let supervises = block
-        .items
-        .iter()
-        .any(|item| matches!(item, ImplItem::Fn(it) if it.sig.ident == "handle_supervisor_evt"));
     let factory = (kind == Kind::Worker).then(|| quote!(use #ractor::factory as __factory;));
     let (actor, (generics, _, bounds)) = (&block.self_ty, block.generics.split_for_impl());
     quote! {
@@ -101,6 +98,15 @@ fn of_trait(mut block: ItemImpl, crates: &Crates, errors: &mut Errors) -> TokenS
             #block
         };
     }
+}
+
+/// Returns true for a callback that takes the end of a child. The one that `#[ractor::actor]` writes ends with an arm
+/// that stops the actor, so only the arms before it count.
+fn handles_ends(item: &ImplItem) -> bool {
+    let ImplItem::Fn(function) = item else { return false };
+    function.sig.ident == "handle_supervisor_evt"
+        && (quote!(#function).to_string().split_once("__ractor_unhandled_event"))
+            .is_none_or(|(own, _)| own.contains("ActorTerminated"))
 }
 
 /// Decides by the associated types, because the trait may be imported under another name.

@@ -36,7 +36,7 @@ pub use crate::{
     note = "put it on `impl Actor`, `impl ThreadLocalActor` or `impl Worker`, or beside `#[ractor::actor]`"
 )]
 pub trait Observed {
-    /// True if the actor has its own `handle_supervisor_evt`.
+    /// True if the actor handles the end of a child itself.
     const SUPERVISES: bool;
 }
 

@@ -18,7 +18,7 @@ use arsenal_core::locks::IgnorePoison as _;
 use dashmap::DashMap;
 use futures_util::future::BoxFuture;
 
-use super::{Call, Receipt, calls::Start, ending::Ending};
+use super::{Call, Observed, Receipt, calls::Start, ending::Ending};
 use crate::{
     callbacks,
     library::{
@@ -52,10 +52,14 @@ pub struct Worker<'a, L: Library> {
 impl<L: Library> Worker<'_, L> {
     /// Begins the `pre_start` of the worker `W`, with the jobs `M` and the state `S`. `message_type` is that of its
     /// actor.
-    pub fn pre_start<W, M: 'static, S>(self, message_type: TypeId) -> Call {
+    pub fn pre_start<W: Observed, M: 'static, S>(self, message_type: TypeId) -> Call {
         // The factory gets the jobs, so a description of their type says nothing about this mailbox.
-        let types =
-            Types { message_spec: None, is_worker: true, ..Types::of_attribute::<W, M, S>() };
+        let types = Types {
+            message_spec: None,
+            is_worker: true,
+            ends_with_child: !W::SUPERVISES,
+            ..Types::of_attribute::<W, M, S>()
+        };
         let Some(place) = self.place() else { return Call::of(None, Callback::PreStart) };
         let factory = any_actor::<L>(self.factory.clone());
         find_youngest(&factory, None);

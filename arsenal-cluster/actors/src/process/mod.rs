@@ -49,6 +49,7 @@ pub use child_specs::{ChildSpec, Claim};
 #[doc(hidden)]
 pub use cluster_names::ClusterNames;
 pub use failures::{FailureQuery, ProcessFailure};
+#[doc(hidden)]
 pub use faults::{ActorFault, ActorLease};
 pub use groups::{GroupQuery, ProcessGroup};
 pub use health::{Health, HealthStatus, ProcessThresholds, Threshold};
@@ -61,7 +62,6 @@ pub use observing::millis;
 pub use position::{Position, SortedBy, Sorting};
 pub use query::ProcessQuery;
 pub use ranking::{NodeRanking, Order, Rank, RankUnit, Ranked, SortKey, Standing, merge_rankings};
-#[doc(hidden)]
 #[doc(hidden)]
 pub use replacement::{ProcessFacts, Replacement, TypeFacts};
 pub use sandbox::ProcessSandbox;

@@ -118,7 +118,7 @@ impl ProcessTable {
             actor.supervisor().map(|it| it.key().pid).filter(|it| self.label(*it).is_none());
         let supervisor = supervisor.ok_or("it has no supervisor that would start it again")?;
         if records::get(supervisor).is_some_and(|it| it.types.ends_with_child) {
-            return Err("its supervisor has no `handle_supervisor_evt`, and would end with it");
+            return Err("its supervisor does not handle `ActorTerminated`, and would end with it");
         }
         Ok(Replacement::Supervisor)
     }
