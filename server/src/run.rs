@@ -224,9 +224,7 @@ pub(crate) async fn start(
             Arc::new(crate::outages::Dev(socket.into()));
         builder = builder.state(|_| dev);
     }
-    if let Some(notifier) =
-        notifier(&config.alerts, format!("{}://{http}", config.service.scheme()))?
-    {
+    if let Some(notifier) = notifier(&config.alerts, config.service.scheme(), http)? {
         builder = builder.component(|_| notifier);
     }
     let peers = KnownPeers::new(data_dir.peers_file(), data_dir.peers());
@@ -272,7 +270,11 @@ fn with_access(builder: NodeBuilder, config: &ServiceConfig) -> NodeBuilder {
 }
 
 /// Creates the component that notifies others of alerts, if there are any.
-fn notifier(config: &AlertConfig, own_url: String) -> Result<Option<Notifier>, StartError> {
+fn notifier(
+    config: &AlertConfig,
+    scheme: &str,
+    http: SocketAddr,
+) -> Result<Option<Notifier>, StartError> {
     if config.targets.is_empty() {
         return Ok(None);
     }
@@ -282,7 +284,7 @@ fn notifier(config: &AlertConfig, own_url: String) -> Result<Option<Notifier>, S
         list: config.targets.clone(),
         key,
         labels: config.labels.clone(),
-        dashboard: config.link_url.clone().unwrap_or(own_url),
+        dashboard: config.link_url.clone().unwrap_or_else(|| format!("{scheme}://{http}")),
     })))
 }
 

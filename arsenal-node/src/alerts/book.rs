@@ -6,7 +6,7 @@ use arsenal_core::{health::Threshold, name::NodeName};
 
 use super::{Acknowledgement, Alert, model::named_after};
 use crate::{
-    findings::{Finding, FindingLevel, Findings},
+    findings::{Finding, FindingLevel, Findings, next::APPROVE},
     health::{ThresholdName, Thresholds},
 };
 
@@ -286,6 +286,12 @@ impl Alert {
         let current =
             Finding { level, experiment: self.finding.experiment.take(), ..finding.clone() };
         let before = std::mem::replace(&mut self.finding, current);
+        // Other nodes are not told that a proposal has closed, and all have to post the same to Alertmanager.
+        let has_proposed = finding.proposals().any(|proposal| !before.next.contains(proposal));
+        if !has_proposed {
+            self.finding.next.retain(|next| next.operation != APPROVE);
+            self.finding.next.splice(..0, before.proposals().cloned());
+        }
         if self.named_node().is_some() {
             // They leave the alert in `end_gone`.
             let gone = before.nodes.into_iter().filter(|node| !finding.nodes.contains(node));
@@ -296,7 +302,7 @@ impl Alert {
             // Whoever takes care of it does not know of this yet.
             self.acknowledged = None;
         }
-        is_news || finding.proposals().any(|proposal| !before.next.contains(proposal))
+        is_news || has_proposed
     }
 
     /// True if this state of an alert has nothing that is worth storing for those who have the known one.

@@ -87,6 +87,12 @@ fn newest(alerts: &[Alert], common: &Labels, now_ms: i64) -> BTreeMap<Labels, Al
     current.sort_by_key(|alert| version(alert));
     let mut newest = BTreeMap::new();
     for alert in current {
+        // An alert of its own, because a new annotation notifies nobody.
+        if let Some(proposal) = proposal::newest(alert) {
+            let own = [alert_name("remedy_proposed"), format!("{}#{proposal}", alert.id)];
+            let own = OF_ALERT.map(str::to_owned).into_iter().zip(own);
+            newest.insert(labels(alert, common).into_iter().chain(own).collect(), alert.clone());
+        }
         let Some(named) = alert.named_node() else {
             newest.insert(labels(alert, common), alert.clone());
             continue;
