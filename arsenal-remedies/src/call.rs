@@ -58,7 +58,7 @@ impl Call {
                     Some(first) => {
                         format!("`{name}` would be refused: `{}` {}", first.name, first.message)
                     }
-                    None => format!("the finding does not offer `{name}` for {}", case.target),
+                    None => not_offered(step, case),
                 },
             );
         }
@@ -102,9 +102,10 @@ impl Call {
                 }
             }
         }
-        let mut offers =
-            case.finding.next.iter().filter(|it| arguments.is_none() && it.operation == step.call);
-        if let Some(offer) = offers.find(|offer| is_for(offer, case)) {
+        let is_meant = |it: &&NextOperation| arguments.is_none() && it.operation == step.call;
+        if case.finding.next.iter().chain(case.offers).any(|it| is_meant(&it)) {
+            let offer = case.offers.iter().filter(is_meant).find(|offer| is_for(offer, case));
+            let offer = offer.ok_or_else(|| not_offered(step, case))?;
             let json = offer.body.as_ref().map(|body| json!(body).to_string()).unwrap_or_default();
             return Ok(Self {
                 address: Some(offer.path.clone()),
@@ -129,6 +130,10 @@ impl Call {
             None => OwnedArguments::Json(self.json.clone().into()),
         }
     }
+}
+
+fn not_offered(step: &RemedyStep, case: &Case<'_>) -> String {
+    format!("the finding does not offer `{}` for {}", step.call, case.target)
 }
 
 /// Returns false if an offer names another node or process of the finding.

@@ -9,11 +9,11 @@ use arsenal_actors::process::{ProcessFacts, Replacement};
 use arsenal_core::{name::NodeName, process::ProcessId};
 use arsenal_node::{
     alerts::Alert,
-    findings::{Finding, FindingCode},
+    findings::{Finding, FindingCode, NextOperation, Problem},
 };
 
 use crate::{
-    rule::{RemedyCondition, Signed, is_of_absence, is_of_child, is_of_processes},
+    rule::{BUILT_IN, RemedyCondition, Signed, is_of_absence, is_of_child, is_of_processes},
     view::{NodeState, View},
 };
 
@@ -26,6 +26,7 @@ pub(crate) struct Case<'a> {
     pub(crate) state: Option<&'a NodeState>,
     pub(crate) process: Option<&'a ProcessFacts>,
     pub(crate) child: Option<&'a str>,
+    pub(crate) offers: &'a [NextOperation],
 }
 
 /// Returns the cases of a finding. Processes about which nothing is known have none.
@@ -74,7 +75,17 @@ fn case<'a>(
         (Some(node), ..) if !subject.contains('@') => format!("{subject}@{node}"),
         _ => subject.to_owned(),
     };
-    Case { finding, target, node, state, process, child }
+    let offers = match view.problems.as_ref().zip(node).filter(|_| code == FindingCode::Custom) {
+        Some((problems, node)) => {
+            let is_it = |it: &&Problem| {
+                (it.detector.as_str(), it.subject.as_str())
+                    == subject.split_once(':').unwrap_or((subject, ""))
+            };
+            problems.get(node).into_iter().flatten().find(is_it).map_or(&[][..], |it| &it.next)
+        }
+        None => &finding.next,
+    };
+    Case { finding, target, node, state, process, child, offers }
 }
 
 /// Returns true if a target is a whole node.
@@ -117,14 +128,17 @@ impl Case<'_> {
         self.process.map(|it| &it.actor_type).or(self.finding.actor_type.as_ref())
     }
 
-    /// Returns its one rule: that with the most conditions, then one that somebody has set, then the first by name.
+    /// Returns its one rule: that with the most conditions, then one that is not built in, then the first by name.
     pub(crate) fn rule<'r>(
         &self,
         rules: &'r BTreeMap<String, Signed>,
     ) -> Option<(&'r String, &'r Signed)> {
         let fitting = rules.iter().rev().filter(|(_, it)| it.rule.when.fits(self));
-        fitting.max_by_key(|(_, Signed { rule, author })| {
-            (rule.when.labels.len() + usize::from(rule.when.actor_type.is_some()), author.is_some())
+        fitting.max_by_key(|(name, Signed { rule, .. })| {
+            (
+                rule.when.labels.len() + usize::from(rule.when.actor_type.is_some()),
+                !BUILT_IN.contains_key(name.as_str()),
+            )
         })
     }
 
@@ -140,8 +154,8 @@ impl Case<'_> {
             .or_else(|| like.find(|_| is_node(&self.target)))
     }
 
-    /// Returns the time since which it lasts. The alert may be older, because of other processes or nodes.
-    pub(crate) fn since(&self, alert: &Alert, view: &View) -> i64 {
+    /// Returns the time since which it lasts, if its process or its node tells that.
+    pub(crate) fn own_since(&self, view: &View) -> Option<i64> {
         let code = self.finding.code;
         let handling = self
             .process
@@ -149,16 +163,20 @@ impl Case<'_> {
             .filter(|_| matches!(code, FindingCode::StuckHandler | FindingCode::Deadlock));
         let absent =
             self.state.map(|it| it.status_ms).filter(|ms| is_of_absence(code) && *ms < u64::MAX);
-        if let Some(ms) = handling.or(absent) {
-            return view.ago(ms);
+        Some(view.ago(handling.or(absent)?))
+    }
+
+    /// Returns the earliest time since which it may have lasted.
+    pub(crate) fn since(&self, alert: &Alert, view: &View) -> i64 {
+        if let Some(since) = self.own_since(view) {
+            return since;
         }
         let begun =
             humantime::parse_rfc3339(self.finding.since.as_ref().unwrap_or(&alert.since)).ok();
         let begun = begun
             .and_then(|it| i64::try_from(it.duration_since(UNIX_EPOCH).ok()?.as_millis()).ok());
-        let spread = (alert.is_firing && alert.concerned.len() > 1).then_some(alert.changed_at_ms);
+
         begun
-            .max(spread)
             .max(self.process.map(|it| view.ago(it.age_ms)))
             .unwrap_or(alert.fired_at_ms)
             .min(view.now)

@@ -107,11 +107,12 @@ impl Ledger {
     /// Returns the last attempt of each target that is still to be undone.
     pub(crate) fn owed(&self) -> impl Iterator<Item = &Entry> {
         let mut seen = BTreeSet::new();
-        let owes = |it: &Entry| {
-            it.is_attempt() && it.undo.is_some() && it.attempt.outcome != Outcome::NotRun
-        };
-        self.newest()
-            .filter(move |it| (it.is_undo() || owes(it)) && seen.insert(it.key()) && !it.is_undo())
+        let ran = self
+            .newest()
+            .filter(|it| it.attempt.outcome.is_claimed() && it.attempt.outcome != Outcome::NotRun);
+        ran.filter(move |it| {
+            (it.is_undo() || it.undo.is_some()) && seen.insert(it.key()) && !it.is_undo()
+        })
     }
 
     /// Returns the entries whose findings are still watched.

@@ -17,6 +17,9 @@ use crate::{
 /// The time beyond its proof after which an attempt whose finding cannot be seen is given up, in ms.
 const UNPROVEN_AFTER_MS: i64 = 600_000;
 
+/// Maximum number of tries of an `undo` that is refused before it runs.
+const UNDO_TRIES_MAX: u32 = 3;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Presence {
     There,
@@ -42,10 +45,13 @@ impl Watch {
             if presence == Presence::Away && entry.attempt.outcome != Outcome::Running {
                 self.0.insert(id, before.get(&id).copied().unwrap_or(view.now));
             }
+            // A finding that flickers keeps its proposal.
+            let is_certain =
+                presence == Presence::There || self.away_for(entry, view) >= Some(entry.proof_ms);
             if entry.attempt.outcome != Outcome::Proposed {
                 judge_attempt(&mut next, presence, self.away_for(entry, view), view);
             } else if let Err(why) = matter_of(entry, matters, ledger, view)
-                && (presence != Presence::Unknown || view.now >= entry.attempt.ends_at_ms)
+                && (is_certain || view.now >= entry.attempt.ends_at_ms)
             {
                 next.end(Outcome::Withdrawn, why);
             }
@@ -54,10 +60,13 @@ impl Watch {
         changed
     }
 
-    /// Returns an attempt whose `undo` is due.
-    pub(crate) fn to_undo<'l>(&self, ledger: &'l Ledger, view: &View) -> Option<&'l Entry> {
+    /// Returns an attempt whose `undo` is due. If that is refused, it is due again after another proof.
+    pub(crate) fn take_undo<'l>(&mut self, ledger: &'l Ledger, view: &View) -> Option<&'l Entry> {
         let may_act = view.paused_by.is_none() && ledger.running().is_none();
-        ledger.owed().find(|entry| may_act && self.away_for(entry, view) >= Some(entry.proof_ms))
+        let due = ledger
+            .owed()
+            .find(|entry| may_act && self.away_for(entry, view) >= Some(entry.proof_ms))?;
+        self.0.remove(&due.attempt.id).map(|_| due)
     }
 
     fn away_for(&self, entry: &Entry, view: &View) -> Option<i64> {
@@ -69,6 +78,9 @@ fn judge_attempt(entry: &mut Entry, presence: Presence, away_for: Option<i64>, v
     let (since_end, proof) =
         (view.now - entry.attempt.ends_at_ms, span(entry.proof_ms.unsigned_abs()));
     let has_stayed_away = away_for >= Some(entry.proof_ms);
+    let node = entry.attempt.node.as_ref().and_then(|node| view.nodes.get(node));
+    let has_restarted =
+        entry.occasion.1.zip(node).is_some_and(|(generation, now)| generation != now.generation);
     match (entry.attempt.outcome, presence) {
         (Outcome::Running, _) if since_end >= 0 => {
             let error = format!(
@@ -76,6 +88,9 @@ fn judge_attempt(entry: &mut Entry, presence: Presence, away_for: Option<i64>, v
                 entry.attempt.decided_by
             );
             entry.called(Outcome::Proving, Some(error), view.now);
+        }
+        (Outcome::Proving, _) if has_stayed_away && has_restarted => {
+            entry.end(Outcome::Unproven, "its node has restarted meanwhile");
         }
         (Outcome::Proving, _) if has_stayed_away && has_successor(entry, view) => {
             entry.end(Outcome::Helped, format!("the finding has stayed away for {proof}"));
@@ -95,7 +110,9 @@ fn judge_attempt(entry: &mut Entry, presence: Presence, away_for: Option<i64>, v
         {
             entry.end(Outcome::Unproven, "its node or its detector does not answer");
         }
-        _ if away_for >= Some(entry.period_ms) => entry.attempt.exhausted = None,
+        _ if away_for >= Some(entry.period_ms) && !entry.is_undo() => {
+            entry.attempt.exhausted = None;
+        }
         _ => {}
     }
 }
@@ -104,7 +121,7 @@ impl Entry {
     /// Records the end of the call.
     pub(crate) fn called(&mut self, outcome: Outcome, error: Option<String>, now: i64) {
         self.attempt.outcome = outcome;
-        if self.is_undo() {
+        if self.is_undo() && (outcome != Outcome::NotRun || self.attempt.round >= UNDO_TRIES_MAX) {
             // It is not repeated, and no finding would tell of a node that stays drained.
             self.attempt.exhausted = error.as_ref().map(|it| format!("its undo has failed: {it}"));
             self.attempt.outcome = if error.is_some() { Outcome::Failed } else { Outcome::Undone };
@@ -127,12 +144,23 @@ fn presence(entry: &Entry, view: &View) -> Presence {
     let mut like = view.findings.iter().filter(|it| is_like(it, &attempt.finding));
     // Another actor of the type, which was there before, says nothing about the attempt.
     let is_bystander = |case: &Case<'_>| {
-        let other = case
-            .process
-            .filter(|it| Some(&it.pid) != attempt.process.as_ref() && is_of_processes(code));
-        attempt.exhausted.is_none()
+        let is_older = |pid| {
+            Some(pid) != attempt.process.as_ref()
+                && view
+                    .processes
+                    .get(pid)
+                    .is_some_and(|it| view.ago(it.age_ms) < attempt.created_at_ms)
+        };
+        let mut members = case
+            .finding
+            .processes
+            .iter()
+            .filter(|pid| code == FindingCode::Deadlock || Some(*pid) == case.pid());
+        is_of_processes(code)
+            && attempt.exhausted.is_none()
             && case.child.is_none()
-            && other.is_some_and(|it| view.ago(it.age_ms) < attempt.created_at_ms)
+            && case.process.is_some()
+            && members.all(is_older)
     };
     if like
         .clone()

@@ -6,7 +6,7 @@ use arsenal_actors::process::{ProcessFacts, TypeFacts};
 use arsenal_core::{membership::NodeStatus, name::NodeName, process::ProcessId};
 use arsenal_node::{
     alerts::Silence,
-    findings::{Finding, LookedAt},
+    findings::{Finding, LookedAt, Problem},
 };
 
 /// A node, as the one that decides sees it.
@@ -55,6 +55,8 @@ pub(crate) struct View {
     pub(crate) processes: BTreeMap<ProcessId, ProcessFacts>,
     /// Their types, for each node that answered.
     pub(crate) types: BTreeMap<NodeName, BTreeMap<String, TypeFacts>>,
+    /// What the detectors of each node have found, if that differs from the findings: they keep the offers of one node.
+    pub(crate) problems: Option<BTreeMap<NodeName, Vec<Problem>>>,
     pub(crate) silences: Vec<Silence>,
     /// The reason for which this node can claim nothing.
     pub(crate) obstacle: Option<String>,

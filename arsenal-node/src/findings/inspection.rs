@@ -1,7 +1,7 @@
 //! Collects the evidence of all tools and nodes, and remembers that of the last minutes.
 
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeMap, BTreeSet},
     fmt,
     sync::{Arc, Mutex},
     time::Duration,
@@ -21,7 +21,7 @@ use futures_util::future::join;
 use tokio::time::{Instant, sleep};
 
 use super::{
-    Evidence, FINDINGS_MAX, Findings, LookedAt, causes,
+    Evidence, FINDINGS_MAX, Findings, LookedAt, Problem, causes,
     operation::call_share_findings,
     report,
     report::Report,
@@ -173,6 +173,14 @@ impl Inspection {
         found.looked_at.unlisted = found.findings.len().saturating_sub(FINDINGS_MAX);
         found.findings.truncate(FINDINGS_MAX);
         Ok(found)
+    }
+
+    /// Returns what the detectors of the program find on each node that answers.
+    pub async fn problems(
+        context: &NodeContext,
+    ) -> Result<BTreeMap<NodeName, Vec<Problem>>, OperationError> {
+        let reports = call_share_findings(context, None).await?.data.into_iter();
+        reports.map(|(node, report)| Ok((node, report.read::<Report>()?.own))).collect()
     }
 
     /// Returns the problems of this node, now or at a past moment.

@@ -24,6 +24,9 @@ use RemedyState as State;
 /// The time after which a proposal expires, in ms.
 const PROPOSAL_LASTS_MS: i64 = HOUR_MS;
 
+/// Maximum number of withdrawn proposals for one target in an hour.
+const WITHDRAWN_MAX: usize = 3;
+
 /// The time after children have left one node in which they leave no other, in ms.
 const LEAK_SUSPECTED_MS: i64 = 24 * HOUR_MS;
 
@@ -132,7 +135,10 @@ pub(crate) fn decide<'m>(
     {
         return Ok(Action::Exhaust(
             last.id,
-            format!("the problem is still there after {}", many(last.round.into(), "attempt")),
+            format!(
+                "the problem is still there, or back, after {}",
+                many(last.round.into(), "attempt")
+            ),
         ));
     }
     if view.now < paused_until {
@@ -189,6 +195,20 @@ fn check_unfinished(
             _ => continue,
         };
         return Err(Hold(state, reason));
+    }
+    // Each proposal notifies, and takes from the budget of all rules.
+    let is_wasted = |it: &&Entry| {
+        it.attempt.outcome == Outcome::Withdrawn
+            && view.now - it.attempt.created_at_ms < HOUR_MS
+            && it.rule_digest == matter.rule_digest()
+    };
+    if wanted == Outcome::Proposed
+        && matter.entries(ledger).filter(is_wasted).count() >= WITHDRAWN_MAX
+    {
+        return Err(Hold(
+            State::OverBudget,
+            format!("{WITHDRAWN_MAX} proposals for it were withdrawn in the last hour"),
+        ));
     }
     Ok(())
 }
@@ -277,7 +297,13 @@ impl<'a> Matter<'a> {
     /// Returns the times at which the case has lasted long enough, and at which the pause ends.
     pub(crate) fn due_at(&self, last: Option<&RemedyAttempt>, view: &View) -> (i64, i64) {
         let rule = &self.signed.rule;
-        let since = self.case.since(self.alert, view).max(last.map_or(0, |it| it.ends_at_ms));
+        // It may be the node that has joined the alert last.
+        let has_spread = self.alert.is_firing
+            && self.alert.concerned.len() > 1
+            && self.case.own_since(view).is_none();
+        let later =
+            last.map(|it| it.ends_at_ms).or_else(|| has_spread.then_some(self.alert.changed_at_ms));
+        let since = self.case.since(self.alert, view).max(later.unwrap_or_default());
         let pause =
             |it: &RemedyAttempt| ms(rule.budget.pause_s) << it.round.saturating_sub(1).min(10);
         (since + ms(rule.after_s), last.map_or(0, |it| it.ends_at_ms + pause(it)))
@@ -291,6 +317,7 @@ impl<'a> Matter<'a> {
         let is_other_drain = |Entry { attempt, is_reset, .. }: &&Entry| {
             attempt.call.operation == DRAIN
                 && attempt.outcome.is_claimed()
+                && attempt.outcome != Outcome::NotRun
                 && attempt.node.as_ref() != self.case.node
                 && view.now - attempt.created_at_ms < LEAK_SUSPECTED_MS
                 && !is_reset

@@ -1,10 +1,15 @@
 //! The rules that every program has. They only observe until somebody changes their mode.
 
+use std::{collections::BTreeMap, sync::LazyLock};
+
 use serde_json::json;
 
 use super::{DRAIN, RESTART, RemedyRule};
 
-pub(crate) fn built_in() -> impl Iterator<Item = (&'static str, RemedyRule)> {
+pub(crate) static BUILT_IN: LazyLock<BTreeMap<&str, RemedyRule>> =
+    LazyLock::new(|| rules().collect());
+
+fn rules() -> impl Iterator<Item = (&'static str, RemedyRule)> {
     let offered = |code, call, after_s| json!({ "when": { "code": code }, "steps": [{ "call": call }], "after_s": after_s });
     let short = |code| {
         let on_node = |call| json!({ "call": call, "arguments": { "node": "$node" } });

@@ -21,6 +21,16 @@ const RULE_BYTES_MAX: usize = 8 << 10;
 const FOR_PEOPLE: [&str; 5] =
     ["cluster.resolve_partition", "remedy", "supervisor.restore", "token", "voter.repair"];
 
+/// The tags of the changes that built-in findings offer, with the codes of these findings.
+const OFFERED: [(&str, &str); 6] = [
+    ("process", "stuck_handler deadlock mailbox_growth process_unwell names_in_conflict"),
+    ("sandbox", "sandbox_lost sandbox_stopped sandbox_orphaned"),
+    ("supervisor", "child_missing record_unreadable"),
+    ("tool", "tool_failed"),
+    ("trace", "crash_loop failures mailbox_growth"),
+    ("voter", "node_down"),
+];
+
 /// Checks the name of a rule; the error is the reason.
 pub(crate) fn check_name(name: &str) -> Result<(), &'static str> {
     let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-_".contains(letter);
@@ -97,7 +107,7 @@ impl RemedyRule {
             (
                 detector.is_some_and(|it| !DetectorRegistration::exists(it)),
                 "/when/detector",
-                "is no detector of this program",
+                "is not the name of a `#[detector]` function of this program",
             ),
             (
                 self.when.actor_type.is_some() && !has_type,
@@ -120,6 +130,11 @@ impl RemedyRule {
                 "must be `ask` at most: the waiting messages would be lost",
             ),
             (
+                self.steps.is_empty() && self.mode != RemedyMode::Off,
+                "/steps",
+                "needs a step, unless the mode is `off`",
+            ),
+            (
                 self.steps.len() > self.budget.attempts as usize,
                 "/budget/attempts",
                 "must be at least the number of steps",
@@ -133,7 +148,7 @@ impl RemedyRule {
 
 /// Returns pointers below the step, with their messages.
 fn of_step(step: &RemedyStep, code: FindingCode, registry: &Registry) -> Vec<(String, String)> {
-    let (name, one) = (&step.call, |at: &str, message| vec![(at.to_owned(), message)]);
+    let name = &step.call;
     let Some(spec) = step.spec(registry) else {
         let hint = registry.nearest(name).first().map(|it| format!("; did you mean `{it}`?"));
         return one(
@@ -141,7 +156,6 @@ fn of_step(step: &RemedyStep, code: FindingCode, registry: &Registry) -> Vec<(St
             format!("this program has no operation `{name}`{}", hint.unwrap_or_default()),
         );
     };
-    let has_process = is_of_processes(code) || code == FindingCode::Custom;
     let rules = [
         (
             spec.is_stream() || spec.is_long(),
@@ -153,22 +167,42 @@ fn of_step(step: &RemedyStep, code: FindingCode, registry: &Registry) -> Vec<(St
             "is for people only",
         ),
         (
-            name == RESTART && step.arguments.is_none() && !has_process,
+            name == RESTART && step.arguments.is_none() && !has_process(code),
             "needs a finding about running processes",
         ),
     ];
     if let Some((_, reason)) = rules.iter().find(|(is_broken, _)| *is_broken) {
         return one("/call", format!("`{name}` {reason}"));
     }
-    let may_be_offered = spec.is_built_in() || code == FindingCode::Custom;
+    let may_be_offered = code == FindingCode::Custom
+        || spec.is_built_in()
+            && OFFERED.iter().any(|(tag, codes)| {
+                *tag == spec.tag && codes.split(' ').any(|it| it == code.as_str())
+            });
     if step.arguments.is_none() && may_be_offered {
         return Vec::new();
     }
+    of_arguments(step, code, spec)
+}
+
+fn has_process(code: FindingCode) -> bool {
+    is_of_processes(code) || code == FindingCode::Custom
+}
+
+fn one(at: &str, message: String) -> Vec<(String, String)> {
+    vec![(at.to_owned(), message)]
+}
+
+fn of_arguments(
+    step: &RemedyStep,
+    code: FindingCode,
+    spec: &OperationSpec,
+) -> Vec<(String, String)> {
     let mut arguments = Value::from(step.arguments.clone().unwrap_or_default());
     let samples = [
         ("$node", true, "a"),
-        ("$process", has_process, "a.1.1"),
-        ("$child", has_process || is_of_child(code), "a"),
+        ("$process", has_process(code), "a.1.1"),
+        ("$child", has_process(code) || is_of_child(code), "a"),
     ];
     if let Err(missing) = fill(
         &mut arguments,

@@ -15,7 +15,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-pub(crate) use self::{built_in::built_in, mistakes::check_name};
+pub(crate) use self::{built_in::BUILT_IN, mistakes::check_name};
 
 /// The operations of which the tool knows more than their names.
 pub(crate) const RESTART: &str = "process.restart";
@@ -26,9 +26,10 @@ pub(crate) const DRAIN: &str = "supervisor.drain";
 #[derive(Clone, Debug, PartialEq, Serialize, Parameters)]
 pub struct RemedyRule {
     /// The alerts that it is for.
+    #[param(example = serde_json::json!({ "code": "stuck_handler" }))]
     pub when: RemedyCondition,
     /// The operations, in the order in which they are tried. The last one is repeated until the budget is spent.
-    #[param(length(min = 1, max = 10), example = [RemedyStep { call: RESTART.into(), arguments: None }])]
+    #[param(length(max = 10), example = [RemedyStep { call: RESTART.into(), arguments: None }])]
     pub steps: Vec<RemedyStep>,
     /// The operation that takes the steps back, once the finding has stayed away.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -93,7 +94,7 @@ impl RemedyChange {
 #[derive(Clone, Debug, PartialEq, Serialize, Parameters)]
 pub struct RemedyCondition {
     /// The kind of the finding; `custom` for a detector of the program.
-    #[param(default = FindingCode::Custom, example = FindingCode::StuckHandler)]
+    #[param(default = FindingCode::Custom)]
     pub code: FindingCode,
     /// The name of the detector's function.
     #[serde(skip_serializing_if = "Option::is_none")]

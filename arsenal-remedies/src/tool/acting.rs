@@ -12,6 +12,7 @@ use arsenal_core::{
     membership::Ran,
     principal::Principal,
     request_id::RequestId,
+    telemetry::TraceContext,
     unattended,
 };
 use arsenal_node::findings::Finding;
@@ -61,11 +62,15 @@ impl Remedies {
             };
             ledger.insert(self.store.amend(id, if_unchanged).await?.into());
         }
-        if let Some(owed @ Entry { undo: Some(call), .. }) = watch.to_undo(&ledger, &look.view) {
+        if let Some(owed @ Entry { undo: Some(call), .. }) = watch.take_undo(&ledger, &look.view) {
+            let refused = ledger.newest().find(|it| {
+                it.is_undo() && it.key() == owed.key() && it.attempt.id > owed.attempt.id
+            });
             let attempt = RemedyAttempt {
                 id: ledger.last_id + 1,
                 call: call.shown.clone(),
                 step: 0,
+                round: refused.map_or(1, |it| it.attempt.round + 1),
                 outcome: Outcome::Running,
                 detail: Some(format!("takes attempt {} back", owed.attempt.id)),
                 error: None,
@@ -135,8 +140,10 @@ impl Remedies {
             let name = format!("remedy:{}", entry.attempt.rule);
             let caller =
                 entry.author.as_ref().map_or_else(Principal::nobody, |it| it.principal(&name));
-            let invocation =
+            let mut invocation =
                 Invocation::new(caller.through(Surface::Node), request_id, Instant::now() + time);
+            // As a request, it is in the log of changes and in the activity.
+            invocation.trace = TraceContext::of_request(None);
             let context = NodeContext::new(Arc::clone(context.parts()), invocation);
             let answered = unattended::run(
                 spec,

@@ -14,7 +14,13 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 use super::{LOOK_LASTS, Remedies};
-use crate::{case::cases, decide::Matter, ledger::Ledger, rule::Signed, view::View};
+use crate::{
+    case::cases,
+    decide::Matter,
+    ledger::Ledger,
+    rule::{RemedyMode, Signed},
+    view::View,
+};
 
 pub(super) struct Look {
     pub(super) view: View,
@@ -52,6 +58,9 @@ impl Remedies {
             paused_by: self.store.pause().map(|it| it.by),
             ..View::default()
         };
+        if view.findings.iter().any(|it| it.code == FindingCode::Custom && it.nodes.len() > 1) {
+            view.problems = Some(Inspection::problems(context).await?);
+        }
         self.add_processes(context, &ledger, &mut view).await?;
         view.now = self.node.clock().millis();
         Ok(Look {
@@ -110,8 +119,9 @@ impl Remedies {
                     continue;
                 };
                 let mut matter = Matter::new(case, alert, (name, signed), context.parts());
+                let may_act = look.view.obstacle.is_none() && signed.rule.mode != RemedyMode::Off;
                 matter.obstacle = obstacle_of(signed, context);
-                for step in matter.steps.iter_mut().filter(|_| look.view.obstacle.is_none()) {
+                for step in matter.steps.iter_mut().filter(|_| may_act) {
                     if let Ok(call) = step
                         && let Some(objection) = self.site.objection(context, &call.shown).await
                     {

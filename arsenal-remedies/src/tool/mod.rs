@@ -23,7 +23,7 @@ use arsenal_node::{
     service,
 };
 use async_trait::async_trait;
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, sleep, timeout};
 
 use self::store::Store;
 pub use self::{
@@ -114,19 +114,20 @@ impl Component for Remedies {
         let alerts = Arc::clone(Alerts::of(&parts.own_context(LOOK_LASTS))?);
         let (mut changes, mut watch) = (alerts.alert_changes(), Watch::default());
         loop {
-            let mut has_begun = None;
+            let (mut has_begun, begun) = (None, Instant::now());
             if self.has_work(&alerts, parts) && self.site.leads() && self.site.obstacle().is_none()
             {
                 let turn = self.turn(&parts.own_context(LOOK_LASTS), &mut watch).await;
-                has_begun = turn.inspect_err(|error| tracing::debug!(%error, "remedies wait")).ok();
+                has_begun = turn.inspect_err(|error| tracing::info!(%error, "remedies wait")).ok();
                 sleep(LOOK_PAUSE).await;
-            }
-            if has_begun.is_none() {
-                watch = Watch::default();
             }
             if has_begun != Some(true) {
                 let _woken =
                     timeout(alerts.every().saturating_sub(LOOK_PAUSE), changes.changed()).await;
+            }
+            // A proof has no gaps, as by a long call or a freeze.
+            if has_begun.is_none() || begun.elapsed() > alerts.every() + LOOK_LASTS {
+                watch = Watch::default();
             }
         }
     }

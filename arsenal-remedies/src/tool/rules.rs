@@ -7,6 +7,7 @@ use arsenal_core::{
     authorize::{Action, authorize, permit},
     context::NodeContext,
     error::OperationError,
+    nearest::meant,
     principal::Principal,
     secret::arguments_without_secrets,
     spec::OperationSpec,
@@ -49,12 +50,13 @@ pub struct RemedyOverview {
 /// A rule, and its last seven days.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
-    "name", "Mode=rule.mode", "When=rule.when.code", "After=rule.after_s", "would_have", "attempts", "helped",
-    "exhausted", "blocked", "author",
+    "name", "Mode=rule.mode", "would_have", "proposals", "attempts", "helped", "exhausted", "blocked", "summary", "author",
 ]))]
 pub struct RemedyRow {
     /// The name.
     pub name: String,
+    /// Its condition and its steps in one line.
+    pub summary: String,
     /// The rule, without secrets.
     pub rule: RemedyRule,
     /// The caller whose rights it has; absent for a built-in rule that nobody has changed.
@@ -161,7 +163,7 @@ impl Remedies {
         self.row(context, name)
     }
 
-    /// Removes a rule, or the changes of a built-in one. Returns it as it was.
+    /// Removes a rule, or the changes of a built-in one. Returns the first as it was, and the second as it is now.
     pub async fn delete(
         &self,
         context: &NodeContext,
@@ -176,7 +178,7 @@ impl Remedies {
         }
         self.store.put(name, before, None).await?;
         self.end_rests(name).await?;
-        Ok(row)
+        Ok(self.row(context, name).unwrap_or(row))
     }
 
     /// Gives a rule its budget back, for one target or all.
@@ -207,6 +209,10 @@ impl Remedies {
                     .amend(attempt.id, |it| (it.is_reset, it.attempt.exhausted) = (true, None))
                     .await?;
                 targets.push(attempt.target.clone());
+            } else if attempt.outcome == Outcome::Proposed && attempt.round > 1 {
+                self.store
+                    .amend(attempt.id, |it| it.end(Outcome::Withdrawn, "the rule was reset"))
+                    .await?;
             }
         }
         targets.sort();
@@ -242,11 +248,13 @@ impl Remedies {
     }
 
     fn signed(&self, context: &NodeContext, name: &str) -> Result<Signed, OperationError> {
-        let missing = || {
+        let mut rules = self.store.rules(context.registry());
+        rules.remove(name).ok_or_else(|| {
+            let hint = meant(name, rules.keys().map(String::as_str))
+                .map(|it| format!("did you mean `{it}`?"));
             OperationError::not_found(format!("no rule `{name}`"))
-                .suggest("`remedy.list` shows the rules")
-        };
-        self.store.rules(context.registry()).remove(name).ok_or_else(missing)
+                .suggest(hint.as_deref().unwrap_or("`remedy.list` shows the rules"))
+        })
     }
 
     fn described(
@@ -272,11 +280,22 @@ impl Remedies {
                 .filter(|it| it.attempt.exhausted.is_some())
                 .map(|it| it.attempt.target.clone())
                 .collect(),
+            summary: summary(&signed.rule),
             author: signed.author.map(|it| it.name),
             rule: without_secrets(signed.rule, context),
             name,
         }
     }
+}
+
+fn summary(RemedyRule { when, steps, .. }: &RemedyRule) -> String {
+    let of = when.actor_type.as_ref().map(|it| format!(" of {it}")).unwrap_or_default();
+    let calls: Vec<_> = steps.iter().map(|step| step.call.as_str()).collect();
+    format!(
+        "{}{of}: {}",
+        when.detector.as_deref().unwrap_or_else(|| when.code.as_str()),
+        calls.join(", ")
+    )
 }
 
 fn without_secrets(mut rule: RemedyRule, context: &NodeContext) -> RemedyRule {

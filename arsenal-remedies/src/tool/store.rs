@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     ledger::{Entry, Ledger},
-    rule::{Signed, built_in},
+    rule::{BUILT_IN, Signed},
 };
 
 /// The kind of the records with rules.
@@ -61,10 +61,12 @@ impl Store {
 
     /// Returns the stored rules, and the other built-in ones whose operations the program has.
     pub(super) fn rules(&self, registry: &Registry) -> BTreeMap<String, Signed> {
-        let own =
-            built_in().filter(|(_, rule)| rule.calls().all(|step| step.spec(registry).is_some()));
-        let mut rules: BTreeMap<_, _> =
-            own.map(|(name, rule)| (name.to_owned(), Signed { rule, author: None })).collect();
+        let own = BUILT_IN
+            .iter()
+            .filter(|(_, rule)| rule.calls().all(|step| step.spec(registry).is_some()));
+        let mut rules: BTreeMap<_, _> = own
+            .map(|(name, rule)| ((*name).to_owned(), Signed { rule: rule.clone(), author: None }))
+            .collect();
         rules.extend(
             self.settings
                 .all(RULE)

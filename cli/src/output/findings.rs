@@ -47,7 +47,8 @@ fn finding(row: &Tree, rows: &Rows<'_>, look: &Look<'_>) -> String {
     // A command is never broken, so that it can be copied.
     let next = row.get("next").and_then(Tree::items).unwrap_or_default();
     for one in next.iter().take(if look.is_wide { usize::MAX } else { 1 }) {
-        if look.is_wide {
+        // The command of an approval does not say what it does.
+        if look.is_wide || one.get("operation").is_some_and(|it| cell(it) == "remedy.approve") {
             lines.extend(one.get("label").map(|label| format!("# {}", cell(label))));
         }
         lines.extend((look.command)(one).map(|command| look.heading(&plain(&command))));

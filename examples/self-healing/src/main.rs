@@ -4,7 +4,7 @@
 //! ```sh
 //! ARSENAL_DATA_DIR=data cargo run -p self-healing
 //! arsenal remedy set sign-in --file examples/self-healing/sign-in.toml
-//! arsenal remedy history
+//! arsenal remedy history    # after half a minute
 //! ```
 
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -208,6 +208,7 @@ fn every_answer_has_its_type() {
         let names = client.registry_list(&Default::default()).await.unwrap().value.data.items;
         let name = &names.first().expect("the processes have names").name;
 
+        let alert = observe_remedy(&client).await;
         let tried = import_run(&client).await;
         let (run, profile) = record_profile(&client).await;
         let compared =
@@ -250,6 +251,12 @@ fn every_answer_has_its_type() {
             experiment_list(),
             experiment_replay(&tried),
             experiment_status(),
+            remedy_attempt(1),
+            remedy_explain(&alert),
+            remedy_history(&Default::default()),
+            remedy_inspect("deadlock"),
+            remedy_list(),
+            remedy_proposals(),
             profile_stacks(&profile),
             process_failures(&Default::default()),
             process_find(name),
@@ -284,6 +291,37 @@ fn every_answer_has_its_type() {
         };
         assert_eq!(called, documented_reads());
     });
+}
+
+/// Lets a rule record what it would have done. Returns the alert.
+async fn observe_remedy(client: &Client) -> String {
+    let requests = [
+        (Method::PUT, "health/thresholds/alert_after_s", json!({ "warning": 0, "critical": 0 })),
+        (
+            Method::PATCH,
+            "health/remedies/deadlock",
+            json!({ "after_s": 0, "unguarded": ["upgrade"] }),
+        ),
+        (Method::POST, "processes", json!({ "blueprint": "asking", "name": "self-asking" })),
+        (
+            Method::POST,
+            "processes/self-asking/message",
+            json!({ "message": { "ask": "self-asking" }, "mode": "send" }),
+        ),
+    ];
+    for (method, path, body) in requests {
+        client
+            .call::<Value>(&Request::new(method, format!("/api/v1/{path}")).json(body))
+            .await
+            .unwrap();
+    }
+    for _ in 0..600 {
+        if let Ok(attempt) = client.remedy_attempt(1).await {
+            return attempt.value.alert;
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(100)).await;
+    }
+    panic!("the rule has recorded nothing");
 }
 
 /// Starts the child `kept`.

@@ -209,6 +209,7 @@ async fn components_come_and_go_while_the_node_runs() {
         "stack-sampler",
         "health",
         "alerts",
+        "remedy-rules",
         "tracing",
         "late-messages",
     ];
@@ -217,6 +218,7 @@ async fn components_come_and_go_while_the_node_runs() {
         "sandboxes" => cfg!(feature = "sandboxes"),
         "simulations" => cfg!(feature = "simulation"),
         "stack-sampler" => cfg!(feature = "profiles"),
+        "remedy-rules" => cfg!(feature = "remedies"),
         _ => true,
     };
     let built_in: Vec<_> = built_in.into_iter().filter(is_linked).collect();

@@ -51,7 +51,7 @@ pub async fn plan_replacement(
     lost: &NodeName,
     spare: Option<&NodeName>,
 ) -> Result<VoterReplacement, OperationError> {
-    Ok(result(lost, first_step(context, lost, spare).await?.1))
+    Ok(result(first_step(context, lost, spare).await?.1))
 }
 
 /// Replaces a voter that is down. After an error, a second call goes on where this one has ended.
@@ -68,12 +68,12 @@ pub async fn replace_voter(
         step = last;
     }
     once_followed(context, &step, |now| now.check_in_step(lost)).await?;
-    Ok(result(lost, step))
+    Ok(result(step))
 }
 
-fn result(lost: &NodeName, Step { mut voters, spare, .. }: Step) -> VoterReplacement {
-    voters.remove(lost);
-    VoterReplacement { removed: lost.clone(), added: spare, voters }
+fn result(Step { mut voters, lost, spare, .. }: Step) -> VoterReplacement {
+    voters.remove(&lost);
+    VoterReplacement { removed: lost, added: spare, voters }
 }
 
 /// Returns the recorded step, and the one that follows it.

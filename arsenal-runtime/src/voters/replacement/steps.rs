@@ -16,6 +16,7 @@ const SPARE_UP_S: u64 = 60;
 pub(super) struct Step {
     pub(super) version: u64,
     pub(super) voters: BTreeSet<NodeName>,
+    pub(super) lost: NodeName,
     pub(super) spare: NodeName,
     /// True if it removes the lost voter.
     pub(super) is_last: bool,
@@ -35,7 +36,10 @@ impl Situation {
     /// Checks that a voter is lost to all nodes.
     pub(super) fn check_lost(&self, lost: &NodeName) -> Result<(), String> {
         if !self.list.voters.contains(lost) {
-            return Err(format!("`{lost}` is no voter"));
+            return Err(format!(
+                "`{lost}` is not among the voters {}",
+                NodeName::listed(&self.list.voters)
+            ));
         }
         match self.nodes.iter().find(|(_, node)| node.alive.contains(lost)) {
             Some((witness, _)) => Err(format!("`{lost}` is not down, as `{witness}` sees it")),
@@ -55,15 +59,17 @@ impl Situation {
                 step.voters == voters && step.version == self.list.version
             }
         };
-        let step = if let Some(added) = self.recorded.as_ref().filter(is_half_done) {
+        let step = if let Some(added) =
+            self.recorded.as_ref().filter(|it| it.lost == *lost).filter(is_half_done)
+        {
             voters.remove(lost);
-            Step { version, voters, spare: added.spare.clone(), is_last: true }
+            Step { version, voters, lost: lost.clone(), spare: added.spare.clone(), is_last: true }
         } else {
             let spare = self.spare(spare.or_else(|| Some(&binding?.spare)))?;
             voters.insert(spare.clone());
-            Step { version, voters, spare, is_last: false }
+            Step { version, voters, lost: lost.clone(), spare, is_last: false }
         };
-        if let Some(other) = binding.filter(|other| **other != step) {
+        if let Some(other) = binding.filter(|other| other.voters != step.voters) {
             return Err(format!(
                 "a change to the voters {} has begun",
                 NodeName::listed(&other.voters)
@@ -119,7 +125,8 @@ impl Situation {
             .filter(|(name, it)| !votes(name) && it.unfit.is_none() && it.up_s >= SPARE_UP_S);
         let best = fit.min_by_key(|(_, it)| neighbours(&it.zone));
         best.map(|(name, _)| name.clone()).ok_or_else(|| {
-            String::from("there is no spare: a node with a data directory that is no observer, and has run for a minute")
+            String::from("there is no spare: a node with a data directory that is no observer, and has run for a minute or is \
+                 named as `spare`")
         })
     }
 }

@@ -34,5 +34,7 @@ async fn rehearse(
     name: String,
     rule: RemedyRule,
 ) -> Result<Vec<NodeName>, OperationError> {
-    Remedies::of(&context)?.check(&context, &name, &rule).map(|()| Vec::new())
+    Remedies::of(&context)?.check(&context, &name, &rule)?;
+    context.preview(&"the rule is valid");
+    Ok(Vec::new())
 }

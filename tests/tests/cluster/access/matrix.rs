@@ -11,7 +11,7 @@ use super::{create, revoke, until_told};
 use crate::harness::{Client, Cluster, Request, Tab};
 
 /// The reads that `monitor` lacks. The product lists those that it has, so a new one fails here until it is decided.
-const WITH_CONTENT: [&str; 12] = [
+const WITH_CONTENT: [&str; 14] = [
     "experiment.compare",
     "experiment.export",
     "experiment.inspect",
@@ -20,6 +20,8 @@ const WITH_CONTENT: [&str; 12] = [
     "operation.inspect_run",
     "operation.list_runs",
     "process.state",
+    "remedy.attempt",
+    "remedy.inspect",
     "sandbox.export",
     "trace.events",
     "trace.export",

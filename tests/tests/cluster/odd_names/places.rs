@@ -22,7 +22,22 @@ pub(super) struct Place {
     pub(super) read_and_remove: fn(&Client, &str, &Value),
 }
 
-pub(super) const PLACES: [Place; 13] = [
+pub(super) const PLACES: [Place; 14] = [
+    Place {
+        // A condition only compares its labels.
+        inputs: &["remedy.set name", "remedy.set when.labels", "remedy.replay when.labels"],
+        create: |node, name| {
+            let rule = json!({ "when": { "code": "deadlock", "labels": { name: "v" } }, "steps": [], "mode": "off" });
+            node.request("PUT", &at("/api/v1/health/remedies", name))
+                .with_token()
+                .json(&rule)
+                .send()
+        },
+        list: Some(|node| texts(&node.get("/api/v1/health/remedies").json()["rules"], "name")),
+        read_and_remove: |node, name, _| {
+            assert_eq!(node.delete(&at("/api/v1/health/remedies", name)).ok(200)["name"], name);
+        },
+    },
     Place {
         // All of them end in a report, whose address has none of them.
         inputs: &[

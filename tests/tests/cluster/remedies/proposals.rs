@@ -47,6 +47,10 @@ fn a_proposal_is_for_one_process_and_needs_the_right_to_its_call() {
         });
         assert_eq!(link, "https://ops.example/#/now?proposal=1");
     }
+    assert_eq!(
+        receivers[1].taken().pop().unwrap().json()[0]["labels"]["alertname"],
+        "ArsenalRemedyProposed"
+    );
 
     a.post("/api/v1/processes/slow/restart", &json!({})).ok(200);
     hang(a, "slow");
@@ -82,10 +86,6 @@ fn an_experiment_recovers_only_with_the_rule_that_names_it() {
         let file = json!({
             "name": "lost-clock", "duration": "2s", "limits": { "recovery": recovery },
             "faults": [{ "kind": "kill_actors", "actors": "clock", "at": "1s" }],
-            "checks": [{
-                "name": "it runs", "holds": "finally", "call": "supervisor.inspect_child", "arguments": { "name": "clock" },
-                "pointer": "/report/state", "equals": "running",
-            }],
         });
         fs::write(cluster.folder().join("lost.json"), file.to_string()).unwrap();
         let output = command(&cluster, "experiment run lost.json --yes -o json").output().unwrap();
@@ -94,7 +94,7 @@ fn an_experiment_recovers_only_with_the_rule_that_names_it() {
         report["id"].as_str().unwrap().to_owned()
     };
     let rule = format!("{RULES}/child-given-up");
-    send(a, "PATCH", &rule, &json!({ "experiments": ["lost-clock"] })).ok(200);
+    send(a, "PATCH", &rule, &json!({ "experiments": ["lost-clock"], "after_s": 3 })).ok(200);
     let with = run("60s");
     until_helped(a, "child-given-up", "supervisor.restart_child");
     send(
@@ -104,7 +104,7 @@ fn an_experiment_recovers_only_with_the_rule_that_names_it() {
         &json!({ "mode": "act", "experiments": [], "budget": { "pause_s": 0 } }),
     )
     .ok(200);
-    let without = run("12s");
+    let without = run("8s");
     until_explained(a, "child_missing:clock", "on_purpose");
     assert_eq!(history(a, "child-given-up").len(), 1);
 
@@ -112,7 +112,7 @@ fn an_experiment_recovers_only_with_the_rule_that_names_it() {
         a.get(&format!("/api/v1/cluster/experiments/{with}/comparison?baseline={without}")).ok(200);
     let row = compared["rows"].as_array().unwrap().iter().find(|it| it["measure"] == "recover_ms");
     assert!(
-        row.is_some_and(|it| it["value"].is_number() && it["baseline"].is_null()),
+        row.is_some_and(|it| it["value"].as_f64() > Some(0.0) && it["baseline"].is_null()),
         "{compared}"
     );
 }

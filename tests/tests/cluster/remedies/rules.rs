@@ -30,6 +30,13 @@ fn all_mistakes_of_a_rule_are_named_at_once() {
         pointers.join(" "),
         "/when/detector /mode /budget/attempts /steps/1/call /steps/2/call /steps/3/arguments/mode /steps/4/arguments /undo/call"
     );
+    for (code, words) in
+        [("tool-failed", "did you mean `tool_failed`"), ("deadlock", "/steps/0/arguments/name")]
+    {
+        let rule = json!({ "when": { "code": code }, "steps": [{ "call": "tool.restart" }] });
+        let refused = send(cluster.node("a"), "PUT", &format!("{RULES}/wrong"), &rule).text();
+        assert!(refused.contains(words), "{refused}");
+    }
 }
 
 #[test]

@@ -12,7 +12,7 @@ use arsenal_core::prelude::*;
 /// The state that outlives the nodes of a world.
 #[derive(Debug, Default)]
 pub(super) struct Leaks {
-    /// By node and pipe; true if the remedy helps.
+    /// By node and pipe; true if the remedy helps. Pipes that differ only after a slash are one finding.
     pub(super) open: BTreeMap<(String, String), bool>,
     pub(super) calls: Vec<Mended>,
 }
@@ -34,7 +34,7 @@ async fn leak(context: NodeContext) -> Vec<Problem> {
     let leaks = leaks.lock().unwrap();
     let own = leaks.open.keys().filter(|(node, _)| node == context.node().as_str());
     own.map(|(_, pipe)| {
-        Problem::critical(pipe, "A pipe leaks").offer(
+        Problem::critical(pipe.split('/').next().unwrap(), "A pipe leaks").offer(
             "Mend it",
             "pipe.mend",
             BTreeMap::from([("pipe", pipe)]),

@@ -115,6 +115,53 @@ fn each_guard_holds_and_says_so() {
 }
 
 #[test]
+fn each_node_of_a_finding_gets_the_call_that_it_has_offered() {
+    let mut plant = Plant::start(0, 2, 2);
+    plant.set_rule(&json!({ "after_s": 0, "unguarded": ["upgrade"] }));
+    plant.leak(0, "p/left", true);
+    plant.leak(1, "p/right", true);
+    plant.pass(30);
+    assert_eq!(state(&mut plant, "p"), "common_cause");
+    plant.set_rule(&json!({ "after_s": 0, "unguarded": ["upgrade", "common_cause"] }));
+    plant.pass(10);
+    let open = plant.leaks.lock().unwrap().open.len();
+    assert_eq!((open, plant.calls()), (0, 2));
+}
+
+#[test]
+fn a_finding_that_flickers_keeps_its_proposal() {
+    let mut plant = Plant::start(0, 1, 1);
+    plant.set_rule(&json!({ "mode": "ask", "after_s": 0 }));
+    for _ in 0..4 {
+        plant.leak(0, "p", true);
+        plant.pass(25);
+        plant.leaks.lock().unwrap().open.clear();
+        plant.pass(10);
+    }
+    assert_eq!(column(&plant.history(), "outcome"), json!(["proposed"]));
+    assert!(
+        plant.try_ask(0, "remedy.approve", json!({ "id": 1 })).unwrap_err().contains("is gone")
+    );
+}
+
+#[test]
+fn an_undo_that_fails_stays_a_finding() {
+    let mut plant = Plant::start(0, 1, 1);
+    let undo =
+        json!({ "call": "tool.restart", "arguments": { "name": "pump", "node": "nowhere" } });
+    plant.set_rule(
+        &json!({ "undo": undo, "after_s": 0, "proof_s": 10, "budget": { "period_s": 60 } }),
+    );
+    plant.leak(0, "p", true);
+    plant.pass(200);
+    assert_eq!(
+        column(&plant.history(), "outcome"),
+        json!(["helped", "not_run", "not_run", "failed"])
+    );
+    assert_eq!(plant.ask("cluster.findings", json!({}))["findings"][0]["code"], "remedy_exhausted");
+}
+
+#[test]
 fn nothing_is_done_in_a_rolling_restart() {
     let mut plant = Plant::start(0, 5, 5);
     plant.set_rule(&json!({}));
