@@ -115,6 +115,12 @@ impl Ledger {
         })
     }
 
+    /// Returns the last try to undo an attempt.
+    pub(crate) fn last_undo(&self, of: &Entry) -> Option<&RemedyAttempt> {
+        let mut later = self.newest().take_while(|it| it.attempt.id > of.attempt.id);
+        Some(&later.find(|it| it.is_undo() && it.key() == of.key())?.attempt)
+    }
+
     /// Returns the entries whose findings are still watched.
     pub(crate) fn open(&self) -> impl Iterator<Item = &Entry> {
         let owed: BTreeSet<u64> = self.owed().map(|it| it.attempt.id).collect();
@@ -130,5 +136,38 @@ impl Ledger {
         let open: BTreeSet<_> = self.open().map(|it| it.attempt.id).collect();
         let oldest = self.entries.keys().take(self.entries.len().saturating_sub(ENTRIES_MAX));
         oldest.filter(|id| !open.contains(id)).copied().collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// An entry as it is stored, which later releases must still read.
+    const STORED: &str = r#"{
+        "attempt": {
+            "id": 1, "rule": "disk-short", "alert": "disk_short:a", "target": "node:a", "node": "a", "step": 1, "round": 1,
+            "call": { "operation": "supervisor.drain", "arguments": { "node": "a" } }, "outcome": "not_helped",
+            "decided_by": "b", "request_id": "1-1", "created_at_ms": 0, "ends_at_ms": 0,
+            "finding": {
+                "id": "disk_short:a", "code": "disk_short", "level": "warning", "summary": "", "nodes": ["a"],
+                "evidence": "", "numbers": {}, "meaning": "", "advice": "", "next": []
+            }
+        },
+        "proof_ms": 1, "period_ms": 1, "occasion": [0, 1], "rule_digest": 0, "is_reset": false,
+        "author": { "name": "token", "role": "admin" },
+        "undo": { "shown": { "operation": "supervisor.undrain", "arguments": {} }, "json": "{}" }
+    }"#;
+
+    #[test]
+    fn the_oldest_entries_go_unless_they_owe_an_undo_or_rest() {
+        let (mut ledger, mut entry) =
+            (Ledger::default(), serde_json::from_str::<Entry>(STORED).unwrap());
+        for id in 1..=1004 {
+            (entry.attempt.id, entry.attempt.exhausted) = (id, (id == 3).then(String::new));
+            ledger.insert(entry.clone().into());
+            entry.undo = None;
+        }
+        assert_eq!(ledger.surplus(), [2, 4]);
     }
 }

@@ -61,12 +61,15 @@ impl Watch {
     }
 
     /// Returns an attempt whose `undo` is due. If that is refused, it is due again after another proof.
-    pub(crate) fn take_undo<'l>(&mut self, ledger: &'l Ledger, view: &View) -> Option<&'l Entry> {
+    pub(crate) fn to_undo<'l>(&self, ledger: &'l Ledger, view: &View) -> Option<&'l Entry> {
         let may_act = view.paused_by.is_none() && ledger.running().is_none();
-        let due = ledger
-            .owed()
-            .find(|entry| may_act && self.away_for(entry, view) >= Some(entry.proof_ms))?;
-        self.0.remove(&due.attempt.id).map(|_| due)
+        ledger.owed().find(|entry| {
+            may_act
+                && self.away_for(entry, view) >= Some(entry.proof_ms)
+                && ledger
+                    .last_undo(entry)
+                    .is_none_or(|it| view.now - it.ends_at_ms >= entry.proof_ms)
+        })
     }
 
     fn away_for(&self, entry: &Entry, view: &View) -> Option<i64> {

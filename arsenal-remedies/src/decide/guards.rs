@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::membership::NodeStatus;
+use arsenal_core::{membership::NodeStatus, name::NodeName};
 use arsenal_node::{
     alerts::Silence,
     findings::{FindingCode, wording::span},
@@ -17,6 +17,9 @@ use crate::{
 
 /// The time after a node has left or started in which more may follow, in ms.
 const RESTARTS_SETTLE_MS: u64 = 120_000;
+
+/// The time within which nodes are lost for the same cause, in ms.
+const LOST_TOGETHER_MS: u64 = 15_000;
 
 /// Returns the first guard that holds. An approval passes those that only leave the matter to a person.
 pub(super) fn check(matter: &Matter<'_>, view: &View, is_approved: bool) -> Result<(), Hold> {
@@ -106,7 +109,17 @@ fn common_cause(case: &Case<'_>, view: &View) -> Option<String> {
             format!("actors of the type {kind}"),
         )
     });
-    let nodes: BTreeSet<_> = like.flat_map(|it| &it.nodes).collect();
+    // A voter that was replaced earlier is still down.
+    let is_earlier_loss = |node: &NodeName| {
+        view.nodes.get(node).zip(case.state).is_some_and(|(other, own)| {
+            own.is_voter
+                && !other.is_voter
+                && other.status == NodeStatus::Down
+                && other.status_ms > own.status_ms.saturating_add(LOST_TOGETHER_MS)
+        })
+    };
+    let nodes: BTreeSet<_> =
+        like.flat_map(|it| &it.nodes).filter(|it| !is_earlier_loss(it)).collect();
     let members = view.machines().filter(|(_, it)| it.status != NodeStatus::Left);
     let nodes = (nodes.len() as u64, members.count() as u64, String::from("nodes"));
     let mut parts = actors.filter(|(_, all, _)| *all > 3).into_iter().chain([nodes]);

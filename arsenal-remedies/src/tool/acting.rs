@@ -62,15 +62,12 @@ impl Remedies {
             };
             ledger.insert(self.store.amend(id, if_unchanged).await?.into());
         }
-        if let Some(owed @ Entry { undo: Some(call), .. }) = watch.take_undo(&ledger, &look.view) {
-            let refused = ledger.newest().find(|it| {
-                it.is_undo() && it.key() == owed.key() && it.attempt.id > owed.attempt.id
-            });
+        if let Some(owed @ Entry { undo: Some(call), .. }) = watch.to_undo(&ledger, &look.view) {
             let attempt = RemedyAttempt {
                 id: ledger.last_id + 1,
                 call: call.shown.clone(),
                 step: 0,
-                round: refused.map_or(1, |it| it.attempt.round + 1),
+                round: ledger.last_undo(owed).map_or(1, |it| it.round + 1),
                 outcome: Outcome::Running,
                 detail: Some(format!("takes attempt {} back", owed.attempt.id)),
                 error: None,

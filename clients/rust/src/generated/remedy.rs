@@ -78,7 +78,7 @@ impl Client {
         )
     }
 
-    /// Lists the rules that answer alerts, with what each did or would have done in the last seven
+    /// Lists the rules of self-healing, with what each did or would have done in the last seven
     /// days.
     ///
     /// `GET /api/v1/health/remedies`
@@ -593,6 +593,8 @@ pub struct RemedyRow {
     pub proposals: u64,
     /// The rule, without secrets.
     pub rule: RemedyRule,
+    /// Its condition and its steps in one line.
+    pub summary: String,
     /// Number of times that it would have acted.
     pub would_have: u64,
 }

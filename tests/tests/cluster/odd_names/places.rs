@@ -28,10 +28,14 @@ pub(super) const PLACES: [Place; 14] = [
         inputs: &["remedy.set name", "remedy.set when.labels", "remedy.replay when.labels"],
         create: |node, name| {
             let rule = json!({ "when": { "code": "deadlock", "labels": { name: "v" } }, "steps": [], "mode": "off" });
-            node.request("PUT", &at("/api/v1/health/remedies", name))
-                .with_token()
-                .json(&rule)
-                .send()
+            // No segment is empty.
+            node.request(
+                "PUT",
+                &at("/api/v1/health/remedies", if name.is_empty() { "\n" } else { name }),
+            )
+            .with_token()
+            .json(&rule)
+            .send()
         },
         list: Some(|node| texts(&node.get("/api/v1/health/remedies").json()["rules"], "name")),
         read_and_remove: |node, name, _| {

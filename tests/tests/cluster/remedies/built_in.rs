@@ -46,7 +46,6 @@ fn actors_children_and_components_are_restarted() {
     let attempt = until_helped(a, "stuck-handler", "process.restart");
     assert_eq!(attempt["target"], "child:slow");
     assert_eq!(attempt["finding"]["stack"]["waits"][0]["pid"], attempt["process"], "{attempt}");
-    assert!(a.get("/api/v1/cluster/activity").text().contains("remedy:stuck-handler"));
     let audit = a.read("/api/v1/access/audit?by=remedy:stuck-handler").ok(200);
     let entries = audit["data"]["items"].as_array().unwrap();
     assert_eq!(

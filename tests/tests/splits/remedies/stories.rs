@@ -162,6 +162,21 @@ fn an_undo_that_fails_stays_a_finding() {
 }
 
 #[test]
+fn two_voters_are_replaced_one_after_the_other() {
+    let mut plant = Plant::start(0, 5, 3);
+    plant.ask(
+        "remedy.update",
+        json!({ "name": "lost-voter", "mode": "act", "after_s": 20, "unguarded": ["upgrade"] }),
+    );
+    plant.pass(40);
+    for (lost, voters) in [(2, ["a", "b", "d"]), (1, ["a", "d", "e"])] {
+        plant.cluster.world_mut().kill(lost);
+        plant.pass(40);
+        assert_eq!(plant.ask("cluster.status", json!({}))["quorum"]["expected"], json!(voters));
+    }
+}
+
+#[test]
 fn nothing_is_done_in_a_rolling_restart() {
     let mut plant = Plant::start(0, 5, 5);
     plant.set_rule(&json!({}));
