@@ -70,7 +70,7 @@ fn a_proposal_is_for_one_process_and_needs_the_right_to_its_call() {
     );
     let approve =
         || command(&cluster, &format!("remedy approve {}", second["id"])).output().unwrap();
-    let mut activity = a.events("/api/v1/cluster/activity?kind=changed");
+    let mut activity = a.events("/api/v1/cluster/events?include_activity=true&kind=changed");
     assert!(approve().status.success());
     assert!((0..20).any(|_| activity.one().data["change"]["by"] == "remedy:stuck-handler"));
     assert!(String::from_utf8(approve().stderr).unwrap().contains("it has become attempt"));
