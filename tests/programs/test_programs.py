@@ -365,8 +365,10 @@ class AnyRactor(unittest.TestCase):
             self.assertEqual(program.ask("GET", "/processes/kept-again")["type"], "Kept")
             self.assertIn("started no other", program.fetch("GET", "/api/v1/cluster/findings"))
             for actor, reason in [("Orphan", "no supervisor"), ("Burden", "would end with it")]:
-                (row,) = program.ask("GET", f"/health/alerts/stuck_handler:{actor}.Hang/remedies")
-                self.assertIn(reason, row["reason"])
+                (alert,) = [it for it in program.findings(set()) if actor in it]
+                self.assertIn(
+                    reason, program.fetch("GET", f"/api/v1/health/alerts/{alert}/remedies")
+                )
             with running("idle", data=data) as copy:
                 self.assertIn("another copy", copy.ask("GET", "/health/remedies")["blocked"])
 

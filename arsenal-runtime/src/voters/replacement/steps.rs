@@ -59,11 +59,11 @@ impl Situation {
                 step.voters == voters && step.version == self.list.version
             }
         };
-        let step = if let Some(added) =
-            self.recorded.as_ref().filter(|it| it.lost == *lost).filter(is_half_done)
-        {
+        let step = if let Some(added) = self.recorded.as_ref().filter(is_half_done) {
+            // The extra voter stands in for whichever is lost now, or else each interruption would lengthen the list.
+            let extra = if added.spare == *lost { &added.lost } else { &added.spare };
             voters.remove(lost);
-            Step { version, voters, lost: lost.clone(), spare: added.spare.clone(), is_last: true }
+            Step { version, voters, lost: lost.clone(), spare: extra.clone(), is_last: true }
         } else {
             let spare = self.spare(spare.or_else(|| Some(&binding?.spare)))?;
             voters.insert(spare.clone());
@@ -177,6 +177,16 @@ mod tests {
         assert_eq!(half().next(&name("c"), None).unwrap().voters, names("a b d"));
         // Four voters that a person chose stay four.
         assert_eq!(with(3, "a b c d", Some(first)).next(&name("c"), None).unwrap().voters.len(), 5);
+    }
+
+    #[test]
+    fn after_an_interruption_the_next_loss_adds_no_further_voter() {
+        let mut half = with(2, "a b c d", with(1, "a b c", None).next(&name("c"), None).ok());
+        half.nodes.insert(name("c"), half.nodes[&name("a")].clone());
+        for (lost, added, voters) in [("b", "d", "a c d"), ("d", "c", "a b c")] {
+            let step = half.next(&name(lost), None).unwrap();
+            assert_eq!((step.spare, step.voters), (name(added), names(voters)));
+        }
     }
 
     #[test]
