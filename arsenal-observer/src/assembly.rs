@@ -57,13 +57,12 @@ struct Added {
 
 impl Tools {
     #[cfg_attr(
-        not(feature = "experiments"),
-        allow(
-            unused_variables,
-            unused_mut,
-            clippy::unused_self,
-            reason = "each is used by its tools"
-        )
+        not(any(feature = "experiments", all(feature = "profiles", feature = "remedies"))),
+        expect(unused, reason = "each is used by its tools")
+    )]
+    #[cfg_attr(
+        not(any(feature = "profiles", feature = "experiments")),
+        expect(clippy::unused_self, reason = "only these tools have settings")
     )]
     fn make(self, node: &Arc<Node>, table: &Arc<ProcessTable>, folder: Option<&PathBuf>) -> Added {
         let mut added = Added::default();
