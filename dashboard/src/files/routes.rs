@@ -91,7 +91,7 @@ async fn asset(
     Path((version, name)): Path<(String, String)>,
     headers: HeaderMap,
 ) -> Response {
-    let bundle = source.bundle();
+    let bundle = source.bundle_of(&version);
     let Some(file) = bundle.file(&name) else {
         let error = OperationError::not_found(format!("the dashboard has no file `{name}`"));
         return problem(&error.suggest("reload the page"), &headers);

@@ -3,9 +3,10 @@
 use std::{
     fs, io,
     path::{Path, PathBuf},
-    sync::Arc,
+    sync::{Arc, Mutex},
 };
 
+use arsenal_core::locks::IgnorePoison as _;
 use bytes::Bytes;
 
 use super::{
@@ -26,6 +27,8 @@ pub(super) struct Source {
     /// The source folder, in debug builds only, so that edits are visible after a reload of the
     /// page.
     folder: Option<PathBuf>,
+    /// The files of the page that was last made from that folder.
+    last: Arc<Mutex<Option<Arc<Bundle>>>>,
 }
 
 impl Source {
@@ -38,14 +41,24 @@ impl Source {
         Self {
             embedded: Arc::new(Bundle::new(embedded.chain(AddedPage::files()))),
             folder: (cfg!(debug_assertions) && folder.is_dir()).then(|| folder.to_owned()),
+            last: Arc::default(),
         }
+    }
+
+    /// Returns the files of a page with this version, or else the current ones.
+    pub(super) fn bundle_of(&self, version: &str) -> Arc<Bundle> {
+        let last = self.last.lock().ignore_poison().clone();
+        last.filter(|it| it.version() == version).unwrap_or_else(|| self.bundle())
     }
 
     /// Returns the current files.
     pub(super) fn bundle(&self) -> Arc<Bundle> {
         let Some(folder) = &self.folder else { return Arc::clone(&self.embedded) };
         match read(folder, &self.embedded) {
-            Ok(files) => Arc::new(Bundle::new(files.into_iter().chain(AddedPage::files()))),
+            Ok(files) => {
+                let bundle = Arc::new(Bundle::new(files.into_iter().chain(AddedPage::files())));
+                Arc::clone(self.last.lock().ignore_poison().insert(bundle))
+            }
             Err(error) => {
                 tracing::debug!(%error, "cannot read {}, using embedded files", folder.display());
                 Arc::clone(&self.embedded)
