@@ -82,7 +82,7 @@ stage_install() {
 stage_tools() {
     local kept
     # Without simulation; without sandboxes; without those and the supervisor, on which they stand; each other tool alone.
-    for kept in sandboxes supervisor,arsenal-server/simulation simulation profiles experiments remedies; do
+    for kept in sandboxes supervisor,arsenal-server/simulation simulation profiles experiments remedies fleet; do
         cargo test "${locked[@]}" -p arsenal-cluster -p arsenal-operations -p arsenal-server --tests --no-fail-fast \
             --no-default-features --features "arsenal-server/demo,arsenal-server/$kept"
     done
@@ -123,7 +123,9 @@ stage_readme() {
 
 # Builds the program with troubles, which has a workspace and a target folder of its own.
 build_troubled() {
-    cargo build --locked --manifest-path tests/programs/Cargo.toml --target-dir "$target/programs" --features companions
+    # As test_programs.py builds it, so that they share the result.
+    RUSTC_WORKSPACE_WRAPPER=clippy-driver cargo build --locked --manifest-path tests/programs/Cargo.toml \
+        --target-dir "$target/programs" --features "${1:-companions}"
 }
 
 stage_programs() {
@@ -155,7 +157,7 @@ stage_heavy() {
     cargo_tool cargo-nextest
     install_readers
     by_apt nginx:nginx-light promtool:prometheus prometheus-alertmanager:prometheus-alertmanager \
-        systemd-analyze:systemd tmux:tmux ip:iproute2 go:golang-go
+        systemd-analyze:systemd tmux:tmux ip:iproute2 go:golang-go faketime:faketime
     build_programs
     # The deliberate defects test the simulator's checks and not the product. The long run has them.
     heavy_tests 'not package(arsenal-compiler-tests) and not test(/^tests::every_defect_/)'
@@ -187,6 +189,9 @@ stage_pages() {
     has_node && has_chromium || { skip "the pages of the dashboard" "Node.js 20 with npm, and Chromium"; return; }
     install_node_modules
     build_programs
+    build_troubled v15,async-trait
+    export ARSENAL_RACTOR_15_PROGRAM="$work/troubled"
+    cp "$target/programs/debug/troubled" "$ARSENAL_RACTOR_15_PROGRAM"
     build_troubled
     export ARSENAL_ACTORS_PROGRAM="$target/programs/debug/troubled"
     # That example is the program `arsenal` with one operation of a user. The tests of `/docs` find their programs beside it.

@@ -16,9 +16,10 @@ use crate::{
 };
 
 /// A change in progress. It is recorded as it is if it is dropped before its end.
-pub(crate) struct Audited<'a> {
-    pub(crate) queue: &'a Queue,
-    pub(crate) record: Option<Record>,
+#[derive(Debug)]
+pub struct Audited<'a> {
+    pub queue: &'a Queue,
+    pub record: Option<Record>,
 }
 
 impl Audited<'_> {
@@ -36,6 +37,7 @@ impl Audited<'_> {
             time: wall_clock(),
             caller: context.principal().clone(),
             spec: Some(spec),
+            elsewhere: None,
             uri: uri.clone(),
             given,
             mode: context.mode(),
@@ -46,7 +48,7 @@ impl Audited<'_> {
     }
 
     /// Writes that the change is about to run, and refuses it if that fails.
-    pub(crate) async fn announce(&self) -> Result<(), OperationError> {
+    pub async fn announce(&self) -> Result<(), OperationError> {
         let Some(record) = self.record.clone().filter(is_real) else { return Ok(()) };
         if self.queue.written(self.queue.add(Record { outcome: "begun".into(), ..record })).await {
             return Ok(());

@@ -22,6 +22,7 @@ use crate::{
     limits::TIMEOUT_DEFAULT,
     membership::{Alone, Cluster, MembershipView, Mode},
     name::NodeName,
+    offers::CurrentOffers,
     principal::Principal,
     registry::Registry,
     request_id::RequestId,
@@ -57,6 +58,7 @@ pub struct NodeParts {
     pub(crate) runs: Runs,
     /// The permits for streams.
     pub(crate) streams: StreamPermits,
+    pub(crate) offers: CurrentOffers,
     closing: Closing,
     /// The log of mutating requests.
     pub(crate) changes: Option<Arc<dyn ChangeLog>>,
@@ -217,6 +219,7 @@ impl NodeParts {
             memory,
             runs: Runs::default(),
             streams,
+            offers: CurrentOffers::default(),
             closing: Closing::default(),
             changes: None,
             audit: OnceLock::new(),

@@ -19,7 +19,7 @@ use crate::{
     answer::{DryRun, Gather, Reply},
     arguments::{Arguments, OwnedArguments},
     authorize::authorize,
-    context::NodeContext,
+    context::{NodeContext, NodeParts},
     error::{Code, Failure, OperationError},
     execution::{Execution, execute, guarded},
     fan_out::{NodeCall, call_peer, fan_out},
@@ -101,13 +101,19 @@ fn planned(
         Ok(Addressed::Here) if context.invocation.is_dry_run && spec.rehearse.is_some() => {
             Running::Rehearsal(Box::pin(rehearse_itself(spec, context, arguments)))
         }
+        Ok(Addressed::Nodes(mut members)) => {
+            members.retain(|member| named.is_some() || !context.skips(spec, &member.name));
+            if context.invocation.is_dry_run {
+                return rehearse(spec, &context, &Addressed::Nodes(members), arguments);
+            }
+            nodes(spec, context, members, arguments)
+        }
         Ok(addressed) if context.invocation.is_dry_run => {
             rehearse(spec, &context, &addressed, arguments)
         }
         // `execute` checks the arguments, too: it decodes them before it returns.
         Ok(Addressed::Here) => Running::Here(execute(spec, context, arguments)),
         Ok(Addressed::Peer(member)) => peer(spec, context, &member, arguments),
-        Ok(Addressed::Nodes(members)) => nodes(spec, context, members, arguments),
         Err(error) => refuse(spec, &context, error, arguments),
     }
 }
@@ -336,7 +342,20 @@ fn check(
     context: &NodeContext,
     arguments: Arguments<'_>,
 ) -> Result<(), OperationError> {
-    guarded(&context.node, spec, || (spec.check)(arguments).map_err(OperationError::from))
+    if context.leaves_check(spec) {
+        return Ok(());
+    }
+    check_here(spec, &context.node, arguments)
+}
+
+/// Checks arguments by the operation of this node.
+#[doc(hidden)]
+pub fn check_here(
+    spec: &'static OperationSpec,
+    node: &NodeParts,
+    arguments: Arguments<'_>,
+) -> Result<(), OperationError> {
+    guarded(node, spec, || (spec.check)(arguments).map_err(OperationError::from))
 }
 
 /// Refuses the invocation. If the arguments are invalid, too, the caller gets the violations even

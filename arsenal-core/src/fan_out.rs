@@ -19,7 +19,7 @@ use crate::{
     arguments::OwnedArguments,
     context::NodeContext,
     duration::milliseconds,
-    envelope::{Envelope, decode_answer, schema_digest},
+    envelope::{Envelope, UNCHECKED, decode_answer, schema_digest},
     error::{ErrorChain, Failure, OperationError},
     execution::execute,
     limits::FAN_OUT_IN_FLIGHT_MAX,
@@ -98,6 +98,9 @@ pub(crate) fn call_peer(
     member: &Member,
     arguments: OwnedArguments,
 ) -> BoxFuture<'static, Result<Reply, OperationError>> {
+    if let Err(outside) = context.may_reach(&member.name) {
+        return Box::pin(std::future::ready(Err(outside)));
+    }
     let time_left = context.time_left();
     let cluster = &context.node.cluster;
     let envelope =
@@ -120,7 +123,7 @@ pub(crate) fn envelope(
 ) -> Envelope {
     Envelope {
         operation: spec.name.to_owned(),
-        schema_digest: schema_digest(spec),
+        schema_digest: if context.leaves_check(spec) { UNCHECKED } else { schema_digest(spec) },
         principal: context.invocation.principal.clone(),
         request_id: context.invocation.request_id.clone(),
         trace_context: Some(context.invocation.trace.to_string()),

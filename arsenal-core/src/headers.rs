@@ -60,8 +60,11 @@ pub const CSRF: HeaderName = HeaderName::from_static("arsenal-csrf");
 /// Has the value `unwritten` in the response to a change that is not in the audit, because the disk fails or hangs.
 pub const AUDIT: HeaderName = HeaderName::from_static("arsenal-audit");
 
+/// In a request, the cluster that it is for; in a response, the cluster that answered, if that has a name.
+pub const CLUSTER: HeaderName = HeaderName::from_static("arsenal-cluster");
+
 /// The trace that the request belongs to (W3C Trace Context).
-pub(crate) const TRACE_PARENT: HeaderName = HeaderName::from_static("traceparent");
+pub const TRACE_PARENT: HeaderName = HeaderName::from_static("traceparent");
 
 /// Converts a name to lower case, as `HeaderName` requires.
 const fn lower_case<const LENGTH: usize>(shown: &str) -> [u8; LENGTH] {

@@ -33,7 +33,8 @@ impl NodeContext {
     }
 
     /// Invokes an operation with arguments as JSON. Not generic, so that it is compiled once.
-    pub(crate) async fn invoke_encoded(
+    #[doc(hidden)]
+    pub async fn invoke_encoded(
         &self,
         operation: &str,
         arguments: &[u8],

@@ -13,7 +13,8 @@ pub mod __private;
 pub mod address;
 pub mod answer;
 pub mod arguments;
-mod audited;
+#[doc(hidden)]
+pub mod audited;
 pub mod authorize;
 #[doc(hidden)]
 pub mod blocking;
@@ -25,6 +26,8 @@ pub mod credential;
 pub mod decode;
 #[doc(hidden)]
 pub mod defect;
+#[doc(hidden)]
+pub mod described;
 mod digits;
 pub mod dispatch;
 pub mod duration;
@@ -57,6 +60,8 @@ pub mod locks;
 pub mod membership;
 pub mod name;
 pub mod nearest;
+#[doc(hidden)]
+pub mod offers;
 pub mod openapi;
 mod operation_name;
 #[doc(hidden)]

@@ -57,6 +57,16 @@ impl NodeName {
     }
 }
 
+/// Returns true for 1 to 63 letters, digits, `-`, `_` and `.`, with a letter or digit at both ends: a Kubernetes label.
+#[doc(hidden)]
+pub fn is_cluster_name(text: &str) -> bool {
+    let is_edge = |letter: char| letter.is_ascii_alphanumeric();
+    text.len() <= NODE_NAME_BYTES_MAX
+        && text.starts_with(is_edge)
+        && text.ends_with(is_edge)
+        && text.chars().all(|letter| is_edge(letter) || "-_.".contains(letter))
+}
+
 impl FromStr for NodeName {
     type Err = InvalidNodeName;
 

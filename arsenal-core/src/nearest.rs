@@ -11,7 +11,8 @@ const SLIP_EDITS: usize = 2;
 /// Returns the candidates with the smallest distances, nearest first. Candidates without a distance
 /// are excluded, and so are those that are much farther than the nearest one: if that is only a
 /// typo away, the others were not meant.
-pub(crate) fn nearest<T>(
+#[doc(hidden)]
+pub fn nearest<T>(
     candidates: impl IntoIterator<Item = T>,
     distance: impl Fn(&T) -> Option<usize>,
 ) -> Vec<T> {
@@ -43,7 +44,8 @@ pub fn meant<'a>(given: &str, known: impl IntoIterator<Item = &'a str>) -> Optio
 
 /// Returns the number of edits between two texts, ignoring case; `None` if there are too many for a
 /// text of this length.
-pub(crate) fn text_distance(wanted: &str, candidate: &str) -> Option<usize> {
+#[doc(hidden)]
+pub fn text_distance(wanted: &str, candidate: &str) -> Option<usize> {
     let wanted = compared(wanted);
     let distance = letter_edits(wanted, candidate.as_bytes());
     // If every letter of the candidate must change, it was not meant.

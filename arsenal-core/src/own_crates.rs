@@ -1,7 +1,7 @@
 //! Tells the operations and types of Arsenal from those of a program.
 
 /// The crates of Arsenal that have operations, or types in their schemas.
-const OWN_CRATES: [&str; 20] = [
+const OWN_CRATES: [&str; 21] = [
     "arsenal_core",
     "arsenal_access",
     "arsenal_service",
@@ -22,6 +22,7 @@ const OWN_CRATES: [&str; 20] = [
     "arsenal_profiler",
     "arsenal_experiments",
     "arsenal_remedies",
+    "arsenal_fleet",
 ];
 
 /// Returns true if a crate, or the package of that name, is part of Arsenal.

@@ -34,6 +34,9 @@ pub struct Principal {
     /// Set while an operation that the caller may run calls others. Only the role applies to these.
     #[serde(skip)]
     is_delegated: bool,
+    /// Set if the request is for the program of a sandbox, and must not reach other nodes.
+    #[serde(skip)]
+    is_confined: bool,
 }
 
 /// The end of a session. Not inline, because each request moves its caller several times.
@@ -69,6 +72,7 @@ impl Principal {
             credential: None,
             origin: Origin::default(),
             is_delegated: false,
+            is_confined: false,
         }
     }
 
@@ -170,6 +174,14 @@ impl Principal {
 
     pub fn delegate(&mut self) {
         self.is_delegated = true;
+    }
+
+    pub fn confine(&mut self) {
+        self.is_confined = true;
+    }
+
+    pub(crate) fn is_confined(&self) -> bool {
+        self.is_confined && !self.is_delegated
     }
 
     pub fn credential(&self) -> Option<&Arc<Credential>> {

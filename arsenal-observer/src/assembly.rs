@@ -39,7 +39,7 @@ const GENERATION: u64 = 1;
 /// The settings of the tools.
 #[derive(Clone, Copy)]
 #[cfg_attr(
-    not(all(feature = "profiles", feature = "experiments")),
+    not(any(feature = "fleet", all(feature = "profiles", feature = "experiments"))),
     expect(dead_code, reason = "each is read by its tool")
 )]
 pub(crate) struct Tools {
@@ -137,6 +137,8 @@ pub(crate) async fn assemble(
         .with(Arc::clone(&monitor))
         .with(Arc::clone(&inspection))
         .with(Arc::clone(&alerts));
+    #[cfg(feature = "fleet")]
+    let services = arsenal_fleet::Fleet::new(None).install(services);
     let parts = standalone::node(registry, equipment, services)?;
     let parts = Arc::new(parts.with_metrics(Arc::clone(&alerts) as _).with_metrics(monitor));
     let mut components: Vec<Arc<dyn Component>> =

@@ -5,6 +5,9 @@
 //! signal, and installs no logger. Programs use it through the feature `actors` of `arsenal`.
 
 mod assembly;
+mod config;
+#[cfg(feature = "fleet")]
+mod fleet;
 mod host;
 mod observer;
 mod observing;

@@ -1,10 +1,12 @@
 //! The settings, the tokens and the routes of Arsenal inside of a program.
 
-use std::{env, future::pending, sync::Arc};
+use std::{future::pending, sync::Arc};
 
 use anyhow::anyhow;
 use arsenal_access::secrets::{Token, Tokens};
 use arsenal_core::{context::NodeParts, http, local::reachable, registry::Registry};
+#[cfg(feature = "fleet")]
+use arsenal_fleet::{Detour, to_clusters};
 use arsenal_http::{
     connections,
     middleware::AnsweredBy,
@@ -13,22 +15,17 @@ use arsenal_http::{
 };
 use arsenal_service::{
     StartError,
-    config::{ALLOW_FAULTS, ALWAYS_PROFILE, SETTINGS, ServiceConfig, always_profiles},
+    config::ServiceConfig,
     equipment::{Planned, Title},
     guard::{self, Guarded, guard},
     server,
-    settings::{Flags, Settings, Table, values::switch},
+    settings::Flags,
     standalone,
 };
-use axum::Router;
+use axum::{Router, http::HeaderValue};
 use tokio::{runtime::Handle, task::JoinSet};
 
-use crate::{
-    Observing,
-    assembly::{Tools, assemble},
-};
-
-const TABLE: Table = Table(&[SETTINGS, &[ALLOW_FAULTS, ALWAYS_PROFILE]]);
+use crate::{Observing, assembly::assemble, config::Config};
 
 /// Maximum number of HTTP connections. A guest shares the limit of open files with its program, and does not raise it.
 const CONNECTIONS_MAX: usize = 128;
@@ -38,6 +35,7 @@ pub(crate) struct Guest {
     config: ServiceConfig,
     node: Arc<NodeParts>,
     sessions: Sessions,
+    answered_by: AnsweredBy,
     serving: JoinSet<()>,
 }
 
@@ -49,12 +47,8 @@ impl Guest {
         host: Option<Handle>,
     ) -> Result<Self, StartError> {
         let Title { name, version } = Title::of_program();
-        let mut settings = Settings::read(TABLE, flags, |name| env::var(name).ok())?;
-        let tools = Tools {
-            always_profiles: always_profiles(&mut settings, cfg!(feature = "profiles")),
-            allows_faults: switch(&mut settings, "allow-faults"),
-        };
-        let config = ServiceConfig::load(settings, name)?;
+        let all = Config::load(&flags)?;
+        let config = all.service.clone();
         let tokens = tokens(&config)?;
         let registry = Registry::standalone_with(|spec| {
             arsenal_operations::needs_no_cluster(spec)
@@ -62,9 +56,14 @@ impl Guest {
         });
         let registry = registry.map_err(anyhow::Error::new)?.of_program(name, version);
         let equipment = planned.open(|| Ok(config.data_dir.clone())).await?;
-        let node = assemble(registry.without_commands(), equipment, &config, host, tools).await?;
+        let node =
+            assemble(registry.without_commands(), equipment, &config, host, all.tools).await?;
         let (sessions, serving) = guard::start(&config, &tokens, &node)?;
-        Ok(Self { config, node, sessions, serving })
+        #[cfg(feature = "fleet")]
+        let serving = crate::fleet::start(&node, flags, &all, serving)?;
+        let answered_by = AnsweredBy::default()
+            .in_cluster(all.cluster_name.and_then(|it| HeaderValue::try_from(it).ok()));
+        Ok(Self { config, node, sessions, answered_by, serving })
     }
 
     /// Answers on the configured address from now on.
@@ -89,16 +88,30 @@ impl Guest {
         Router::new().fallback_service(self.guarded(Router::new()))
     }
 
-    fn guarded(&self, others: Router) -> Guarded<Router> {
+    fn guarded(&self, others: Router) -> Guarded<Detour<Router>> {
         let node = || Arc::clone(&self.node);
         let operations = standalone::pages(&self.node).merge(http::router(node()));
+        let asked = Router::new().fallback_service(to_clusters(operations.clone(), &self.node));
         let routes = others
             .merge(sessions::routes(self.sessions.clone()))
-            .merge(arsenal_dashboard::router(node(), operations.clone()))
-            .merge(arsenal_mcp::router(node(), operations.clone()))
+            .merge(arsenal_dashboard::router(node(), asked.clone()))
+            .merge(arsenal_mcp::router(node(), asked))
             .merge(operations);
-        guard(&self.config.http_rules, self.sessions.clone(), AnsweredBy::default(), routes)
+        guard(
+            &self.config.http_rules,
+            self.sessions.clone(),
+            self.answered_by.clone(),
+            to_clusters(routes, &self.node),
+        )
     }
+}
+
+#[cfg(not(feature = "fleet"))]
+type Detour<S> = S;
+
+#[cfg(not(feature = "fleet"))]
+const fn to_clusters(routes: Router, _: &NodeParts) -> Router {
+    routes
 }
 
 /// Reads the tokens. If nothing is configured and the default folder cannot be written, as in many containers, only the

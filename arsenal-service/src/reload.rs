@@ -21,8 +21,9 @@ const LOOK_EVERY: Duration = Duration::from_secs(3_600);
 /// The flag is set if other settings than these have changed.
 pub type Reread = Arc<dyn Fn() -> Result<(ServiceConfig, bool), ConfigError> + Send + Sync>;
 
-/// Reads the certificates between nodes again.
-pub type RereadCertificates = Arc<dyn Fn() -> Result<(), ConfigError> + Send + Sync>;
+/// Something that a program reads again on each reload, with its name in the log.
+pub type Reloaded =
+    (&'static str, Arc<dyn Fn(&ServiceConfig) -> Result<(), ConfigError> + Send + Sync>);
 
 /// The parts that can change while a node runs.
 pub(crate) struct Reloading<'a> {
@@ -37,7 +38,7 @@ pub(crate) struct Files {
     pub(crate) config: ServiceConfig,
     pub(crate) sessions: Sessions,
     pub(crate) encryption: Option<Encryption>,
-    pub(crate) cluster: Option<RereadCertificates>,
+    pub(crate) further: Vec<Reloaded>,
     pub(crate) expiries: Arc<Expiries>,
 }
 
@@ -115,8 +116,10 @@ impl Files {
         {
             stays("the HTTP certificate", &why);
         }
-        if let Some(Err(error)) = self.cluster.as_ref().map(|reread| reread()) {
-            stays("the cluster certificate", &error);
+        for (what, reread) in &self.further {
+            if let Err(error) = reread(&self.config) {
+                stays(what, &error);
+            }
         }
         self.expiries.look(now());
         is_good

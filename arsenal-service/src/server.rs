@@ -34,7 +34,7 @@ use crate::{
     files_open::connections_max,
     logs::Log,
     metrics::ServerMetrics,
-    reload::{Files, Reloading, Reread, RereadCertificates},
+    reload::{Files, Reloaded, Reloading, Reread},
     service_manager,
     settings::ConfigError,
     signals::{Reload, Shutdown},
@@ -73,8 +73,8 @@ pub struct Served<S> {
     pub sessions: Sessions,
     /// Loads the settings again.
     pub reread: Reread,
-    /// Reads the certificates between nodes again, if there are any.
-    pub cluster: Option<RereadCertificates>,
+    /// What else is read again.
+    pub further: Vec<Reloaded>,
 }
 
 impl<'a> Server<'a> {
@@ -146,7 +146,7 @@ impl<'a> Server<'a> {
             + 'static,
         S::Future: Send,
     {
-        let Served { node, routes, readiness, sessions, reread, cluster } = served;
+        let Served { node, routes, readiness, sessions, reread, further } = served;
         let _announced = announce(&self.config, self.address, &node);
         let Self { config, log, stop_requested, reload, listener, probed, terms, expiries, .. } =
             self;
@@ -157,7 +157,7 @@ impl<'a> Server<'a> {
             serve_probes(&door, listener, &terms, pages)?;
         }
         let files =
-            Files { config, sessions, encryption: terms.encryption.clone(), cluster, expiries };
+            Files { config, sessions, encryption: terms.encryption.clone(), further, expiries };
         let listener = polled_by(door.handle(), listener).map_err(anyhow::Error::new)?;
         let (end, ended) = oneshot::channel::<()>();
         let serving =

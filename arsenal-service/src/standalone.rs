@@ -86,8 +86,14 @@ async fn run(
     let routes = Direct::new(Arc::clone(&node), others);
     let routes = guard(&config.http_rules, sessions.clone(), AnsweredBy::default(), routes);
     tell_addresses(config, server.address(), &node.registry, &sessions);
-    let served =
-        Served { node: Arc::clone(&node), routes, readiness, sessions, reread, cluster: None };
+    let served = Served {
+        node: Arc::clone(&node),
+        routes,
+        readiness,
+        sessions,
+        reread,
+        further: Vec::new(),
+    };
     let leave = async {
         node.close_streams();
         // A function that blocks its thread cannot be dropped.

@@ -124,11 +124,12 @@
 //! | `mcp` | the operations as tools for agents |
 //! | `tls` | HTTPS, for the server and for commands |
 //! | `swagger` | Swagger UI at `/docs/swagger` |
-//! | `actors` | `observer`, `profiles`, `experiments` and `remedies` |
+//! | `actors` | `observer`, `profiles`, `experiments`, `remedies` and `fleet` |
 //! | `observer` | `mcp`; `observed`, `observe`, `with_waiting_times` and `factory_stats!`, for a program with any ractor from 0.14.2; the module `dashboard` |
 //! | `profiles` | `observer`; profiles, and the lines at which handlers wait; the module `profiles` |
 //! | `experiments` | `observer`, and chaos experiments on real nodes |
 //! | `remedies` | `observer`, and rules that answer alerts with operations |
+//! | `fleet` | `observer`, and other clusters; with `node`, also the operations that only other nodes have |
 //! | `history` | `actors`, and its history on disk |
 //! | `cluster` | `actors`, `node` and the four tools below it |
 //! | `node` | `cli`, `tls`, `swagger` and `observer`; `run` and `Program` start a node with a dashboard; `Embedding`; the modules `actors` and `network` |

@@ -29,6 +29,11 @@ pub enum Exit {
 
 /// The codes of problems whose status says too little.
 const CODES: &[(&str, Exit)] = &[
+    ("cluster_refused", Exit::Unauthorized),
+    ("cluster_unanswered", Exit::Unreachable),
+    ("cluster_unreachable", Exit::Unreachable),
+    ("cluster_mismatch", Exit::Unreachable),
+    ("cluster_unreadable", Exit::Unreachable),
     ("node_unavailable", Exit::Unreachable),
     ("distributed_exit", Exit::Unreachable),
     ("distributed_timeout", Exit::Unreachable),

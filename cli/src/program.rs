@@ -74,14 +74,20 @@ async fn parsed(
 ) -> (Catalogue, Result<ArgMatches, clap::Error>) {
     let words: Vec<String> =
         arguments.iter().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
-    let client = server_flags(&words).client().ok();
+    let mut client = server_flags(&words).client().ok();
     let is_help = words.iter().any(|word| ["-h", "--help", "help"].contains(&word.as_str()));
     let is_own = is_own(program, words.first().map_or("", String::as_str));
-    let served = match &client {
+    let mut served = match &client {
         Some(client) if is_help || is_own => Cache::of(client.server()).known(),
         Some(client) => Cache::of(client.server()).refreshed(client, false).await,
         None => Vec::new(),
     };
+    if let Some((own, cluster)) =
+        client.clone().zip(commands::other_cluster(&words, &served).filter(|_| !is_own))
+    {
+        let relayed = client.insert(own.with_cluster(cluster));
+        served = Cache::of_client(relayed).refreshed(relayed, false).await;
+    }
     let parse = |served: Vec<Operation>| {
         let catalogue = Catalogue::linked().overlaid(served);
         let parsed = whole(program, &catalogue, &words).try_get_matches_from(arguments);
@@ -124,7 +130,7 @@ fn hint_at_operations(
 }
 
 async fn asked_again(client: &Client) -> Vec<Operation> {
-    Cache::of(client.server()).refreshed(client, true).await
+    Cache::of_client(client).refreshed(client, true).await
 }
 
 /// Returns true if the server may have other operations than those that are remembered.

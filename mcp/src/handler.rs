@@ -52,7 +52,7 @@ impl Handler {
         Self { node, catalogue, operations, cancellations }
     }
 
-    fn caller(&self, context: &Context) -> Result<Caller, ErrorData> {
+    fn caller(&self, context: &Context, profile: &CheckedProfile) -> Result<Caller, ErrorData> {
         let request = request(context)?;
         let disconnected = context.ct.clone();
         let cancellation = self.cancellations.watch(request, &serde_json::json!(context.id));
@@ -65,22 +65,22 @@ impl Handler {
         let progress = context.meta.get_progress_token().map(|token| (context.peer.clone(), token));
         let mut caller = Caller::new(self.operations.clone(), request);
         // Some operations answer by the role of their caller, as those for runs do.
-        if let Some(access) = self.profile(context)?.access {
+        if let Some(access) = profile.access {
             caller.principal = caller.principal.at_most(arsenal_core::authorize::role_for(access));
         }
-        caller.waiter = Waiter::new(cancelled, progress);
+        caller.waiter = Arc::new(Waiter::new(cancelled, progress));
         Ok(caller)
     }
 
     /// Returns what clients tell the model about this server.
-    fn instructions(&self, profile: &CheckedProfile) -> String {
+    fn instructions(&self, (catalogue, profile): &(Arc<Catalogue>, CheckedProfile)) -> String {
         let program = self.program().0;
-        if self.catalogue.has_cluster {
+        if catalogue.has_cluster {
             format!(
                 "This server runs operations on a cluster of actors. Begin with `diagnose`. For \
                  anything else, {SEARCHING}."
             )
-        } else if (Toolbox { catalogue: &self.catalogue, profile }).has_general() {
+        } else if (Toolbox { catalogue, profile }).has_general() {
             format!("This server runs the operations of `{program}`. If no tool fits, {SEARCHING}.")
         } else {
             format!("This server runs the operations of `{program}`. Each of them is a tool.")
@@ -93,10 +93,20 @@ impl Handler {
         own.unwrap_or(("arsenal", env!("CARGO_PKG_VERSION")))
     }
 
-    fn profile(&self, context: &Context) -> Result<CheckedProfile, ErrorData> {
-        let query = request(context)?.uri.query().unwrap_or_default();
-        CheckedProfile::read(query, &self.catalogue)
-            .map_err(|error| ErrorData::invalid_params(error.to_string(), None))
+    /// Returns the operations that a client sees at this moment, and its choice among them.
+    async fn view(&self, context: &Context) -> Result<(Arc<Catalogue>, CheckedProfile), ErrorData> {
+        let request = request(context)?;
+        let foreign = Caller::new(self.operations.clone(), request).foreign().await;
+        let catalogue = match (foreign.map_err(|it| resources::failed(&it))?, self.node.offers()) {
+            (Some(document), _) => Arc::new(Catalogue::of(&document)),
+            (None, Some(offers)) => Arc::new(self.catalogue.with(&offers.added)),
+            (None, None) => Arc::clone(&self.catalogue),
+        };
+        let profile = CheckedProfile::read(request.uri.query().unwrap_or_default(), &catalogue);
+        Ok((
+            catalogue,
+            profile.map_err(|error| ErrorData::invalid_params(error.to_string(), None))?,
+        ))
     }
 }
 
@@ -130,16 +140,16 @@ impl ServerHandler for Handler {
         request: InitializeRequestParams,
         context: Context,
     ) -> Result<InitializeResult, ErrorData> {
-        let profile = self.profile(&context)?;
+        let view = self.view(&context).await?;
         context.peer.set_peer_info(request.clone());
         let mut result = self.negotiate_initialize(&request)?;
-        result.instructions = Some(self.instructions(&profile));
+        result.instructions = Some(self.instructions(&view));
         Ok(result)
     }
 
     async fn discover(&self, context: Context) -> Result<DiscoverResult, ErrorData> {
         let mut info = self.get_info();
-        info.instructions = Some(self.instructions(&self.profile(&context)?));
+        info.instructions = Some(self.instructions(&self.view(&context).await?));
         let versions = self.supported_protocol_versions().into_owned();
         Ok(DiscoverResult::from_server_info(versions, info))
     }
@@ -149,8 +159,8 @@ impl ServerHandler for Handler {
         _: Option<PaginatedRequestParams>,
         context: Context,
     ) -> Result<ListToolsResult, ErrorData> {
-        let profile = self.profile(&context)?;
-        let toolbox = Toolbox { catalogue: &self.catalogue, profile: &profile };
+        let (catalogue, profile) = self.view(&context).await?;
+        let toolbox = Toolbox { catalogue: &catalogue, profile: &profile };
         Ok(ListToolsResult::with_all_items(toolbox.list()))
     }
 
@@ -159,9 +169,10 @@ impl ServerHandler for Handler {
         request: CallToolRequestParams,
         context: Context,
     ) -> Result<CallToolResponse, ErrorData> {
-        let (profile, caller) = (self.profile(&context)?, self.caller(&context)?);
+        let (catalogue, profile) = self.view(&context).await?;
+        let caller = self.caller(&context, &profile)?;
         let arguments = request.arguments.unwrap_or_default();
-        let toolbox = Toolbox { catalogue: &self.catalogue, profile: &profile };
+        let toolbox = Toolbox { catalogue: &catalogue, profile: &profile };
         let result = tools::call(toolbox, &caller, &request.name, arguments).await;
         let name = echoed(&request.name);
         let unknown = || ErrorData::invalid_params(format!("no tool `{name}`"), None);
@@ -189,8 +200,9 @@ impl ServerHandler for Handler {
         request: ReadResourceRequestParams,
         context: Context,
     ) -> Result<ReadResourceResponse, ErrorData> {
-        let caller = self.caller(&context)?;
-        let contents = resources::read(&self.catalogue, &caller, &request.uri).await?;
+        let (catalogue, profile) = self.view(&context).await?;
+        let caller = self.caller(&context, &profile)?;
+        let contents = resources::read(&catalogue, &caller, &request.uri).await?;
         Ok(contents.into())
     }
 

@@ -2,10 +2,7 @@
 
 use std::{collections::BTreeSet, fmt};
 
-use arsenal_core::{
-    nearest::meant,
-    spec::{Access, OperationSpec},
-};
+use arsenal_core::{described::Described, nearest::meant, spec::Access};
 
 use crate::{catalogue::Catalogue, echo::echoed};
 
@@ -43,7 +40,7 @@ impl Profile {
 /// A profile whose tags exist.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct CheckedProfile {
-    tags: Vec<&'static str>,
+    tags: Vec<String>,
     pub(crate) access: Option<Access>,
     /// True in a program without a cluster, whose only built-in operations follow its long ones.
     has_built_in_tools: bool,
@@ -75,14 +72,15 @@ impl CheckedProfile {
     }
 
     /// Returns true if clients with this profile may run the operation.
-    pub(crate) fn admits(&self, spec: &OperationSpec) -> bool {
+    pub(crate) fn admits(&self, spec: &Described) -> bool {
         self.access.is_none_or(|access| spec.access <= access)
     }
 
     /// Returns true if the operation is a tool of its own.
-    pub(crate) fn has_tool_for(&self, spec: &OperationSpec) -> bool {
+    pub(crate) fn has_tool_for(&self, spec: &Described) -> bool {
         let is_chosen = if self.tags.is_empty() {
-            self.has_built_in_tools || !spec.is_built_in()
+            // Those of sandboxes would push out the others.
+            self.has_built_in_tools || (!spec.is_built_in && spec.scope == spec.tag)
         } else {
             self.tags.contains(&spec.tag)
         };
@@ -95,10 +93,10 @@ impl CheckedProfile {
     }
 }
 
-fn known_tag(tag: &str, catalogue: &Catalogue) -> Result<&'static str, InvalidProfile> {
-    let tags: BTreeSet<_> = catalogue.operations().iter().map(|spec| spec.tag).collect();
-    if let Some(known) = tags.get(tag) {
-        return Ok(known);
+fn known_tag(tag: &str, catalogue: &Catalogue) -> Result<String, InvalidProfile> {
+    let tags: BTreeSet<_> = catalogue.operations().iter().map(|spec| spec.tag.as_str()).collect();
+    if tags.contains(tag) {
+        return Ok(tag.to_owned());
     }
     let hint = match meant(tag, tags.iter().copied()) {
         Some(near) => format!("did you mean `{near}`?"),

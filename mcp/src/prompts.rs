@@ -77,9 +77,7 @@ pub(crate) fn list(catalogue: &Catalogue) -> Vec<Prompt> {
 }
 
 fn offered(catalogue: &Catalogue) -> impl Iterator<Item = &'static Investigation> {
-    INVESTIGATIONS.iter().filter(|one| {
-        catalogue.get(one.needs).is_some_and(arsenal_core::spec::OperationSpec::is_built_in)
-    })
+    INVESTIGATIONS.iter().filter(|one| catalogue.has_built_in(one.needs))
 }
 
 /// Returns the text of a prompt.

@@ -76,11 +76,10 @@ pub(crate) async fn read(
 }
 
 fn summaries(catalogue: &Catalogue) -> Value {
-    let rows =
-        catalogue.operations().iter().map(|spec| (spec.name.to_owned(), json!(spec.summary)));
+    let rows = catalogue.operations().iter().map(|spec| (spec.name.clone(), json!(spec.summary)));
     Value::Object(rows.collect())
 }
 
-fn failed(problem: &Problem) -> ErrorData {
+pub(crate) fn failed(problem: &Problem) -> ErrorData {
     ErrorData::internal_error(text_of(problem), serde_json::to_value(problem).ok())
 }

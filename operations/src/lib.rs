@@ -4,6 +4,8 @@
 pub mod blueprints;
 pub mod caller;
 pub mod cluster;
+#[cfg(feature = "fleet")]
+pub mod clusters;
 #[cfg(feature = "processes")]
 pub mod groups;
 pub mod health;
@@ -27,8 +29,8 @@ pub mod traces;
 use arsenal_core::spec::OperationSpec;
 
 /// The tags and the names of the operations that need no cluster.
-const WITHOUT_CLUSTER: &str = "alert caller experiment group health operation profile remedy silence threshold tool \
-    trace cluster.findings cluster.health cluster.share_findings supervisor.list supervisor.trees \
+const WITHOUT_CLUSTER: &str = "alert caller clusters experiment group health operation profile remedy silence \
+    threshold tool trace cluster.findings cluster.health cluster.share_findings supervisor.list supervisor.trees \
     process.failures process.find process.inspect process.list process.measure process.pause process.resume \
     process.stop process.trace";
 

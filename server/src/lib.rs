@@ -11,6 +11,8 @@ mod discovery;
 mod docs_tables;
 mod embedding;
 mod equipment;
+#[cfg_attr(not(feature = "fleet"), path = "fleet_absent.rs")]
+mod fleet;
 mod known_peers;
 mod lifeline;
 #[cfg(all(test, feature = "demo", feature = "sandboxes", feature = "simulation"))]

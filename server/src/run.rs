@@ -1,11 +1,12 @@
 //! The composition root, which creates and connects the concrete parts of a node.
 
-use std::{env, net::SocketAddr, sync::Arc, time::Duration};
+use std::{env, fmt, net::SocketAddr, sync::Arc, time::Duration};
 
 use anyhow::Context as _;
 use arsenal_access::{Access, audit::Trail};
 use arsenal_cluster::{
     directory::agreement::Storage,
+    membership::VoterStore,
     network::{
         Network as _, PeerId,
         ractor::{ClusterSecret, RactorConfig, RactorNetwork, SessionServer},
@@ -26,7 +27,7 @@ use arsenal_service::{
     exit::on_runtime,
     guard::{self, Guarded, guard},
     logs::Log,
-    reload::{Reread, RereadCertificates},
+    reload::{Reloaded, Reread},
     server::{Served, Server},
     settings::Flags,
     signals::Shutdown,
@@ -42,16 +43,16 @@ use crate::{
     data_dir::DataDir,
     discovery,
     equipment::{Equipment, TROUBLESOME, with_own},
+    fleet,
     known_peers::KnownPeers,
     lifeline::parent_is_gone,
-    mode::ModeSwitch,
     notices::{
         tell_addresses, tell_chosen_voters, tell_packages, warn_of_exposure, warn_of_second_secret,
     },
     notify::{Notifier, SigningKey, Targets},
     otlp::Otlp,
     providers::warn_of_two_providers,
-    routes::{readiness, readiness_of, routes},
+    routes::{Switched, answered_by, readiness, readiness_of, routes, switched},
 };
 
 /// Maximum time to wait for the cluster to form before the first request is answered. Proxies send
@@ -103,7 +104,10 @@ async fn run(
         readiness: readiness_of(&started.node),
         sessions: started.sessions.clone(),
         reread,
-        cluster: certificates_again(config, &started.credentials),
+        further: certificates_again(config, &started.credentials)
+            .into_iter()
+            .chain(started.clusters.clone())
+            .collect(),
     };
     tell_addresses(config, started.network.me(), http);
     if let Err(error) = readiness(&started.node) {
@@ -115,24 +119,25 @@ async fn run(
     Ok(())
 }
 
-fn certificates_again(
-    config: &ServeConfig,
-    credentials: &Credentials,
-) -> Option<RereadCertificates> {
+fn certificates_again(config: &ServeConfig, credentials: &Credentials) -> Option<Reloaded> {
     let (tls, files) = (credentials.tls.clone()?, config.files.certificates.clone()?);
     let name = config.name.clone();
-    Some(Arc::new(move || read_cluster_tls(&name, &files, now()).map(|read| tls.replace(&read))))
+    Some((
+        "the cluster certificate",
+        Arc::new(move |_| read_cluster_tls(&name, &files, now()).map(|read| tls.replace(&read))),
+    ))
 }
 
 /// A running node with its network and its credentials.
-#[derive(Debug)]
 pub(crate) struct Started {
     pub(crate) node: Arc<Node>,
     sessions: Sessions,
     network: Arc<RactorNetwork>,
     credentials: Credentials,
     http_rules: HttpConfig,
-    /// The tasks that follow tokens and save known peers. They end when this value is dropped.
+    answered_by: AnsweredBy,
+    clusters: Option<Reloaded>,
+    /// The tasks that follow tokens and other programs, and save known peers. They end when this value is dropped.
     _tasks: JoinSet<()>,
     /// The data folder, which stays locked while the node runs.
     _data_dir: DataDir,
@@ -141,13 +146,11 @@ pub(crate) struct Started {
 }
 
 impl Started {
-    /// Applies the access rules and the mode switch to routes.
-    pub(crate) fn guard(&self, routes: Router) -> Guarded<ModeSwitch<Router>> {
-        let parts = self.node.parts();
-        let answered_by = AnsweredBy::new(&parts.name, parts.mode);
+    /// Applies the access rules and the switches to routes.
+    pub(crate) fn guard(&self, routes: Router) -> Guarded<Switched> {
         let sessions = self.sessions.clone();
         let routes = routes.merge(sessions::routes(sessions.clone()));
-        guard(&self.http_rules, sessions, answered_by, ModeSwitch::new(routes, &self.node))
+        guard(&self.http_rules, sessions, self.answered_by.clone(), switched(routes, &self.node))
     }
 
     /// Stops the node and its network.
@@ -155,6 +158,12 @@ impl Started {
         self.sessions.access().finish().await;
         drop(self.node);
         self.network.close().await;
+    }
+}
+
+impl fmt::Debug for Started {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("Started").field("node", &self.node).finish_non_exhaustive()
     }
 }
 
@@ -195,13 +204,6 @@ pub(crate) async fn start(
 
     let registry = Registry::from_linked().map_err(anyhow::Error::new)?;
     tell_packages(&registry);
-    let chosen = data_dir.chosen_voters().map_err(anyhow::Error::new)?;
-    if let Some(chosen) = &chosen {
-        config.refuse_chosen_observer(chosen, &data_dir.voters_file())?;
-        if chosen.voters != config.voters {
-            tell_chosen_voters(chosen, &data_dir);
-        }
-    }
     let builder = equipment(NodeBuilder::new(registry.clone()));
     #[cfg(feature = "simulation")]
     let builder =
@@ -210,11 +212,12 @@ pub(crate) async fn start(
         .http_address(http)
         .join(config.join.iter().copied())
         .voters(config.voters.iter().cloned())
-        .voter_store(data_dir.voter_store(chosen))
+        .voter_store(voter_store(config, &data_dir)?)
         .data_folder(data_dir.path())
         .storage(Storage::Folder(data_dir.path().join(DIRECTORY)))
         .without_blueprints(if config.allows_faults { &[] } else { &TROUBLESOME });
-    let mut builder = discovery::equip(config.equip(builder), config, &credentials)?;
+    let builder = fleet::equip(config.equip(builder), config)?;
+    let mut builder = discovery::equip(builder, config, &credentials)?;
     if is_program {
         builder = with_launcher(builder, config, &data_dir)?;
     }
@@ -244,17 +247,29 @@ pub(crate) async fn start(
     if let Some(count) = config.simulate {
         simulate(node.runtime(), count).await?;
     }
-    let http_rules = config.service.http_rules.clone();
     Ok(Started {
+        answered_by: answered_by(&node, config.cluster_name.is_some()),
+        clusters: fleet::start(&node, config, &mut tasks),
         node,
         sessions,
         network,
         credentials,
-        http_rules,
+        http_rules: config.service.http_rules.clone(),
         _tasks: tasks,
         _data_dir: data_dir,
         _cluster_threads: cluster_threads,
     })
+}
+
+fn voter_store(config: &ServeConfig, data_dir: &DataDir) -> Result<VoterStore, StartError> {
+    let chosen = data_dir.chosen_voters().map_err(anyhow::Error::new)?;
+    if let Some(chosen) = &chosen {
+        config.refuse_chosen_observer(chosen, &data_dir.voters_file())?;
+        if chosen.voters != config.voters {
+            tell_chosen_voters(chosen, data_dir);
+        }
+    }
+    Ok(data_dir.voter_store(chosen))
 }
 
 /// Gives the node named tokens, which its voters keep, and an audit.

@@ -7,6 +7,7 @@ mod bound;
 mod churn;
 mod clerk;
 mod count;
+mod courier;
 mod echo;
 mod fault;
 mod forward;
@@ -15,6 +16,7 @@ mod hashing;
 mod hoarding;
 mod mailer;
 mod named;
+mod newer;
 mod note;
 mod panicking;
 mod passing;
@@ -36,6 +38,9 @@ fn main() -> std::process::ExitCode {
         return arsenal_server::Program::new()
             .node(|node| node.component(|_| mailer::Mailer::default()))
             .run();
+    }
+    if newer::is_newer() {
+        return arsenal_server::Program::new().node(|node| node.called("shop", "2.0.0")).run();
     }
     arsenal_server::run()
 }

@@ -27,7 +27,7 @@ const TEXT_MAX: usize = 200;
 // A search reads the first two fields without parsing the line, so their order is fixed.
 /// A change, a refusal or a sign-in.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[schemars(transform = columns(["time", "by", "operation", "outcome", "kind", "arguments", "target", "mode", "node", "surface", "address"]))]
+#[schemars(transform = columns(["time", "by", "operation", "cluster", "outcome", "kind", "arguments", "target", "mode", "node", "surface", "address"]))]
 pub struct AuditEntry {
     /// Its number among the entries of this kind and server.
     pub sequence: u64,
@@ -51,6 +51,9 @@ pub struct AuditEntry {
     /// The operation; absent if the request did not reach one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
+    /// The other cluster to which the request was relayed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cluster: Option<String>,
     /// The requested path.
     pub target: String,
     /// The arguments, without secrets. Long values are shortened.
@@ -82,6 +85,7 @@ impl AuditEntry {
             catch_unwind(AssertUnwindSafe(read)).ok()?
         });
         let (caller, origin) = (&record.caller, record.caller.origin());
+        let elsewhere = record.elsewhere.as_deref();
         Self {
             sequence: 0,
             time: time_text(record.time),
@@ -91,7 +95,11 @@ impl AuditEntry {
             credential: caller.credential().map(|it| short(&it.id)),
             address: origin.address.map(|address| address.to_string()),
             surface: origin.surface.as_str().to_owned(),
-            operation: record.spec.map(|spec| spec.name.to_owned()),
+            operation: record
+                .spec
+                .map(|spec| spec.name.to_owned())
+                .or_else(|| elsewhere?.operation.as_deref().map(short)),
+            cluster: elsewhere.and_then(|it| it.cluster.clone()),
             target: short(&readable(record.uri.path())),
             arguments: arguments
                 .filter(|it| it.as_object().is_none_or(|it| !it.is_empty()))

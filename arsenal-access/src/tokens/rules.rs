@@ -1,9 +1,13 @@
 //! Decides what a new token may have: never more than its creator. Pure.
 
-use std::time::{Duration, SystemTime};
+use std::{
+    sync::Arc,
+    time::{Duration, SystemTime},
+};
 
 use arsenal_core::{
     authorize::{EVERYTHING, METRICS, SILENCE_ALL, is_scope, may_pass_on},
+    described::Described,
     error::{OperationError, Violation, ViolationPlace},
     nearest::meant,
     principal::{Grant, Principal, Role},
@@ -44,11 +48,11 @@ impl Lifetime {
 }
 
 impl TokenRequest {
-    /// Checks the values of a request, and that its creator has all that it asks for.
+    /// Checks the values of a request, and that its creator has all that it asks for. `added` are the operations of other nodes.
     pub fn checked(
         (name, grant, ttl): (String, Grant, Option<&str>),
         creator: &Principal,
-        registry: &Registry,
+        (registry, added): (&Registry, &[Arc<Described>]),
         now: SystemTime,
     ) -> Result<Self, OperationError> {
         let lifetime = Lifetime::parse(ttl);
@@ -56,7 +60,9 @@ impl TokenRequest {
             check_name(&name).err().map(|it| Violation::of(ViolationPlace::Path, "name", it));
         let expected = "must be a time from 1s to 10y, such as 12h or 30d, or `never`";
         let of_ttl = lifetime.is_none().then(|| Violation::of_body("ttl", expected));
-        let unknown = grant.scopes.iter().filter(|scope| !is_scope(scope, registry));
+        let is_added = |scope: &str| added.iter().any(|it| it.scope == scope || it.name == scope);
+        let unknown =
+            grant.scopes.iter().filter(|scope| !is_scope(scope, registry) && !is_added(scope));
         let of_scopes = unknown.map(|scope| unknown_scope(scope, registry));
         let violations: Vec<_> = of_name.into_iter().chain(of_ttl).chain(of_scopes).collect();
         let (Some(lifetime), []) = (lifetime, violations.as_slice()) else {

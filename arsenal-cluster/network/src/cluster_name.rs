@@ -5,8 +5,7 @@
 
 use std::{fmt, str::FromStr, sync::Arc};
 
-/// The maximum length of a name: that of a Kubernetes label.
-const NAME_BYTES_MAX: usize = 63;
+use arsenal_core::name::is_cluster_name;
 
 /// The name of a cluster, such as `production`.
 ///
@@ -34,12 +33,7 @@ impl FromStr for ClusterName {
     type Err = InvalidClusterName;
 
     fn from_str(text: &str) -> Result<Self, InvalidClusterName> {
-        let is_edge = |letter: char| letter.is_ascii_alphanumeric();
-        let is_valid = text.len() <= NAME_BYTES_MAX
-            && text.starts_with(is_edge)
-            && text.ends_with(is_edge)
-            && text.chars().all(|letter| is_edge(letter) || "-_.".contains(letter));
-        if is_valid { Ok(Self(text.into())) } else { Err(InvalidClusterName) }
+        if is_cluster_name(text) { Ok(Self(text.into())) } else { Err(InvalidClusterName) }
     }
 }
 

@@ -5,11 +5,16 @@ mod monitor;
 mod scopes;
 
 #[cfg(feature = "routes")]
-pub(crate) use monitor::{hidden_member, without_member};
+pub(crate) use monitor::hidden_member;
 #[doc(hidden)]
-pub use scopes::{Action, EVERYTHING, METRICS, SILENCE_ALL, is_scope, may_pass_on, permit};
+pub use monitor::{hidden_member_of, without_member};
+#[doc(hidden)]
+pub use scopes::{
+    Action, EVERYTHING, METRICS, SILENCE_ALL, is_scope, is_unscoped, may_pass_on, permit,
+};
 
 use crate::{
+    described::Described,
     error::{Code, OperationError},
     principal::{Principal, Role},
     spec::{Access, OperationSpec},
@@ -18,12 +23,27 @@ use crate::{
 /// Refuses a caller whose role or scopes are too narrow: `unauthenticated` if the caller sent no valid credentials,
 /// `forbidden` if the credentials do not suffice. The operation did not run.
 pub fn authorize(spec: &OperationSpec, principal: &Principal) -> Result<(), OperationError> {
-    check_role(spec, principal)?;
+    check_role(spec.name, spec.access, principal)?;
+    check_credential(Action::Operation(spec), principal)
+}
+
+/// As [`authorize`], for an operation of another program.
+#[doc(hidden)]
+pub fn authorize_foreign(
+    operation: &Described,
+    principal: &Principal,
+) -> Result<(), OperationError> {
+    check_role(&operation.name, operation.access, principal)?;
+    check_credential(Action::Foreign(operation), principal)
+}
+
+#[inline]
+fn check_credential(action: Action<'_>, principal: &Principal) -> Result<(), OperationError> {
     match principal.credential().filter(|_| !principal.is_delegated()) {
         Some(credential) if credential.revocation.has_happened() => {
             Err(OperationError::new(Code::Unauthenticated, "the token was revoked"))
         }
-        Some(_) => permit(Action::Operation(spec), principal),
+        Some(_) => permit(action, principal),
         None => Ok(()),
     }
 }
@@ -40,17 +60,17 @@ pub(crate) fn authorize_run(
     started_by: &str,
     principal: &Principal,
 ) -> Result<(), OperationError> {
-    check_role(spec, principal)?;
+    check_role(spec.name, spec.access, principal)?;
     if started_by == principal.name() { Ok(()) } else { permit(Action::Operation(spec), principal) }
 }
 
 #[inline]
-fn check_role(spec: &OperationSpec, principal: &Principal) -> Result<(), OperationError> {
-    let needed = role_for(spec.access);
+fn check_role(name: &str, access: Access, principal: &Principal) -> Result<(), OperationError> {
+    let needed = role_for(access);
     if principal.role() >= needed {
         return Ok(());
     }
-    let needs = format!("`{}` needs the role `{}`", spec.name, word(needed));
+    let needs = format!("`{name}` needs the role `{}`", word(needed));
     if principal.is_authenticated() {
         let who = principal.name();
         return Err(OperationError::forbidden(format!("{needs}, which `{who}` does not have")));

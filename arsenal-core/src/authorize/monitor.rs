@@ -17,7 +17,7 @@ const WHOLE: &str = "alert.list alert.watch blueprint.inspect blueprint.list cal
     process.find process.list profile.compare profile.export profile.inspect profile.list profile.stacks \
     registry.list_members sandbox.events sandbox.report silence.list simulation.inspect supervisor.list \
     supervisor.list_groups supervisor.show supervisor.trees supervisor.what_if threshold.list tool.list tool.show \
-    trace.list experiment.status";
+    trace.list experiment.status clusters.findings clusters.list";
 
 /// The operations that it may call without seeing the members with this name.
 const IN_PART: [(&str, &str); 10] = [
@@ -33,19 +33,25 @@ const IN_PART: [(&str, &str); 10] = [
     ("supervisor.list_children", "arguments"),
 ];
 
-pub(super) fn may_call(spec: &OperationSpec) -> bool {
-    WHOLE.split(' ').chain(IN_PART.map(|(name, _)| name)).any(|name| name == spec.name)
+pub(super) fn may_call(operation: &str) -> bool {
+    WHOLE.split(' ').chain(IN_PART.map(|(name, _)| name)).any(|name| name == operation)
 }
 
 /// Returns the name of the members that a caller may not see in an answer. The node that answers the client removes
 /// them, so it does not matter which release the others run.
 pub(crate) fn hidden_member(spec: &OperationSpec, principal: &Principal) -> Option<&'static str> {
+    hidden_member_of(spec.name, principal)
+}
+
+/// The same by the name of an operation, which this program need not have.
+#[inline]
+pub fn hidden_member_of(operation: &str, principal: &Principal) -> Option<&'static str> {
     principal.grant().filter(|grant| grant.role == TokenRole::Monitor)?;
-    IN_PART.iter().find(|(name, _)| *name == spec.name).map(|(_, member)| *member)
+    IN_PART.iter().find(|(name, _)| *name == operation).map(|(_, member)| *member)
 }
 
 /// Replaces each member with this name by an empty object, which their schemas allow.
-pub(crate) fn without_member(json: &[u8], name: &str) -> serde_json::Result<Bytes> {
+pub fn without_member(json: &[u8], name: &str) -> serde_json::Result<Bytes> {
     let mut answer = serde_json::from_slice(json)?;
     empty(&mut answer, name);
     Ok(answer.to_string().into())

@@ -2,6 +2,7 @@
 
 use super::monitor;
 use crate::{
+    described::Described,
     error::OperationError,
     principal::{Grant, Principal, TokenRole},
     registry::Registry,
@@ -17,6 +18,8 @@ pub const METRICS: &str = "metrics";
 /// The scope of [`Action::SilenceAll`].
 pub const SILENCE_ALL: &str = "silence.all";
 
+const SET_MODE: &str = "cluster.set_mode";
+
 /// The tags that need no scope: clients need them to find their way. A run is judged by its own operation.
 const UNSCOPED_TAGS: [&str; 2] = ["caller", "operation"];
 
@@ -25,13 +28,15 @@ const UNSCOPED_TAGS: [&str; 2] = ["caller", "operation"];
 pub enum Action<'a> {
     /// Calling an operation.
     Operation(&'a OperationSpec),
+    /// Calling an operation of another node or cluster.
+    Foreign(&'a Described),
     /// Reading `/metrics`.
     Metrics,
     /// Silencing all alerts at once.
     SilenceAll,
 }
 
-impl Action<'_> {
+impl<'a> Action<'a> {
     fn named(name: &str, registry: &Registry) -> Option<Self> {
         match name {
             METRICS => Some(Self::Metrics),
@@ -40,18 +45,29 @@ impl Action<'_> {
         }
     }
 
-    const fn tag_and_name(self) -> (&'static str, &'static str) {
+    fn tag_and_name(self) -> (&'a str, &'a str) {
         match self {
             Self::Operation(spec) => (spec.tag, spec.name),
+            Self::Foreign(operation) => (&operation.scope, &operation.name),
             Self::Metrics => (METRICS, METRICS),
             Self::SilenceAll => ("silence", SILENCE_ALL),
+        }
+    }
+
+    /// Returns `None` if it is no operation.
+    fn is_built_in(self) -> Option<bool> {
+        match self {
+            Self::Operation(spec) => Some(spec.is_built_in()),
+            Self::Foreign(operation) => Some(operation.is_built_in),
+            Self::Metrics | Self::SilenceAll => None,
         }
     }
 
     /// Returns true if it affects all other users, so that below `admin` only its own name allows it.
     fn is_reserved(self) -> bool {
         match self {
-            Self::Operation(spec) => spec.is_internal || spec.name == "cluster.set_mode",
+            Self::Operation(spec) => spec.is_internal || spec.name == SET_MODE,
+            Self::Foreign(operation) => operation.name == SET_MODE,
             Self::Metrics => false,
             Self::SilenceAll => true,
         }
@@ -62,10 +78,11 @@ impl Action<'_> {
 pub fn permit(action: Action<'_>, principal: &Principal) -> Result<(), OperationError> {
     let Some(grant) = principal.grant() else { return Ok(()) };
     let (who, (_, name)) = (principal.name(), action.tag_and_name());
-    if let (TokenRole::Monitor, Action::Operation(spec)) = (grant.role, action) {
+    if grant.role == TokenRole::Monitor
+        && let Some(is_built_in) = action.is_built_in()
+    {
         // Only the creator of the token knows what an operation of the program shows.
-        let is_harmless =
-            if spec.is_built_in() { monitor::may_call(spec) } else { names(grant, action) };
+        let is_harmless = if is_built_in { monitor::may_call(name) } else { names(grant, action) };
         if !is_harmless {
             return Err(OperationError::forbidden(format!(
                 "`{name}` needs the role `read`, and `{who}` has `monitor`"
@@ -104,7 +121,7 @@ fn covers(grant: &Grant, action: Action<'_>) -> bool {
     }
     names(grant, action)
         || is_unscoped(grant)
-        || matches!(action, Action::Operation(spec) if UNSCOPED_TAGS.contains(&tag) && spec.is_built_in())
+        || (UNSCOPED_TAGS.contains(&tag) && action.is_built_in() == Some(true))
 }
 
 fn names(grant: &Grant, action: Action<'_>) -> bool {
@@ -112,7 +129,8 @@ fn names(grant: &Grant, action: Action<'_>) -> bool {
     has(grant, tag) || has(grant, name)
 }
 
-fn is_unscoped(grant: &Grant) -> bool {
+/// Returns true if a grant has all that its role usually has.
+pub fn is_unscoped(grant: &Grant) -> bool {
     grant.scopes.is_empty() || has(grant, EVERYTHING)
 }
 

@@ -25,6 +25,10 @@ pub const WIRE_VERSION: u8 = 1;
 /// The newest wire version of envelopes that this node reads.
 pub const READS_UP_TO: u8 = 2;
 
+/// The digest of an envelope whose sender has left the check of the arguments to the receiver.
+#[doc(hidden)]
+pub const UNCHECKED: u64 = u64::MAX;
+
 /// An invocation as it is sent: everything that the executing node needs, undecoded.
 #[derive(Clone, Debug)]
 pub struct Envelope {

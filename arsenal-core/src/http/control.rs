@@ -82,6 +82,8 @@ impl Controls {
             self.idempotency_key = Some(key(only(name, headers)?)?);
         } else if *name == headers::MODE {
             check_mode(mode, only(name, headers)?)?;
+        } else if *name == headers::CLUSTER {
+            return Err("needs a server with the feature `fleet`");
         } else if name.as_str().starts_with(headers::PREFIX)
             && ![headers::REQUEST_ID, headers::CSRF].contains(name)
         {

@@ -16,6 +16,7 @@ use axum::{
 use http::{HeaderValue, StatusCode, header::LOCATION, request::Parts};
 
 use super::{
+    extended::{self, Extended, Render},
     files::Fixed,
     page,
     refused::MethodNotAllowed,
@@ -36,14 +37,19 @@ pub fn documents_router(node: Arc<NodeParts>) -> Router {
     let surface = Arc::new(Surface::new(node));
     let newer = VersionedDocument::new(surface.registry(), document);
     let older = VersionedDocument::new(surface.registry(), document_3_0);
-    let index = Arc::new(OnceLock::new());
+    let (index, longer) = (Arc::new(OnceLock::new()), Extended::new(page::index));
     let index = move |responder: &Responder, head: &Parts| {
-        let made = || Fixed::new(JSON_MEDIA_TYPE, page::index(responder.registry()).to_string());
-        index.get_or_init(made).response(responder, &head.headers)
+        let made =
+            || Fixed::new(JSON_MEDIA_TYPE, page::index(responder.registry(), &[]).to_string());
+        let longer = longer.get(responder.node());
+        longer
+            .as_deref()
+            .unwrap_or_else(|| index.get_or_init(made))
+            .response(responder, &head.headers)
     };
     let router = Router::new()
-        .route("/openapi.json", get(&surface, json(newer)))
-        .route("/openapi-3.0.json", get(&surface, json(older)))
+        .route("/openapi.json", get(&surface, json(newer, extended::document)))
+        .route("/openapi-3.0.json", get(&surface, json(older, extended::document_3_0)))
         .route("/docs", get(&surface, |responder, _| to_page(responder)))
         .route("/docs/", get(&surface, file))
         .route("/docs/index.json", get(&surface, index))
@@ -61,13 +67,19 @@ pub fn is_docs_file(path: &str) -> bool {
 }
 
 /// Returns a handler that serves the document that the query selects.
-fn json(document: VersionedDocument) -> impl Fn(&Responder, &Parts) -> Response + Clone {
-    let document = Arc::new(document);
-    move |responder, head| match document
-        .asked_for(responder.registry(), head.uri.query().unwrap_or_default())
-    {
-        Ok(document) => document.response(responder, &head.headers),
-        Err(invalid) => responder.problem(&invalid.into()),
+fn json(
+    document: VersionedDocument,
+    render: Render,
+) -> impl Fn(&Responder, &Parts) -> Response + Clone {
+    let (document, longer) = (Arc::new(document), Extended::new(render));
+    move |responder, head| {
+        let query = head.uri.query().unwrap_or_default();
+        // Other nodes describe only their current version.
+        let longer = if query.contains("version=") { None } else { longer.get(responder.node()) };
+        match longer.map_or_else(|| document.asked_for(responder.registry(), query), Ok) {
+            Ok(document) => document.response(responder, &head.headers),
+            Err(invalid) => responder.problem(&invalid.into()),
+        }
     }
 }
 
@@ -75,11 +87,13 @@ fn json(document: VersionedDocument) -> impl Fn(&Responder, &Parts) -> Response 
 fn operation(responder: &Responder, head: &Parts) -> Response {
     let name = head.uri.path().rsplit('/').next().unwrap_or_default();
     let registry = responder.registry();
-    let Some(spec) = registry.get(name).filter(|spec| !spec.is_internal) else {
+    let spec = registry.get(name).filter(|spec| !spec.is_internal);
+    let added = responder.node().offers().and_then(|offers| offers.get(name).cloned());
+    if spec.is_none() && added.is_none() {
         let error = OperationError::not_found(format!("there is no operation `{name}`"));
         return responder.problem(&error.suggest("see `/docs/`"));
-    };
-    let document = document(&registry.only(spec)).to_string();
+    }
+    let document = extended::document(&registry.only(spec), added.as_slice()).to_string();
     Fixed::new(JSON_MEDIA_TYPE, document).response(responder, &head.headers)
 }
 

@@ -12,7 +12,8 @@ pub(super) fn of(template: &str, reply: &Reply) -> Option<HeaderValue> {
     HeaderValue::try_from(relative(template, &format!("{RUNS_PATH}/{}", run.id))).ok()
 }
 
-fn relative(from: &str, to: &str) -> String {
+/// Returns the relative address that leads from one path to another.
+pub fn relative(from: &str, to: &str) -> String {
     let folders: Vec<&str> = from.rsplit_once('/').map_or("", |(it, _)| it).split('/').collect();
     let shared = folders.iter().zip(to.split('/')).take_while(|(one, other)| *one == other).count();
     let rest: Vec<&str> = to.split('/').skip(shared).collect();

@@ -10,6 +10,7 @@ mod drain;
 mod events;
 #[cfg(feature = "swagger")]
 mod examples;
+mod extended;
 mod files;
 mod json;
 mod location;
@@ -28,6 +29,7 @@ mod shadowed;
 mod swagger;
 mod versioned;
 mod versioned_document;
+mod whole;
 
 #[cfg(test)]
 mod tests;
@@ -42,8 +44,12 @@ pub use events::problem_event;
 #[doc(hidden)]
 pub use files::{accepts_gzip, media_type_of};
 pub use json::json_request;
+#[doc(hidden)]
+pub use location::relative;
 pub use metrics::{METRICS_PATH, metrics_router};
 pub use not_found::{NotFound, not_found_service};
 pub use own_page::OwnPage;
 pub use problem::problem;
 pub use router::{router, routes};
+#[doc(hidden)]
+pub use whole::whole_body;

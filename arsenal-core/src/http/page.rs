@@ -1,11 +1,14 @@
 //! The page `/docs`: its files, and the list of operations with which it starts.
 
-use std::{collections::BTreeMap, sync::LazyLock};
+use std::{
+    collections::BTreeMap,
+    sync::{Arc, LazyLock},
+};
 
 use serde_json::{Value, json};
 
 use super::files::{Fixed, media_type_of};
-use crate::{registry::Registry, spec::OperationSpec};
+use crate::{described::Described, registry::Registry};
 
 /// The file of the page itself.
 pub(super) const START: &str = "docs.html";
@@ -70,9 +73,12 @@ pub(super) fn file(name: &str) -> Option<&'static Fixed> {
 
 /// Returns the program and its operations, its own ones first. It has no schemas, which take half a
 /// millisecond for each operation.
-pub(super) fn index(registry: &Registry) -> Value {
-    let mut operations = registry.in_api_version().documented().operations().to_vec();
-    operations.sort_by_cached_key(|spec| spec.is_built_in());
+pub(super) fn index(registry: &Registry, added: &[Arc<Described>]) -> Value {
+    let own = registry.in_api_version().documented();
+    let own = own.operations().iter().map(|spec| Arc::new(Described::from(*spec)));
+    let mut operations: Vec<_> = own.chain(added.iter().cloned()).collect();
+    operations
+        .sort_by(|one, other| (one.is_built_in, &one.name).cmp(&(other.is_built_in, &other.name)));
     let (title, version) = registry.title();
     json!({
         "title": title,
@@ -80,22 +86,7 @@ pub(super) fn index(registry: &Registry) -> Value {
         "command": registry.command(),
         "has_cluster": !registry.is_standalone(),
         "has_swagger": cfg!(feature = "swagger"),
-        "operations": operations.into_iter().map(row).collect::<Value>(),
-    })
-}
-
-fn row(spec: &OperationSpec) -> Value {
-    json!({
-        "name": spec.name,
-        "method": spec.method.as_str(),
-        "path": spec.path,
-        "aliases": spec.aliases,
-        "summary": spec.summary,
-        "access": spec.access.as_str(),
-        "is_own": !spec.is_built_in(),
-        "is_stream": spec.is_stream(),
-        "is_long": spec.is_long(),
-        "is_deprecated": spec.is_deprecated,
+        "operations": operations.iter().map(|it| it.row()).collect::<Value>(),
     })
 }
 

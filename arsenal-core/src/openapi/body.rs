@@ -15,6 +15,9 @@ use crate::{
 /// The media type of a raw body that may have any type.
 const BYTES: &str = "application/octet-stream";
 
+/// The description of a body whose fields are the parameters. Other programs recognise such a body by it.
+pub(crate) const FIELDS_DESCRIPTION: &str = "The arguments.";
+
 /// Returns the request body object: one JSON object of fields, the single argument that is the
 /// whole body, or bytes.
 pub(super) fn request_body(spec: &'static OperationSpec, schemas: &mut Schemas) -> Value {
@@ -32,7 +35,7 @@ pub(super) fn request_body(spec: &'static OperationSpec, schemas: &mut Schemas) 
         None => {
             let fields = spec.parameters.iter().filter(|p| p.location == Location::Body);
             let schema = schemas.of(|generator| object(fields, generator));
-            (JSON_MEDIA_TYPE, String::from("The arguments."), schema)
+            (JSON_MEDIA_TYPE, String::from(FIELDS_DESCRIPTION), schema)
         }
     };
     json!({

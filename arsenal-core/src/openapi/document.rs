@@ -49,6 +49,7 @@ pub fn document(registry: &Registry) -> Value {
     components.insert(String::from("schemas"), Value::Object(definitions));
     let mut document = frame::frame(registry);
     document.insert(String::from("paths"), paths);
+    document.insert(String::from("x-arsenal-release"), env!("CARGO_PKG_VERSION").into());
     if let Some(Value::Object(framed)) = document.get_mut("components") {
         framed.extend(components);
     }

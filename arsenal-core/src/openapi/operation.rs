@@ -35,6 +35,9 @@ pub(super) fn operation(spec: &'static OperationSpec, schemas: &mut BothWays) ->
     if let Some(date) = spec.sunset {
         set("x-arsenal-sunset", date.day.into());
     }
+    if !spec.is_built_in() {
+        set("x-arsenal-package", spec.source.package.into());
+    }
     set("x-arsenal-limits", limits(&spec.limits));
     set("x-arsenal-idempotent", spec.is_idempotent.into());
     set("x-arsenal-access", spec.access.as_str().into());

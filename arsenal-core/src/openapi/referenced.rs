@@ -32,7 +32,7 @@ pub(super) fn keep_referenced(document: &mut Value) {
 }
 
 /// Collects the targets of all references.
-fn collect<'a>(value: &'a Value, targets: &mut Vec<&'a str>) {
+pub(crate) fn collect<'a>(value: &'a Value, targets: &mut Vec<&'a str>) {
     match value {
         Value::Object(members) => {
             for (key, member) in members {

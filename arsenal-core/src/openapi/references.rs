@@ -16,20 +16,25 @@ pub(super) struct Targets<'a> {
 
 /// Updates every reference once.
 pub(super) fn rewrite(value: &mut Value, moved: &[Targets<'_>]) {
+    redirect(value, &|target| moved.iter().find_map(|targets| targets.moved(target)));
+}
+
+/// Replaces each reference for which `moved` has a new target.
+pub(crate) fn redirect(value: &mut Value, moved: &dyn Fn(&str) -> Option<String>) {
     match value {
         Value::Object(members) => {
             for (key, member) in members {
                 let target = member.as_str().filter(|_| key == "$ref");
                 if let Some(target) = target {
-                    if let Some(moved) = moved.iter().find_map(|targets| targets.moved(target)) {
+                    if let Some(moved) = moved(target) {
                         *member = Value::String(moved);
                     }
                 } else {
-                    rewrite(member, moved);
+                    redirect(member, moved);
                 }
             }
         }
-        Value::Array(items) => items.iter_mut().for_each(|item| rewrite(item, moved)),
+        Value::Array(items) => items.iter_mut().for_each(|item| redirect(item, moved)),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
     }
 }

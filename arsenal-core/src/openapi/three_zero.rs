@@ -53,7 +53,7 @@ const KEYWORDS: [&str; 35] = [
 ];
 
 /// Converts a document from 3.1 to 3.0.
-pub(super) fn lower(document: &mut Value) {
+pub(crate) fn lower(document: &mut Value) {
     let mut lowering = Lowering::new();
     if let Some(version) = document.get_mut("openapi") {
         *version = VERSION.into();

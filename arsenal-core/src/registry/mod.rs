@@ -18,6 +18,8 @@ use std::collections::BTreeMap;
 
 pub use error::RegistryError;
 pub use routes::{DASHBOARD_PATH, OWN_PATHS};
+#[doc(hidden)]
+pub use search::search_described;
 pub use versions::TooNew;
 
 use crate::{
@@ -28,7 +30,7 @@ use crate::{
 };
 
 /// The tags of built-in operations that came after a release in which programs could use them.
-const LATER_TAGS: [&str; 5] = ["audit", "experiment", "profile", "remedy", "token"];
+const LATER_TAGS: [&str; 6] = ["audit", "clusters", "experiment", "profile", "remedy", "token"];
 
 /// The catalogue of operations. It cannot be changed or removed at run time.
 #[derive(Clone, Debug, Default)]
@@ -149,9 +151,11 @@ impl Registry {
         documented
     }
 
-    /// Returns the catalogue with only this operation.
-    pub(crate) fn only(&self, spec: &'static OperationSpec) -> Self {
-        Self { operations: vec![spec], ..*self }
+    /// Returns the catalogue with only these operations.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn only(&self, specs: impl IntoIterator<Item = &'static OperationSpec>) -> Self {
+        Self { operations: specs.into_iter().collect(), ..*self }
     }
 
     /// Returns the operation with this name.

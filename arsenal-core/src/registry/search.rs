@@ -1,7 +1,9 @@
 //! Search for operations by words.
 
+use std::sync::Arc;
+
 use super::Registry;
-use crate::spec::OperationSpec;
+use crate::{described::Described, spec::OperationSpec};
 
 /// Weights of a word, by the best place where it occurs. The name of an operation is more
 /// significant than the text about it.
@@ -22,20 +24,25 @@ impl Registry {
     /// parameter 1. The weight of an operation is the sum over all words; operations of equal
     /// weight are sorted by name.
     pub fn search(&self, text: &str) -> Vec<&'static OperationSpec> {
-        let words: Vec<String> = text.split_whitespace().map(str::to_lowercase).collect();
-        if words.is_empty() {
-            return self.operations.clone();
-        }
-        let ranked = |spec: &&'static OperationSpec| Some((rank(spec, &words)?, *spec));
-        let mut found: Vec<_> = self.operations.iter().filter_map(ranked).collect();
-        // The sort is stable, and the operations are already sorted by name.
-        found.sort_by_key(|(rank, _)| std::cmp::Reverse(*rank));
-        found.into_iter().map(|(_, spec)| spec).collect()
+        let all = self.operations.iter().map(|spec| Arc::new(Described::from(*spec)));
+        search_described(all.collect(), text).iter().filter_map(|it| it.spec()).collect()
     }
 }
 
+/// As [`Registry::search`], for operations of any program that are sorted by name.
+pub fn search_described(all: Vec<Arc<Described>>, text: &str) -> Vec<Arc<Described>> {
+    let words: Vec<String> = text.split_whitespace().map(str::to_lowercase).collect();
+    if words.is_empty() {
+        return all;
+    }
+    let mut found: Vec<_> =
+        all.into_iter().filter_map(|it| Some((rank(&it, &words)?, it))).collect();
+    found.sort_by_key(|(rank, _)| std::cmp::Reverse(*rank));
+    found.into_iter().map(|(_, operation)| operation).collect()
+}
+
 /// Returns the weight of an operation; `None` if a word does not occur.
-fn rank(spec: &OperationSpec, words: &[String]) -> Option<u32> {
+fn rank(spec: &Described, words: &[String]) -> Option<u32> {
     let places = places(spec);
     let best = |word: &String| {
         if places.words_of_name.contains(word) {
@@ -53,19 +60,19 @@ struct Places {
     texts: Vec<(u32, String)>,
 }
 
-fn places(spec: &OperationSpec) -> Places {
+fn places(spec: &Described) -> Places {
     let name = spec.name.to_lowercase();
-    let words_of_name = name.split(['.', '_', '-']).chain([spec.tag, &*name]);
+    let words_of_name = name.split(['.', '_', '-']).chain([&*spec.tag, &*name]);
     let words_of_name = words_of_name.map(str::to_lowercase).collect();
-    let parameters = spec.parameters.iter().flat_map(|parameter| {
+    let parameters = spec.spec().into_iter().flat_map(|it| it.parameters).flat_map(|parameter| {
         [(IN_PARAMETER_NAME, parameter.name), (IN_TEXT, parameter.description)]
     });
-    let paths = std::iter::once(spec.path).chain(spec.aliases.iter().copied());
+    let paths = spec.templates();
     let texts = [
-        (IN_NAME, spec.name),
-        (IN_NAME, spec.tag),
-        (IN_SUMMARY, spec.summary),
-        (IN_TEXT, spec.description),
+        (IN_NAME, &*spec.name),
+        (IN_NAME, &spec.tag),
+        (IN_SUMMARY, &spec.summary),
+        (IN_TEXT, &spec.description),
     ];
     let texts = texts.into_iter().chain(paths.map(|path| (IN_PATH, path))).chain(parameters);
     let texts = texts.map(|(weight, text)| (weight, text.to_lowercase())).collect();

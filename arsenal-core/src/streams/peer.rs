@@ -34,6 +34,9 @@ pub(crate) fn open_peer(
     arguments: OwnedArguments,
     permit: Option<StreamPermit>,
 ) -> BoxFuture<'static, Result<EventStream, OperationError>> {
+    if let Err(outside) = context.may_reach(&member.name) {
+        return Box::pin(std::future::ready(Err(outside)));
+    }
     let node = member.name.clone();
     let sent = envelope(spec, context, arguments);
     let sent = sent.encode_for(context.node.cluster.wire_version(&node));

@@ -84,4 +84,4 @@ pub use panics::locate_panics;
 pub use readings::{OperationReading, readings};
 pub use run::refused;
 pub(crate) use run::{Run, StreamRun, stream_lost};
-pub use trace_context::{SpanId, TraceContext, TraceId, sample_new_traces};
+pub use trace_context::{SPAN_FAMILY, SpanId, TraceContext, TraceId, sample_new_traces};

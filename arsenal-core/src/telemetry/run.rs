@@ -82,7 +82,7 @@ impl Run {
     ) -> Self {
         let parent = context.invocation.trace;
         let came_in = parent.is_from_outside() && !context.invocation.is_from_peer;
-        context.invocation.trace = parent.child();
+        context.invocation.trace = parent.child_in_family();
         let change = if came_in { Change::of(spec, context, arguments) } else { None };
         Self {
             change,

@@ -104,10 +104,22 @@ impl TraceContext {
     pub fn child(&self) -> Self {
         Self { span_id: trace_ids::span_id(), is_from_outside: false, ..*self }
     }
+
+    /// Returns the child for an invocation. Its id begins like that of its parent. Sessions record no invocations, so
+    /// this is what leads from a message back to a caller in another cluster, however many nodes lie between them.
+    pub(super) fn child_in_family(&self) -> Self {
+        let child = self.child();
+        let family = if self.span_id == 0 { child.span_id } else { self.span_id };
+        Self { span_id: (family & SPAN_FAMILY) | (child.span_id & !SPAN_FAMILY).max(1), ..child }
+    }
 }
 
 /// Length of a `traceparent`: version, trace, span and flags.
 const LENGTH: usize = 2 + 1 + 32 + 1 + 16 + 1 + 2;
+
+/// The bits that the span of an invocation shares with its parent. The other 40 keep it unique within its trace.
+#[doc(hidden)]
+pub const SPAN_FAMILY: u64 = !0 << 40;
 
 const VERSION_FORBIDDEN: u128 = 0xff;
 

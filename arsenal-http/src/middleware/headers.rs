@@ -1,8 +1,10 @@
 //! Headers of every response: the node that answered, and security headers for browsers.
 
+use std::{fmt::Debug, sync::Arc};
+
 use arsenal_core::{
     answer::JSON_MEDIA_TYPE,
-    headers::{MODE, NODE},
+    headers::{CLUSTER, MODE, NODE},
     membership::Mode,
     name::NodeName,
 };
@@ -16,20 +18,46 @@ const CONTENT_SECURITY_POLICY: &str = "default-src 'self'; style-src 'self' 'uns
 
 /// The headers that identify the node and the cluster. The default is for a program without a cluster.
 #[derive(Clone, Debug, Default)]
-pub struct AnsweredBy(Option<(HeaderValue, HeaderValue)>);
+pub struct AnsweredBy {
+    node: Option<(HeaderValue, HeaderValue)>,
+    cluster: Option<Arc<dyn ClusterHeader>>,
+}
+
+/// The source of the name of a cluster, which a node may learn from others at any time.
+pub trait ClusterHeader: Debug + Send + Sync {
+    /// Returns the name, if there is one.
+    fn value(&self) -> Option<HeaderValue>;
+}
+
+impl ClusterHeader for Option<HeaderValue> {
+    fn value(&self) -> Self {
+        self.clone()
+    }
+}
 
 impl AnsweredBy {
     /// Creates the headers of a node.
     pub fn new(node: &NodeName, mode: Mode) -> Self {
         let node = HeaderValue::from_str(node.as_str()).expect("a node name is visible ASCII");
-        Self(Some((node, HeaderValue::from_static(mode.as_str()))))
+        Self { node: Some((node, HeaderValue::from_static(mode.as_str()))), cluster: None }
+    }
+
+    /// Adds the name of the cluster.
+    #[must_use]
+    pub fn in_cluster(self, name: impl ClusterHeader + 'static) -> Self {
+        Self { cluster: Some(Arc::new(name)), ..self }
     }
 
     /// Adds the headers to a response. Existing node and mode headers are kept.
     pub(super) fn add_headers(&self, headers: &mut HeaderMap) {
         headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
+        let is_relayed = self.cluster.is_some() && headers.contains_key(CLUSTER);
+        if let Some(name) = self.cluster.as_ref().filter(|_| !is_relayed).and_then(|it| it.value())
+        {
+            headers.insert(CLUSTER, name);
+        }
         // No browser renders JSON, and the policies are longer than most answers. Nodes have always sent them.
-        if self.0.is_none()
+        if self.node.is_none()
             && headers.get(header::CONTENT_TYPE).is_some_and(|it| it == JSON_MEDIA_TYPE)
         {
             return;
@@ -37,7 +65,7 @@ impl AnsweredBy {
         headers.insert(header::REFERRER_POLICY, HeaderValue::from_static("no-referrer"));
         let policy = headers.entry(header::CONTENT_SECURITY_POLICY);
         policy.or_insert(HeaderValue::from_static(CONTENT_SECURITY_POLICY));
-        if let Some((node, mode)) = &self.0 {
+        if let Some((node, mode)) = self.node.as_ref().filter(|_| !is_relayed) {
             headers.entry(NODE).or_insert_with(|| node.clone());
             headers.entry(MODE).or_insert_with(|| mode.clone());
         }

@@ -12,6 +12,6 @@ mod other_pages;
 mod proxies;
 
 pub use gate::{Gate, GateRules};
-pub use headers::AnsweredBy;
+pub use headers::{AnsweredBy, ClusterHeader};
 pub use host_name::HostName;
 pub use other_pages::for_pages_of;

@@ -14,7 +14,8 @@ async fn a_reader_can_sign_neither_for_others_nor_for_ever() {
     let folder = Some(folder.path());
     let access = Access::new(Arc::new(FileSettings::open(folder).unwrap()), folder, None);
     let wanted = ("ann".into(), Grant { role: TokenRole::Admin, scopes: Vec::new() }, None);
-    let request = TokenRequest::checked(wanted, &Principal::node(), &Registry::default(), now());
+    let request =
+        TokenRequest::checked(wanted, &Principal::node(), (&Registry::default(), &[]), now());
     let ann = Holder::Named(
         access.tokens.create(request.unwrap(), &Principal::node()).await.unwrap().0.id,
     );

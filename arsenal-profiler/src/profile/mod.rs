@@ -1,6 +1,7 @@
 //! A profile as data, and all that is made of it: tables, comparisons and files. Pure.
 
 mod builder;
+mod clusters;
 mod comparison;
 mod export;
 mod joining;

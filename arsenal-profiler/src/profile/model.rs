@@ -82,8 +82,11 @@ pub struct ProfileSummary {
 
 /// The part of one node in a profile.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[schemars(transform = columns(["node", "samples", "CPU time=cpu_ms", "Hz=rate_hz", "incomplete", "lost"]))]
+#[schemars(transform = columns(["cluster", "node", "samples", "CPU time=cpu_ms", "Hz=rate_hz", "incomplete", "lost"]))]
 pub struct NodeProfile {
+    /// The cluster, in a profile of several.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cluster: Option<String>,
     /// The node.
     pub node: NodeName,
     /// Number of samples in its stacks.
@@ -131,6 +134,8 @@ pub struct Frame {
 #[schemars(rename = "ProfileFrameKind")]
 #[non_exhaustive]
 pub enum FrameKind {
+    /// A cluster, in a profile of several.
+    Cluster,
     /// A node.
     Node,
     /// A sandbox.
@@ -225,7 +230,11 @@ impl Profile {
         }
         let mut builder = Builder::default();
         for (frames, value) in self.each() {
-            if frames.first().is_some_and(|first| first.name == node.as_str()) {
+            if frames
+                .iter()
+                .find(|it| it.kind != FrameKind::Cluster)
+                .is_some_and(|first| first.name == node.as_str())
+            {
                 builder.add(frames, value);
             }
         }

@@ -104,7 +104,8 @@ impl Profile {
     pub(super) fn owners(&self) -> BTreeMap<(FrameKind, String), u64> {
         let mut owners = BTreeMap::new();
         let is_above = |frame: &&Frame| {
-            [FrameKind::Node, FrameKind::Sandbox, FrameKind::Supervisor].contains(&frame.kind)
+            [FrameKind::Cluster, FrameKind::Node, FrameKind::Sandbox, FrameKind::Supervisor]
+                .contains(&frame.kind)
         };
         for (frames, value) in self.each() {
             let mut frames = frames.into_iter().skip_while(is_above);

@@ -29,6 +29,7 @@ fn frames(stack: &str) -> Vec<Frame> {
 fn about(node: &str, samples: u64) -> NodeProfile {
     let node = node.parse().unwrap();
     NodeProfile {
+        cluster: None,
         node,
         samples,
         incomplete: 0,

@@ -184,7 +184,16 @@ impl Tally {
             .filter(|_| self.filter.takes_all())
             .and_then(|ms| (self.samples * 1000).checked_div(ms));
         let Self { samples, incomplete, lost, .. } = *self;
-        NodeProfile { node, samples, incomplete, lost, cpu_ms, rate_hz, build_id: None }
+        NodeProfile {
+            cluster: None,
+            node,
+            samples,
+            incomplete,
+            lost,
+            cpu_ms,
+            rate_hz,
+            build_id: None,
+        }
     }
 }
 

@@ -10,10 +10,12 @@ use arsenal_access::Access;
 use arsenal_core::{
     authorize::authorize,
     context::{Invocation, NodeContext, NodeParts},
-    envelope::{Envelope, encode_answer, encode_stream, schema_digest},
+    dispatch::check_here,
+    envelope::{Envelope, UNCHECKED, encode_answer, encode_stream, schema_digest},
     error::{Code, OperationError},
     execution::{Execution, execute},
     membership::Cluster as _,
+    offers::{TUNNEL, Tunnel},
     partition::admit_here,
     telemetry::{TraceContext, refused},
 };
@@ -63,7 +65,9 @@ impl Agent {
         authorize(spec, &envelope.principal)
             .and_then(|()| admit_here(spec, &self.runtime.view().quorum, &*self.runtime))
             .inspect_err(|error| refused(&self.parts, spec, &envelope.request_id, error))?;
-        if envelope.schema_digest != schema_digest(spec) {
+        if envelope.schema_digest == UNCHECKED {
+            check_here(spec, &self.parts, envelope.arguments.borrowed())?;
+        } else if envelope.schema_digest != schema_digest(spec) {
             tracing::debug!(%from, operation = spec.name, "operation versions differ");
         }
         let time_left = time_left.min(Duration::from_millis(envelope.time_left_ms));
@@ -106,6 +110,11 @@ impl Handler for Agent {
     }
 
     fn open(&self, from: &PeerId, body: Bytes, time_left: Duration) -> BoxStream<'static, Bytes> {
+        if body.first() == Some(&TUNNEL)
+            && let Some(tunnel) = self.parts.services.get::<Arc<dyn Tunnel>>()
+        {
+            return tunnel.open(&self.parts, body);
+        }
         match self.run(from, body, time_left) {
             Ok(running) => Box::pin(running.map(encode_stream).flatten_stream()),
             Err(refused) => encode_stream(Err(refused)),

@@ -1,6 +1,7 @@
 //! The settings of the HTTP server, its tokens, its log and its data folder.
 
 use std::{
+    collections::BTreeMap,
     net::{Ipv4Addr, SocketAddr, SocketAddrV4},
     path::PathBuf,
     str::FromStr as _,
@@ -43,6 +44,8 @@ pub struct ServiceConfig {
     pub is_insecure_bind: bool,
     /// The settings of the log.
     pub log: LogSettings,
+    /// The entries of the setting `clusters`, which its tool parses.
+    pub clusters: Vec<String>,
 }
 
 impl ServiceConfig {
@@ -71,6 +74,11 @@ impl ServiceConfig {
             is_insecure_bind: switch(settings, INSECURE_BIND),
             http_rules: HttpConfig::of(settings),
             log: log(settings),
+            clusters: settings.list_split(
+                "clusters",
+                |text| text.split([';', '\n']).map(|it| it.trim().to_owned()).collect(),
+                |it| Ok(it.to_owned()),
+            ),
             tokens: TokenFiles::of(settings),
             data_dir: match settings.one("data-dir", PATH, path) {
                 Some(folder) => folder,
@@ -94,6 +102,24 @@ impl ServiceConfig {
         Exposure::of("http", self.http, is_encrypted, remedy)
     }
 
+    /// Returns the settings that are safe to show and worth comparing: no secrets, paths or addresses.
+    pub fn compared(&self) -> BTreeMap<String, String> {
+        let audit = self.audit.map_or("off", |it| if it.is_strict { "strict" } else { "on" });
+        let all = [
+            ("audit", audit.to_owned()),
+            ("http-cert", self.http_rules.certificate.is_some().to_string()),
+            ("http-connections", self.http_rules.connections_max.to_string()),
+            ("http-idle", format!("{:?}", self.http_rules.idle_max)),
+            ("insecure-bind", self.is_insecure_bind.to_string()),
+            ("log", self.log.filter.to_string()),
+            ("log-format", self.log.format.name().to_owned()),
+            ("no-local-reads", self.http_rules.asks_always.to_string()),
+            #[cfg(feature = "sso")]
+            ("oidc-issuer", self.sso.is_some().to_string()),
+        ];
+        all.into_iter().map(|(key, value)| (key.to_owned(), value)).collect()
+    }
+
     /// Returns `http` or `https`.
     pub const fn scheme(&self) -> &'static str {
         if self.http_rules.certificate.is_some() { "https" } else { "http" }
@@ -103,6 +129,7 @@ impl ServiceConfig {
     /// changed.
     pub fn take_over(&mut self, new: &Self) -> bool {
         self.log.filter = new.log.filter.clone();
+        self.clusters.clone_from(&new.clusters);
         self.tokens = new.tokens.clone();
         self == new
     }

@@ -18,6 +18,15 @@ pub const ALLOW_FAULTS: Setting = Setting::switch(
      that hang, leak and crash; for tests",
 );
 
+/// A setting of the programs that can read other clusters.
+pub const CLUSTERS: Setting = Setting::repeated(
+    "clusters",
+    "NAME.KEY=VALUE",
+    "Setting of another cluster, such as `eu.servers=https://eu.example`; may be given several times, or \
+     with semicolons. The keys are servers, token-file, ca-file, changes, watch and insecure; in the file, \
+     they form the table `[clusters.eu]`",
+);
+
 /// The settings that every program has.
 pub const SETTINGS: &[Setting] = &[
     Setting::one("http", "ADDRESS", "Address of the HTTP server [default: 127.0.0.1:4000]"),

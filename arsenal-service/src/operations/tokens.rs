@@ -80,7 +80,7 @@ async fn prepare(
     let request = TokenRequest::checked(
         (name, grant, ttl.as_deref()),
         context.principal(),
-        context.registry(),
+        (context.registry(), &context.parts().offers().unwrap_or_default().added),
         now(),
     )?;
     let mut lacking = call_share_uses(context, Vec::new(), false).await?.failures;

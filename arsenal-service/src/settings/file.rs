@@ -35,6 +35,10 @@ impl Layer {
         let mut values = BTreeMap::new();
         for (written, value) in table {
             let key = known.get(&written).map(|setting| setting.key).filter(|key| *key != CONFIG);
+            if let (Some(key @ "clusters"), Value::Table(table)) = (key, &value) {
+                values.insert(key, entries("", table));
+                continue;
+            }
             match (key, texts(value)) {
                 (Some(key), Some(texts)) => {
                     values.insert(key, texts);
@@ -86,6 +90,18 @@ fn texts(value: Value) -> Option<Vec<String>> {
         }
         Value::Float(_) | Value::Datetime(_) | Value::Table(_) => None,
     }
+}
+
+/// Converts nested tables to entries such as `eu.watch=true`. A value of an unusable type becomes an empty one.
+fn entries(prefix: &str, table: &toml::Table) -> Vec<String> {
+    let each = table.iter().flat_map(|(key, value)| match value.as_table() {
+        Some(inner) if inner.is_empty() => vec![format!("{prefix}{key}.servers=")],
+        Some(inner) => entries(&format!("{prefix}{key}."), inner),
+        None => {
+            vec![format!("{prefix}{key}={}", texts(value.clone()).unwrap_or_default().join(","))]
+        }
+    });
+    each.collect()
 }
 
 fn hint(known: Table, written: &str) -> String {

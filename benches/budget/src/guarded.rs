@@ -65,7 +65,7 @@ async fn store_tokens(folder: &Path, registry: &Registry, count: u32) -> Outcome
     let access = Access::new(settings.clone(), Some(folder), None);
     let grant = Grant { role: TokenRole::Operate, scopes: vec!["item".into()] };
     let (wanted, admin) = (("ann".into(), grant, None), Principal::node());
-    let request = TokenRequest::checked(wanted, &admin, registry, SystemTime::now())?;
+    let request = TokenRequest::checked(wanted, &admin, (registry, &[]), SystemTime::now())?;
     let (listed, token) = access.tokens.create(request, &admin).await?;
     let record = settings.get(TOKEN, "ann").ok_or("the token is not stored")?;
     // Searched once: the cost of a search for a random text differs from run to run.

@@ -60,6 +60,15 @@ impl Cache {
         Self { file, is_near: is_loopback(server) }
     }
 
+    /// Returns the cache for the server of a client, or for the cluster to which that relays.
+    pub(crate) fn of_client(client: &Client) -> Self {
+        Self::of(&format!(
+            "{}{}",
+            client.server(),
+            client.cluster().map(|it| format!("#{it}")).unwrap_or_default()
+        ))
+    }
+
     /// Returns what is remembered, however old it is.
     pub(crate) fn known(&self) -> Vec<Operation> {
         self.read().map(Stored::into_operations).unwrap_or_default()

@@ -1,6 +1,6 @@
 //! `api`: any request, with the credentials of the command line.
 
-use arsenal_client::{Method, Request};
+use arsenal_client::{Client, Method, Request};
 use clap::Args;
 use futures_util::TryStreamExt as _;
 use serde_json::{Map, Value};
@@ -21,6 +21,9 @@ pub(crate) struct ApiFlags {
     /// A header
     #[arg(short = 'H', long, value_name = "NAME: VALUE")]
     header: Vec<String>,
+    /// Asks another cluster that the server knows
+    #[arg(long, value_name = "NAME")]
+    cluster: Option<String>,
     #[command(flatten)]
     server: ServerFlags,
 }
@@ -51,7 +54,8 @@ pub(crate) async fn run(flags: ApiFlags) -> Result<(), Failure> {
         request = request.header(name, value.trim());
     }
     let request = if body.is_empty() { request } else { request.json(Value::Object(body)) };
-    let mut answer = std::pin::pin!(flags.server.client()?.chunks(&request).await?.value);
+    let client = flags.cluster.iter().fold(flags.server.client()?, Client::with_cluster);
+    let mut answer = std::pin::pin!(client.chunks(&request).await?.value);
     while let Some(chunk) = answer.try_next().await? {
         write_bytes(&chunk)?;
     }

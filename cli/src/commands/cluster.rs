@@ -2,6 +2,7 @@
 
 use std::{io, path::Path};
 
+use arsenal_client::Client;
 use clap::{ArgMatches, FromArgMatches as _, Subcommand};
 use tokio::runtime::Runtime;
 
@@ -19,6 +20,9 @@ pub(crate) enum ClusterCommand {
     Top {
         #[command(flatten)]
         options: TopOptions,
+        /// Shows another cluster that the server knows
+        #[arg(long, value_name = "NAME", help_heading = "Server")]
+        cluster: Option<String>,
         #[command(flatten)]
         server: ServerFlags,
     },
@@ -47,8 +51,9 @@ pub(crate) enum New {
 /// Runs the command that was chosen; `None` if it is none of these.
 pub(crate) fn run(matches: &ArgMatches, runtime: &Runtime) -> Option<Result<(), Failure>> {
     Some(match ClusterCommand::from_arg_matches(matches).ok()? {
-        ClusterCommand::Top { options, server } => {
-            runtime.block_on(async { top::run(server.client()?, options).await.map_err(of_top) })
+        ClusterCommand::Top { options, cluster, server } => {
+            let client = || server.client().map(|it| cluster.iter().fold(it, Client::with_cluster));
+            runtime.block_on(async { top::run(client()?, options).await.map_err(of_top) })
         }
         ClusterCommand::New(command) => {
             let features =

@@ -32,6 +32,10 @@ pub(super) async fn confirm(call: &Call<'_>, plan: Option<Tree>) -> Result<(), F
     let nodes = nodes.iter().filter_map(|one| one.get("node")).filter(|_| call.details.has_cluster);
     let nodes: Vec<String> = nodes.map(cell).collect();
     let place = if nodes.is_empty() { String::new() } else { format!(" on {}", nodes.join(", ")) };
+    let place = call
+        .client
+        .cluster()
+        .map_or_else(|| place.clone(), |name| format!("{place} in cluster {name}"));
     let (method, path) = (&call.details.method, call.request.path_and_query());
     say(format_args!("{}", call.operation.summary));
     let question = format!("{method} {}{path}{place}. Run it? [y/N] ", call.client.server());

@@ -25,6 +25,12 @@ pub(crate) struct RequestFlags {
     /// Sends the request to this node
     #[arg(long, value_name = "NODE")]
     pub(crate) node: Option<String>,
+    /// Asks another cluster that the server knows
+    #[arg(long, value_name = "NAME")]
+    pub(crate) cluster: Option<String>,
+    /// Reads from all contexts side by side; `--context eu,us` chooses some
+    #[arg(long)]
+    pub(crate) all_contexts: bool,
     /// Stops waiting after this time, such as 500ms or 10s
     #[arg(long, value_name = "TIME", value_parser = humantime::parse_duration)]
     pub(crate) timeout: Option<Duration>,

@@ -22,6 +22,7 @@ mod paste;
 mod report;
 mod run;
 mod secrets;
+mod several;
 mod stream;
 mod tree;
 mod values;
@@ -34,7 +35,7 @@ pub(crate) use contexts::{ContextCommand, run as run_context};
 pub use lines::Document;
 pub(crate) use run::run as run_operation;
 pub(crate) use tree::{flag, groups, kebab};
-pub(crate) use whole::{chosen, is_own, reordered, server_flags, whole, with_own};
+pub(crate) use whole::{chosen, is_own, other_cluster, reordered, server_flags, whole, with_own};
 
 /// The commands that are not operations.
 #[derive(Debug, Subcommand)]

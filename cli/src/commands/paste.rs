@@ -14,20 +14,25 @@ use crate::{
 };
 
 /// A writer of commands for the server of the current one.
+#[derive(Clone)]
 pub(super) struct Paste<'a> {
     /// The program, as the user has typed it.
     pub(super) name: String,
     pub(super) program: &'a Command,
     pub(super) catalogue: &'a Catalogue,
     pub(super) server: ServerFlags,
+    pub(super) cluster: Option<String>,
 }
 
 impl Paste<'_> {
-    /// Returns the command for an object with `operation`, `method`, `path` and perhaps `body`.
+    /// Returns the command for an object with `operation`, `method`, `path` and perhaps `body`, `cluster` and `context`.
     pub(super) fn suggested(&self, next: &Tree) -> Option<String> {
         let text = |name: &str| next.get(name).and_then(Tree::text);
         let body = next.get("body").map(Tree::fields).unwrap_or_default();
-        Some(self.command(text("operation")?, (text("method")?, text("path")?), body))
+        let mut own = self.clone();
+        own.cluster = text("cluster").map(str::to_owned).or(own.cluster);
+        own.server.context = text("context").map(str::to_owned).or(own.server.context);
+        Some(own.command(text("operation")?, (text("method")?, text("path")?), body))
     }
 
     /// Returns the command for a request. If no operation fits it, this is a command of `api`.
@@ -71,6 +76,7 @@ impl Paste<'_> {
         let given = [
             ("server", server.clone()),
             ("context", context.clone()),
+            ("cluster", self.cluster.clone()),
             ("token-file", token_file.as_ref().map(|file| file.display().to_string())),
             ("ca-file", ca_file.as_ref().map(|file| file.display().to_string())),
         ];
@@ -182,7 +188,7 @@ mod tests {
         let server =
             ServerFlags { context: Some(String::from("my shop")), ..ServerFlags::default() };
         let name = String::from("arsenal");
-        let paste = Paste { name, program: &program, catalogue: &catalogue, server };
+        let paste = Paste { name, program: &program, catalogue: &catalogue, server, cluster: None };
         for name in
             ["job", "-y", "--help", "a b", "it's", "$(id) `id` *", "#2?/%+&", "é\u{1b}7\u{202e}'"]
         {

@@ -47,6 +47,16 @@ pub(super) fn report(
             }
         }
     }
+    shortfall(call, answer, schema, about)
+}
+
+/// Fails if nodes did not answer, or a field of the answer reports unfinished work.
+pub(super) fn shortfall(
+    call: &Call<'_>,
+    answer: &Tree,
+    schema: &Shown<'_>,
+    about: &About,
+) -> Result<(), Failure> {
     let mut found = Vec::new();
     shortfalls(answer, schema, DEPTH_MAX, &mut found);
     let only_looks = ["GET", "DELETE"].contains(&call.details.method.as_str());
@@ -58,8 +68,14 @@ pub(super) fn report(
         return Ok(());
     }
     let (exit, headline) = if found.iter().all(|(kind, _)| *kind == Shortfall::Unanswered) {
-        let noun = if call.details.has_cluster { "nodes" } else { "servers" };
+        let noun = if call.details.has_cluster && call.operation.tag() != "clusters" {
+            "nodes"
+        } else {
+            "servers"
+        };
         (Exit::Partial, format!("some {noun} did not answer"))
+    } else if answer.get("is_equal").is_some() && call.operation.tag() == "clusters" {
+        (Exit::Failed, String::from("they differ"))
     } else {
         (Exit::Failed, format!("`{}` ran, but did not fully succeed", call.operation.name))
     };
@@ -96,7 +112,10 @@ fn shortfalls(
                 found.extend(unanswered(field).into_iter().map(|line| (kind, line)));
             }
             Some(kind) => {
-                let subject = value.fields().first().filter(|(first, _)| first != name);
+                let subject = value
+                    .fields()
+                    .first()
+                    .filter(|(first, it)| first != name && it.items().is_none());
                 let subject = subject.map(|(_, it)| cell(it) + "  ").unwrap_or_default();
                 let label =
                     if field.text().is_some() { String::new() } else { format!("{name}: ") };
@@ -118,6 +137,9 @@ fn is_marked(schema: &Shown<'_>, depth: usize) -> bool {
 fn unanswered(list: &Tree) -> Vec<String> {
     let line = |one: &Tree| match (one.get("node"), one.get("detail")) {
         (Some(node), Some(detail)) => format!("node {}  {}", cell(node), cell(detail)),
+        (None, Some(detail)) => one
+            .get("cluster")
+            .map_or_else(|| cell(one), |name| format!("{}  {}", cell(name), cell(detail))),
         _ => cell(one),
     };
     list.items().unwrap_or_default().iter().map(line).collect()

@@ -13,7 +13,7 @@ use tokio::time::{sleep, timeout};
 
 use super::{
     arguments, batches::Batches, confirm::confirm, experiment, flags::CommonFlags, long, pages,
-    paste::Paste, report::report, stream,
+    paste::Paste, report::report, several, stream,
 };
 use crate::{
     catalogue::{Catalogue, Details, Operation, is_document, is_file, now},
@@ -76,12 +76,11 @@ pub(crate) async fn run(
     {
         flags.output.output = Format::Json;
     }
-    if operation.is_missing_there {
-        let needs_folder = ["audit", "token"].contains(&operation.tag());
-        let hint =
-            if needs_folder { "; a program without a cluster has it with --data-dir" } else { "" };
-        let message = format!("this server has no operation `{}`{hint}", operation.name);
-        return Err(Failure::new(Exit::NotFound, message));
+    let contexts = several::contexts(flags.server.context.as_deref(), flags.request.all_contexts)?;
+    match &contexts {
+        Some(_) => several::check(operation, &details, &flags)?,
+        None if operation.is_missing_there => return Err(missing(operation, &flags)),
+        None => {}
     }
     refuse_useless(operation, &details, &flags)?;
     let document = experiment::document(&details, matches, &mut flags)?;
@@ -98,26 +97,67 @@ pub(crate) async fn run(
         body.as_ref().and_then(|it| Batches::of(&details, it, flags.request.skip_invalid));
     // Each batch gets a body of its own.
     let request = body.filter(|_| batches.is_none()).into_iter().fold(request, Request::json);
-    let client = unless_interrupted(client(&flags)).await?;
     let name = env::args_os().next().map(|typed| typed.to_string_lossy().into_owned());
     let name = name.unwrap_or_else(|| program.get_name().to_owned());
-    let paste = Paste { name, program, catalogue, server: flags.server.clone() };
+    let paste = Paste {
+        name,
+        program,
+        catalogue,
+        server: flags.server.clone(),
+        cluster: flags.request.cluster.clone(),
+    };
     let schema = if flags.request.dry_run { any() } else { schema };
+    if let Some(contexts) = contexts {
+        let call = |client| Call {
+            operation,
+            details: &details,
+            schema: schema.clone(),
+            paste: paste.clone(),
+            client,
+            flags: flags.clone(),
+            request: request.clone(),
+        };
+        return unless_interrupted(several::ask(contexts, &flags, call)).await;
+    }
+    let client = unless_interrupted(client(&flags)).await?;
     let call = Call { operation, details: &details, schema, paste, client, flags, request };
+    carry_out(&call, batches, waits).await
+}
+
+/// Sends a request in the way that its operation needs. `waits` is set if a run is followed to its end.
+async fn carry_out(
+    call: &Call<'_>,
+    batches: Option<Batches<'_>>,
+    waits: bool,
+) -> Result<(), Failure> {
     if call.details.is_stream && !call.flags.request.dry_run {
-        return unless_interrupted(stream::print(&call)).await;
+        return unless_interrupted(stream::print(call)).await;
     }
     if let Some(batches) = batches {
         return unless_interrupted(call.in_batches(batches)).await;
     }
     if call.details.effect() == Effect::Destroys && !call.flags.request.dry_run {
-        unless_interrupted(confirm(&call, None)).await?;
+        unless_interrupted(confirm(call, None)).await?;
     }
     match call.flags.request.watch {
         Some(interval) => unless_interrupted(call.watch(interval.max(WATCH_MIN))).await,
-        None if waits => long::follow(&call).await,
+        None if waits => long::follow(call).await,
         None => unless_interrupted(call.once()).await,
     }
+}
+
+fn missing(operation: &Operation, flags: &CommonFlags) -> Failure {
+    let needs_folder = ["audit", "token"].contains(&operation.tag());
+    let hint =
+        if needs_folder { "; a program without a cluster has it with --data-dir" } else { "" };
+    let name = &operation.name;
+    let message = match &flags.request.cluster {
+        Some(cluster) => {
+            format!("cluster `{cluster}` has no operation `{name}`: it is not in this version")
+        }
+        None => format!("this server has no operation `{name}`{hint}"),
+    };
+    Failure::new(Exit::NotFound, message)
 }
 
 /// Refuses flags that would be ignored.
@@ -134,6 +174,11 @@ fn refuse_useless(
     if chooses_node && !details.has_cluster {
         return Err(Failure::usage("this server runs alone; choose another one with --server"));
     }
+    if flags.request.node.is_some() && flags.request.cluster.is_some() {
+        return Err(Failure::usage(
+            "the server chooses the node of another cluster; leave out --node",
+        ));
+    }
     if flags.request.watch.is_some() && !details.is_repeatable() {
         return Err(Failure::usage(format!("`{name}` cannot be repeated with --watch")));
     }
@@ -147,13 +192,14 @@ fn refuse_useless(
 }
 
 /// Returns a client of the server, or of the node that `--node` names, whose address the server knows.
-async fn client(flags: &CommonFlags) -> Result<Client, Failure> {
+pub(super) async fn client(flags: &CommonFlags) -> Result<Client, Failure> {
     let place = flags.server.place()?;
     if place.is_one_of_several {
         let server = &place.server;
         say(format_args!("several servers run on this machine; this is {server} (--server)"));
     }
-    let client = flags.server.client_at(&place)?;
+    let client =
+        flags.request.cluster.iter().fold(flags.server.client_at(&place)?, Client::with_cluster);
     let Some(node) = &flags.request.node else { return Ok(client) };
     let request = Request::get("/api/v1/cluster/nodes/{node}").path("node", node);
     let answer = client.call::<Tree>(&request).await?;

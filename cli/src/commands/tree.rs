@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// Short names of usual verbs, for groups that do not use them otherwise.
-const SHORT: [(&str, &str); 3] = [("list", "ls"), ("inspect", "get"), ("delete", "rm")];
+pub(super) const SHORT: [(&str, &str); 3] = [("list", "ls"), ("inspect", "get"), ("delete", "rm")];
 
 /// Returns a command for each tag. Flags are only built for the operations of the tag `wanted`:
 /// a command line names one operation, and there may be thousands.
@@ -108,6 +108,7 @@ fn useless(details: &Details) -> Vec<&'static str> {
         ("dry-run", is_read),
         ("yes", details.effect() != Effect::Destroys),
         ("watch", !details.is_repeatable()),
+        ("all-contexts", !details.is_repeatable()),
         ("no-wait", !details.is_long),
         ("idempotency-key", !details.is_idempotent),
     ];

@@ -7,7 +7,7 @@ use clap::{Arg, ArgMatches, Command, Subcommand as _};
 
 #[cfg(feature = "sso")]
 use super::login::LoginCommand;
-use super::{OwnCommand, groups, kebab};
+use super::{OwnCommand, groups, kebab, tree::SHORT};
 use crate::{
     catalogue::{Catalogue, Operation},
     help,
@@ -20,10 +20,12 @@ use crate::{
 const CALL: &str = "call";
 
 /// Flags that may also be typed before the command.
-const SERVER_FLAGS: [&str; 4] = ["--server", "--context", "--token-file", "--ca-file"];
+const SERVER_FLAGS: [&str; 5] = ["--server", "--cluster", "--context", "--token-file", "--ca-file"];
+
+const ALL_CONTEXTS: &str = "--all-contexts";
 
 /// The ids of the flags that choose a part of a cluster.
-const CLUSTER_FLAGS: [&str; 2] = ["node", "simulated"];
+const CLUSTER_FLAGS: [&str; 3] = ["cluster", "node", "simulated"];
 
 /// Names that groups cannot have at the top, besides those of commands.
 const TAKEN: [&str; 2] = [CALL, "help"];
@@ -137,18 +139,50 @@ pub(crate) fn server_flags(words: &[String]) -> ServerFlags {
     let value = |flag: &str| {
         let flag =
             if is_parameter(flag) { format!("--arsenal-{flag}") } else { format!("--{flag}") };
-        words.iter().enumerate().find_map(|(index, word)| match word.strip_prefix(&flag)? {
-            "" => words.get(index + 1).cloned(),
-            value => value.strip_prefix('=').map(str::to_owned),
-        })
+        value_of(words, &flag)
     };
+    // Of several contexts, the first one describes the operations.
+    let several = super::several::contexts(
+        value("context").as_deref(),
+        words.iter().any(|it| it == ALL_CONTEXTS),
+    );
     ServerFlags {
         server: value("server"),
-        context: value("context"),
+        context: several
+            .ok()
+            .flatten()
+            .and_then(|all| all.into_iter().next())
+            .or_else(|| value("context")),
         token_file: value("token-file").map(Into::into),
         ca_file: value("ca-file").map(Into::into),
         simulated: None,
     }
+}
+
+/// Returns the other cluster that words name before they are parsed. `served` are the operations of the server.
+pub(crate) fn other_cluster(words: &[String], served: &[Operation]) -> Option<String> {
+    let is_parameter = || {
+        let (group, verb) = named(words)
+            .map(|(group, verb)| (kebab(group), kebab(verb.unwrap_or_default())))
+            .unwrap_or_default();
+        let is_named = |it: &&Operation| {
+            kebab(it.tag()) == group
+                && (kebab(it.verb()) == verb || SHORT.contains(&(it.verb(), &verb)))
+        };
+        served
+            .iter()
+            .filter(is_named)
+            .any(|it| it.details().parameters.iter().any(|it| it.flag == "cluster"))
+    };
+    value_of(words, "--arsenal-cluster")
+        .or_else(|| value_of(words, "--cluster").filter(|_| !is_parameter()))
+}
+
+fn value_of(words: &[String], flag: &str) -> Option<String> {
+    words.iter().enumerate().find_map(|(index, word)| match word.strip_prefix(flag)? {
+        "" => words.get(index + 1).cloned(),
+        value => value.strip_prefix('=').map(str::to_owned),
+    })
 }
 
 /// Moves flags of the server behind the command, for people who type them first.
@@ -158,9 +192,13 @@ pub(crate) fn reordered(arguments: &[OsString]) -> Vec<OsString> {
     let mut words: VecDeque<OsString> = program.collect();
     let mut moved = Vec::new();
     while let Some(word) = words.front().map(|word| word.to_string_lossy().into_owned()) {
-        let Some(flag) = SERVER_FLAGS.iter().find(|flag| word.starts_with(**flag)) else { break };
+        let Some(flag) =
+            SERVER_FLAGS.iter().chain([&ALL_CONTEXTS]).find(|flag| word.starts_with(**flag))
+        else {
+            break;
+        };
         moved.extend(words.pop_front());
-        if word == **flag {
+        if word == **flag && word != ALL_CONTEXTS {
             moved.extend(words.pop_front());
         }
     }

@@ -18,7 +18,7 @@ use super::{
 use crate::saved;
 
 /// The features of the crate `arsenal` that a new program can have.
-pub(super) const FEATURES: [&str; 20] = [
+pub(super) const FEATURES: [&str; 21] = [
     "cli",
     "mcp",
     "tls",
@@ -29,6 +29,7 @@ pub(super) const FEATURES: [&str; 20] = [
     "profiles",
     "experiments",
     "remedies",
+    "fleet",
     "history",
     "cluster",
     "node",

@@ -6,7 +6,7 @@ use arsenal_core::answer::Unit;
 use super::{
     Look,
     line::{cell, walk},
-    rows::{NODE, Rows},
+    rows::{CONTEXT, NODE, Rows},
     tree::Tree,
     units::{amount, readable, without_unit},
 };
@@ -116,7 +116,14 @@ impl Rows<'_> {
             }
             Some(self.readable(column.path, column.heading, look))
         });
-        node.into_iter().chain(own).collect()
+        let has_context =
+            !named.is_empty() && named.iter().all(|it| it.path != CONTEXT) && self.is_by_context;
+        has_context
+            .then(|| self.readable(CONTEXT, None, look))
+            .into_iter()
+            .chain(node)
+            .chain(own)
+            .collect()
     }
 
     /// Returns true for a number that carries its own name and unit, as that by which a list is sorted.

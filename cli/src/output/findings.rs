@@ -21,7 +21,9 @@ pub(super) fn draw(rows: &Rows<'_>, look: &Look<'_>) -> Option<String> {
 
 fn finding(row: &Tree, rows: &Rows<'_>, look: &Look<'_>) -> String {
     let text = |name: &str| {
-        let shown = |value| readable(value, &rows.schema.field(name), name, look.now_ms);
+        // The findings of several clusters have no schema, so the name has to say that it is a time.
+        let unit = if name == "since" { "began_at" } else { name };
+        let shown = |value| readable(value, &rows.schema.field(name), unit, look.now_ms);
         row.get(name).map(shown).unwrap_or_default()
     };
     let labelled = |label: &str, name: &str| {
@@ -29,8 +31,15 @@ fn finding(row: &Tree, rows: &Rows<'_>, look: &Look<'_>) -> String {
             .filter(|text| !text.is_empty() && !look.hides(name))
             .map(|text| format!("{label} {text}"))
     };
-    let place: Vec<String> =
-        [labelled("on", "nodes"), labelled("began", "since")].into_iter().flatten().collect();
+    let place: Vec<String> = [
+        labelled("context", "context"),
+        labelled("cluster", "cluster"),
+        labelled("on", "nodes"),
+        labelled("began", "since"),
+    ]
+    .into_iter()
+    .flatten()
+    .collect();
     let place = if place.is_empty() { String::new() } else { format!(" ({})", place.join("; ")) };
     let mut texts = vec![text("summary") + &place, text("evidence"), text("advice")];
     if look.is_wide {
@@ -51,7 +60,11 @@ fn finding(row: &Tree, rows: &Rows<'_>, look: &Look<'_>) -> String {
         if look.is_wide || one.get("operation").is_some_and(|it| cell(it) == "remedy.approve") {
             lines.extend(one.get("label").map(|label| format!("# {}", cell(label))));
         }
-        lines.extend((look.command)(one).map(|command| look.heading(&plain(&command))));
+        // Nodes and processes have the same names in other clusters.
+        let place =
+            row.fields().iter().filter(|(name, _)| ["cluster", "context"].contains(&name.as_str()));
+        let one = Tree::Object(place.chain(one.fields()).cloned().collect());
+        lines.extend((look.command)(&one).map(|command| look.heading(&plain(&command))));
     }
     let level = text("level");
     let color = if level == "critical" { AnsiColor::Red } else { AnsiColor::Yellow };

@@ -164,13 +164,40 @@ impl OutputFlags {
                 Ok(lines().items.iter().map(|row| formats::json(row, false)).collect())
             }
             Format::Name => Ok(lines().ids().map(|id| id + "\n").collect()),
-            Format::Table | Format::Wide => self.tables(answer, reading, screen),
+            Format::Table | Format::Wide => self.tables(
+                |look| sections::sections(answer, &reading.schema, look),
+                reading,
+                screen,
+            ),
         }
     }
 
-    fn tables(
+    /// As [`Self::text`], for the answers of several contexts under `data`. Their rows form one list.
+    pub(crate) fn side_by_side(
         &self,
-        answer: &Tree,
+        all: &Tree,
+        reading: &Reading<'_>,
+        screen: &Screen,
+    ) -> Result<String, Failure> {
+        let rows = Rows::side_by_side(
+            all.get("data").map(Tree::fields).unwrap_or_default(),
+            &reading.schema,
+        );
+        match self.output {
+            Format::Json | Format::Yaml | Format::Toml => self.text(all, reading, screen),
+            Format::Jsonl => Ok(rows.items.iter().map(|row| formats::json(row, false)).collect()),
+            Format::Name => Err(Failure::usage(
+                "names are not unique among contexts; use --columns or `-o jsonl`",
+            )),
+            Format::Table | Format::Wide => {
+                self.tables(|look| sections::of_rows(rows, &reading.schema, look), reading, screen)
+            }
+        }
+    }
+
+    fn tables<'a>(
+        &self,
+        sections: impl FnOnce(&Look<'_>) -> Result<Vec<sections::Section<'a>>, Failure>,
         reading: &Reading<'_>,
         screen: &Screen,
     ) -> Result<String, Failure> {
@@ -185,7 +212,7 @@ impl OutputFlags {
             command: reading.command,
             hidden_columns: Cell::default(),
         };
-        let text = table::draw(&sections::sections(answer, &reading.schema, &look)?, &look);
+        let text = table::draw(&sections(&look)?, &look);
         if look.hidden_columns.get() > 0 && !screen.is_repeated {
             let count = look.hidden_columns.get();
             say(format_args!("{count} more columns do not fit; `-o wide` shows them"));

@@ -11,6 +11,9 @@ const IDS: [&str; 5] = ["pid", "id", "name", "node", "code"];
 /// The field that names the node of an answer.
 pub(super) const NODE: &str = "node";
 
+/// The field that names the context of an answer, if several were asked.
+pub(super) const CONTEXT: &str = "context";
+
 /// Rows of one type.
 #[derive(Clone, Debug)]
 pub(super) struct Rows<'a> {
@@ -19,6 +22,8 @@ pub(super) struct Rows<'a> {
     pub(super) schema: Shown<'a>,
     /// True if each row has got the name of the node that answered with it.
     pub(super) is_by_node: bool,
+    /// The same for its context.
+    pub(super) is_by_context: bool,
 }
 
 impl<'a> Rows<'a> {
@@ -41,7 +46,12 @@ impl<'a> Rows<'a> {
         let items = data.fields().iter().flat_map(|(node, answer)| with_node(node, answer));
         let (one, many) = (schema.values(), schema.values().items());
         let schema = if many.is_known() { many } else { one };
-        is_by_node.then(|| Self { items: items.collect(), schema, is_by_node })
+        is_by_node.then(|| Self {
+            items: items.collect(),
+            schema,
+            is_by_node,
+            is_by_context: false,
+        })
     }
 
     /// Returns what commands see as the lines of an answer: its rows, or itself if it has a name.
@@ -50,6 +60,32 @@ impl<'a> Rows<'a> {
         let inner =
             if has_name(own) { Self::of(answer, schema) } else { Self::within(answer, schema) };
         inner.unwrap_or_else(|| Self::new(std::slice::from_ref(own), own_schema))
+    }
+
+    /// Returns the rows of several contexts. An answer that is not mainly a list is one row.
+    pub(super) fn side_by_side(answers: &[(String, Tree)], schema: &Shown<'a>) -> Self {
+        let mut all = Self { is_by_context: true, ..Self::new(&[], schema.clone()) };
+        for (context, answer) in answers {
+            let (own, own_schema) = data(answer, schema);
+            let is_list = own.fields().first().is_some_and(|(_, it)| it.items().is_some());
+            let rows =
+                if is_list { Self::within(answer, schema) } else { Self::of(answer, schema) };
+            let rows = rows.unwrap_or_else(|| Self::new(std::slice::from_ref(own), own_schema));
+            all.items.extend(rows.items.into_iter().map(|row| {
+                let mut fields = if let Tree::Object(fields) = row {
+                    fields
+                } else {
+                    vec![(String::from("value"), row)]
+                };
+                for (name, _) in fields.iter_mut().filter(|(name, _)| name == CONTEXT) {
+                    name.insert_str(0, "own_");
+                }
+                fields.insert(0, (CONTEXT.to_owned(), Tree::Text(context.clone())));
+                Tree::Object(fields)
+            }));
+            (all.schema, all.is_by_node) = (rows.schema, rows.is_by_node);
+        }
+        all
     }
 
     /// Returns the rows of an answer, or of the first list in it.
@@ -64,7 +100,7 @@ impl<'a> Rows<'a> {
     }
 
     pub(super) fn new(items: &[Tree], schema: Shown<'a>) -> Self {
-        Self { items: items.to_vec(), schema, is_by_node: false }
+        Self { items: items.to_vec(), schema, is_by_node: false, is_by_context: false }
     }
 
     /// Returns the values by which other operations know the rows. The order of the columns decides

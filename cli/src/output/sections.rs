@@ -44,19 +44,35 @@ pub(super) fn sections<'a>(
     look: &Look<'_>,
 ) -> Result<Vec<Section<'a>>, Failure> {
     let (data, own) = data(answer, schema);
-    let (mut all, own) = match Rows::of(answer, schema) {
-        Some(rows) if is_deep(&rows, look) => (
-            rows.items.iter().flat_map(|row| parts(row, &rows.schema, look)).collect(),
-            rows.schema,
-        ),
-        Some(rows) => (vec![Section::Table(String::new(), rows)], own),
-        None => (parts(data, &own, look), own),
-    };
+    match Rows::of(answer, schema) {
+        Some(rows) => of_rows(rows, &own, look),
+        None => chosen(parts(data, &own, look), &own, look),
+    }
+}
+
+/// As [`sections`], for the rows of an answer with this schema.
+pub(super) fn of_rows<'a>(
+    rows: Rows<'a>,
+    schema: &Shown<'a>,
+    look: &Look<'_>,
+) -> Result<Vec<Section<'a>>, Failure> {
+    if is_deep(&rows, look) {
+        let all = rows.items.iter().flat_map(|row| parts(row, &rows.schema, look));
+        return chosen(all.collect(), &rows.schema, look);
+    }
+    chosen(vec![Section::Table(String::new(), rows)], schema, look)
+}
+
+fn chosen<'a>(
+    mut all: Vec<Section<'a>>,
+    schema: &Shown<'a>,
+    look: &Look<'_>,
+) -> Result<Vec<Section<'a>>, Failure> {
     if look.columns.is_empty() {
         all.retain(|section| !section.is_empty_table());
         return Ok(all);
     }
-    named(all, &own, look.columns)
+    named(all, schema, look.columns)
 }
 
 /// Returns true if the rows consist of lists or of objects, so that they are shown one by one.

@@ -85,6 +85,8 @@ pub(super) struct NotJudged {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Finding {
+    /// Only in the findings of all clusters.
+    pub cluster: String,
     pub id: String,
     pub code: String,
     pub level: String,
@@ -96,6 +98,29 @@ pub(super) struct Finding {
     pub advice: String,
     pub processes: Option<Vec<String>>,
     pub next: Vec<Step>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Clusters {
+    /// This one first.
+    pub clusters: Vec<Cluster>,
+    pub failures: Vec<ClusterFailure>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Cluster {
+    pub name: String,
+    pub health: String,
+    pub findings: usize,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct ClusterFailure {
+    pub cluster: String,
+    pub detail: String,
 }
 
 /// An operation that helps with a finding.

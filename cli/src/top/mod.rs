@@ -81,6 +81,7 @@ pub async fn run(client: Client, options: TopOptions) -> anyhow::Result<()> {
         page: options.page,
         filter: Filter(node + &options.filter),
         is_alone,
+        cluster: client.cluster().map(str::to_owned),
         // Its mailboxes are not counted.
         sort: if is_alone { query::Sort::Busy } else { query::Sort::default() },
         ..Model::default()
@@ -90,6 +91,12 @@ pub async fn run(client: Client, options: TopOptions) -> anyhow::Result<()> {
         "the program has no cluster, and so no page {}",
         model.page.title()
     );
+    if model.cluster.is_none() {
+        // Earlier releases know no other clusters.
+        let known = ask("/api/v1/clusters?wait_ms=0").await.ok();
+        model.data.clusters =
+            known.and_then(|it| serde_json::from_value(it.value).ok()).unwrap_or_default();
+    }
     model.link.servers = vec![client.server().to_owned()];
     if options.once || !std::io::stdout().is_terminal() {
         return life::once(client, model).await;

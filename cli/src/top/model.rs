@@ -9,7 +9,8 @@ use arsenal_client::{Event, Request};
 
 use super::{
     answers::{
-        Alert, Alerts, Findings, Gathered, Node, Process, Processes, Status, Topology, Trees,
+        Alert, Alerts, Clusters, Findings, Gathered, Node, Process, Processes, Status, Topology,
+        Trees,
     },
     forest::Row,
     link::Link,
@@ -66,6 +67,9 @@ pub(super) enum Topic {
     Processes,
     Trees,
     Alerts,
+    /// All clusters, and their findings.
+    Clusters,
+    AllFindings,
     /// The followed actor.
     Actor,
     /// Whether a process may be killed.
@@ -145,6 +149,8 @@ pub(super) struct Data {
     pub processes: Gathered<Processes>,
     pub trees: Gathered<Trees>,
     pub alerts: Alerts,
+    pub clusters: Clusters,
+    pub all_findings: Findings,
     /// The latest first.
     pub events: VecDeque<Happened>,
     /// The number of events so far.
@@ -173,6 +179,8 @@ pub(super) struct Model {
     pub is_plain: bool,
     /// True if the program has no cluster, and so neither nodes nor events.
     pub is_alone: bool,
+    /// The other cluster that is shown through the server.
+    pub cluster: Option<String>,
     pub notice: Option<Notice>,
     /// What the server refuses, until it answers again.
     pub problems: BTreeMap<Topic, String>,

@@ -111,6 +111,9 @@ pub(super) fn topics(model: &Model) -> Vec<Topic> {
         Page::Alerts => vec![Topic::Alerts],
         Page::Nodes | Page::Events => Vec::new(),
     });
+    if model.page == Page::Now && model.data.clusters.clusters.len() > 1 {
+        topics.extend([Topic::Clusters, Topic::AllFindings]);
+    }
     if model.followed.as_ref().is_some_and(|followed| followed.ended.is_none()) {
         topics.push(Topic::Actor);
     }
@@ -124,7 +127,10 @@ pub(super) fn request(model: &Model, topic: Topic) -> Option<Request> {
         let request = Request::new(Method::DELETE, "/api/v1/processes/{pid}").path("pid", pid);
         request.query("mode", "kill").timeout(PATIENCE * 2)
     };
+    let wait_ms = if model.is_plain { 2500 } else { 500 };
     Some(match topic {
+        Topic::Clusters => get("clusters").query("wait_ms", wait_ms),
+        Topic::AllFindings => get("clusters/findings").query("wait_ms", wait_ms),
         Topic::Status => get("cluster/status"),
         Topic::Topology => get("cluster/topology"),
         Topic::Findings => get("cluster/findings"),

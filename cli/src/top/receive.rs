@@ -128,9 +128,14 @@ fn take(model: &mut Model, topic: Topic, body: &[u8]) -> Result<(), serde_json::
         Topic::Status => data.status = read(body)?,
         Topic::Topology => {
             data.topology = read(body)?;
-            model.link.learn(&data.topology.nodes);
+            // The nodes of another cluster must not get the token of this one.
+            if model.cluster.is_none() {
+                model.link.learn(&data.topology.nodes);
+            }
         }
         Topic::Findings => data.findings = read(body)?,
+        Topic::Clusters => data.clusters = read(body)?,
+        Topic::AllFindings => data.all_findings = read(body)?,
         Topic::Alerts => data.alerts = read(body)?,
         Topic::Processes => {
             let before = std::mem::replace(&mut data.processes, read(body)?);

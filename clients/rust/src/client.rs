@@ -34,6 +34,8 @@ pub struct Client {
     server: String,
     token: Option<HeaderValue>,
     mode: Option<HeaderValue>,
+    cluster: Option<String>,
+    trace: Option<String>,
 }
 
 impl Client {
@@ -56,7 +58,7 @@ impl Client {
     pub fn with_authorities(server: &str, certificates: &[u8]) -> Result<Self, Error> {
         let server = address(server)?;
         let http = transport::client(&server, certificates)?;
-        Ok(Self { http, server, token: None, mode: None })
+        Ok(Self { http, server, token: None, mode: None, cluster: None, trace: None })
     }
 
     /// Sets the bearer token.
@@ -82,6 +84,24 @@ impl Client {
         let value = HeaderValue::from_str(mode);
         self.mode = Some(value.map_err(|error| Error::Unusable(format!("the mode: {error}")))?);
         Ok(self)
+    }
+
+    /// Addresses another cluster that the server has in its settings. The server relays the requests.
+    #[must_use]
+    pub fn with_cluster(self, name: impl Into<String>) -> Self {
+        Self { cluster: Some(name.into()), ..self }
+    }
+
+    /// Returns the cluster to which the server relays the requests.
+    pub fn cluster(&self) -> Option<&str> {
+        self.cluster.as_deref()
+    }
+
+    /// Returns a client whose requests continue a W3C trace: `Some(context.trace())` in an operation, and
+    /// `current_trace()` in the handler of an actor.
+    #[must_use]
+    pub fn in_trace(&self, traceparent: Option<impl fmt::Display>) -> Self {
+        Self { trace: traceparent.map(|it| it.to_string()), ..self.clone() }
     }
 
     /// Returns a client with the same credentials for another server, such as another node of the
@@ -184,6 +204,12 @@ impl Client {
         }
         if let Some(mode) = &self.mode {
             sent = sent.header("arsenal-mode", mode);
+        }
+        if let Some(cluster) = &self.cluster {
+            sent = sent.header("arsenal-cluster", cluster);
+        }
+        if let Some(trace) = &self.trace {
+            sent = sent.header("traceparent", trace);
         }
         for (name, value) in &request.headers {
             let name = HeaderName::from_bytes(name.as_bytes());

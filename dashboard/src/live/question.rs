@@ -4,7 +4,7 @@ use std::{convert::Infallible, sync::Arc};
 
 use arsenal_core::{
     error::{OperationError, Violation, ViolationPlace},
-    headers::{LAST_EVENT_ID, MODE},
+    headers::{CLUSTER, LAST_EVENT_ID, MODE},
     principal::{Principal, Role, TokenRole},
 };
 use axum::{Router, body::Body, response::Response};
@@ -16,16 +16,18 @@ use tower_service::Service as _;
 pub(super) struct Question {
     path: PathAndQuery,
     mode: Option<HeaderValue>,
+    cluster: Option<HeaderValue>,
     caller: Arc<Principal>,
 }
 
 impl Question {
     /// # Errors
     ///
-    /// Returns `invalid_input` if the path or the mode is invalid.
+    /// Returns `invalid_input` if the path, the mode or the cluster is invalid.
     pub(super) fn new(
         path: &str,
         mode: Option<&str>,
+        cluster: Option<&str>,
         caller: &Arc<Principal>,
     ) -> Result<Self, OperationError> {
         let invalid = |name: &str, message: &str| {
@@ -39,7 +41,10 @@ impl Question {
         let mode = mode.map_err(|_not_a_header| {
             invalid("mode", "is not `cluster`, `simulated` or `simulated; node=NAME`")
         })?;
-        Ok(Self { path, mode, caller: Arc::clone(caller) })
+        let cluster = cluster.map(HeaderValue::from_str).transpose();
+        let cluster =
+            cluster.map_err(|_not_a_header| invalid("cluster", "is not the name of a cluster"))?;
+        Ok(Self { path, mode, cluster, caller: Arc::clone(caller) })
     }
 
     /// Returns the key that identifies equal requests. Two callers with the same name, role and
@@ -49,7 +54,13 @@ impl Question {
         let caller = (self.caller.name().to_owned(), self.caller.role());
         let role = self.caller.grant().map(|grant| grant.role);
         let token = self.caller.credential().map(|it| (it.id.clone(), role));
-        Key { path: self.path.as_str().to_owned(), mode, caller, token }
+        Key {
+            path: self.path.as_str().to_owned(),
+            mode,
+            cluster: self.cluster.clone(),
+            caller,
+            token,
+        }
     }
 
     /// Returns the number of past events with which a stream begins, if the path sets it.
@@ -67,6 +78,7 @@ impl Question {
         if let Some(mode) = &self.mode {
             request.headers_mut().insert(MODE, mode.clone());
         }
+        request.headers_mut().extend(self.cluster.clone().map(|name| (CLUSTER, name)));
         if let Some(Ok(last)) = last.map(HeaderValue::from_str) {
             request.headers_mut().insert(LAST_EVENT_ID, last);
         }
@@ -81,6 +93,7 @@ impl Question {
 pub(super) struct Key {
     path: String,
     mode: Option<Vec<u8>>,
+    cluster: Option<HeaderValue>,
     caller: (String, Role),
     token: Option<(String, Option<TokenRole>)>,
 }

@@ -154,23 +154,27 @@ fn place(places: &Arc<Semaphore>, most: usize) -> Result<OwnedSemaphorePermit, O
     })
 }
 
-/// Parses `?path=…&path=…`. The first path is watch 1; `mode` and `every_ms` apply to all.
+/// Parses `?path=…&path=…`. The first path is watch 1; the other values apply to all.
 fn wishes(query: &str) -> Result<Vec<Wish>, OperationError> {
     let invalid = |name: &str, message: &str| {
         OperationError::invalid_input([Violation::of(ViolationPlace::Query, name, message)])
     };
-    let (mut paths, mut mode, mut every_ms) = (Vec::new(), None, None);
+    let (mut paths, mut mode, mut cluster, mut every_ms) = (Vec::new(), None, None, None);
     for (name, value) in form_urlencoded::parse(query.as_bytes()) {
         match &*name {
             "path" => paths.push(value.into_owned()),
             "mode" => mode = Some(value.into_owned()),
+            "cluster" => cluster = Some(value.into_owned()),
             "every_ms" => {
                 let number =
                     value.parse().map_err(|_no_number| invalid("every_ms", "is not a number"))?;
                 every_ms = Some(number);
             }
             other => {
-                return Err(invalid(other, "is unknown; use `path`, `mode` and `every_ms`"));
+                return Err(invalid(
+                    other,
+                    "is unknown; use `path`, `mode`, `cluster` and `every_ms`",
+                ));
             }
         }
     }
@@ -181,6 +185,13 @@ fn wishes(query: &str) -> Result<Vec<Wish>, OperationError> {
         ));
     }
     let numbered = (1..).zip(paths);
-    let wish = |(watch, path)| Wish { watch, path, mode: mode.clone(), every_ms, last: None };
+    let wish = |(watch, path)| Wish {
+        watch,
+        path,
+        mode: mode.clone(),
+        cluster: cluster.clone(),
+        every_ms,
+        last: None,
+    };
     Ok(numbered.map(wish).collect())
 }

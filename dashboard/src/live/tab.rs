@@ -36,6 +36,7 @@ pub(super) struct Wish {
     pub(super) watch: u32,
     pub(super) path: String,
     pub(super) mode: Option<String>,
+    pub(super) cluster: Option<String>,
     pub(super) every_ms: Option<u32>,
     pub(super) last: Option<String>,
 }
@@ -99,7 +100,12 @@ impl Tab {
         }
         Ok(Watch {
             number: wish.watch,
-            question: Question::new(&wish.path, wish.mode.as_deref(), &self.caller)?,
+            question: Question::new(
+                &wish.path,
+                wish.mode.as_deref(),
+                wish.cluster.as_deref(),
+                &self.caller,
+            )?,
             every: Duration::from_millis(every_ms.into()),
             last: wish.last,
         })

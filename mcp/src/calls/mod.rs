@@ -5,23 +5,27 @@ mod events;
 mod shorten;
 mod waiter;
 
-use std::convert::Infallible;
+use std::{convert::Infallible, sync::Arc};
 
 use arsenal_core::{
     answer::{DRY_RUN_MEDIA_TYPE, EVENTS_MEDIA_TYPE},
+    described::{Described, Document},
     error::{Code, OperationError, Problem},
     headers::{
-        DEADLINE_MS, DRY_RUN, IDEMPOTENCY_KEY, IDEMPOTENCY_REPLAYED, LAST_EVENT_ID, MODE, PARTIAL,
-        REQUEST_ID, STALE,
+        CLUSTER, DEADLINE_MS, DRY_RUN, IDEMPOTENCY_KEY, IDEMPOTENCY_REPLAYED, LAST_EVENT_ID, MODE,
+        PARTIAL, REQUEST_ID, STALE,
     },
     http::json_request,
     limits::HEAD_BYTES_MAX,
     principal::Principal,
-    spec::OperationSpec,
 };
-use axum::{Router, body::to_bytes, response::Response};
+use axum::{
+    Router,
+    body::{Body, to_bytes},
+    response::Response,
+};
 use http::{
-    HeaderMap, HeaderName, HeaderValue,
+    HeaderMap, HeaderName, HeaderValue, Request,
     header::{CONTENT_TYPE, RETRY_AFTER},
     request::Parts,
 };
@@ -37,8 +41,8 @@ pub(crate) use self::{
 const ANSWER_BYTES_MAX: usize = 8 << 20;
 
 /// The headers of a request to `/mcp` that apply to the operation, too.
-const PASSED_ON: [HeaderName; 4] =
-    [DEADLINE_MS, MODE, REQUEST_ID, HeaderName::from_static("traceparent")];
+const PASSED_ON: [HeaderName; 5] =
+    [CLUSTER, DEADLINE_MS, MODE, REQUEST_ID, HeaderName::from_static("traceparent")];
 
 /// The answer of an operation.
 #[derive(Debug, Default)]
@@ -59,14 +63,14 @@ impl From<Value> for Answer {
 /// An operation with its arguments and the options of the call.
 #[derive(Debug)]
 pub(crate) struct Call {
-    pub(crate) spec: &'static OperationSpec,
+    pub(crate) spec: Arc<Described>,
     pub(crate) arguments: Map<String, Value>,
     pub(crate) options: Vec<(HeaderName, String)>,
 }
 
 impl Call {
-    pub(crate) fn new(spec: &'static OperationSpec, arguments: Map<String, Value>) -> Self {
-        Self { spec, arguments, options: Vec::new() }
+    pub(crate) fn new(spec: &Arc<Described>, arguments: Map<String, Value>) -> Self {
+        Self { spec: Arc::clone(spec), arguments, options: Vec::new() }
     }
 
     /// Sets the cluster that runs the operation.
@@ -113,7 +117,12 @@ impl Call {
 
     /// Refuses values that would not fit into the head of an HTTP request.
     fn check_head(&self) -> Result<(), OperationError> {
-        let in_head = self.spec.parameters.iter().filter(|it| !it.location.is_in_body());
+        let in_head = self
+            .spec
+            .spec()
+            .into_iter()
+            .flat_map(|it| it.parameters)
+            .filter(|it| !it.location.is_in_body());
         let values =
             in_head.filter_map(|it| self.arguments.get(it.name)).map(|it| it.to_string().len());
         let bytes: usize = values.chain(self.options.iter().map(|(_, value)| value.len())).sum();
@@ -128,12 +137,12 @@ impl Call {
 }
 
 /// Runs operations for the sender of a request.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Caller {
     operations: Router,
     pub(crate) principal: Principal,
     headers: HeaderMap,
-    pub(crate) waiter: Waiter,
+    pub(crate) waiter: Arc<Waiter>,
 }
 
 impl Caller {
@@ -144,7 +153,7 @@ impl Caller {
             operations,
             principal: principal.cloned().unwrap_or_else(Principal::nobody),
             headers: PASSED_ON.iter().filter_map(given).collect(),
-            waiter: Waiter::default(),
+            waiter: Arc::default(),
         }
     }
 
@@ -158,9 +167,15 @@ impl Caller {
     /// Runs an operation, whatever the client does.
     pub(crate) async fn run_to_end(&self, call: Call) -> Result<Answer, Box<Problem>> {
         call.check_head().map_err(|error| error.to_problem(""))?;
-        let arguments = Value::Object(call.arguments).to_string();
-        let mut request = json_request(call.spec, arguments.into());
-        *request.headers_mut() = self.headers.clone();
+        let mut request = match call.spec.spec() {
+            Some(spec) => json_request(spec, Value::Object(call.arguments).to_string().into()),
+            None => call
+                .spec
+                .request(call.arguments)
+                .map_err(|error| error.to_problem(""))?
+                .map(Body::from),
+        };
+        request.headers_mut().extend(self.headers.clone());
         for (name, value) in call.options {
             let value = HeaderValue::try_from(value).map_err(|_invalid| {
                 let detail = format!("the value for `{name}` has characters that are not allowed");
@@ -168,9 +183,43 @@ impl Caller {
             })?;
             request.headers_mut().insert(name, value);
         }
+        read(self.send(request).await).await
+    }
+
+    /// Returns the same caller with its requests for a cluster. A client that has bound itself to one stays there.
+    pub(crate) fn in_cluster(&self, name: &str) -> Result<Self, Box<Problem>> {
+        let invalid = |why| OperationError::new(Code::InvalidInput, why).to_problem("");
+        let name = HeaderValue::try_from(name)
+            .map_err(|_invalid| invalid("`cluster` is not the name of a cluster"))?;
+        let mut caller = self.clone();
+        match caller.headers.insert(CLUSTER, name.clone()) {
+            Some(bound) if bound != name => {
+                Err(invalid("`cluster` differs from the header `Arsenal-Cluster` of this client")
+                    .into())
+            }
+            _ => Ok(caller),
+        }
+    }
+
+    pub(crate) fn cluster(&self) -> Option<&str> {
+        self.headers.get(CLUSTER)?.to_str().ok()
+    }
+
+    /// Returns the operations of the cluster that the requests are for; `None` if it is this one.
+    pub(crate) async fn foreign(&self) -> Result<Option<Arc<Document>>, Box<Problem>> {
+        let Some(cluster) = self.headers.get(CLUSTER) else { return Ok(None) };
+        let request = Request::get("/openapi.json").header(CLUSTER, cluster).body(Body::empty());
+        let response = self.send(request.expect("its parts are valid")).await;
+        if response.status().is_success() {
+            return Ok(response.extensions().get().cloned());
+        }
+        read(response).await.map(|_| None)
+    }
+
+    async fn send(&self, mut request: Request<Body>) -> Response {
         request.extensions_mut().insert(self.principal.clone());
         let Ok::<_, Infallible>(response) = self.operations.clone().call(request).await;
-        read(response).await
+        response
     }
 }
 

@@ -131,12 +131,12 @@ async fn a_run_is_followed_for_as_long_as_clients_wait() {
 async fn a_client_that_leaves_cancels_its_run_unless_it_has_a_key() {
     for (key, state) in [(None, "cancelled"), (Some("once"), "running")] {
         let mut program = Program::with(&["file"]);
-        program.caller.waiter = Waiter::new(sleep(Duration::from_secs(2)), None);
+        program.caller.waiter = Waiter::new(sleep(Duration::from_secs(2)), None).into();
         let arguments = json!({ "seconds": 40 });
         let call =
             json!({ "operation": "file.copy", "arguments": arguments, "idempotency_key": key });
         program.call("call_operation", call).await;
-        program.caller.waiter = Waiter::default();
+        program.caller.waiter = Waiter::default().into();
         let runs = program.call("operation_list_runs", json!({})).await;
         assert_eq!(runs["answer"]["items"][0]["state"], state, "{runs}");
     }

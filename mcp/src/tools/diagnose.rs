@@ -1,7 +1,7 @@
 //! The tool that says what is wrong with the cluster.
 
 use arsenal_core::error::Problem;
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use super::{next::for_tools, run::operation_of};
 use crate::{
@@ -24,7 +24,7 @@ pub(super) async fn diagnose(
         let call = Call::new(operation_of(catalogue, name)?, Map::new());
         caller.run(call).await
     };
-    let status = run(STATUS).await?;
+    let status = if catalogue.has_cluster { run(STATUS).await? } else { Answer::default() };
     let mut findings = run(FINDINGS).await?;
     let mut answer = Map::new();
     let verdict = status.value.pointer("/quorum/verdict").cloned();
@@ -33,11 +33,32 @@ pub(super) async fn diagnose(
         let member = status.value.get(name).cloned();
         answer.extend(member.map(|value| (name.to_owned(), value)));
     }
+    if catalogue.relays()
+        && caller.cluster().is_none()
+        && status.mode.as_deref() != Some("simulated")
+    {
+        match of_all(catalogue, caller).await {
+            Ok(all) => findings
+                .value
+                .as_object_mut()
+                .into_iter()
+                .zip(all)
+                .for_each(|(own, all)| own.extend(all)),
+            // The scopes of the caller may allow this cluster only.
+            Err(problem) => {
+                findings.notes.push(format!("other clusters were not asked: {}", problem.detail));
+            }
+        }
+    }
     let listed = findings.value.get_mut("findings").and_then(Value::as_array_mut);
-    for next in listed.into_iter().flatten().filter_map(|finding| finding.get_mut("next")) {
-        for step in next.as_array_mut().into_iter().flatten() {
+    for finding in listed.into_iter().flatten() {
+        let cluster = finding.get("cluster").cloned().or_else(|| caller.cluster().map(Value::from));
+        for step in finding.get_mut("next").and_then(Value::as_array_mut).into_iter().flatten() {
             if let Some(call) = for_tools(catalogue, step) {
                 *step = call;
+            }
+            if let Some((step, cluster)) = step.as_object_mut().zip(cluster.clone()) {
+                step.insert(String::from("cluster"), cluster);
             }
         }
     }
@@ -47,4 +68,21 @@ pub(super) async fn diagnose(
     findings.notes.extend(status.notes);
     findings.notes.dedup();
     Ok(Answer { value: answer.into(), ..findings })
+}
+
+/// Returns the rows and the findings of all clusters; `None` if there is only this one.
+async fn of_all(
+    catalogue: &Catalogue,
+    caller: &Caller,
+) -> Result<Option<Map<String, Value>>, Box<Problem>> {
+    let run = async |name, wait_ms: u32| {
+        let arguments = Map::from_iter([(String::from("wait_ms"), json!(wait_ms))]);
+        caller.run(Call::new(operation_of(catalogue, name)?, arguments)).await.map(|it| it.value)
+    };
+    if run("clusters.list", 0).await?.pointer("/clusters/1").is_none() {
+        return Ok(None);
+    }
+    let (rows, findings) =
+        tokio::try_join!(run("clusters.list", 2500), run("clusters.findings", 2500))?;
+    Ok(Some([rows, findings].iter().filter_map(Value::as_object).flat_map(Map::clone).collect()))
 }

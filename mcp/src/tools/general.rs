@@ -33,7 +33,20 @@ pub(super) fn tools(Toolbox { catalogue, profile }: Toolbox<'_>) -> Vec<Tool> {
 pub(super) fn all(catalogue: &Catalogue) -> Vec<Tool> {
     let has_cluster = catalogue.has_cluster;
     let others = [search(has_cluster), describe(), read(has_cluster), call(has_cluster)];
-    has_cluster.then(diagnose).into_iter().chain(others).collect()
+    let has_findings = has_cluster || catalogue.has_built_in("cluster.findings");
+    let all = has_findings.then(diagnose).into_iter().chain(others);
+    if catalogue.relays() { all.map(with_cluster).collect() } else { all.collect() }
+}
+
+fn with_cluster(mut tool: Tool) -> Tool {
+    if let Some(Value::Object(properties)) =
+        Arc::make_mut(&mut tool.input_schema).get_mut("properties")
+    {
+        let about = "Another cluster, as `diagnose` names it.";
+        properties
+            .insert(String::from("cluster"), json!({ "type": "string", "description": about }));
+    }
+    tool
 }
 
 fn diagnose() -> Tool {
@@ -43,7 +56,7 @@ fn diagnose() -> Tool {
         "Call this first. Shows whether the cluster works: the quorum verdict, and all problems, the \
          worst first, each with its evidence, its meaning and the next operations. Run these with \
          `read_operation` or `call_operation`. An empty list of findings means that no problem was \
-         found on the nodes in `looked_at`.",
+         found on the nodes in `looked_at`. If there are several clusters, it covers all: pass on the `cluster` of a finding.",
         json!({}),
         &json!({
             "type": "object",

@@ -1,6 +1,6 @@
 //! Follows a long operation within one call of a tool, so that a model needs no second step.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use arsenal_client::{Run, RunProgress};
 use arsenal_core::error::{OperationError, Problem};
@@ -33,7 +33,7 @@ const CANCEL: &str = "operation.cancel_run";
 
 /// Starts a long operation, and returns its result, or its run if that takes too long.
 pub(super) async fn run(toolbox: Toolbox<'_>, caller: &Caller, call: Call) -> CallToolResult {
-    let (spec, mode, has_key) = (call.spec, call.mode(), call.has_key());
+    let (spec, mode, has_key) = (Arc::clone(&call.spec), call.mode(), call.has_key());
     // The start is not interrupted: without its answer, the run could not be cancelled.
     let started = caller.run_to_end(call).await;
     // The run stays in its cluster, also if the node is switched to the other one meanwhile.
@@ -43,29 +43,33 @@ pub(super) async fn run(toolbox: Toolbox<'_>, caller: &Caller, call: Call) -> Ca
         Err(problem) => return tool_result(Err(problem)),
     };
     let id = Value::from(&*run.id);
-    let about_run = |operation: &str, wait_ms: Option<u64>| {
+    let Some((inspect, cancel)) = toolbox.catalogue.get(INSPECT).zip(toolbox.catalogue.get(CANCEL))
+    else {
+        return CallToolResult::structured(json!({ "notes": notes, "run": run }));
+    };
+    let about_run = |spec, wait_ms: Option<u64>| {
         let mut arguments = Map::from_iter([(String::from("id"), id.clone())]);
         arguments.extend(wait_ms.map(|wait_ms| (String::from("wait_ms"), wait_ms.into())));
-        let spec = toolbox.catalogue.get(operation).expect("every long operation brings it along");
         Call::new(spec, arguments).in_mode(mode.clone())
     };
-    let following = follow(caller, &mut run, || about_run(INSPECT, Some(POLL_MS)));
+    let following = follow(caller, &mut run, || about_run(inspect, Some(POLL_MS)));
     match caller.waiter.waits_for(timeout(FOLLOWED_MAX, following)).await {
         Some(Ok(Err(problem))) => notes.push(format!("cannot follow the run: {}", problem.detail)),
         Some(Ok(Ok(())) | Err(_)) => {}
         // A request with a key runs to its end, so that its repetition finds the result.
         None if has_key => {}
         None => {
-            let cancelled = caller.run_to_end(about_run(CANCEL, None)).await.and_then(read);
+            let cancelled = caller.run_to_end(about_run(cancel, None)).await.and_then(read);
             run = cancelled.map_or(run, |(cancelled, _)| cancelled);
         }
     }
     if !run.has_ended() {
         notes.push(how_to_continue(toolbox, &run.id, mode.as_deref()));
+        notes.extend(caller.cluster().map(|name| format!("the run is in the cluster `{name}`")));
         return CallToolResult::structured(json!({ "notes": notes, "run": run }));
     }
     match run.into_result() {
-        Ok(value) => answered(spec, Ok(Answer { value, notes, mode })),
+        Ok(value) => answered(&spec, Ok(Answer { value, notes, mode })),
         Err(error) => of_problem(json!(error.problem())),
     }
 }

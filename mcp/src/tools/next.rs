@@ -1,6 +1,6 @@
 //! Turns the next steps of a finding, which are HTTP requests, into calls of tools. Pure.
 
-use arsenal_core::{openapi, spec::OperationSpec};
+use arsenal_core::described::Described;
 use percent_encoding::percent_decode_str;
 use serde_json::{Map, Value, json};
 
@@ -15,7 +15,7 @@ pub(super) fn for_tools(catalogue: &Catalogue, step: &Value) -> Option<Value> {
     Some(json!({ "label": step.get("label"), "operation": spec.name, "arguments": arguments }))
 }
 
-fn arguments(spec: &'static OperationSpec, path: &str, body: Option<&Value>) -> Map<String, Value> {
+fn arguments(spec: &Described, path: &str, body: Option<&Value>) -> Map<String, Value> {
     let (path, query) = path.split_once('?').unwrap_or((path, ""));
     let captures = spec.path.split('/').zip(path.split('/')).filter_map(|(template, segment)| {
         let name = template.strip_prefix('{')?.strip_suffix('}')?;
@@ -31,7 +31,7 @@ fn arguments(spec: &'static OperationSpec, path: &str, body: Option<&Value>) -> 
             None => drop(arguments.insert(name, text.into())),
         }
     }
-    convert(&mut arguments, openapi::input_schema(spec));
+    convert(&mut arguments, spec.input_schema());
     arguments.extend(body.and_then(Value::as_object).cloned().unwrap_or_default());
     arguments
 }

@@ -2,11 +2,7 @@
 
 use std::sync::Arc;
 
-use arsenal_core::{
-    effect::Effect,
-    openapi,
-    spec::{Method, OperationSpec},
-};
+use arsenal_core::{described::Described, effect::Effect, spec::Method};
 use rmcp::model::{Tool, ToolAnnotations};
 use serde_json::{Map, Value, json};
 
@@ -20,29 +16,29 @@ use crate::catalogue::tool_name;
 const NAME_LENGTH_MAX: usize = 48;
 
 /// Returns the tool for an operation; `None` if clients would not accept its name.
-pub(super) fn tool(spec: &'static OperationSpec) -> Option<Tool> {
+pub(super) fn tool(spec: &Described) -> Option<Tool> {
     let name = tool_name(spec);
     if name.len() > NAME_LENGTH_MAX || super::general::is_name(&name) {
         return None;
     }
-    let mut description = spec.summary.to_owned();
+    let mut description = spec.summary.clone();
     if !spec.description.is_empty() {
         description += "\n\n";
-        description += spec.description;
+        description += &spec.description;
     }
-    let tool = Tool::new(name, description, Arc::new(object(openapi::input_schema(spec))));
-    let tool = tool.with_title(spec.name).with_annotations(hints(spec));
-    if spec.is_stream() {
+    let tool = Tool::new(name, description, Arc::new(object(spec.input_schema())));
+    let tool = tool.with_title(&spec.name).with_annotations(hints(spec));
+    if spec.is_stream {
         return Some(tool.with_raw_output_schema(output_schema(&Map::new())));
     }
     let mut answer = answer_schema(spec);
     allow_columns(&mut answer);
     let result = output_schema(answer.as_object()?);
-    Some(tool.with_raw_output_schema(if spec.is_long() { with_run(result) } else { result }))
+    Some(tool.with_raw_output_schema(if spec.is_long { with_run(result) } else { result }))
 }
 
 /// Returns the hints by which clients decide whether to ask before a call.
-fn hints(spec: &OperationSpec) -> ToolAnnotations {
+fn hints(spec: &Described) -> ToolAnnotations {
     let effect = spec.effect();
     ToolAnnotations::new()
         .read_only(effect == Effect::Reads)

@@ -4,9 +4,8 @@ use std::{fmt::Write as _, sync::Arc};
 
 use arsenal_core::{
     answer::{RUNS_PATH, Shown},
+    described::Described,
     error::{Code, OperationError, Problem},
-    openapi,
-    spec::OperationSpec,
 };
 use rmcp::model::{CallToolResult, ContentBlock};
 use serde::Deserialize as _;
@@ -22,17 +21,12 @@ use crate::{
 const PROBLEM_TEXT_CHARS_MAX: usize = 300;
 
 /// Returns the schema of an operation's answer. That of a long operation is its result, not its run.
-pub(super) fn answer_schema(spec: &'static OperationSpec) -> Value {
+pub(super) fn answer_schema(spec: &Described) -> Value {
     // The schema of a run contains that of all problems, which is long and speaks of a cluster.
-    if spec.is_built_in() && spec.path.starts_with(RUNS_PATH) {
+    if spec.is_built_in && spec.path.starts_with(RUNS_PATH) {
         return json!({ "type": "object" });
     }
-    let schema = if spec.is_long() {
-        openapi::written_schema(spec.output)
-    } else {
-        openapi::output_schema(spec)
-    };
-    schema.into()
+    spec.result_schema().into()
 }
 
 /// Returns the schema of results that have an answer with this schema.
@@ -67,10 +61,7 @@ pub(super) fn with_run(mut schema: Arc<Map<String, Value>>) -> Arc<Map<String, V
 
 /// Returns the result of a tool that has run an operation. If the answer is too long, its lists lose
 /// fields before they lose items.
-pub(super) fn answered(
-    spec: &'static OperationSpec,
-    outcome: Result<Answer, Box<Problem>>,
-) -> CallToolResult {
+pub(super) fn answered(spec: &Described, outcome: Result<Answer, Box<Problem>>) -> CallToolResult {
     tool_result(outcome.and_then(|mut answer| {
         let schema = answer_schema(spec);
         let schema = Shown::new(&schema, &schema);

@@ -1,10 +1,11 @@
 //! Runs tools.
 
+use std::sync::Arc;
+
 use arsenal_core::{
+    described::Described,
     effect::Effect,
     error::{Code, OperationError, Problem, Violation, ViolationPlace},
-    openapi,
-    spec::OperationSpec,
 };
 use rmcp::model::CallToolResult;
 use serde::{Deserialize, de::DeserializeOwned};
@@ -39,6 +40,44 @@ pub(crate) async fn call(
         return Some(run(toolbox, caller, Call::new(catalogue.get(name)?, arguments)).await);
     };
     convert(&mut arguments, Map::clone(&tool.input_schema));
+    let outcome = match read::<Addressed>(arguments) {
+        Ok(Addressed { cluster: Some(cluster), others }) if !cluster.is_empty() => {
+            in_cluster(toolbox, caller, &cluster, name, others).await
+        }
+        Ok(Addressed { others, .. }) => Ok(general_tool(toolbox, caller, name, others).await),
+        Err(problem) => Err(problem),
+    };
+    Some(outcome.unwrap_or_else(|problem| tool_result(Err(problem))))
+}
+
+/// The arguments of any general tool.
+#[derive(Deserialize)]
+struct Addressed {
+    cluster: Option<String>,
+    #[serde(flatten)]
+    others: Map<String, Value>,
+}
+
+async fn in_cluster(
+    toolbox: Toolbox<'_>,
+    caller: &Caller,
+    cluster: &str,
+    name: &str,
+    arguments: Map<String, Value>,
+) -> Result<CallToolResult, Box<Problem>> {
+    let caller = caller.in_cluster(cluster)?;
+    let foreign = caller.foreign().await?.map(|document| Catalogue::of(&document));
+    let toolbox = Toolbox { catalogue: foreign.as_ref().unwrap_or(toolbox.catalogue), ..toolbox };
+    Ok(general_tool(toolbox, &caller, name, arguments).await)
+}
+
+async fn general_tool(
+    toolbox: Toolbox<'_>,
+    caller: &Caller,
+    name: &str,
+    arguments: Map<String, Value>,
+) -> CallToolResult {
+    let catalogue = toolbox.catalogue;
     let outcome = match name {
         DIAGNOSE => diagnose(catalogue, caller).await,
         SEARCH => read(arguments).and_then(|search| found(toolbox, &search)),
@@ -46,15 +85,15 @@ pub(crate) async fn call(
             Ok(described(operation_of(catalogue, &operation)?).into())
         }),
         _ => match read(arguments).and_then(|run: Invocation| run.call(catalogue, name)) {
-            Ok(call) => return Some(run(toolbox, caller, call).await),
+            Ok(call) => return run(toolbox, caller, call).await,
             Err(problem) => Err(problem),
         },
     };
-    Some(tool_result(outcome))
+    tool_result(outcome)
 }
 
 async fn run(toolbox: Toolbox<'_>, caller: &Caller, mut call: Call) -> CallToolResult {
-    if !toolbox.profile.admits(call.spec) {
+    if !toolbox.profile.admits(&call.spec) {
         let detail = format!(
             "`{}` needs the role `{}`, which the address of this server (`access=…`) rules out",
             call.spec.name,
@@ -62,17 +101,17 @@ async fn run(toolbox: Toolbox<'_>, caller: &Caller, mut call: Call) -> CallToolR
         );
         return tool_result(Err(OperationError::forbidden(detail).to_problem("").into()));
     }
-    convert(&mut call.arguments, openapi::input_schema(call.spec));
+    convert(&mut call.arguments, call.spec.input_schema());
     if call.is_dry_run() && !toolbox.catalogue.has_cluster {
         // The rest of the plan is about nodes.
         let value = json!({ "operation": call.spec.name });
         tool_result(caller.run(call).await.map(|plan| Answer { value, ..plan }))
-    } else if call.is_dry_run() || call.spec.is_stream() {
+    } else if call.is_dry_run() || call.spec.is_stream {
         tool_result(caller.run(call).await)
-    } else if call.spec.is_long() {
+    } else if call.spec.is_long {
         long::run(toolbox, caller, call).await
     } else {
-        answered(call.spec, caller.run(call).await)
+        answered(&Arc::clone(&call.spec), caller.run(call).await)
     }
 }
 
@@ -142,10 +181,10 @@ fn invalid(name: &str, message: impl Into<String>) -> Box<Problem> {
     OperationError::invalid_input([violation]).to_problem("").into()
 }
 
-pub(crate) fn operation_of(
-    catalogue: &Catalogue,
+pub(crate) fn operation_of<'a>(
+    catalogue: &'a Catalogue,
     name: &str,
-) -> Result<&'static OperationSpec, Box<Problem>> {
+) -> Result<&'a Arc<Described>, Box<Problem>> {
     catalogue.get(name).ok_or_else(|| {
         let error = OperationError::new(
             Code::NotFound,
@@ -181,10 +220,10 @@ fn found(
         notes.push(String::from("no operation was found; try other words, or none for all"));
     }
     found.truncate(FOUND_MAX);
-    Ok(Answer { value: found.into_iter().map(row).collect(), notes, mode: None })
+    Ok(Answer { value: found.iter().map(|it| row(it)).collect(), notes, mode: None })
 }
 
-fn row(spec: &'static OperationSpec) -> Value {
+fn row(spec: &Described) -> Value {
     json!({
         "operation": spec.name,
         "summary": spec.summary,
@@ -194,7 +233,7 @@ fn row(spec: &'static OperationSpec) -> Value {
 }
 
 /// Returns the description of an operation.
-pub(crate) fn described(spec: &'static OperationSpec) -> Value {
+pub(crate) fn described(spec: &Described) -> Value {
     json!({
         "operation": spec.name,
         "summary": spec.summary,
@@ -204,14 +243,14 @@ pub(crate) fn described(spec: &'static OperationSpec) -> Value {
         "method": spec.method.as_str(),
         "path": spec.path,
         "idempotent": spec.is_idempotent,
-        "stream": spec.is_stream(),
-        "long": spec.is_long(),
-        "arguments": openapi::input_schema(spec),
+        "stream": spec.is_stream,
+        "long": spec.is_long,
+        "arguments": spec.input_schema(),
         "answer": answer_schema(spec),
     })
 }
 
-fn effect(spec: &OperationSpec) -> &'static str {
+fn effect(spec: &Described) -> &'static str {
     match spec.effect() {
         Effect::Reads => "reads",
         Effect::Changes => "changes",

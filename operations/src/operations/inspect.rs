@@ -13,7 +13,8 @@ pub async fn inspect_operation(
     name: String,
 ) -> Result<OperationDetail, OperationError> {
     let spec = context.registry().get(&name);
-    spec.map(OperationDetail::from).ok_or_else(|| {
+    let added = || Some(OperationDetail::of(context.parts().offers()?.get(&name)?));
+    spec.map(OperationDetail::from).or_else(added).ok_or_else(|| {
         let error = OperationError::not_found(format!("no operation `{name}`"));
         match context.registry().documented().nearest(&name) {
             near if near.is_empty() => error,

@@ -1,14 +1,17 @@
 //! `GET /api/v1/operations`
 
+use std::sync::Arc;
+
 use arsenal_core::{
+    described::{self, Described},
     error::ViolationPlace,
     prelude::*,
-    spec::{OperationSpec, Version},
+    spec::Version,
 };
 
 use super::OperationInfo;
 
-/// Lists the operations of this node.
+/// Lists the operations of this node, and those that only other nodes have.
 ///
 /// Rows are sorted by name. With `search`, the best match comes first; a match in the name of an
 /// operation counts more than a match in its description.
@@ -38,14 +41,21 @@ pub async fn list_operations(
     let of_version =
         of_version.map_err(|too_new| too_new.violation(ViolationPlace::Query, "version"))?;
     let registry = of_version.as_ref().unwrap_or_else(|| context.registry());
-    let mut specs = match &search {
-        Some(text) => registry.search(text),
-        None => registry.operations().to_vec(),
-    };
-    specs.retain(|spec| include_internal || !spec.is_internal);
-    specs.retain(|spec| tag.as_deref().is_none_or(|tag| spec.tag == tag));
+    let own = registry.operations().iter().filter(|spec| include_internal || !spec.is_internal);
+    let mut all: Vec<_> = own.map(|spec| Arc::new(Described::from(*spec))).collect();
+    all.extend(
+        context
+            .parts()
+            .offers()
+            .iter()
+            .filter(|_| version.is_none())
+            .flat_map(|it| it.added.clone()),
+    );
+    all.retain(|it| tag.as_ref().is_none_or(|tag| it.tag == *tag));
+    all.sort_by(|one, other| one.name.cmp(&other.name));
+    let specs = described::search(all, search.as_deref().unwrap_or_default());
     let start = cursor.map_or(0, |cursor| behind(&specs, cursor.as_str(), search.is_some()));
-    let rows = specs.into_iter().skip(start).map(OperationInfo::from);
+    let rows = specs.into_iter().skip(start).map(|it| OperationInfo::of(&it));
     let limit = usize::try_from(limit).unwrap_or(usize::MAX);
     Ok(Page::take(rows, limit, |row| Cursor::new(row.name.clone())))
 }
@@ -53,9 +63,9 @@ pub async fn list_operations(
 /// Returns the index of the first row after the previous page. If the last row no longer exists, a
 /// list sorted by name continues after its position. A ranked list ends, because the row has no
 /// position in it.
-fn behind(specs: &[&'static OperationSpec], last: &str, is_ranked: bool) -> usize {
+fn behind(specs: &[Arc<Described>], last: &str, is_ranked: bool) -> usize {
     if !is_ranked {
-        return specs.partition_point(|spec| spec.name <= last);
+        return specs.partition_point(|spec| *spec.name <= *last);
     }
     let place = specs.iter().position(|spec| spec.name == last);
     place.map_or(specs.len(), |place| place + 1)

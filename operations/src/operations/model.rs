@@ -2,6 +2,7 @@
 
 use arsenal_core::{
     answer::columns,
+    described::Described,
     duration::milliseconds,
     openapi,
     spec::{ErrorCase, Limits, OperationSpec, Target},
@@ -138,6 +139,52 @@ impl From<&'static OperationSpec> for OperationDetail {
             errors: (spec.error_cases)().iter().map(OperationErrorCase::from).collect(),
             input_schema: openapi::input_schema(spec),
             output_schema: openapi::output_schema(spec),
+        }
+    }
+}
+
+impl OperationInfo {
+    pub(super) fn of(operation: &Described) -> Self {
+        if let Some(spec) = operation.spec() {
+            return spec.into();
+        }
+        let object = operation.object();
+        let text = |key: &str| Some(object.get(format!("x-arsenal-{key}"))?.as_str()?.to_owned());
+        let Described { name, tag, path, aliases, summary, .. } = operation.clone();
+        Self {
+            name,
+            tag,
+            method: operation.method.as_str().to_owned(),
+            path,
+            aliases,
+            summary,
+            access: operation.access.as_str().to_owned(),
+            target: text("target").unwrap_or_default().split('(').take(1).collect(),
+            timeout_ms: milliseconds(operation.timeout),
+            internal: false,
+            deprecated: operation.is_deprecated,
+            since: text("since"),
+            until: text("until"),
+            replaced_by: text("replaced-by"),
+            package: text("package").unwrap_or_else(|| env!("CARGO_PKG_NAME").to_owned()),
+        }
+    }
+}
+
+impl OperationDetail {
+    /// Describes an operation of other nodes. Its own errors are only in the OpenAPI document.
+    pub(super) fn of(operation: &Described) -> Self {
+        let object = operation.object();
+        let limit = |key: &str| object.get("x-arsenal-limits")?.get(key);
+        let concurrency = limit("concurrency").and_then(|it| u32::deserialize(it).ok());
+        let rate = limit("rate").and_then(|it| OperationRate::deserialize(it).ok());
+        Self {
+            operation: OperationInfo::of(operation),
+            description: operation.description.clone(),
+            limits: OperationLimits { body_bytes_max: operation.body_bytes_max, concurrency, rate },
+            errors: Vec::new(),
+            input_schema: operation.input_schema(),
+            output_schema: operation.result_schema(),
         }
     }
 }

@@ -1,13 +1,13 @@
 //! The settings of `arsenal serve`, and its flags before validation.
 
 use arsenal_service::{
-    config::SETTINGS,
+    config::{CLUSTERS, SETTINGS},
     settings::{Flags, Setting, Table},
 };
 use clap::{ArgMatches, Args, Command, FromArgMatches};
 
 /// All settings of a node.
-pub(super) const TABLE: Table = Table(&[NODE, SETTINGS]);
+pub(super) const TABLE: Table = Table(&[NODE, &[CLUSTERS], SETTINGS]);
 
 /// The settings that only a node has.
 const NODE: &[Setting] = &[

@@ -16,6 +16,11 @@ pub(crate) struct DevFlags {
           value_parser = value_parser!(u16).range(1..=NODES_MAX))]
     pub(crate) nodes: u16,
 
+    /// Number of clusters, which know each other; their names are one, two, …
+    #[arg(long, default_value_t = 1, value_name = "COUNT", conflicts_with = "cluster_name",
+          value_parser = value_parser!(u16).range(1..=5))]
+    pub(crate) clusters: u16,
+
     /// Name of the cluster
     #[arg(long, env = "ARSENAL_CLUSTER_NAME", value_name = "NAME")]
     pub(crate) cluster_name: Option<ClusterName>,
@@ -44,7 +49,7 @@ pub(crate) struct DevFlags {
     pub(crate) no_demo: bool,
 
     /// Also start problems to find: a growing mailbox, a hanging handler, a crash loop and a cut
-    /// link
+    /// link; in the last cluster
     #[arg(long)]
     pub(crate) trouble: bool,
 

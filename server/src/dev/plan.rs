@@ -10,6 +10,8 @@ use arsenal_core::name::NodeName;
 use super::{DevFlags, shell};
 use crate::config::ConfigError;
 
+const CLUSTERS: [&str; 5] = ["one", "two", "three", "four", "five"];
+
 /// The plan for the whole cluster, made before any process starts.
 #[derive(Debug)]
 pub(super) struct Plan {
@@ -29,7 +31,48 @@ pub(super) struct NodePlan {
 }
 
 impl Plan {
-    /// Plans the nodes. Both paths must be absolute, so that a printed command works in any folder.
+    /// Plans all clusters. Each of several has its own folder, token and secret, and the ports after the one before.
+    pub(super) fn all(
+        flags: &DevFlags,
+        program: &Path,
+        folder: &Path,
+    ) -> Result<Vec<Self>, ConfigError> {
+        // It checks the ports of all.
+        let single = Self::new(
+            &DevFlags { nodes: flags.nodes * flags.clusters, ..flags.clone() },
+            program,
+            folder,
+        )?;
+        if flags.clusters == 1 {
+            return Ok(vec![single]);
+        }
+        let (mut plans, mut known) = (Vec::new(), Vec::new());
+        for (index, name) in (0..flags.clusters).zip(CLUSTERS) {
+            let [http_base, listen_base] =
+                [flags.http_base, flags.listen_base].map(|port| port + index * flags.nodes);
+            let own = DevFlags {
+                http_base,
+                listen_base,
+                cluster_name: name.parse().ok(),
+                ..flags.clone()
+            };
+            let plan = Self::new(&own, program, &folder.join(name))?;
+            let servers: Vec<_> =
+                plan.nodes.iter().take(3).map(|node| node.http.to_string()).collect();
+            known.push(format!(
+                "{name}.servers={};{name}.token-file={};{name}.changes=true",
+                servers.join(","),
+                plan.token().display()
+            ));
+            plans.push(plan);
+        }
+        for node in plans.iter_mut().flat_map(|plan| &mut plan.nodes) {
+            node.arguments.extend([String::from("--clusters"), known.join(";")]);
+        }
+        Ok(plans)
+    }
+
+    /// Plans the nodes of one cluster. Both paths must be absolute, so that a printed command works in any folder.
     pub(super) fn new(
         flags: &DevFlags,
         program: &Path,

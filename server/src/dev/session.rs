@@ -12,6 +12,7 @@ use arsenal_service::{
     logs::{Log, LogSettings},
     signals::Shutdown,
 };
+use futures_util::future::{join_all, try_join_all};
 use tempfile::TempDir;
 
 use super::{
@@ -19,7 +20,7 @@ use super::{
     cluster::{Cluster, Ended},
     console::say,
     demo,
-    plan::Plan,
+    plan::{NodePlan, Plan},
     ports, ready, sign_in, summary,
 };
 use crate::{config::ConfigError, credentials::Secret, lifeline::parent_is_gone};
@@ -31,53 +32,79 @@ pub(crate) async fn run(flags: DevFlags) -> Result<(), StartError> {
     let shutdown = Shutdown::listen(parent_is_gone()?)?;
     let home = Home::open(&flags)?;
     let program = env::current_exe().context("cannot find the path of this program")?;
-    let plan = Plan::new(&flags, &program, home.path())?;
-    ports::refuse_busy(&plan)?;
-    make_credentials(&plan)?;
+    let plans = Plan::all(&flags, &program, home.path())?;
+    for plan in &plans {
+        ports::refuse_busy(plan)?;
+        folders::create(&plan.folder)
+            .with_context(|| format!("cannot create {}", plan.folder.display()))?;
+        make_credentials(plan)?;
+    }
 
-    let mut cluster = Cluster::start(&plan)?;
+    let mut clusters = plans.iter().map(Cluster::start).collect::<Result<Vec<_>, _>>()?;
     let ended = tokio::select! {
         () = shutdown.requested() => Ok(()),
-        error = watch(&plan, &mut cluster, &flags) => Err(StartError::Failed(error)),
+        failed = watch(&plans, &mut clusters, &flags) => failed.map_err(StartError::Failed),
     };
-    cluster.end().await;
+    join_all(clusters.into_iter().map(Cluster::end)).await;
     ended
 }
 
-/// Monitors the cluster. Returns only if the cluster cannot be started.
-async fn watch(plan: &Plan, cluster: &mut Cluster, flags: &DevFlags) -> anyhow::Error {
-    say(format_args!("starting {} nodes …", plan.nodes.len()));
+/// Monitors the clusters. Returns only if one cannot be started.
+async fn watch(plans: &[Plan], clusters: &mut [Cluster], flags: &DevFlags) -> anyhow::Result<()> {
+    say(format_args!("starting {} nodes …", flags.nodes * flags.clusters));
+    let each = plans.iter().zip(&mut *clusters).zip(1..);
+    let each = each.map(|((plan, cluster), number)| {
+        prepare(plan, cluster, !flags.no_demo, flags.trouble && number == plans.len())
+    });
+    let firsts = try_join_all(each).await?;
+    let (plan, first) = plans.first().zip(firsts.first()).context("there is no cluster")?;
+    if plans.len() > 1 {
+        say(format_args!(
+            "\n{} clusters run. The addresses below are those of `one`, whose page Clusters shows all.",
+            plans.len()
+        ));
+    }
+    say(summary::text(plan, &sign_in::address(first, &plan.token()).await));
+    join_all(plans.iter().zip(clusters).map(|(plan, cluster)| tell_of_ends(plan, cluster))).await;
+    Ok(())
+}
+
+/// Waits for the nodes of a cluster, and starts its workload. Returns its first node.
+async fn prepare<'a>(
+    plan: &'a Plan,
+    cluster: &mut Cluster,
+    has_demo: bool,
+    has_trouble: bool,
+) -> anyhow::Result<&'a NodePlan> {
     let is_ready = tokio::select! {
         is_ready = ready::wait_for_all(&plan.nodes) => is_ready,
         Ended { index, how } = cluster.next_end() => {
             let name = plan.nodes.get(index).map_or("?", |node| node.name.as_str());
-            return anyhow!("node {name} ended during start ({how}); see its error above");
+            return Err(anyhow!("node {name} ended during start ({how}); see its error above"));
         }
     };
-    let Some(first) = plan.nodes.first() else { return anyhow!("a cluster has at least one node") };
-    let token = plan.token();
+    let (first, token) =
+        (plan.nodes.first().context("a cluster has at least one node")?, plan.token());
     if is_ready
         && demo::IS_LINKED
-        && !flags.no_demo
+        && has_demo
         && let Err(error) = demo::start(first, &token).await
     {
         say(format_args!("cannot start the demo workload: {error:#}"));
     }
     if is_ready
-        && flags.trouble
+        && has_trouble
         && let Err(error) = demo::make_trouble(first, &token).await
     {
         say(format_args!("cannot start the problems of --trouble: {error:#}"));
     }
-    let page = sign_in::address(first, &token).await;
-    say(summary::text(plan, &page));
-    tell_of_ends(plan, cluster).await
+    Ok(first)
 }
 
 /// Prints a message for each node that ends. Nodes are not restarted automatically, because users
 /// want to try out failures.
 #[expect(clippy::infinite_loop, reason = "the caller drops it when the user stops the cluster")]
-async fn tell_of_ends(plan: &Plan, cluster: &mut Cluster) -> anyhow::Error {
+async fn tell_of_ends(plan: &Plan, cluster: &mut Cluster) {
     loop {
         let Ended { index, how } = cluster.next_end().await;
         let Some(node) = plan.nodes.get(index) else { continue };

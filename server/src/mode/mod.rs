@@ -5,7 +5,6 @@
 //! node.
 
 mod asked;
-mod body;
 mod places;
 mod relay;
 mod simulated;
@@ -64,8 +63,9 @@ impl<S> ModeSwitch<S> {
                 if !request.method().is_safe()
                     && places::is_shared(request.uri().path(), &self.parts.registry) =>
             {
-                let error =
-                    OperationError::conflict("a simulated cluster has no tokens of its own");
+                let error = OperationError::conflict(
+                    "a simulated cluster has no tokens of its own, and knows no other clusters",
+                );
                 return Err(error.suggest("ask the real cluster"));
             }
             Asked::Nothing => addressed,

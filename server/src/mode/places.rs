@@ -13,9 +13,11 @@ const OTHERS: [&str; 7] = [
     "/api/v1/cluster/mode",
 ];
 
-/// Returns true for the tokens and the audit, which a simulated cluster shares with the real one.
+/// Returns true for the tokens, the audit and the other clusters, which a simulated cluster shares with the real one.
 pub(super) fn is_shared(path: &str, registry: &Registry) -> bool {
-    let mut lists = ["audit.list", "token.list"].into_iter().filter_map(|name| registry.get(name));
+    let mut lists = ["audit.list", "clusters.list", "token.list"]
+        .into_iter()
+        .filter_map(|name| registry.get(name));
     lists.any(|spec| is_at_or_below(path, spec.path) && spec.is_built_in())
 }
 

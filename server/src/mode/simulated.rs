@@ -15,7 +15,7 @@ use arsenal_core::{
     context::NodeParts,
     error::{Code, Failure, OperationError},
     headers::{MODE, NODE},
-    http::problem,
+    http::{problem, whole_body},
     membership::{CallError, Mode},
     name::NodeName,
     principal::Principal,
@@ -26,7 +26,6 @@ use http::{HeaderMap, HeaderValue};
 use tokio::{sync::oneshot, time::timeout};
 
 use super::{
-    body,
     relay::{Bonds, Head, relay},
     whereabouts::where_it_may_have_run,
 };
@@ -67,7 +66,7 @@ impl Simulated {
     }
 
     async fn ask(self, request: Request) -> Result<Response, Unanswered> {
-        let request = body::whole(request, self.body_bytes_max).await;
+        let request = whole_body(request, self.body_bytes_max).await;
         let simulation = self.runtime.simulations().current();
         let simulation = simulation.map_err(|error| (None, error.into()))?;
         let is_there = |entry: &NodeName| simulation.names().contains(entry);

@@ -15,7 +15,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 42] = [
+const OURS: [(&str, &[&str]); 43] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
@@ -102,6 +102,7 @@ const OURS: [(&str, &[&str]); 42] = [
         "arsenal-operations",
         &[
             "arsenal-experiments",
+            "arsenal-fleet",
             "arsenal-remedies",
             "arsenal-actors",
             "arsenal-cluster",
@@ -128,6 +129,7 @@ const OURS: [(&str, &[&str]); 42] = [
         "arsenal-observer",
         &[
             "arsenal-experiments",
+            "arsenal-fleet",
             "arsenal-remedies",
             "arsenal-access",
             "arsenal-actors",
@@ -145,6 +147,8 @@ const OURS: [(&str, &[&str]); 42] = [
         "arsenal-server",
         &[
             "arsenal-experiments",
+            "arsenal-fleet",
+            "arsenal-runtime",
             "arsenal-search",
             "arsenal-access",
             "arsenal-cli",
@@ -175,6 +179,7 @@ const OURS: [(&str, &[&str]); 42] = [
         ],
     ),
     ("arsenal-remedies", &["arsenal-access", "arsenal-actors", "arsenal-core", "arsenal-node"]),
+    ("arsenal-fleet", &["arsenal-access", "arsenal-client", "arsenal-core", "arsenal-node"]),
     ("self-healing", &["arsenal"]),
     ("arsenal-experiments", &["arsenal-access", "arsenal-actors", "arsenal-core", "arsenal-node"]),
     (
@@ -198,7 +203,7 @@ const OURS: [(&str, &[&str]); 42] = [
     ("arsenal-compiler-tests", &[]),
     ("arsenal-service-tests", &["arsenal-core", "arsenal-service"]),
     ("arsenal-test-support", &[]),
-    ("arsenal-tests", &["arsenal-core", "arsenal-cluster", "arsenal-server"]),
+    ("arsenal-tests", &["arsenal-client", "arsenal-core", "arsenal-cluster", "arsenal-server"]),
 ];
 
 /// Crates with external dependencies that they must not have directly.
@@ -266,13 +271,13 @@ fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal-server", &tools);
     assert_needs_none(
         "arsenal --features node",
-        &["arsenal-experiments", "arsenal-remedies", "arsenal-search"],
+        &["arsenal-experiments", "arsenal-fleet", "arsenal-remedies", "arsenal-search"],
     );
     assert_needs_none("arsenal --features observer", &["arsenal-stacks", "backtrace"]);
 }
 
 /// The crates that each size compiles on Linux, ours included. A commit that needs more says why.
-const CRATES_MAX: [(&str, usize); 3] = [("", 102), ("actors", 199), ("cluster", 392)];
+const CRATES_MAX: [(&str, usize); 3] = [("", 102), ("actors", 200), ("cluster", 393)];
 
 #[test]
 fn no_size_compiles_more_crates_than_its_budget() {

@@ -43,6 +43,8 @@ mod faults;
 #[cfg(test)]
 mod findings;
 #[cfg(test)]
+mod fleet;
+#[cfg(test)]
 mod freeze;
 #[cfg(test)]
 mod harness;

@@ -79,6 +79,14 @@ pub fn in_context<T>(trace: telemetry::TraceContext, work: impl FnOnce() -> T) -
     work()
 }
 
+/// Returns the trace of the message that the calling handler works on; `None` unless a session traces it.
+///
+/// A request to another cluster or service continues the trace if it has this as its header `traceparent`. Operations
+/// get theirs from `context.trace()`.
+pub fn current_trace() -> Option<telemetry::TraceContext> {
+    current().map(|current| current.context.w3c)
+}
+
 /// Returns the traced work of this thread; `None` if that is not traced.
 pub(super) fn current() -> Option<Arc<Current>> {
     CURRENT.try_with(|current| current.borrow().clone()).ok().flatten()

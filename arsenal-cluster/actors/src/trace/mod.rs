@@ -12,6 +12,7 @@ mod event;
 mod followers;
 mod handling;
 mod id;
+mod joining;
 mod life;
 mod log;
 #[cfg(feature = "ractor")]
@@ -39,9 +40,11 @@ mod watch;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 pub use chrome::{ChromeEvent, ChromeMetadata, ChromeTrace, chrome};
-pub use context::in_context;
+pub use context::{current_trace, in_context};
 pub use event::{TraceEvent, TraceKind};
 pub use id::{InvalidSessionId, SessionId};
+#[doc(hidden)]
+pub use joining::{ClusterEvents, Joined};
 pub use order::order;
 pub use plan::{
     DURATION_MS_DEFAULT, DURATION_MS_MAX, EVENTS_DEFAULT, EVENTS_MAX, MESSAGE_CHARS_MAX,

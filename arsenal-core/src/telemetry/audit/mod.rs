@@ -57,6 +57,7 @@ pub struct Record {
     pub caller: Principal,
     /// `None` if the request was refused before it reached an operation, or is for none.
     pub spec: Option<&'static OperationSpec>,
+    pub elsewhere: Option<Box<Elsewhere>>,
     pub uri: Uri,
     pub given: Given,
     pub mode: Mode,
@@ -64,6 +65,14 @@ pub struct Record {
     /// The reason for a refusal by the access rules.
     pub reason: Option<String>,
     pub request_id: Option<RequestId>,
+}
+
+/// The operation of a request that was passed on. Only the program that has it knows which arguments are secret.
+#[derive(Clone, Debug)]
+pub struct Elsewhere {
+    pub operation: Option<String>,
+    /// `None` for another node of this cluster.
+    pub cluster: Option<String>,
 }
 
 /// The arguments of a request, still with their secrets.
@@ -90,6 +99,7 @@ impl Record {
             time,
             caller,
             spec: None,
+            elsewhere: None,
             uri,
             given,
             mode,
@@ -144,10 +154,18 @@ impl std::fmt::Debug for Given {
 
 /// Returns true if each request for the operation is recorded.
 pub(crate) fn is_change(spec: &OperationSpec) -> bool {
-    spec.access != Access::Read
-        && (spec.method != Method::Get
-            || !spec.is_built_in()
-            || SENSITIVE_READS.contains(&spec.name))
+    changes(spec.name, spec.method, spec.access, || spec.is_built_in())
+}
+
+#[inline]
+pub(crate) fn changes(
+    name: &str,
+    method: Method,
+    access: Access,
+    is_built_in: impl FnOnce() -> bool,
+) -> bool {
+    access != Access::Read
+        && (method != Method::Get || !is_built_in() || SENSITIVE_READS.contains(&name))
 }
 
 /// Returns true if a request was refused for lack of credentials or rights.

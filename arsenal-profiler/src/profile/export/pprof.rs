@@ -8,7 +8,8 @@ use flate2::{Compression, write::GzEncoder};
 use crate::profile::{Frame, FrameKind, Profile, ProfileKind};
 
 /// The frames that are also labels, by which pprof filters and groups.
-const LABELS: [(FrameKind, &str); 6] = [
+const LABELS: [(FrameKind, &str); 7] = [
+    (FrameKind::Cluster, "cluster"),
     (FrameKind::Node, "node"),
     (FrameKind::Sandbox, "sandbox"),
     (FrameKind::Actor, "actor"),

@@ -36,7 +36,7 @@ fn open<'a>(pen: &'a mut Pen<'_>, title: &str, width: u16, lines: usize) -> Pen<
 }
 
 /// Asks whether a process should be killed, and says what happens then.
-pub(super) fn confirm(pen: &mut Pen<'_>, victim: &Victim) {
+pub(super) fn confirm(pen: &mut Pen<'_>, victim: &Victim, cluster: Option<&str>) {
     let Victim { pid, name, node, waiting, children } = victim;
     let columns = usize::from(pen.area.width.min(72)).saturating_sub(4);
     let lost = match waiting {
@@ -55,7 +55,8 @@ pub(super) fn confirm(pen: &mut Pen<'_>, victim: &Victim) {
          supervisor may start it again."
     );
     let lines = text::wrap(&text, columns);
-    let mut pen = open(pen, "Kill this process?", 72, lines.len() + 4);
+    let place = cluster.map(|name| format!(" in cluster {name}")).unwrap_or_default();
+    let mut pen = open(pen, &format!("Kill this process{place}?"), 72, lines.len() + 4);
     let style = pen.theme.of(Level::Critical);
     pen.line(Span::styled(text::cut_middle(name, columns), style), false);
     pen.line(Span::styled(cut(&format!("{pid} on node {node}"), columns), FAINT), false);

@@ -1,6 +1,7 @@
 //! Draws the state. Only rows that are visible are built.
 
 mod actors;
+mod clusters;
 mod dialog;
 mod follow;
 mod lists;
@@ -53,7 +54,7 @@ pub(super) fn draw(frame: &mut Frame<'_>, model: &Model, theme: Theme) {
     pen.area = Rect { y: area.y + 2, height: area.height - 3, ..area };
     match &model.dialog {
         Dialog::Help => dialog::help(&mut pen),
-        Dialog::Confirm(victim) => dialog::confirm(&mut pen, victim),
+        Dialog::Confirm(victim) => dialog::confirm(&mut pen, victim, model.cluster.as_deref()),
         Dialog::None | Dialog::Typing(_) => {}
     }
 }
@@ -74,7 +75,7 @@ fn header(pen: &mut Pen<'_>, model: &Model) {
     } else {
         words::headline(&data.status.quorum, &data.topology.nodes, &data.findings.all)
     };
-    let text = match &data.status.cluster_name {
+    let text = match model.cluster.as_ref().or(data.status.cluster_name.as_ref()) {
         Some(name) => format!("{name}: {text}"),
         None => text,
     };

@@ -13,7 +13,7 @@ use super::{
         text,
         words::{self, Level},
     },
-    actors, lists,
+    actors, clusters, lists,
     pen::{self, FAINT, Pen},
 };
 
@@ -21,6 +21,7 @@ use super::{
 const WIDE: u16 = 120;
 
 pub(super) fn draw(pen: &mut Pen<'_>, model: &Model) {
+    clusters::draw(pen, model);
     let page = pen.area;
     let has_line_of_nodes = page.width < WIDE && !model.is_alone;
     if page.width >= WIDE && !model.is_alone {

@@ -106,6 +106,9 @@ pub struct AuditEntry {
     pub arguments: Option<Value>,
     /// The caller.
     pub by: String,
+    /// The other cluster to which the request was relayed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cluster: Option<String>,
     /// The id of the caller's token, or `sso:` and the subject at the identity provider.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub credential: Option<String>,

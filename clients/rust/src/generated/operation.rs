@@ -44,7 +44,7 @@ impl Client {
         )
     }
 
-    /// Lists the operations of this node.
+    /// Lists the operations of this node, and those that only other nodes have.
     ///
     /// Rows are sorted by name. With `search`, the best match comes first; a match in the name of
     /// an operation counts more than a match in its description.

@@ -210,29 +210,6 @@ pub struct ProfileInspectQuery {
     pub limit: Option<u32>,
 }
 
-/// The part of one node in a profile.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct NodeProfile {
-    /// The build id of its program, if that is stripped.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub build_id: Option<String>,
-    /// The CPU time of its whole process; only for the kind `cpu`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub cpu_ms: Option<u64>,
-    /// Number of these that do not reach the start of their thread.
-    pub incomplete: u64,
-    /// Number of further samples for which there was no room, or whose waits had ended when they
-    /// were asked.
-    pub lost: u64,
-    /// The node.
-    pub node: String,
-    /// The rate that was reached, in samples for each second of that time.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub rate_hz: Option<u64>,
-    /// Number of samples in its stacks.
-    pub samples: u64,
-}
-
 /// A profile with all its stacks.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Profile {
@@ -323,6 +300,8 @@ pub struct ProfileFrame {
 /// The kind of thing that a frame names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProfileFrameKind {
+    /// A cluster, in a profile of several.
+    Cluster,
     /// A node.
     Node,
     /// A sandbox.
@@ -348,9 +327,10 @@ pub enum ProfileFrameKind {
 }
 
 texts! {
-    ProfileFrameKind { Node = "node", Sandbox = "sandbox", Supervisor = "supervisor",
-    Actor = "actor", Message = "message", Operation = "operation", Component =
-    "component", Function = "function", Wait = "wait", Unlabelled = "unlabelled", }
+    ProfileFrameKind { Cluster = "cluster", Node = "node", Sandbox = "sandbox",
+    Supervisor = "supervisor", Actor = "actor", Message = "message", Operation =
+    "operation", Component = "component", Function = "function", Wait = "wait",
+    Unlabelled = "unlabelled", }
 }
 
 /// The part of a function.
@@ -370,26 +350,6 @@ pub struct ProfileFunction {
     /// The kind of thing that it waits for at this line.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub waits_for: Option<String>,
-}
-
-/// The thing that a profile measures.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ProfileKind {
-    /// The functions that use CPU time. Needs Linux.
-    Cpu,
-    /// The lines at which handlers and operations wait, or block their threads.
-    Waits,
-    /// The time for which actors keep threads busy, by supervision path, from their counters.
-    Busy,
-    /// The functions that allocate memory. Needs the allocator of Arsenal.
-    Allocations,
-    /// A value that this version of the client does not know.
-    Other(String),
-}
-
-texts! {
-    ProfileKind { Cpu = "cpu", Waits = "waits", Busy = "busy", Allocations =
-    "allocations", }
 }
 
 /// The part of a type of actors with one message, of an operation, or of a component.
@@ -454,37 +414,4 @@ pub struct ProfileStack {
     pub frames: Vec<u64>,
     /// Microseconds; bytes for the kind `allocations`.
     pub value: u64,
-}
-
-/// The description of a profile.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct ProfileSummary {
-    /// The length of that time.
-    pub duration_ms: u64,
-    /// The nodes whose stacks are missing.
-    pub failures: Vec<crate::NodeFailure>,
-    /// The id. It begins with the node that keeps the profile.
-    pub id: String,
-    /// The thing that it measures.
-    pub kind: ProfileKind,
-    /// The nodes whose stacks it has.
-    pub nodes: Vec<NodeProfile>,
-    /// What the stacks lack, and how to get it.
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub notes: Vec<String>,
-    /// The operation to which it is narrowed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub operation: Option<String>,
-    /// The sandbox to which it is narrowed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub sandbox: Option<String>,
-    /// The start of the time that it covers (RFC 3339).
-    pub started_at: String,
-    /// The title that it was given.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub title: Option<String>,
-    /// The type of actors to which it is narrowed.
-    #[serde(rename = "type")]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub type_: Option<String>,
 }

@@ -164,6 +164,40 @@ pub enum Change {
     Other(Value),
 }
 
+/// One event in the Trace Event Format.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChromeEvent {
+    /// Further details.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub args: BTreeMap<String, Value>,
+    /// Binding point of an arrow's end: `e` for the enclosing slice.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub bp: Option<String>,
+    /// Category of the event.
+    pub cat: String,
+    /// Duration in µs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub dur: Option<u64>,
+    /// Id of the message that an arrow stands for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
+    /// Name of the event.
+    pub name: String,
+    /// Type of the event: `X` is a handler, `s` and `f` are the ends of a message's arrow, `i` is a
+    /// moment, `M` is a name.
+    pub ph: String,
+    /// Number of the node.
+    pub pid: u64,
+    /// Scope of a moment: `t` for its thread.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub s: Option<String>,
+    /// Local part of the process id, plus one; 0 stands for everything outside of processes.
+    pub tid: u64,
+    /// Time in µs. If the clock of a node is behind, its times are moved forward, so that no arrow
+    /// points back in time.
+    pub ts: u64,
+}
+
 /// An event in the cluster, as one node saw it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ClusterEvent {
@@ -622,6 +656,32 @@ pub struct NodeMeasurements {
     pub values: BTreeMap<String, f64>,
 }
 
+/// The part of one node in a profile.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct NodeProfile {
+    /// The build id of its program, if that is stripped.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub build_id: Option<String>,
+    /// The cluster, in a profile of several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cluster: Option<String>,
+    /// The CPU time of its whole process; only for the kind `cpu`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cpu_ms: Option<u64>,
+    /// Number of these that do not reach the start of their thread.
+    pub incomplete: u64,
+    /// Number of further samples for which there was no room, or whose waits had ended when they
+    /// were asked.
+    pub lost: u64,
+    /// The node.
+    pub node: String,
+    /// The rate that was reached, in samples for each second of that time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rate_hz: Option<u64>,
+    /// Number of samples in its stacks.
+    pub samples: u64,
+}
+
 /// The state of a session on one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct NodeSession {
@@ -922,6 +982,59 @@ texts! {
     "stopped", }
 }
 
+/// The thing that a profile measures.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ProfileKind {
+    /// The functions that use CPU time. Needs Linux.
+    Cpu,
+    /// The lines at which handlers and operations wait, or block their threads.
+    Waits,
+    /// The time for which actors keep threads busy, by supervision path, from their counters.
+    Busy,
+    /// The functions that allocate memory. Needs the allocator of Arsenal.
+    Allocations,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    ProfileKind { Cpu = "cpu", Waits = "waits", Busy = "busy", Allocations =
+    "allocations", }
+}
+
+/// The description of a profile.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ProfileSummary {
+    /// The length of that time.
+    pub duration_ms: u64,
+    /// The nodes whose stacks are missing.
+    pub failures: Vec<crate::NodeFailure>,
+    /// The id. It begins with the node that keeps the profile.
+    pub id: String,
+    /// The thing that it measures.
+    pub kind: ProfileKind,
+    /// The nodes whose stacks it has.
+    pub nodes: Vec<NodeProfile>,
+    /// What the stacks lack, and how to get it.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub notes: Vec<String>,
+    /// The operation to which it is narrowed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub operation: Option<String>,
+    /// The sandbox to which it is narrowed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sandbox: Option<String>,
+    /// The start of the time that it covers (RFC 3339).
+    pub started_at: String,
+    /// The title that it was given.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// The type of actors to which it is narrowed.
+    #[serde(rename = "type")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub type_: Option<String>,
+}
+
 /// The quorum verdict and the voters that it is based on. Problems of a cluster contain it as
 /// `cluster`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -1174,6 +1287,32 @@ pub enum TokenRole {
 texts! {
     TokenRole { Monitor = "monitor", Read = "read", Operate = "operate", Admin = "admin",
     }
+}
+
+/// A kind of event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TraceKind {
+    /// A message was sent to or by a traced process.
+    Sent,
+    /// A process took the message from its mailbox.
+    Received,
+    /// The handler of the message ended.
+    Handled,
+    /// The reply to the message was sent; known for calls that came from another node or as JSON.
+    Replied,
+    /// The handler of the message failed, panicked or was killed.
+    Failed,
+    /// A process began to start. Its type is traced, or a traced handler spawned the process.
+    Spawned,
+    /// A traced process ended. There is no such event for a process that is only followed.
+    Stopped,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    TraceKind { Sent = "sent", Received = "received", Handled = "handled", Replied =
+    "replied", Failed = "failed", Spawned = "spawned", Stopped = "stopped", }
 }
 
 /// A tracing session, with the nodes on which the request failed.

@@ -141,40 +141,6 @@ pub struct TraceInspectQuery {
     pub limit: Option<u32>,
 }
 
-/// One event in the Trace Event Format.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct ChromeEvent {
-    /// Further details.
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub args: BTreeMap<String, Value>,
-    /// Binding point of an arrow's end: `e` for the enclosing slice.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub bp: Option<String>,
-    /// Category of the event.
-    pub cat: String,
-    /// Duration in µs.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub dur: Option<u64>,
-    /// Id of the message that an arrow stands for.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub id: Option<String>,
-    /// Name of the event.
-    pub name: String,
-    /// Type of the event: `X` is a handler, `s` and `f` are the ends of a message's arrow, `i` is a
-    /// moment, `M` is a name.
-    pub ph: String,
-    /// Number of the node.
-    pub pid: u64,
-    /// Scope of a moment: `t` for its thread.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub s: Option<String>,
-    /// Local part of the process id, plus one; 0 stands for everything outside of processes.
-    pub tid: u64,
-    /// Time in µs. If the clock of a node is behind, its times are moved forward, so that no arrow
-    /// points back in time.
-    pub ts: u64,
-}
-
 /// The session of a file, and what is missing from the file.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChromeMetadata {
@@ -302,30 +268,4 @@ pub enum TraceFormat {
 
 texts! {
     TraceFormat { Json = "json", Chrome = "chrome", }
-}
-
-/// A kind of event.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TraceKind {
-    /// A message was sent to or by a traced process.
-    Sent,
-    /// A process took the message from its mailbox.
-    Received,
-    /// The handler of the message ended.
-    Handled,
-    /// The reply to the message was sent; known for calls that came from another node or as JSON.
-    Replied,
-    /// The handler of the message failed, panicked or was killed.
-    Failed,
-    /// A process began to start. Its type is traced, or a traced handler spawned the process.
-    Spawned,
-    /// A traced process ended. There is no such event for a process that is only followed.
-    Stopped,
-    /// A value that this version of the client does not know.
-    Other(String),
-}
-
-texts! {
-    TraceKind { Sent = "sent", Received = "received", Handled = "handled", Replied =
-    "replied", Failed = "failed", Spawned = "spawned", Stopped = "stopped", }
 }

@@ -11,7 +11,14 @@ use super::{create, revoke, until_told};
 use crate::harness::{Client, Cluster, Request, Tab};
 
 /// The reads that `monitor` lacks. The product lists those that it has, so a new one fails here until it is decided.
-const WITH_CONTENT: [&str; 14] = [
+const WITH_CONTENT: [&str; 21] = [
+    "clusters.check",
+    "clusters.compare",
+    "clusters.describe",
+    "clusters.drift",
+    "clusters.export_trace",
+    "clusters.settings",
+    "clusters.trace",
     "experiment.compare",
     "experiment.export",
     "experiment.inspect",

@@ -1,11 +1,6 @@
-//! Reads the body of a request before a simulated node receives it: the client sends in real time,
-//! but the timeouts of the node are in virtual time.
+//! Reads the body of a request that is passed on: to a simulated node, whose timeouts are in virtual time, to another
+//! node or to another cluster.
 
-use arsenal_core::{
-    error::{Code, OperationError},
-    http::drain,
-    limits::BODY_READ_MAX,
-};
 use axum::{
     body::{Body, HttpBody as _},
     extract::Request,
@@ -14,14 +9,20 @@ use bytes::Bytes;
 use http_body_util::BodyExt as _;
 use tokio::time::timeout;
 
+use super::drain;
+use crate::{
+    error::{Code, OperationError},
+    limits::BODY_READ_MAX,
+};
+
 /// Returns the request with its whole body in memory, so that it can be sent more than once. If the
-/// body exceeds the limit of every operation, only enough is read for the node to detect that.
+/// body exceeds the limit, only enough is read to detect that.
 ///
 /// # Errors
 ///
 /// Returns an error if the body does not arrive in time, or is incomplete. The operation did not
 /// run.
-pub(super) async fn whole(
+pub async fn whole_body(
     request: Request,
     bytes_max: usize,
 ) -> Result<http::Request<Bytes>, OperationError> {
@@ -68,7 +69,7 @@ mod tests {
         for (pieces, expected) in [(0, 0), (1, 2), (3, 6), (4, 6)] {
             let piece = |_| Ok::<_, Error>(Bytes::from_static(b"xy"));
             let body = Body::from_stream(stream::iter((0..pieces).map(piece)));
-            let request = whole(Request::new(body), 5).await.unwrap();
+            let request = whole_body(Request::new(body), 5).await.unwrap();
             assert_eq!(request.body().len(), expected);
         }
     }
@@ -76,14 +77,14 @@ mod tests {
     #[tokio::test]
     async fn a_body_that_breaks_off_is_malformed() {
         let broken = stream::iter([Err::<Bytes, _>(Error::new("gone"))]);
-        let error = whole(Request::new(Body::from_stream(broken)), 5).await.unwrap_err();
+        let error = whole_body(Request::new(Body::from_stream(broken)), 5).await.unwrap_err();
         assert_eq!(*error.code(), Code::Malformed);
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_body_that_does_not_come_is_given_up() {
         let never = stream::pending::<Result<Bytes, Error>>();
-        let error = whole(Request::new(Body::from_stream(never)), 5).await.unwrap_err();
+        let error = whole_body(Request::new(Body::from_stream(never)), 5).await.unwrap_err();
         assert_eq!(*error.code(), Code::RequestTimeout);
     }
 }

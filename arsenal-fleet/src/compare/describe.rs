@@ -1,0 +1,226 @@
+//! Makes the description of a cluster, or of one node.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use arsenal_core::{
+    described::{Described, Document},
+    error::OperationError,
+};
+use futures_util::{StreamExt as _, TryStreamExt as _, future::join5, stream};
+use serde_json::{Map, Value, json};
+
+use super::{BLUEPRINTS, BUILT_IN, Description, OPERATIONS, model::Part};
+use crate::source::{Source, aside};
+
+/// Maximum size of the rows of one part.
+const PART_BYTES_MAX: usize = 8 << 20;
+
+/// The fields of a child that tell its past.
+const HISTORY: [&str; 3] = ["created_at", "preferred_node", "restart_requests"];
+
+type Read = Result<Option<Part>, OperationError>;
+
+impl Description {
+    /// Describes a cluster. The program and the settings are those of the node that answers.
+    ///
+    /// # Errors
+    ///
+    /// The cluster does not answer at all.
+    pub async fn of_cluster(source: &Source, built_in: bool) -> Result<Self, OperationError> {
+        let document = source.document().await?;
+        let reader = Reader { source, document: &document };
+        let mut all = reader.node(built_in).await?;
+        let levels =
+            |row: &Value| json!({ "warning": row.get("warning"), "critical": row.get("critical") });
+        let (status, thresholds, rules, children, groups) = join5(
+            reader.read("cluster.status", json!({})),
+            reader.rows("threshold.list", "", levels),
+            reader.rows("remedy.list", "/rules", |row| without(row.get("rule"), &[])),
+            reader.rows("supervisor.list_children", "/items", |row| {
+                without(row.get("desired"), &HISTORY)
+            }),
+            reader.rows("supervisor.list_groups", "", |row| without(Some(row), &["name"])),
+        )
+        .await;
+        if let Ok(Some(status)) = &status {
+            let nodes =
+                status.get("versions").and_then(Value::as_object).into_iter().flat_map(Map::values);
+            let releases =
+                Vec::from_iter(nodes.filter_map(Value::as_str).collect::<BTreeSet<_>>()).join(", ");
+            all.parts
+                .entry(String::from("versions"))
+                .or_default()
+                .insert(String::from("arsenal"), releases.into());
+        }
+        let count = |status: Value| {
+            json!(status.pointer("/quorum/expected").and_then(Value::as_array).map(Vec::len))
+        };
+        all.add("voters", status.map(|it| Some([(String::from("count"), count(it?))].into())));
+        for (name, part) in [
+            ("thresholds", thresholds),
+            ("rules", rules),
+            ("children", children),
+            ("groups", groups),
+        ] {
+            all.add(name, part);
+        }
+        Ok(all)
+    }
+
+    /// Describes what can differ between the nodes of one cluster.
+    pub(crate) async fn of_node(source: &Source, built_in: bool) -> Result<Self, OperationError> {
+        Reader { source, document: &source.document().await? }.node(built_in).await
+    }
+
+    fn add(&mut self, name: &str, read: Read) {
+        match read {
+            Ok(part) => self.parts.extend(part.map(|part| (name.to_owned(), part))),
+            Err(error) => self.unread.push(format!("{name}: {:.500}", error.detail())),
+        }
+    }
+}
+
+struct Reader<'a> {
+    source: &'a Source,
+    document: &'a Arc<Document>,
+}
+
+impl Reader<'_> {
+    async fn node(&self, built_in: bool) -> Result<Description, OperationError> {
+        let document = Arc::clone(self.document);
+        let mut all = Description {
+            format: 1,
+            parts: aside(move || program(&document, built_in)).await?,
+            unread: Vec::new(),
+        };
+        let (blueprints, settings) =
+            tokio::join!(self.blueprints(), self.read("clusters.settings", json!({})));
+        all.add(BLUEPRINTS, blueprints);
+        all.add(
+            "settings",
+            settings.map(|it| serde_json::from_value(it?.get_mut("settings")?.take()).ok()),
+        );
+        Ok(all)
+    }
+
+    /// Returns `None` if the cluster lacks the operation; the program may have something else at its path.
+    async fn read(
+        &self,
+        operation: &str,
+        arguments: Value,
+    ) -> Result<Option<Value>, OperationError> {
+        if !self.document.get(operation).is_some_and(|it| it.is_built_in) {
+            return Ok(None);
+        }
+        self.source.read(operation, arguments).await.map(Some)
+    }
+
+    /// Reads all pages of a list, which is at `place` in an answer.
+    async fn rows(&self, operation: &str, place: &str, keep: fn(&Value) -> Value) -> Read {
+        let (mut part, mut bytes) = (Part::new(), 0);
+        let mut arguments = if place == "/items" { json!({ "limit": 500 }) } else { json!({}) };
+        while bytes <= PART_BYTES_MAX {
+            let Some(page) = self.read(operation, arguments).await? else { return Ok(None) };
+            let rows = page.pointer(place).and_then(Value::as_array);
+            for row in rows.ok_or_else(|| OperationError::conflict("the answer has no list"))? {
+                let (name, kept) =
+                    (row.get("name").and_then(Value::as_str).unwrap_or_default(), keep(row));
+                bytes += name.len() + kept.to_string().len();
+                part.insert(name.to_owned(), kept);
+            }
+            let Some(cursor) = page.get("next_cursor").filter(|it| it.is_string()) else {
+                return Ok(Some(part));
+            };
+            arguments = json!({ "limit": 500, "cursor": cursor });
+        }
+        Err(too_large())
+    }
+
+    async fn blueprints(&self) -> Read {
+        let Some(listed) = self.rows("blueprint.list", "/items", |_| Value::Null).await? else {
+            return Ok(None);
+        };
+        let each = stream::iter(listed.into_keys()).map(|name| async move {
+            let answer: Value =
+                self.source.read("blueprint.inspect", json!({ "name": name })).await?;
+            Ok::<_, OperationError>((name, json!({ "input": answer.get("arguments_schema") })))
+        });
+        let (mut each, mut part, mut bytes) = (each.buffer_unordered(8), Part::new(), 0);
+        while let Some((name, blueprint)) = each.try_next().await? {
+            bytes += blueprint.to_string().len();
+            if bytes > PART_BYTES_MAX {
+                return Err(too_large());
+            }
+            part.insert(name, blueprint);
+        }
+        Ok(Some(part))
+    }
+}
+
+fn too_large() -> OperationError {
+    OperationError::conflict(format!("more than {} MiB", PART_BYTES_MAX >> 20))
+}
+
+fn program(document: &Document, built_in: bool) -> BTreeMap<String, Part> {
+    let own = || document.operations.iter().filter(|it| it.nodes.is_empty());
+    let operations = |is_built_in: bool| {
+        own()
+            .filter(|it| it.is_built_in == is_built_in)
+            .map(|it| (it.name.clone(), contract(it)))
+            .collect()
+    };
+    let mut versions = Part::from([(String::from("arsenal"), json!(document.release))]);
+    // A program without a name of its own has the name and the version of Arsenal.
+    if !document.title.eq_ignore_ascii_case("arsenal") {
+        versions.insert(
+            String::from("program"),
+            format!("{} {}", document.title, document.version).into(),
+        );
+    }
+    let mut parts = BTreeMap::from([
+        (String::from("versions"), versions),
+        (OPERATIONS.to_owned(), operations(false)),
+    ]);
+    parts.extend(built_in.then(|| (BUILT_IN.to_owned(), operations(true))));
+    parts
+}
+
+/// Returns what the clients of an operation rely on.
+pub(crate) fn contract(operation: &Described) -> Value {
+    let mut input = operation.input_schema();
+    for (name, location) in operation.locations() {
+        if let Some(Value::Object(field)) =
+            input.get_mut("properties").and_then(|it| it.get_mut(&name))
+        {
+            field.insert(String::from("in"), json!(location.place()));
+        }
+    }
+    let routes: Vec<_> =
+        operation.templates().map(|path| format!("{} {path}", operation.method.as_str())).collect();
+    let object = operation.object();
+    json!({
+        "routes": routes,
+        "status": object.get("responses").and_then(Value::as_object).and_then(|it| it.keys().find(|it| it.starts_with('2'))),
+        "access": operation.access.as_str(),
+        "stream": operation.is_stream,
+        "idempotent": operation.is_idempotent,
+        "deprecated": operation.is_deprecated,
+        "timeout_ms": object.get("x-arsenal-timeout-ms"),
+        "limits": object.get("x-arsenal-limits"),
+        "input": input,
+        "output": operation.result_schema(),
+    })
+}
+
+fn without(object: Option<&Value>, names: &[&str]) -> Value {
+    let members = object.and_then(Value::as_object).into_iter().flatten();
+    Value::Object(
+        members
+            .filter(|(name, _)| !names.contains(&name.as_str()))
+            .map(|(name, it)| (name.clone(), it.clone()))
+            .collect(),
+    )
+}

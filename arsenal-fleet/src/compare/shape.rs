@@ -1,0 +1,174 @@
+//! A JSON Schema without the ways in which it can be spelled: references, `anyOf` with null, and two forms of enums.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::shown;
+
+/// Maximum number of references that lead to one schema.
+const HOPS_MAX: usize = 8;
+
+/// The keywords that are compared as they are.
+pub(super) const LOWER: [&str; 5] =
+    ["minimum", "exclusiveMinimum", "minLength", "minItems", "minProperties"];
+pub(super) const UPPER: [&str; 5] =
+    ["maximum", "exclusiveMaximum", "maxLength", "maxItems", "maxProperties"];
+const OTHERS: [&str; 7] =
+    ["contentMediaType", "default", "format", "in", "multipleOf", "pattern", "uniqueItems"];
+
+pub(super) struct Shape<'a> {
+    /// The name of its type, if it has one.
+    pub(super) name: Option<&'a str>,
+    /// The schema to which the references have led.
+    pub(super) inner: &'a Value,
+    /// The types but null; empty for any, and for alternatives of several.
+    pub(super) types: BTreeSet<&'a str>,
+    pub(super) is_nullable: bool,
+    keywords: BTreeMap<&'a str, &'a Value>,
+    root: &'a Value,
+}
+
+impl<'a> Shape<'a> {
+    pub(super) fn of(schema: &'a Value, root: &'a Value) -> Self {
+        let mut shape = Self {
+            name: None,
+            inner: schema,
+            types: BTreeSet::new(),
+            is_nullable: false,
+            keywords: BTreeMap::new(),
+            root,
+        };
+        for _ in 0..HOPS_MAX {
+            for (key, value) in shape.inner.as_object().into_iter().flatten() {
+                shape.keywords.entry(key).or_insert(value);
+            }
+            if let Some(target) = shape.keywords.remove("$ref").and_then(Value::as_str) {
+                shape.name = Some(target);
+                shape.inner = root.pointer(target.trim_start_matches('#')).unwrap_or(&Value::Null);
+            } else if let [inner, null] = shape.list("anyOf")
+                && null.get("type").is_some_and(|it| it == "null")
+            {
+                shape.keywords.remove("anyOf");
+                (shape.inner, shape.is_nullable) = (inner, true);
+            } else {
+                break;
+            }
+        }
+        shape.types = shape.list("type").iter().filter_map(Value::as_str).collect();
+        shape.is_nullable |= shape.types.remove("null");
+        // The cases say it.
+        if ["enum", "const"].iter().any(|key| shape.keywords.contains_key(key)) {
+            shape.types.clear();
+        }
+        shape
+    }
+
+    pub(super) fn has_cases(&self) -> bool {
+        ["enum", "const", "oneOf", "anyOf"].iter().any(|key| self.keywords.contains_key(key))
+    }
+
+    /// Returns its type in words.
+    pub(super) fn kind(&self) -> String {
+        let other = self.types.is_empty().then(|| if self.has_cases() { "enum" } else { "any" });
+        self.types
+            .iter()
+            .copied()
+            .chain(other)
+            .chain(self.is_nullable.then_some("null"))
+            .collect::<Vec<_>>()
+            .join(" or ")
+    }
+
+    /// Returns true if it takes values of all types that another one takes.
+    pub(super) fn includes(&self, other: &Self) -> bool {
+        let has = |name: &str| {
+            self.types.contains(name) || (name == "integer" && self.types.contains("number"))
+        };
+        let fits = match (self.types.is_empty(), other.types.is_empty()) {
+            (true, _) if !self.has_cases() => return true,
+            (true, is_untyped) => is_untyped && other.has_cases(),
+            (false, true) => {
+                other.has_cases()
+                    && has("string")
+                    && other.cases().values().all(|it| it.is_string())
+            }
+            (false, false) => other.types.iter().all(|name| has(name)),
+        };
+        fits && (self.is_nullable || !other.is_nullable)
+    }
+
+    pub(super) fn rules(&self) -> BTreeMap<&'static str, &'a Value> {
+        let given = LOWER
+            .into_iter()
+            .chain(UPPER)
+            .chain(OTHERS)
+            .filter_map(|key| Some((key, *self.keywords.get(key)?)));
+        given.filter(|(_, value)| !value.is_null()).collect()
+    }
+
+    /// Returns the schemas of its fields and items, each with whether it is required.
+    pub(super) fn fields(&self) -> BTreeMap<String, (&'a Value, bool)> {
+        let required: BTreeSet<_> =
+            self.list("required").iter().filter_map(Value::as_str).collect();
+        let named = ["properties", "patternProperties"]
+            .into_iter()
+            .filter_map(|key| self.keywords.get(key)?.as_object())
+            .flatten();
+        let named = named.map(|(name, it)| (name.clone(), (it, required.contains(name.as_str()))));
+        let numbered = self
+            .list("prefixItems")
+            .iter()
+            .chain(self.list("allOf"))
+            .enumerate()
+            .map(|(index, it)| (index.to_string(), (it, true)));
+        let each = self
+            .list("items")
+            .iter()
+            .chain(self.list("additionalProperties"))
+            .filter(|it| **it != false);
+        named.chain(numbered).chain(each.map(|it| (String::from("*"), (it, true)))).collect()
+    }
+
+    /// Returns its alternatives by name: a constant, or a schema.
+    pub(super) fn cases(&self) -> BTreeMap<String, &'a Value> {
+        let mut all: BTreeMap<_, _> = self.constants().collect();
+        for schema in self.list("oneOf").iter().chain(self.list("anyOf")) {
+            let case = Self::of(schema, self.root);
+            all.extend(case.constants());
+            if case.constants().next().is_none() {
+                let label = case.label();
+                all.insert(
+                    if all.contains_key(&label) { format!("{label} {}", all.len()) } else { label },
+                    schema,
+                );
+            }
+        }
+        all
+    }
+
+    /// Names a case of an enum by its tag, as serde writes it.
+    fn label(&self) -> String {
+        let fields = self.fields();
+        let tag = fields
+            .values()
+            .map(|(it, _)| Self::of(it, self.root))
+            .find(|it| it.constants().count() == 1);
+        let only = fields.keys().next().filter(|_| fields.len() == 1).cloned();
+        tag.and_then(|it| Some(it.constants().next()?.0)).or(only).unwrap_or_else(|| self.kind())
+    }
+
+    fn constants(&self) -> impl Iterator<Item = (String, &'a Value)> + use<'a> {
+        self.list("enum")
+            .iter()
+            .chain(self.list("const"))
+            .filter(|it| !it.is_null())
+            .map(|it| (shown(it), it))
+    }
+
+    fn list(&self, key: &str) -> &'a [Value] {
+        self.keywords.get(key).map_or(&[], |it| {
+            it.as_array().map_or_else(|| std::slice::from_ref(*it), Vec::as_slice)
+        })
+    }
+}

@@ -1,0 +1,85 @@
+//! Which changes of a type break a client, for schemas as schemars writes them.
+
+#![expect(dead_code, reason = "only the schemas of the types are used")]
+
+use schemars::{JsonSchema, schema_for};
+use serde_json::json;
+
+use super::{Comparison, Description, FailOn, of_contracts};
+
+/// Returns the only field that differs, and whether that breaks clients as input and as output.
+fn change<Old: JsonSchema, New: JsonSchema>() -> (String, bool, bool) {
+    let contract = |schema| json!({ "input": schema, "output": schema });
+    let found = of_contracts(&contract(schema_for!(Old)), &contract(schema_for!(New)));
+    let [input, output] = &found[..] else { panic!("{found:#?}") };
+    (
+        input.field.clone().unwrap().replace("input.", ""),
+        input.breaks_clients,
+        output.breaks_clients,
+    )
+}
+
+#[derive(JsonSchema)]
+struct Order<T> {
+    value: T,
+    parts: Vec<Self>,
+}
+
+#[derive(JsonSchema)]
+struct Plain {
+    parts: Vec<Self>,
+}
+
+#[derive(JsonSchema)]
+enum Two {
+    Red,
+    Green,
+}
+
+#[derive(JsonSchema)]
+enum Three {
+    /// With a comment, the schema has another form.
+    Blue,
+    Green,
+    Red,
+}
+
+#[derive(JsonSchema)]
+#[serde(tag = "by")]
+enum Payment<T> {
+    Cash,
+    Card { number: T },
+}
+
+#[test]
+fn each_change_is_one_line_that_breaks_one_side_or_both() {
+    let expected = |field: &str, input, output| (field.to_owned(), input, output);
+    assert_eq!(change::<Order<u8>, Order<u32>>(), expected("value", false, true));
+    assert_eq!(change::<Order<i64>, Order<u32>>(), expected("value", true, false));
+    assert_eq!(change::<Order<i32>, Order<f64>>(), expected("value", false, true));
+    assert_eq!(change::<Order<u8>, Order<String>>(), expected("value", true, true));
+    assert_eq!(change::<Order<Two>, Order<String>>(), expected("value", false, true));
+    assert_eq!(change::<Order<Two>, Order<Option<Two>>>(), expected("value", false, true));
+    assert_eq!(change::<Order<Two>, Order<Three>>(), expected("value(Blue)", false, true));
+    assert_eq!(
+        change::<Order<Vec<Three>>, Order<Vec<Two>>>(),
+        expected("value.*(Blue)", true, false)
+    );
+    assert_eq!(
+        change::<Order<Payment<u8>>, Order<Payment<bool>>>(),
+        expected("value(Card).number", true, true)
+    );
+    assert_eq!(change::<Plain, Order<Option<u8>>>(), expected("value", false, false));
+    assert_eq!(change::<Plain, Order<u8>>(), expected("value", true, false));
+    assert_eq!(change::<Order<u8>, Plain>(), expected("value", true, true));
+}
+
+#[test]
+fn what_was_not_read_is_neither_equal_nor_different() {
+    let read = |it| serde_json::from_value::<Description>(it).unwrap();
+    let whole = read(json!({ "format": 1, "parts": { "children": { "stock": {} } } }));
+    let partial = read(json!({ "format": 1, "parts": {}, "unread": ["children: no answer"] }));
+    let compared = Comparison::between(&whole, &partial).judged(FailOn::Any);
+    assert!(compared.differences.is_empty() && !compared.is_equal);
+    assert_eq!(compared.not_compared, partial.unread);
+}

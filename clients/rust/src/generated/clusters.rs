@@ -1,0 +1,517 @@
+//! The operations `clusters.*` and their types.
+
+use super::*;
+
+impl Client {
+    /// Lists the differences from a saved description to a cluster.
+    ///
+    /// Nothing is changed.
+    ///
+    /// `POST /api/v1/clusters/differences`
+    #[inline]
+    pub fn clusters_check(
+        &self,
+        query: &ClustersCheckQuery,
+        body: &ClustersCheckBody,
+    ) -> Call<ClusterComparison> {
+        Call::json(
+            self,
+            Request::new(Method::POST, "/api/v1/clusters/differences")
+                .query_of(query)
+                .json_of(body),
+        )
+    }
+
+    /// Lists the differences between two clusters.
+    ///
+    /// It compares versions, operations, blueprints, thresholds, rules, children, groups, the
+    /// number of voters, and settings.
+    ///
+    /// `GET /api/v1/clusters/{from}/differences/{to}`
+    #[inline]
+    pub fn clusters_compare(
+        &self,
+        from: impl Display,
+        to: impl Display,
+        query: &ClustersCompareQuery,
+    ) -> Call<ClusterComparison> {
+        Call::json(
+            self,
+            Request::get("/api/v1/clusters/{from}/differences/{to}")
+                .path("from", from)
+                .path("to", to)
+                .query_of(query),
+        )
+    }
+
+    /// Describes what a cluster is made of, as a file for `clusters.check`.
+    ///
+    /// `GET /api/v1/clusters/description`
+    #[inline]
+    pub fn clusters_describe(
+        &self,
+        query: &ClustersDescribeQuery,
+    ) -> Call<ClusterDescription> {
+        Call::json(self, Request::get("/api/v1/clusters/description").query_of(query))
+    }
+
+    /// Lists the differences between the nodes of this cluster.
+    ///
+    /// It compares the version, the operations, the blueprints and the settings of each node with
+    /// those of most nodes.
+    ///
+    /// `GET /api/v1/clusters/drift`
+    #[inline]
+    pub fn clusters_drift(&self, query: &ClustersDriftQuery) -> Call<ClusterComparison> {
+        Call::json(self, Request::get("/api/v1/clusters/drift").query_of(query))
+    }
+
+    /// Exports tracing sessions of several clusters as one file for Perfetto and Chrome.
+    ///
+    /// `GET /api/v1/clusters/trace/export`
+    #[inline]
+    pub fn clusters_export_trace(
+        &self,
+        query: &ClustersExportTraceQuery,
+    ) -> Call<JoinedTraceFile> {
+        Call::json(self, Request::get("/api/v1/clusters/trace/export").query_of(query))
+    }
+
+    /// Lists the problems of all clusters, the worst first.
+    ///
+    /// Send the `next` requests of a finding with its `cluster` in the header `Arsenal-Cluster`.
+    ///
+    /// `GET /api/v1/clusters/findings`
+    #[inline]
+    pub fn clusters_findings(
+        &self,
+        query: &ClustersFindingsQuery,
+    ) -> Call<FindingsOfClusters> {
+        Call::json(self, Request::get("/api/v1/clusters/findings").query_of(query))
+    }
+
+    /// Lists this cluster and the others that this node knows.
+    ///
+    /// All are asked side by side, and each has 2 s. The others need credentials, also on this
+    /// machine.
+    ///
+    /// `GET /api/v1/clusters`
+    #[inline]
+    pub fn clusters_list(&self, query: &ClustersListQuery) -> Call<ClusterList> {
+        Call::json(self, Request::get("/api/v1/clusters").query_of(query))
+    }
+
+    /// Merges profiles of several clusters into one, which this node keeps.
+    ///
+    /// Each stack begins with its cluster. The other clusters are only read.
+    ///
+    /// `POST /api/v1/clusters/profiles`
+    #[inline]
+    pub fn clusters_merge_profiles(
+        &self,
+        body: &ClustersMergeProfilesBody,
+    ) -> Call<ProfileSummary> {
+        Call::json(
+            self,
+            Request::new(Method::POST, "/api/v1/clusters/profiles").json_of(body),
+        )
+    }
+
+    /// Shows the settings of this node that comparisons look at.
+    ///
+    /// `GET /api/v1/clusters/settings`
+    #[inline]
+    pub fn clusters_settings(&self) -> Call<ComparedSettings> {
+        Call::json(self, Request::get("/api/v1/clusters/settings"))
+    }
+
+    /// Shows tracing sessions of several clusters as one.
+    ///
+    /// If a handler has called another cluster with its `traceparent`, the message there appears as
+    /// sent by that handler.
+    ///
+    /// `GET /api/v1/clusters/trace`
+    #[inline]
+    pub fn clusters_trace(&self, query: &ClustersTraceQuery) -> Call<JoinedTrace> {
+        Call::json(self, Request::get("/api/v1/clusters/trace").query_of(query))
+    }
+}
+
+/// The query of [`Client::clusters_check`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClustersCheckQuery {
+    /// The cluster; by default, this one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cluster: Option<String>,
+    /// The differences that count as a failure.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fail_on: Option<FailOn>,
+}
+
+/// The body of [`Client::clusters_check`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClustersCheckBody {}
+/// The query of [`Client::clusters_compare`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClustersCompareQuery {
+    /// Includes the operations of Arsenal itself, which otherwise its version stands for.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub built_in: bool,
+    /// The differences that count as a failure.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fail_on: Option<FailOn>,
+}
+
+/// The query of [`Client::clusters_describe`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClustersDescribeQuery {
+    /// The cluster; by default, this one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cluster: Option<String>,
+    /// Includes the operations of Arsenal itself, which otherwise its version stands for.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub built_in: bool,
+}
+
+/// The query of [`Client::clusters_drift`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClustersDriftQuery {
+    /// Includes the operations of Arsenal itself, which otherwise its version stands for.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub built_in: bool,
+    /// The differences that count as a failure.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fail_on: Option<FailOn>,
+}
+
+/// The query of [`Client::clusters_export_trace`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClustersExportTraceQuery {
+    /// A session as `cluster/id`, or `cluster` for its newest one; may be repeated. By default, the
+    /// newest of each cluster.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub session: Vec<String>,
+    /// Only the events of this W3C trace.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub trace_id: Option<String>,
+    /// Maximum number of events that are read from each cluster.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u32>,
+}
+
+/// The query of [`Client::clusters_findings`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClustersFindingsQuery {
+    /// The longest wait. A slower cluster has its outcome of the last 10 s, if any. With 0, no
+    /// cluster is asked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub wait_ms: Option<u32>,
+}
+
+/// The query of [`Client::clusters_list`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClustersListQuery {
+    /// The longest wait. A slower cluster has its outcome of the last 10 s, if any. With 0, no
+    /// cluster is asked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub wait_ms: Option<u32>,
+}
+
+/// The body of [`Client::clusters_merge_profiles`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClustersMergeProfilesBody {
+    /// The profiles as `cluster/id`, or `cluster` for its newest recording. By default, the newest
+    /// of each cluster.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub profiles: Option<Vec<String>>,
+    /// A title for lists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+}
+
+/// The query of [`Client::clusters_trace`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClustersTraceQuery {
+    /// A session as `cluster/id`, or `cluster` for its newest one; may be repeated. By default, the
+    /// newest of each cluster.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub session: Vec<String>,
+    /// Only the events of this W3C trace.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub trace_id: Option<String>,
+    /// Maximum number of events that are read from each cluster.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u32>,
+}
+
+/// Says whether a cluster has answered.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ClusterAnswer {
+    /// It has answered.
+    Answered,
+    /// The wait has ended before its outcome was known.
+    Pending,
+    /// It is listed under `failures`.
+    Failed,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    ClusterAnswer { Answered = "answered", Pending = "pending", Failed = "failed", }
+}
+
+/// The differences between two clusters, or between nodes.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterComparison {
+    /// Those that break clients first; at most 1,000.
+    pub differences: Vec<ClusterDifference>,
+    /// Present if there are differences of the kind that `fail_on` names. The command then exits
+    /// with 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub failure: Option<String>,
+    /// True if everything was compared, and nothing differs.
+    pub is_equal: bool,
+    /// What could not be compared, with the reason.
+    pub not_compared: Vec<String>,
+}
+
+/// What a cluster is made of. It has no secrets, addresses, ids or times, so equal clusters
+/// have equal descriptions.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterDescription {
+    /// The version of this format: 1.
+    pub format: u32,
+    /// The things of the cluster by kind and name. A kind that its program does not have is absent.
+    pub parts: BTreeMap<String, BTreeMap<String, Value>>,
+    /// The parts that could not be read, each as `part: reason`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub unread: Vec<String>,
+}
+
+/// One difference.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterDifference {
+    /// True if a client that was written for the first side can fail with the second one.
+    pub breaks_clients: bool,
+    /// The place within it, such as `input.address.city`. A changed type is listed at its first
+    /// place only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub field: Option<String>,
+    /// What the first side has; absent if it has nothing there.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// Its name; `*` if one side does not have this kind.
+    pub name: String,
+    /// Between nodes: those that are the second side. The first is what most nodes have.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub nodes: Vec<String>,
+    /// The kind of thing, such as `operations`.
+    pub part: String,
+    /// What the second side has; absent if it has nothing there.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+}
+
+/// A cluster that did not answer, or not completely.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterFailure {
+    /// The cluster.
+    pub cluster: String,
+    /// The kind of problem, for programs.
+    pub code: String,
+    /// The problem, for people.
+    pub detail: String,
+}
+
+/// All clusters.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterList {
+    /// This cluster, and then the others by name.
+    pub clusters: Vec<ClusterRow>,
+    /// The reason for each cluster that has failed.
+    pub failures: Vec<ClusterFailure>,
+}
+
+/// One cluster. What it does not report is absent.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ClusterRow {
+    /// Number of its firing alerts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub alerts: Option<u64>,
+    /// False if it is read-only from here.
+    pub allows_changes: bool,
+    /// The time that its answers took.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answer_ms: Option<u64>,
+    /// Number of its findings.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub findings: Option<u64>,
+    /// Its status as `cluster.health` has it, or `unknown`.
+    pub health: String,
+    /// True for the cluster of the node that answers.
+    pub is_here: bool,
+    /// Its name; `here` for this cluster if it has none.
+    pub name: String,
+    /// Number of its nodes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub nodes: Option<u64>,
+    /// The reason why a part is not known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
+    /// Says whether it has answered.
+    pub state: ClusterAnswer,
+    /// Its quorum verdict.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub verdict: Option<String>,
+    /// The releases of Arsenal that its nodes run.
+    pub versions: Vec<String>,
+}
+
+/// The settings of a node that comparisons look at.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ComparedSettings {
+    /// The clock of the node (RFC 3339).
+    pub at: String,
+    /// The values in force, by flag. Of a file or an address, only whether there is one.
+    pub settings: BTreeMap<String, String>,
+}
+
+/// The differences that count as a failure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum FailOn {
+    /// All.
+    Any,
+    /// Those that break clients.
+    Breaking,
+    /// None.
+    Never,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    FailOn { Any = "any", Breaking = "breaking", Never = "never", }
+}
+
+/// The problems of all clusters.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct FindingsOfClusters {
+    /// The clusters whose problems are not known.
+    pub failures: Vec<ClusterFailure>,
+    /// The worst first. Each is a finding as its release writes it, with the further field
+    /// `cluster`. Its `next` requests are for that cluster.
+    pub findings: Vec<BTreeMap<String, Value>>,
+    /// What was not looked at, each with its cluster.
+    pub not_judged: Vec<String>,
+    /// Number of further findings.
+    pub unlisted: u64,
+}
+
+/// An event with its cluster.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct JoinedEvent {
+    /// Time by the clock of the node (RFC 3339).
+    pub at: String,
+    /// The same time in µs since 1970, for calculations. The clocks of nodes differ, so the order
+    /// of events is that of the list, not of these times.
+    pub at_us: u64,
+    /// The cluster.
+    pub cluster: String,
+    /// Duration of the handler in µs, for `handled` and `failed`. For `replied`, the time in µs
+    /// since the handler began.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub duration_us: Option<u64>,
+    /// The error, for `failed` and for `stopped` after a failure.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub error: Option<String>,
+    /// The kind of event.
+    pub kind: TraceKind,
+    /// Name of the message; known if the message type derives `ArsenalMessage`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub message: Option<String>,
+    /// The node on which the event happened.
+    pub node: String,
+    /// Number of the event in the session on this node, from 1.
+    pub number: u64,
+    /// Id of the message whose handler caused this event; known if the handler ran on this node.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub parent_span_id: Option<String>,
+    /// The content of the message, shortened. Present if the session requests it and the message
+    /// type allows it by `#[message(show)]`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub payload: Option<String>,
+    /// The process. For `sent`, this is the sender, if known; otherwise the process to which the
+    /// event happened.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pid: Option<String>,
+    /// Id of the message, the same in all its events on every node.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub span_id: Option<String>,
+    /// The receiver, for `sent`. Absent if the receiver is on another node, whose `received` event
+    /// has the same `span_id`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+    /// The W3C trace that the message belongs to. The trace is the same for everything that one
+    /// request leads to.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub trace_id: Option<String>,
+    /// The Rust type of the process's actor, without its modules.
+    #[serde(rename = "type")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub type_: Option<String>,
+    /// Time in µs that the message waited in the mailbox, for `received`; known if the message was
+    /// sent on this node.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub waited_us: Option<u64>,
+}
+
+/// The session of one cluster.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct JoinedSession {
+    /// The time by which the clock of the cluster is ahead; 0 if that is less than can be measured.
+    pub clock_ahead_us: i64,
+    /// The cluster.
+    pub cluster: String,
+    /// The session.
+    pub id: String,
+    /// True if it still runs.
+    pub is_running: bool,
+}
+
+/// The origin of joined events.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct JoinedSessions {
+    /// The clusters and nodes whose events are missing.
+    pub failures: Vec<ClusterFailure>,
+    /// Number of their events that were not read.
+    pub omitted: u64,
+    /// The sessions.
+    pub sessions: Vec<JoinedSession>,
+}
+
+/// The events of several clusters.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct JoinedTrace {
+    /// In order, and on the clock of this cluster.
+    pub events: Vec<JoinedEvent>,
+    /// The clusters and nodes whose events are missing.
+    pub failures: Vec<ClusterFailure>,
+    /// Number of their events that were not read.
+    pub omitted: u64,
+    /// The sessions.
+    pub sessions: Vec<JoinedSession>,
+}
+
+/// The events of several clusters in the Trace Event Format.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct JoinedTraceFile {
+    /// The unit for the display of times.
+    #[serde(rename = "displayTimeUnit")]
+    pub display_time_unit: String,
+    /// Their origin.
+    pub metadata: JoinedSessions,
+    /// The events.
+    #[serde(rename = "traceEvents")]
+    pub trace_events: Vec<ChromeEvent>,
+}

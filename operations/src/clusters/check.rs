@@ -1,0 +1,46 @@
+//! `POST /api/v1/clusters/differences`
+
+use arsenal_core::{error::Violation, prelude::*};
+use arsenal_fleet::{
+    Fleet,
+    compare::{BUILT_IN, Comparison, Description, FailOn},
+};
+use arsenal_node::Node;
+
+/// Lists the differences from a saved description to a cluster.
+///
+/// Nothing is changed.
+#[operation(
+    post,
+    "/api/v1/clusters/differences",
+    name = "clusters.check",
+    access = read,
+    partition = any,
+    timeout = "30s",
+    body_limit = "16MiB",
+    concurrency = 2
+)]
+pub async fn check(
+    context: NodeContext,
+    /// The cluster; by default, this one.
+    #[param(query, length(max = 63), values = "clusters.list")]
+    cluster: Option<String>,
+    /// The differences that count as a failure.
+    #[param(query, default = FailOn::Any)]
+    fail_on: FailOn,
+    /// An answer of `clusters.describe`.
+    #[param(body)]
+    saved: Description,
+) -> Result<Comparison, OperationError> {
+    if saved.format != 1 {
+        return Err(OperationError::invalid_input([Violation::of_body(
+            "format",
+            "must be 1; a later release wrote this file",
+        )]));
+    }
+    let source = Fleet::of(&context)?.source(&context, cluster.as_deref())?;
+    let current = Description::of_cluster(&source, saved.parts.contains_key(BUILT_IN)).await?;
+    Node::of(&context)?
+        .run_blocking(move || Comparison::between(&saved, &current).judged(fail_on))
+        .await
+}

@@ -1,0 +1,42 @@
+//! `GET /api/v1/clusters/{from}/differences/{to}`
+
+use arsenal_core::prelude::*;
+use arsenal_fleet::{
+    Fleet,
+    compare::{Comparison, Description, FailOn},
+};
+use arsenal_node::Node;
+use futures_util::future::try_join;
+
+/// Lists the differences between two clusters.
+///
+/// It compares versions, operations, blueprints, thresholds, rules, children, groups, the number of voters, and settings.
+#[operation(
+    get,
+    "/api/v1/clusters/{from}/differences/{to}",
+    name = "clusters.compare",
+    timeout = "30s",
+    concurrency = 4
+)]
+pub async fn compare(
+    context: NodeContext,
+    /// The cluster that clients were written for; `here` is this one.
+    #[param(length(max = 63), values = "clusters.list", example = "here")]
+    from: String,
+    /// The cluster that they would use.
+    #[param(length(max = 63), values = "clusters.list", example = "here")]
+    to: String,
+    /// Includes the operations of Arsenal itself, which otherwise its version stands for.
+    #[param(default = false)]
+    built_in: bool,
+    /// The differences that count as a failure.
+    #[param(default = FailOn::Any)]
+    fail_on: FailOn,
+) -> Result<Comparison, OperationError> {
+    let fleet = Fleet::of(&context)?;
+    let (from, to) = (fleet.source(&context, Some(&from))?, fleet.source(&context, Some(&to))?);
+    let (from, to) =
+        try_join(Description::of_cluster(&from, built_in), Description::of_cluster(&to, built_in))
+            .await?;
+    Node::of(&context)?.run_blocking(move || Comparison::between(&from, &to).judged(fail_on)).await
+}

@@ -1,0 +1,25 @@
+//! `GET /api/v1/clusters/description`
+
+use arsenal_core::prelude::*;
+use arsenal_fleet::{Fleet, compare::Description};
+
+/// Describes what a cluster is made of, as a file for `clusters.check`.
+#[operation(
+    get,
+    "/api/v1/clusters/description",
+    name = "clusters.describe",
+    timeout = "30s",
+    concurrency = 4
+)]
+pub async fn describe(
+    context: NodeContext,
+    /// The cluster; by default, this one.
+    #[param(length(max = 63), values = "clusters.list")]
+    cluster: Option<String>,
+    /// Includes the operations of Arsenal itself, which otherwise its version stands for.
+    #[param(default = false)]
+    built_in: bool,
+) -> Result<Description, OperationError> {
+    Description::of_cluster(&Fleet::of(&context)?.source(&context, cluster.as_deref())?, built_in)
+        .await
+}

@@ -1,0 +1,29 @@
+//! `GET /api/v1/clusters/drift`
+
+use arsenal_core::prelude::*;
+use arsenal_fleet::{
+    Fleet,
+    compare::{Comparison, FailOn},
+};
+
+/// Lists the differences between the nodes of this cluster.
+///
+/// It compares the version, the operations, the blueprints and the settings of each node with those of most nodes.
+#[operation(
+    get,
+    "/api/v1/clusters/drift",
+    name = "clusters.drift",
+    timeout = "10s",
+    concurrency = 2
+)]
+pub async fn drift(
+    context: NodeContext,
+    /// Includes the operations of Arsenal itself, which otherwise its version stands for.
+    #[param(default = false)]
+    built_in: bool,
+    /// The differences that count as a failure.
+    #[param(default = FailOn::Any)]
+    fail_on: FailOn,
+) -> Result<Comparison, OperationError> {
+    Ok(Fleet::of(&context)?.drift(&context, built_in).await.judged(fail_on))
+}

@@ -1,0 +1,45 @@
+//! `GET /api/v1/clusters/trace/export`
+
+use arsenal_actors::trace::{ChromeEvent, ChromeTrace, Joined};
+use arsenal_core::prelude::*;
+use arsenal_node::Node;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::sessions::{JoinedSessions, SessionChoice};
+use crate::traces::Encoded;
+
+/// The events of several clusters in the Trace Event Format.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+#[schemars(extend("x-arsenal-document" = true))]
+pub struct JoinedTraceFile {
+    /// The events.
+    pub trace_events: Vec<ChromeEvent>,
+    /// The unit for the display of times.
+    pub display_time_unit: String,
+    /// Their origin.
+    pub metadata: JoinedSessions,
+}
+
+/// Exports tracing sessions of several clusters as one file for Perfetto and Chrome.
+#[operation(
+    get,
+    "/api/v1/clusters/trace/export",
+    name = "clusters.export_trace",
+    timeout = "30s",
+    concurrency = 2
+)]
+pub async fn export_trace(
+    context: NodeContext,
+    /// The sessions.
+    #[param(flatten)]
+    choice: SessionChoice,
+) -> Result<Encoded<JoinedTraceFile>, OperationError> {
+    let (parts, metadata) = choice.read(&context).await?;
+    let draw = move || {
+        let ChromeTrace { trace_events, display_time_unit, .. } = Joined::of(parts).chrome();
+        Encoded::new(&JoinedTraceFile { trace_events, display_time_unit, metadata })
+    };
+    Node::of(&context)?.run_blocking(draw).await?
+}

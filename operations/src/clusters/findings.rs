@@ -1,0 +1,22 @@
+//! `GET /api/v1/clusters/findings`
+
+use std::time::Duration;
+
+use arsenal_core::prelude::*;
+use arsenal_fleet::{Fleet, overview::AllFindings};
+
+/// Lists the problems of all clusters, the worst first.
+///
+/// Send the `next` requests of a finding with its `cluster` in the header `Arsenal-Cluster`.
+#[operation(get, "/api/v1/clusters/findings", name = "clusters.findings")]
+pub async fn findings(
+    context: NodeContext,
+    /// The longest wait. A slower cluster has its outcome of the last 10 s, if any. With 0, no cluster is asked.
+    #[param(range(max = 2500), default = 2500)]
+    wait_ms: u32,
+) -> Result<AllFindings, OperationError> {
+    Ok(Fleet::of(&context)?
+        .overview(&context, Duration::from_millis(wait_ms.into()))
+        .await
+        .findings())
+}

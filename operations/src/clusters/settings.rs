@@ -1,0 +1,25 @@
+//! `GET /api/v1/clusters/settings`
+
+use std::collections::BTreeMap;
+
+use arsenal_core::prelude::*;
+use arsenal_fleet::Fleet;
+use arsenal_node::Node;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// The settings of a node that comparisons look at.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ComparedSettings {
+    /// The values in force, by flag. Of a file or an address, only whether there is one.
+    pub settings: BTreeMap<String, String>,
+    /// The clock of the node (RFC 3339).
+    pub at: String,
+}
+
+/// Shows the settings of this node that comparisons look at.
+#[operation(get, "/api/v1/clusters/settings", name = "clusters.settings")]
+pub async fn settings(context: NodeContext) -> Result<ComparedSettings, OperationError> {
+    let at = humantime::format_rfc3339_micros(Node::of(&context)?.clock().time()).to_string();
+    Ok(ComparedSettings { settings: Fleet::of(&context)?.settings(), at })
+}

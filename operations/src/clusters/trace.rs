@@ -1,0 +1,56 @@
+//! `GET /api/v1/clusters/trace`
+
+use arsenal_actors::trace::{Joined, TraceEvent};
+use arsenal_core::{answer::columns, prelude::*};
+use arsenal_node::Node;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+pub use super::sessions::{JoinedSession, JoinedSessions, SessionChoice};
+use crate::traces::Encoded;
+
+/// The events of several clusters.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct JoinedTrace {
+    /// In order, and on the clock of this cluster.
+    pub events: Vec<JoinedEvent>,
+    /// Their origin.
+    #[serde(flatten)]
+    pub about: JoinedSessions,
+}
+
+/// An event with its cluster.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["at", "cluster", "node", "kind", "message", "duration_us", "type", "pid", "error"]))]
+pub struct JoinedEvent {
+    /// The cluster.
+    pub cluster: String,
+    /// The event.
+    #[serde(flatten)]
+    pub event: TraceEvent,
+}
+
+/// Shows tracing sessions of several clusters as one.
+///
+/// If a handler has called another cluster with its `traceparent`, the message there appears as sent by that handler.
+#[operation(
+    get,
+    "/api/v1/clusters/trace",
+    name = "clusters.trace",
+    timeout = "30s",
+    concurrency = 4
+)]
+pub async fn trace(
+    context: NodeContext,
+    /// The sessions.
+    #[param(flatten)]
+    choice: SessionChoice,
+) -> Result<Encoded<JoinedTrace>, OperationError> {
+    let (parts, about) = choice.read(&context).await?;
+    let join = move || {
+        let events =
+            Joined::of(parts).into_events().map(|(cluster, event)| JoinedEvent { cluster, event });
+        Encoded::new(&JoinedTrace { events: events.collect(), about })
+    };
+    Node::of(&context)?.run_blocking(join).await?
+}

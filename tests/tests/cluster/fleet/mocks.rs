@@ -1,0 +1,143 @@
+//! Servers that are not the cluster that the settings promise.
+
+use std::{
+    io::{self, BufRead as _, BufReader, Write as _},
+    net::{TcpListener, TcpStream},
+    sync::{Arc, Mutex},
+    thread,
+    time::Duration,
+};
+
+use super::{Site, lines, relayed, table, write_private};
+use crate::harness::{PROGRAM, stays};
+
+const TOKEN: &str = "ars_only-for-the-other-clusters-0123456789";
+const JSON: &str = "HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-type: application/json\r\n";
+const DOCUMENT: &str = r#"{"info":{"title":"mock","version":"1"},"x-arsenal-release":"0.2.0","paths":{"/api/v1/things":{"get":
+    {"operationId":"thing.list","x-arsenal-access":"read","x-arsenal-timeout-ms":2000}}}}"#;
+
+/// Each mock with its outcome.
+const MOCKS: [(&str, &str); 9] = [
+    ("echo", "cluster_unreadable"),
+    ("endless", "cluster_unreadable"),
+    ("gigabyte", "cluster_unreadable"),
+    ("html", "cluster_unreadable"),
+    ("locked", "cluster_refused"),
+    ("redirect", "cluster_unreadable"),
+    ("silent", "cluster_unanswered"),
+    ("stranger", "cluster_mismatch"),
+    ("trickle", "cluster_unanswered"),
+];
+
+/// The heads of all requests.
+type Heard = Arc<Mutex<String>>;
+
+/// Starts a server that has a proper document, and misbehaves for everything else.
+fn mock(kind: &'static str, heard: &Heard) -> String {
+    let (listener, heard) = (TcpListener::bind("127.0.0.1:0").unwrap(), Arc::clone(heard));
+    let address = listener.local_addr().unwrap().to_string();
+    thread::spawn(move || {
+        for stream in listener.incoming().flatten() {
+            let heard = Arc::clone(&heard);
+            thread::spawn(move || answer(kind, stream, &heard));
+        }
+    });
+    address
+}
+
+fn answer(kind: &str, mut stream: TcpStream, heard: &Heard) -> io::Result<()> {
+    let head = BufReader::new(&stream)
+        .lines()
+        .map_while(Result::ok)
+        .take_while(|it| !it.is_empty())
+        .collect::<Vec<_>>()
+        .join(" ");
+    heard.lock().unwrap().push_str(&head);
+    match kind {
+        _ if kind != "frozen" && head.contains("/openapi.json") => {
+            write!(stream, "{JSON}\r\n{DOCUMENT}")
+        }
+        "echo" => write!(stream, "{JSON}\r\n{head:?}"),
+        "endless" | "gigabyte" => {
+            write!(
+                stream,
+                "{JSON}{}\r\n",
+                if kind == "gigabyte" { "content-length: 1073741824\r\n" } else { "" }
+            )?;
+            let mebibyte = vec![b' '; 1 << 20];
+            (0..1024).try_for_each(|_| stream.write_all(&mebibyte))
+        }
+        "html" => write!(stream, "HTTP/1.1 200 OK\r\ncontent-type: text/html\r\n\r\n<script>"),
+        "locked" => write!(stream, "HTTP/1.1 401 No\r\n\r\n"),
+        "redirect" => write!(stream, "HTTP/1.1 307 There\r\nlocation: /followed\r\n\r\n"),
+        "stranger" => write!(stream, "{JSON}arsenal-cluster: other\r\n\r\n[]"),
+        "trickle" => {
+            write!(stream, "{JSON}\r\n")?;
+            loop {
+                thread::park_timeout(Duration::from_millis(50));
+                stream.write_all(b" ")?;
+            }
+        }
+        _ => io::copy(&mut stream, &mut io::sink()).map(drop),
+    }
+}
+
+#[test]
+fn each_wrong_server_is_an_outcome_and_gets_only_its_own_token() {
+    let (mut us, heard) = (Site::planned("us"), Heard::default());
+    let file = us.cluster.folder().join("others");
+    write_private(&file, TOKEN);
+    let tables = MOCKS.map(|(kind, _)| table(kind, &[&mock(kind, &heard)], &file)).concat();
+    us.start(PROGRAM, &format!("log = 'debug'\n{tables}"));
+    let (node, before) = (us.node(), us.process().resident_bytes().unwrap_or(0));
+    node.read("/api/v1/clusters?wait_ms=0").ok(200);
+    stays("no traffic", Duration::from_secs(1), || {
+        heard.lock().unwrap().is_empty().then_some(()).ok_or_else(String::new)
+    });
+
+    let listed = node.read("/api/v1/clusters").ok(200);
+    assert_eq!(
+        lines(&listed["failures"], &["cluster", "code"]),
+        MOCKS.map(|(kind, code)| format!("{kind} {code}"))
+    );
+    assert_eq!(
+        lines(&listed["clusters"], &["state", "health"])[1..],
+        ["failed unknown"; MOCKS.len()]
+    );
+    let mut shown = listed.to_string();
+    for (kind, code) in MOCKS {
+        let is_slow = code == "cluster_unanswered";
+        let request = relayed(node, kind, "GET", "/api/v1/things").header("cookie", "private=1");
+        let answer = if is_slow { request.deadline_ms(500) } else { request }.send();
+        shown += &answer.problem(if is_slow { 504 } else { 502 }, code).to_string();
+    }
+    assert!(us.process().resident_bytes().unwrap_or(0) < before + (200 << 20));
+    assert!(!(shown + &us.process().output()).contains(TOKEN));
+    let heard = heard.lock().unwrap().clone();
+    assert!(heard.contains(TOKEN));
+    for private in [node.token(), "private=1", "/followed", "arsenal-cluster"] {
+        assert!(!heard.contains(private), "{private}");
+    }
+}
+
+#[test]
+fn dead_servers_are_passed_over_and_a_stranger_gets_no_change() {
+    let (mut us, mut eu, heard) = (Site::planned("us"), Site::planned("eu"), Heard::default());
+    eu.start(PROGRAM, "");
+    let (closed, file) =
+        (format!("127.0.0.1:{}", eu.cluster.spare_port()), eu.cluster.folder().join("token"));
+    let failover = table("eu", &[&mock("frozen", &heard), &closed, eu.node().address()], &file);
+    us.start(
+        PROGRAM,
+        &(failover + &table("asia", &[eu.node().address()], &file) + "changes = true"),
+    );
+    relayed(us.node(), "eu", "GET", "/api/v1/cluster/status").send().ok(200);
+    assert!(!heard.lock().unwrap().contains("/api/"), "only the first request has tried it");
+    relayed(us.node(), "asia", "POST", "/api/v1/supervisor/pause")
+        .send()
+        .problem(502, "cluster_mismatch");
+    assert_eq!(
+        lines(&eu.node().read("/api/v1/access/audit").ok(200)["data"]["items"], &["target"]),
+        [""; 0]
+    );
+}
