@@ -158,7 +158,7 @@ fn versions(facts: &Facts) -> Option<Finding> {
         summary: String::from("The nodes run different versions"),
         nodes: few.2.clone(),
         evidence: texts.join(", "),
-        meaning: String::from("Operations that only newer nodes have fail on the others."),
+        meaning: String::from("The same request can have different results on different nodes."),
         advice: String::from("Finish the upgrade, or go back to one version."),
         next: vec![next::show_status()],
         ..Finding::new(FindingCode::VersionSkew, FindingLevel::Warning, "")
