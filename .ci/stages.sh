@@ -121,11 +121,11 @@ stage_readme() {
     tests/test_first_steps.py
 }
 
-# Builds the program with troubles, which has a workspace and a target folder of its own.
+# Builds the program with troubles, which has a workspace and a target folder of its own. Takes features and flags.
 build_troubled() {
     # As test_programs.py builds it, so that they share the result.
-    RUSTC_WORKSPACE_WRAPPER=clippy-driver cargo build --locked --manifest-path tests/programs/Cargo.toml \
-        --target-dir "$target/programs" --features "${1:-companions}"
+    RUSTC_WORKSPACE_WRAPPER=clippy-driver cargo rustc --locked --manifest-path tests/programs/Cargo.toml \
+        --target-dir "$target/programs" --features "${1:-companions}" -- "${@:2}"
 }
 
 stage_programs() {
@@ -189,7 +189,7 @@ stage_pages() {
     has_node && has_chromium || { skip "the pages of the dashboard" "Node.js 20 with npm, and Chromium"; return; }
     install_node_modules
     build_programs
-    build_troubled v15,async-trait
+    build_troubled v15,async-trait -Cdebuginfo=line-tables-only -Cstrip=none
     export ARSENAL_RACTOR_15_PROGRAM="$work/troubled"
     cp "$target/programs/debug/troubled" "$ARSENAL_RACTOR_15_PROGRAM"
     build_troubled

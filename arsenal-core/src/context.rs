@@ -22,7 +22,6 @@ use crate::{
     limits::TIMEOUT_DEFAULT,
     membership::{Alone, Cluster, MembershipView, Mode},
     name::NodeName,
-    offers::CurrentOffers,
     principal::Principal,
     registry::Registry,
     request_id::RequestId,
@@ -58,7 +57,8 @@ pub struct NodeParts {
     pub(crate) runs: Runs,
     /// The permits for streams.
     pub(crate) streams: StreamPermits,
-    pub(crate) offers: CurrentOffers,
+    /// Set while other nodes have other operations. Otherwise, a request looks no further.
+    pub(crate) has_offers: AtomicBool,
     closing: Closing,
     /// The log of mutating requests.
     pub(crate) changes: Option<Arc<dyn ChangeLog>>,
@@ -219,7 +219,7 @@ impl NodeParts {
             memory,
             runs: Runs::default(),
             streams,
-            offers: CurrentOffers::default(),
+            has_offers: AtomicBool::new(false),
             closing: Closing::default(),
             changes: None,
             audit: OnceLock::new(),

@@ -4,7 +4,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     sync::{
         Arc, RwLock,
-        atomic::{AtomicBool, Ordering},
+        atomic::Ordering,
     },
 };
 
@@ -42,9 +42,9 @@ pub struct Offers {
     pub fellows: BTreeSet<NodeName>,
 }
 
-/// The current offers. While all nodes are alike, a request only reads the flag.
-#[derive(Default)]
-pub(crate) struct CurrentOffers(AtomicBool, RwLock<Arc<Offers>>);
+/// The service that holds the current offers.
+#[derive(Debug, Default)]
+pub struct CurrentOffers(RwLock<Arc<Offers>>);
 
 impl Offers {
     pub fn get(&self, name: &str) -> Option<&Arc<Described>> {
@@ -57,16 +57,17 @@ impl NodeParts {
     /// Returns `None` while all nodes are alike.
     #[inline]
     pub fn offers(&self) -> Option<Arc<Offers>> {
-        let CurrentOffers(is_any, offers) = &self.offers;
-        is_any.load(Ordering::Acquire).then(|| Arc::clone(&offers.read().ignore_poison()))
+        self.has_offers.load(Ordering::Acquire).then_some(())?;
+        Some(Arc::clone(&self.services.get::<CurrentOffers>()?.0.read().ignore_poison()))
     }
 
     pub fn set_offers(&self, offers: Offers) {
         let Offers { added, lacking, differing, fellows } = &offers;
         let is_empty =
             added.is_empty() && lacking.is_empty() && differing.is_empty() && fellows.is_empty();
-        *self.offers.1.write().ignore_poison() = Arc::new(offers);
-        self.offers.0.store(!is_empty, Ordering::Release);
+        let Some(CurrentOffers(current)) = self.services.get() else { return };
+        *current.write().ignore_poison() = Arc::new(offers);
+        self.has_offers.store(!is_empty, Ordering::Release);
     }
 }
 

@@ -11,7 +11,7 @@ use arsenal_core::{
     context::{NodeContext, NodeParts, Services},
     error::OperationError,
     locks::IgnorePoison as _,
-    offers::Tunnel,
+    offers::{CurrentOffers, Tunnel},
 };
 use futures_util::future::join_all;
 use serde::de::IgnoredAny;
@@ -73,7 +73,7 @@ impl Fleet {
     /// Adds the tool to the services of its node.
     pub fn install(self: Arc<Self>, services: Services) -> Services {
         let tunnel: Arc<dyn Tunnel> = Arc::new(Entrance(Arc::clone(&self.nodes)));
-        services.with(tunnel).with(self)
+        services.with(tunnel).with(CurrentOffers::default()).with(self)
     }
 
     /// Sets the source of the own cluster's name, once.

@@ -6,6 +6,7 @@ mod document;
 mod merge;
 mod request;
 mod schemas;
+mod search;
 #[cfg(test)]
 mod tests;
 
@@ -13,10 +14,10 @@ use std::{sync::Arc, time::Duration};
 
 pub use document::Document;
 pub use merge::merge;
+pub use search::search;
 use serde_json::{Value, json, value::RawValue};
 
 use self::components::Components;
-pub use crate::registry::search_described as search;
 use crate::{
     effect::Effect,
     name::NodeName,

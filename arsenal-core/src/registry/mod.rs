@@ -7,7 +7,6 @@ mod error;
 mod places;
 mod routes;
 mod schemas;
-mod search;
 #[cfg(test)]
 mod tests;
 mod unenforced;
@@ -18,8 +17,6 @@ use std::collections::BTreeMap;
 
 pub use error::RegistryError;
 pub use routes::{DASHBOARD_PATH, OWN_PATHS};
-#[doc(hidden)]
-pub use search::search_described;
 pub use versions::TooNew;
 
 use crate::{

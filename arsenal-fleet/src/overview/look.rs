@@ -8,6 +8,7 @@ use std::{
 };
 
 use arsenal_core::{duration::milliseconds, error::OperationError, locks::IgnorePoison as _};
+use arsenal_node::findings::{Finding, HealthVerdict, LookedAt};
 use serde::{Deserialize, de::IgnoredAny};
 use serde_json::{Map, Value, json};
 use tokio::{
@@ -80,12 +81,7 @@ impl Looks {
 #[derive(Deserialize)]
 struct Findings {
     findings: Vec<Map<String, Value>>,
-    looked_at: arsenal_node::findings::LookedAt,
-}
-
-#[derive(Deserialize)]
-struct Health {
-    status: String,
+    looked_at: LookedAt,
 }
 
 #[derive(Deserialize)]
@@ -106,16 +102,12 @@ struct Alerts {
 
 async fn look(source: &Source) -> Result<Seen, OperationError> {
     let begun = Instant::now();
-    let (found, health, status, alerts) = tokio::join!(
+    let (found, status, alerts) = tokio::join!(
         source.read_if_any::<Findings>("cluster.findings", json!({})),
-        source.read_if_any::<Health>("cluster.health", json!({})),
         source.read_if_any::<Status>("cluster.status", json!({})),
         source.read_if_any::<Alerts>("alert.list", json!({ "ended": 0 })),
     );
-    let lack = [health.as_ref().err(), status.as_ref().err(), alerts.as_ref().err()]
-        .into_iter()
-        .flatten()
-        .next();
+    let (found, lack) = (found?, status.as_ref().err().or(alerts.as_ref().err()));
     let mut row = ClusterRow {
         state: ClusterAnswer::Answered,
         note: lack.map(|error| source.failure(error).detail),
@@ -123,31 +115,34 @@ async fn look(source: &Source) -> Result<Seen, OperationError> {
         alerts: alerts.ok().flatten().map(|it| it.firing.len()),
         ..super::unknown(source)
     };
-    if let Ok(Some(health)) = health {
-        row.health = health.status;
+    match (status, &source.remote) {
+        (Ok(Some(Status { quorum, versions })), _) => {
+            row.verdict = Some(quorum.verdict);
+            row.versions = versions.into_values().collect::<BTreeSet<_>>().into_iter().collect();
+        }
+        (Ok(None), None) => row.versions.push(env!("CARGO_PKG_VERSION").to_owned()),
+        // A program without a cluster. Its document also tells it from an address with a wrong path.
+        (Ok(None), Some(_)) => {
+            let rest = Source { limit: LOOK_WITHIN.saturating_sub(begun.elapsed()), ..source.clone() };
+            row.versions.extend(rest.document().await?.release.clone());
+        }
+        (Err(_), _) => {}
     }
-    if let Ok(Some(Status { quorum, versions })) = status {
-        row.verdict = Some(quorum.verdict);
-        row.versions = versions.into_values().collect::<BTreeSet<_>>().into_iter().collect();
-    }
-    let Some(Findings { mut findings, looked_at }) = found? else {
-        // A wrong path in the address also gives 404.
-        let rest = Source { limit: LOOK_WITHIN.saturating_sub(begun.elapsed()), ..source.clone() };
-        row.versions.extend(rest.document().await?.release.clone());
+    let Some(Findings { mut findings, looked_at }) = found else {
         let note = String::from("serves only operations; findings need the feature `actors`");
-        return Ok(Seen {
-            row: ClusterRow { note: Some(note.clone()), ..row },
-            findings: Vec::new(),
-            not_judged: vec![note],
-        });
+        return Ok(Seen { row: ClusterRow { note: Some(note.clone()), ..row }, findings: Vec::new(), not_judged: vec![note] });
     };
     row.nodes = Some(looked_at.nodes.saturating_add(looked_at.missing.len()));
     row.findings = Some(findings.len().saturating_add(looked_at.unlisted));
     findings.truncate(FINDINGS_MAX);
+    row.health = health(&findings, &looked_at);
     let missing = looked_at.missing.iter().map(|node| format!("node {node} did not answer"));
-    Ok(Seen {
-        row,
-        findings,
-        not_judged: missing.chain(looked_at.not_judged.into_iter().map(|it| it.summary)).collect(),
-    })
+    Ok(Seen { row, findings, not_judged: missing.chain(looked_at.not_judged.into_iter().map(|it| it.summary)).collect() })
+}
+
+/// Derives the health as `cluster.health` does, which would ask all nodes once more.
+fn health(findings: &[Map<String, Value>], looked_at: &LookedAt) -> HealthVerdict {
+    let findings = findings.iter().map(super::rank).map(|(level, code)| Finding::new(code, level, "")).collect();
+    let known = arsenal_node::findings::Findings { findings, looked_at: looked_at.clone(), at: String::new() };
+    known.health(looked_at.missing.clone()).status
 }

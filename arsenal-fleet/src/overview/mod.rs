@@ -3,7 +3,7 @@
 mod look;
 mod model;
 
-use arsenal_node::findings::FindingCode;
+use arsenal_node::findings::{FindingCode, FindingLevel, HealthVerdict};
 use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
@@ -53,9 +53,10 @@ impl Overview {
 }
 
 /// The order within one cluster. A code of a later release counts like one of the program.
-fn rank(finding: &Map<String, Value>) -> (bool, FindingCode) {
+fn rank(finding: &Map<String, Value>) -> (FindingLevel, FindingCode) {
     let code = finding.get("code").and_then(|code| FindingCode::deserialize(code).ok());
-    (finding.get("level").is_none_or(|it| it != "critical"), code.unwrap_or(FindingCode::Custom))
+    let level = finding.get("level").and_then(|level| FindingLevel::deserialize(level).ok());
+(level.unwrap_or(FindingLevel::Warning), code.unwrap_or(FindingCode::Custom))
 }
 
 fn unknown(source: &Source) -> ClusterRow {
@@ -63,8 +64,7 @@ fn unknown(source: &Source) -> ClusterRow {
         name: source.name.clone(),
         is_here: source.remote.is_none(),
         allows_changes: source.remote.as_ref().is_none_or(|it| it.settings.allows_changes),
-        health: String::from("unknown"),
-        ..ClusterRow::default()
+        health: HealthVerdict::Unknown, state: ClusterAnswer::Pending, verdict: None, nodes: None, versions: Vec::new(), findings: None, alerts: None, answer_ms: None, note: None,
     }
 }
 

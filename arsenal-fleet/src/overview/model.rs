@@ -1,6 +1,7 @@
 //! The public form of the overview.
 
 use arsenal_core::answer::{Shortfall, columns};
+use arsenal_node::findings::HealthVerdict;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -18,7 +19,7 @@ pub struct ClusterList {
 }
 
 /// One cluster. What it does not report is absent.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["name", "state", "health", "verdict", "nodes", "findings", "alerts", "versions", "Changes=allows_changes", "answer_ms", "note"]))]
 pub struct ClusterRow {
     /// Its name; `here` for this cluster if it has none.
@@ -29,8 +30,8 @@ pub struct ClusterRow {
     pub state: ClusterAnswer,
     /// False if it is read-only from here.
     pub allows_changes: bool,
-    /// Its status as `cluster.health` has it, or `unknown`.
-    pub health: String,
+    /// Its health.
+    pub health: HealthVerdict,
     /// Its quorum verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub verdict: Option<String>,
@@ -54,14 +55,13 @@ pub struct ClusterRow {
 }
 
 /// Says whether a cluster has answered.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum ClusterAnswer {
     /// It has answered.
     Answered,
     /// The wait has ended before its outcome was known.
-    #[default]
     Pending,
     /// It is listed under `failures`.
     Failed,

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use super::Registry;
-use crate::{described::Described, spec::OperationSpec};
+use super::Described;
+use crate::{registry::Registry, spec::OperationSpec};
 
 /// Weights of a word, by the best place where it occurs. The name of an operation is more
 /// significant than the text about it.
@@ -24,13 +24,13 @@ impl Registry {
     /// parameter 1. The weight of an operation is the sum over all words; operations of equal
     /// weight are sorted by name.
     pub fn search(&self, text: &str) -> Vec<&'static OperationSpec> {
-        let all = self.operations.iter().map(|spec| Arc::new(Described::from(*spec)));
-        search_described(all.collect(), text).iter().filter_map(|it| it.spec()).collect()
+        let all = self.operations().iter().map(|spec| Arc::new(Described::from(*spec)));
+        search(all.collect(), text).iter().filter_map(|it| it.spec()).collect()
     }
 }
 
 /// As [`Registry::search`], for operations of any program that are sorted by name.
-pub fn search_described(all: Vec<Arc<Described>>, text: &str) -> Vec<Arc<Described>> {
+pub fn search(all: Vec<Arc<Described>>, text: &str) -> Vec<Arc<Described>> {
     let words: Vec<String> = text.split_whitespace().map(str::to_lowercase).collect();
     if words.is_empty() {
         return all;
