@@ -2,10 +2,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    sync::{
-        Arc, RwLock,
-        atomic::Ordering,
-    },
+    sync::{Arc, RwLock, atomic::Ordering},
 };
 
 use bytes::Bytes;

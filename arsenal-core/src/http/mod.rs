@@ -17,6 +17,7 @@ mod location;
 mod metrics;
 mod near;
 mod not_found;
+mod once;
 mod own_page;
 mod page;
 mod problem;
@@ -48,6 +49,8 @@ pub use json::json_request;
 pub use location::relative;
 pub use metrics::{METRICS_PATH, metrics_router};
 pub use not_found::{NotFound, not_found_service};
+#[doc(hidden)]
+pub use once::answer_once;
 pub use own_page::OwnPage;
 pub use problem::problem;
 pub use router::{router, routes};

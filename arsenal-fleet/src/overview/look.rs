@@ -123,26 +123,43 @@ async fn look(source: &Source) -> Result<Seen, OperationError> {
         (Ok(None), None) => row.versions.push(env!("CARGO_PKG_VERSION").to_owned()),
         // A program without a cluster. Its document also tells it from an address with a wrong path.
         (Ok(None), Some(_)) => {
-            let rest = Source { limit: LOOK_WITHIN.saturating_sub(begun.elapsed()), ..source.clone() };
+            let rest =
+                Source { limit: LOOK_WITHIN.saturating_sub(begun.elapsed()), ..source.clone() };
             row.versions.extend(rest.document().await?.release.clone());
         }
         (Err(_), _) => {}
     }
     let Some(Findings { mut findings, looked_at }) = found else {
         let note = String::from("serves only operations; findings need the feature `actors`");
-        return Ok(Seen { row: ClusterRow { note: Some(note.clone()), ..row }, findings: Vec::new(), not_judged: vec![note] });
+        return Ok(Seen {
+            row: ClusterRow { note: Some(note.clone()), ..row },
+            findings: Vec::new(),
+            not_judged: vec![note],
+        });
     };
     row.nodes = Some(looked_at.nodes.saturating_add(looked_at.missing.len()));
     row.findings = Some(findings.len().saturating_add(looked_at.unlisted));
     findings.truncate(FINDINGS_MAX);
     row.health = health(&findings, &looked_at);
     let missing = looked_at.missing.iter().map(|node| format!("node {node} did not answer"));
-    Ok(Seen { row, findings, not_judged: missing.chain(looked_at.not_judged.into_iter().map(|it| it.summary)).collect() })
+    Ok(Seen {
+        row,
+        findings,
+        not_judged: missing.chain(looked_at.not_judged.into_iter().map(|it| it.summary)).collect(),
+    })
 }
 
 /// Derives the health as `cluster.health` does, which would ask all nodes once more.
 fn health(findings: &[Map<String, Value>], looked_at: &LookedAt) -> HealthVerdict {
-    let findings = findings.iter().map(super::rank).map(|(level, code)| Finding::new(code, level, "")).collect();
-    let known = arsenal_node::findings::Findings { findings, looked_at: looked_at.clone(), at: String::new() };
+    let findings = findings
+        .iter()
+        .map(super::rank)
+        .map(|(level, code)| Finding::new(code, level, ""))
+        .collect();
+    let known = arsenal_node::findings::Findings {
+        findings,
+        looked_at: looked_at.clone(),
+        at: String::new(),
+    };
     known.health(looked_at.missing.clone()).status
 }

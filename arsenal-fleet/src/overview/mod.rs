@@ -56,7 +56,7 @@ impl Overview {
 fn rank(finding: &Map<String, Value>) -> (FindingLevel, FindingCode) {
     let code = finding.get("code").and_then(|code| FindingCode::deserialize(code).ok());
     let level = finding.get("level").and_then(|level| FindingLevel::deserialize(level).ok());
-(level.unwrap_or(FindingLevel::Warning), code.unwrap_or(FindingCode::Custom))
+    (level.unwrap_or(FindingLevel::Warning), code.unwrap_or(FindingCode::Custom))
 }
 
 fn unknown(source: &Source) -> ClusterRow {
@@ -64,7 +64,15 @@ fn unknown(source: &Source) -> ClusterRow {
         name: source.name.clone(),
         is_here: source.remote.is_none(),
         allows_changes: source.remote.as_ref().is_none_or(|it| it.settings.allows_changes),
-        health: HealthVerdict::Unknown, state: ClusterAnswer::Pending, verdict: None, nodes: None, versions: Vec::new(), findings: None, alerts: None, answer_ms: None, note: None,
+        health: HealthVerdict::Unknown,
+        state: ClusterAnswer::Pending,
+        verdict: None,
+        nodes: None,
+        versions: Vec::new(),
+        findings: None,
+        alerts: None,
+        answer_ms: None,
+        note: None,
     }
 }
 

@@ -28,7 +28,6 @@ use futures_util::{
 };
 use http_body_util::BodyExt as _;
 use tokio::sync::{mpsc, oneshot};
-use tower_service::Service as _;
 
 /// Maximum number of chunks that wait for the client.
 const PIECES_WAITING_MAX: usize = 16;
@@ -70,7 +69,7 @@ impl Outlet {
     /// Serves a request inside of a simulated node, until the response is complete or the client
     /// disconnects.
     pub(super) async fn serve(self, parts: Arc<NodeParts>, request: Request) {
-        let Ok(response) = http::router(parts).call(request).await;
+        let response = http::answer_once(parts, request).await;
         if response.body().size_hint().exact().is_some() {
             // The client may have disconnected.
             drop(self.head.send(Head::Whole(response)));

@@ -9,7 +9,7 @@ use arsenal_core::{
     answer::DryRun,
     error::{Code, Failure, OperationError},
     headers::DRY_RUN,
-    http::router,
+    http::answer_once,
     name::NodeName,
 };
 use axum::body::Body;
@@ -17,7 +17,6 @@ use bytes::Bytes;
 use http::{HeaderValue, Request};
 use http_body_util::BodyExt as _;
 use tokio::time::timeout;
-use tower_service::Service as _;
 
 /// Maximum wait in real time, which is enough for many checks of a node.
 const LOOK_MAX: Duration = Duration::from_millis(500);
@@ -43,7 +42,7 @@ async fn rehearse(
 ) -> Option<Vec<NodeName>> {
     request.headers_mut().insert(DRY_RUN, HeaderValue::from_static("true"));
     let answer = async |parts| {
-        let Ok(response) = router(parts).call(request.map(Body::from)).await;
+        let response = answer_once(parts, request.map(Body::from)).await;
         Some(response.into_body().collect().await.ok()?.to_bytes())
     };
     let begun = simulation.upgrade()?.run_on(Some(asked), answer).await;

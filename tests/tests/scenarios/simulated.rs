@@ -21,7 +21,6 @@ use axum::{
     http::Request as HttpRequest,
 };
 use serde_json::Value;
-use tower::ServiceExt as _;
 
 use crate::stage::{Answer, Kind, Plan, Request, Stage};
 
@@ -119,10 +118,9 @@ pub(crate) fn answer(
     node: &Node,
     request: HttpRequest<Body>,
 ) -> impl Future<Output = Answer> + Send + use<> {
-    let router = http::router(std::sync::Arc::clone(node.parts()));
+    let answer = http::answer_once(std::sync::Arc::clone(node.parts()), request);
     async move {
-        let answer = router.oneshot(request).await.expect("a router always answers");
-        let (head, body) = answer.into_parts();
+        let (head, body) = answer.await.into_parts();
         let body = to_bytes(body, BODY_BYTES_MAX).await.expect("a whole body");
         let is = |name: &str| head.headers.get(name).is_some_and(|value| value == "true");
         Answer {
