@@ -3,7 +3,7 @@ import { hashOf, placeOf } from "./address.js";
 import { sign } from "./notes.js";
 import { catalogueOf } from "./reference/catalogue.js";
 import { referencePage } from "./reference/page.js";
-import { askForToken, isSignedIn, open, ROOT, send, signIn, signOut } from "./server.js";
+import { askForToken, isSignedIn, open, ROOT, send, sendQuietly, signIn, signOut } from "./server.js";
 import { signInDialog } from "./sign-in.js";
 import { isDark, switchTheme } from "./theme.js";
 import { cell, effect, html, mount } from "./view.js";
@@ -17,7 +17,7 @@ async function useCode() {
 }
 
 const signingIn = useCode();
-const catalogue = catalogueOf((request) => signingIn.then(() => send(request)));
+const catalogue = catalogueOf((request) => signingIn.then(() => send(request)), sendQuietly);
 /** The address that `place` was read from. */
 let known = location.hash;
 const place = cell(placeOf(known));

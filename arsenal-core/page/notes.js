@@ -53,7 +53,8 @@ export function signOnButton(root) {
 export function returnFromSignOn(root) {
   const start = sessionStorage.getItem(startKey(root));
   if (!start) return false;
-  const isHere = new URL(start).pathname === location.pathname;
+  const { pathname, search } = new URL(start);
+  const isHere = pathname === location.pathname && search === location.search;
   const isGivenUp = location.hash !== "" && location.href !== start;
   if (isHere || isGivenUp) sessionStorage.removeItem(startKey(root));
   if (isGivenUp) return false;
@@ -68,6 +69,8 @@ export const prose = (text) => (text ?? "").split("`").map((part, i) => (i % 2 ?
 /** A problem as the server reports it, with its suggestion. @param {import("./http.js").Problem} problem */
 export function trouble({ document }) {
   const { title, detail, suggestion, violations = [], failures = [], request_id } = document;
+  if (document.code === "not_in_cluster")
+    return html`<p class="empty"><b>Not in this version:</b> ${prose(detail)}</p>`;
   return html`
     <div class="trouble" role="alert">
       <p>${mark("critical", "failed")}<b>${title ?? "The request failed"}.</b> ${prose(detail)}</p>

@@ -54,8 +54,10 @@ async function signedIn(attempt) {
 }
 
 /** @param {Request} request @param {Options} options */
-export const send = (request, options = {}) =>
-  signedIn(() => sendTo(urlOf(request), request, withToken(options, bearer)));
+export const send = (request, options = {}) => signedIn(() => sendQuietly(request, options));
+
+/** Fails instead of asking for a token. @param {Request} request @param {Options} options */
+export const sendQuietly = (request, options = {}) => sendTo(urlOf(request), request, withToken(options, bearer));
 
 /** @param {Request} request @param {Options} options */
 export const open = (request, options) => signedIn(() => openAt(urlOf(request), request, withToken(options, bearer)));

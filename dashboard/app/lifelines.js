@@ -3,7 +3,7 @@ import { span } from "./format.js";
 import { cut, sign, useFont } from "./labels.js";
 import { picture } from "./picture.js";
 import { finest, keyOf, linesOf, titleOf } from "./sequence.js";
-import { hasCluster, onNode } from "./size.js";
+import { isWorthNaming, onNode } from "./size.js";
 import { cell, computed, each, effect, html, onEnd } from "./view.js";
 
 /**
@@ -169,7 +169,7 @@ export function lifelines({ rows, by, chosen, choose, isLive }) {
       isEven = !isEven;
       useFont(pen, 11);
       pen.fillStyle = colours.muted;
-      if (hasCluster && kind.value !== "node" && node)
+      if (isWorthNaming(node) && kind.value !== "node" && node)
         pen.fillText(cut(pen, node, members.length * step - 6), from + (members.length * step) / 2, 9);
       useFont(pen, 12, 600);
       pen.fillStyle = colours.text;

@@ -1,6 +1,7 @@
 /** The pages: their names, their icons and their modules. A missing or broken page does not affect the others. */
-import { hasBuiltIn } from "./catalogue.js";
-import { hasCluster } from "./size.js";
+import { catalogue, hasBuiltIn } from "./catalogue.js";
+import { hasOthers, OTHER } from "./clusters/chosen.js";
+import { hasActors, hasCluster } from "./size.js";
 import { cell } from "./view.js";
 
 /** @typedef {{ name: string, title: string, module?: string, sign: string }} Page */
@@ -52,17 +53,32 @@ const BUILT_IN = [
   { name: "profiles", title: "Profiles", sign: "M3 4.5h14M3 8.2h8.5M14 8.2h3M3 11.9h5.5M3 15.6h2.5" },
   { name: "experiments", title: "Experiments", sign: "M11.2 2.5L4.5 11.2h4.8l-.8 6.3 7-8.9h-5z" },
   { name: "tokens", title: "Tokens", sign: `${dot(6.5, 13.5, 3.5)}M9 11l7.5-7.5M14.5 5.5L17 8M12 8l1.8 1.8` },
+  {
+    name: "clusters",
+    title: "Clusters",
+    sign: "M3 3h5.5v5.5H3zM11.5 3H17v5.5h-5.5zM3 11.5h5.5V17H3zM11.5 11.5H17V17h-5.5z",
+  },
 ];
 const OF_CLUSTER = ["cluster", "registry", "lab"];
 /** @param {string} name */
-const isOffered = (name) =>
-  name === "experiments" ? hasBuiltIn("experiment.list") !== false : hasCluster || !OF_CLUSTER.includes(name);
-const ADDED = added();
+function isOffered(name) {
+  if (name === "clusters") return Boolean(OTHER) || hasBuiltIn("clusters.list") !== false;
+  if (!hasCluster && OF_CLUSTER.includes(name)) return false;
+  if (!OTHER) return name !== "experiments" || hasBuiltIn("experiment.list") !== false;
+  // Another cluster may have any size and version.
+  if (name === "events") return hasCluster || hasBuiltIn("audit.list");
+  const needed = { profiles: "profile.list", experiments: "experiment.list", tokens: "token.list" }[name];
+  return needed ? hasBuiltIn(needed) : hasActors || name === "operations";
+}
+/** Added pages show operations of this program, which another cluster may run, too. */
+const ADDED = !OTHER || (hasActors && catalogue.index.peek()?.operations.some(({ is_own }) => is_own)) ? added() : [];
 /** The pages that this program offers. Its own ones replace those with the same name. @type {readonly Page[]} */
 export const PAGES = [
   ...BUILT_IN.filter(({ name }) => isOffered(name) && !ADDED.some((own) => own.name === name)),
   ...ADDED,
 ];
+/** The pages in the navigation. */
+export const listedPages = () => PAGES.filter(({ name, module }) => name !== "clusters" || module || hasOthers.value);
 
 /** @typedef {{ view?: () => DocumentFragment, error?: unknown }} Loaded */
 /** @type {Map<string, import("./view.js").Cell<Loaded>>} */

@@ -1,5 +1,6 @@
 /** The operations that this tab has run, the newest first. They can be looked at again, and repeated. */
 import { madeUp, mode } from "./api.js";
+import { OTHER } from "./clusters/chosen.js";
 import { parseExactly } from "./shapes.js";
 import { cell, computed } from "./view.js";
 
@@ -25,7 +26,7 @@ function kept() {
 }
 
 /** The real, the simulated, or a made-up cluster. */
-export const cluster = () => `${mode()} ${madeUp()}`;
+export const cluster = () => `${mode()} ${madeUp()}${OTHER ? ` ${OTHER}` : ""}`;
 const all = cell(kept());
 /** The runs on the cluster that is shown. The answers of other clusters do not apply to it. */
 export const runs = computed(() => all.value.filter((run) => run.cluster === cluster()));

@@ -2,8 +2,8 @@
 import { byName } from "./format.js";
 
 /**
- * @typedef {import("./types.d.ts").TraceEvent} TraceEvent
- * @typedef {{ pid: string, type: string, node: string }} Party an actor that takes part
+ * @typedef {import("./types.d.ts").TraceEvent & { cluster?: string }} TraceEvent
+ * @typedef {{ pid: string, type: string, node: string, cluster?: string }} Party an actor that takes part; with a cluster, its node is `CLUSTER/NODE`
  * @typedef {object} Row one message with its outcome, or the start or end of an actor
  * @property {string} id
  * @property {"message" | "spawned" | "stopped"} kind
@@ -27,6 +27,9 @@ import { byName } from "./format.js";
 /** @param {string} pid */
 const nodeOf = (pid) => pid.split(".")[0] ?? "";
 
+/** Ids and names of nodes repeat between clusters. @param {string | undefined} cluster @param {string} name */
+const within = (cluster, name) => (cluster ? `${cluster}/${name}` : name);
+
 /** The label of an actor. Traces contain no names. @param {Party} party */
 export const titleOf = ({ pid, type }) => `${type || "actor"} ${pid.split(".").at(-1)}`;
 
@@ -38,14 +41,22 @@ export function rowsOf(events) {
   const messages = new Map();
   /** @type {Map<string, string>} */
   const types = new Map();
-  for (const { pid, type } of events) if (pid && type) types.set(pid, type);
-  /** @param {string | null | undefined} pid @returns {Party | undefined} */
-  const party = (pid) => (pid ? { pid, type: types.get(pid) ?? "", node: nodeOf(pid) } : undefined);
+  for (const { cluster, pid, type } of events) if (pid && type) types.set(within(cluster, pid), type);
+  /** @param {TraceEvent} event @param {string | null | undefined} pid @returns {Party | undefined} */
+  const party = ({ cluster }, pid) =>
+    pid
+      ? {
+          pid,
+          type: types.get(within(cluster, pid)) ?? "",
+          node: within(cluster, nodeOf(pid)),
+          ...(cluster && { cluster }),
+        }
+      : undefined;
   /** @param {TraceEvent} event @param {Row["kind"]} kind @param {string} title @returns {Row} */
   const add = (event, kind, title) => {
     /** @type {Row} */
     const row = {
-      id: event.span_id && kind === "message" ? event.span_id : `${event.node} ${event.number}`,
+      id: event.span_id && kind === "message" ? event.span_id : `${within(event.cluster, event.node)} ${event.number}`,
       kind,
       title,
       index: rows.length,
@@ -59,22 +70,22 @@ export function rowsOf(events) {
   for (const event of events) {
     if (event.kind === "spawned" || event.kind === "stopped") {
       const row = add(event, event.kind, event.kind === "spawned" ? "starts" : event.error ? "fails" : "ends");
-      row.to = party(event.pid);
+      row.to = party(event, event.pid);
       row.from = messages.get(event.parent_span_id ?? "")?.to;
       if (event.error) row.error = event.error;
       continue;
     }
-    const id = event.span_id ?? `${event.node} ${event.number}`;
+    const id = event.span_id ?? `${within(event.cluster, event.node)} ${event.number}`;
     const row = messages.get(id) ?? add(event, "message", event.message ?? "a message");
     messages.set(id, row);
     if (event.message) row.title = event.message;
     if (event.payload) row.payload = event.payload;
     if (event.kind === "sent") {
-      row.from ??= party(event.pid);
-      row.to ??= party(event.to);
+      row.from ??= party(event, event.pid);
+      row.to ??= party(event, event.to);
       continue;
     }
-    row.to = party(event.pid) ?? row.to;
+    row.to = party(event, event.pid) ?? row.to;
     if (event.kind === "replied") row.replied = event.duration_us ?? 0;
     if (event.kind === "received") {
       row.waited = event.waited_us ?? undefined;
@@ -93,7 +104,7 @@ export function rowsOf(events) {
 
 /** @param {Party} party @param {By} by */
 export const keyOf = (party, by) =>
-  by === "actor" ? party.pid : by === "node" ? party.node : `${party.node} ${party.type}`;
+  by === "actor" ? within(party.cluster, party.pid) : by === "node" ? party.node : `${party.node} ${party.type}`;
 
 /**
  * The life lines, grouped by node. If there are more than `most`, the busiest keep their own and

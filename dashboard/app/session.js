@@ -1,6 +1,7 @@
 /** The caller, the role of the caller, and the lock of the controls. */
 import { addressOf, call, disconnect, isAlwaysReal, isChallenged, isLive, mode, reconnect } from "./api.js";
 import { hasBuiltIn } from "./catalogue.js";
+import { clusters, OTHER } from "./clusters/chosen.js";
 import { now } from "./live.js";
 import { returnFromSignOn } from "./notes.js";
 import { PAGES } from "./pages.js";
@@ -55,7 +56,7 @@ function become(next) {
 export async function identify() {
   const mine = ++asked;
   try {
-    const { data } = await call({ method: "GET", path: "/api/v1/caller" }, { isReal: true });
+    const { data } = await call({ method: "GET", path: "/api/v1/caller" }, { isReal: true, isHome: true });
     if (mine !== asked) return;
     become(data);
     canSignIn.value = true;
@@ -92,8 +93,8 @@ export async function signOut() {
   }
 }
 
-/** The key in the session storage: the lock belongs to this tab and survives a reload. */
-const KEY = "arsenal-unlocked-until";
+/** The key in the session storage: the lock belongs to this tab and cluster, and survives a reload. */
+const KEY = `arsenal-unlocked-until${OTHER ? ` ${OTHER}` : ""}`;
 const unlockedUntil = cell(Number(sessionStorage.getItem(KEY) ?? 0));
 effect(() => sessionStorage.setItem(KEY, String(unlockedUntil.value)));
 /** Time in ms for which the controls stay unlocked; 0 if they are locked. */
@@ -140,17 +141,26 @@ export function readRefusal(access, operation) {
   return { why: `This needs the scope “${operation}”, which ${who?.name} does not have.`, way };
 }
 
+/** The reason why the server relays no changes to another cluster. @param {string | undefined} cluster @returns {Refusal | undefined} */
+export function relayRefusal(cluster) {
+  if (!cluster) return undefined;
+  return clusters.value.find(({ name }) => name === cluster)?.allows_changes === false
+    ? { why: `${cluster} is read-only here: its settings lack “changes = true”.` }
+    : roleRefusal("admin");
+}
+
 /**
  * The reason why the caller cannot do this now; `undefined` if it is allowed. Mutating requests to
  * the simulated cluster need a role, but no unlocking: nothing there is real.
  * @param {Role} access what the operation needs (`x-arsenal-access`) @param {string} path
+ * @param {string=} cluster the other cluster that it changes, if any
  * @returns {Refusal | undefined}
  */
-export function refusal(access = "operate", path = "") {
+export function refusal(access = "operate", path = "", cluster = undefined) {
   const isRead = access === "read" || access === "nobody";
   if (past.value !== undefined && !isRead)
     return { why: "This page shows the past.", way: { label: "Back to now", go: back } };
-  const refused = roleRefusal(access);
+  const refused = (isRead ? undefined : relayRefusal(cluster)) ?? roleRefusal(access);
   if (refused || isRead) return refused;
   const isSimulated = mode() === "simulated" ? !isAlwaysReal(path) : path.startsWith("/api/v1/simulation");
   if (isSimulated || isUnlocked.value) return undefined;

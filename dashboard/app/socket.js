@@ -15,7 +15,7 @@ import { cell } from "./view.js";
  * @property {unknown=} event @property {string=} id @property {true=} over
  * @property {ProblemDocument=} problem @property {import("./http.js").Failure=} failure
  */
-/** @typedef {{ path: string, mode: string, every_ms?: number, last?: string }} Wish */
+/** @typedef {{ path: string, mode: string, cluster?: string | undefined, every_ms?: number, last?: string }} Wish */
 /** @typedef {{ change: (wish: Wish) => void, end: () => void }} Watch */
 
 const PATIENCE = 700; // ms after which the page polls if the first connection is not open yet

@@ -1,4 +1,5 @@
 /** The lines at which a handler waits. The functions of the program come first. */
+import { linkInto } from "./clusters/chosen.js";
 import { prose } from "./parts.js";
 import { link, place } from "./place.js";
 import { html } from "./view.js";
@@ -12,16 +13,19 @@ const DOING = { blocked: "blocks its thread", computing: "computes", unknown: "w
 const frameRow = ({ function: name, file, line, is_own }) =>
   html`<li data-own=${is_own}><code>${name}</code> ${file && line ? html`<code class="line">${file}:${line}</code>` : null}</li>`;
 
-/** @param {string} pid */
-const actor = (pid) => html`<a href=${() => link(place.value.page, { ...place.value.query, actor: pid })}>${pid}</a>`;
+/** The link that opens an actor. @param {string} pid @param {string=} cluster its cluster, on a page of several */
+export const actorLink = (pid, cluster) =>
+  cluster
+    ? linkInto(cluster, link("now", { actor: pid }))
+    : link(place.value.page, { ...place.value.query, actor: pid });
 
-/** @param {WaitStack | null | undefined} stack */
-export function waitStack(stack) {
+/** @param {WaitStack | null | undefined} stack @param {string=} cluster its cluster, on a page of several */
+export function waitStack(stack, cluster) {
   if (!stack) return null;
   return html`
     <div class="stack">${stack.waits.map(
       ({ handler, kind, callee, frames }) => html`
-      <p><b><bdi>${handler}</bdi></b> ${DOING[kind] ?? `waits for a ${kind}`}${callee ? [" from ", actor(callee)] : null}</p>
+      <p><b><bdi>${handler}</bdi></b> ${DOING[kind] ?? `waits for a ${kind}`}${callee ? [" from ", html`<a href=${() => actorLink(callee, cluster)}>${callee}</a>`] : null}</p>
       <ol>${frames.map(frameRow)}</ol>`,
     )}${stack.note ? html`<p class="note">${prose(stack.note)}</p>` : null}</div>`;
 }

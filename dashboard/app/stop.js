@@ -1,6 +1,7 @@
 /** The STOP button: ends all faults of the cluster that this tab shows, and reports those that remain. */
 import { call, mode, Problem } from "./api.js";
 import { hasBuiltIn } from "./catalogue.js";
+import { OTHER } from "./clusters/chosen.js";
 import { stoppedInWords } from "./experiment/running.js";
 import { has, inForce, refresh, silentNodes } from "./faults.js";
 import { clock, list, many } from "./format.js";
@@ -87,7 +88,7 @@ export function stopButton() {
   const about = () =>
     count() > 0
       ? `Ends these faults: ${inForce.value.map(({ text }) => text).join("; ")}`
-      : `Ends all faults of this ${WHOLE}`;
+      : `Ends all faults of ${OTHER ?? `this ${WHOLE}`}`;
   const stop = async () => {
     clearTimeout(timer);
     isRunning.value = true;

@@ -12,6 +12,7 @@ import { JAVASCRIPT, literal, PYTHON, RUST } from "./literals.js";
  * @property {string} address ends with a slash
  * @property {string} command the name of its command line
  * @property {string=} mode the header `Arsenal-Mode`, for a simulated cluster
+ * @property {string=} cluster the header `Arsenal-Cluster`, for another cluster
  * @property {boolean=} isSignedIn true if the reader needed a token, so that a call may need one, too
  */
 /** @typedef {ReturnType<typeof callOf>} Call */
@@ -52,10 +53,11 @@ export function callOf({ operation, root }, given, server) {
     /** @type {Record<string, string>} */
     headers: {
       ...request.headers,
+      ...(server.cluster && { "Arsenal-Cluster": server.cluster }),
       ...(server.mode && { "Arsenal-Mode": server.mode }),
       ...(upload && { "Content-Type": upload }),
     },
-    hasToken: server.isSignedIn || !(isOpen && isLocal), // only callers on the machine of the server read without one
+    hasToken: server.isSignedIn || Boolean(server.cluster) || !(isOpen && isLocal), // only callers on the machine of the server read without one
     isStream: Boolean(about["x-arsenal-stream"]),
     isRun: Boolean(about["x-arsenal-long"]),
     isJson: mediaType === "application/json",
@@ -78,7 +80,7 @@ function curl({ address, request, headers, hasToken, isStream, upload }) {
 }
 
 /** @param {Call} call */
-function command({ command, address, mode, operation, values, request, hasFields, upload, names, kindOf }) {
+function command({ command, address, cluster, mode, operation, values, request, hasFields, upload, names, kindOf }) {
   const kebab = (/** @type {string} */ name) => name.replaceAll("_", "-");
   const parameters = parametersOf(operation);
   const inPath = parameters.filter((each) => each.in === "path").map(({ name }) => name);
@@ -123,6 +125,7 @@ function command({ command, address, mode, operation, values, request, hasFields
       ]),
     ...(isPiped || upload ? [`${common("file")} ${upload ? FILE : "-"}`] : []),
     ...(isPiped && isDestructive ? [common("yes")] : []), // a pipe cannot answer the question
+    ...(cluster ? [`${common("cluster")} ${quoted(cluster)}`] : []),
     ...(mode ? [common("simulated")] : []),
     `${common("server")} ${quoted(address.slice(0, -1))}`,
     ...(isDashed ? [`-- ${words.join(" ")}`] : []),

@@ -34,7 +34,7 @@ export function tryOut(described, host) {
   const values = () => /** @type {Record<string, unknown>} */ (form.value());
   const answer = cell(/** @type {(() => unknown) | undefined} */ (undefined));
   const isRunning = cell(false);
-  const refused = computed(() => host.refusal?.(about["x-arsenal-access"] ?? "operate", path));
+  const refused = computed(() => host.refusal?.(about["x-arsenal-access"] ?? "operate", path, method));
   /** @type {HTMLFormElement} */
   let element;
   let stop = new AbortController();
@@ -121,9 +121,9 @@ export function tryOut(described, host) {
   });
 
   return html`
-    ${codeView(() => callOf(described, withoutSecrets(values), { address: host.address, command, mode: host.modeFor?.(path), isSignedIn: host.isSignedIn() }))}
+    ${codeView(() => callOf(described, withoutSecrets(values), { address: host.address, command, cluster: host.cluster, mode: host.modeFor?.(path), isSignedIn: host.isSignedIn() }))}
     <form class="card" aria-label="Try it" novalidate ref=${(/** @type {HTMLFormElement} */ it) => (element = it)} @submit=${submit}>
-      <header><h2>Try it</h2></header>
+      <header><h2>Try it${host.cluster ? ` in ${host.cluster}` : ""}</h2></header>
       ${Object.keys(schema.properties).length > 0 ? form.view : null}
       ${foreign ? html`<p class="note">The form cannot send a body of the type <code>${foreign}</code>. Use the call above.</p>` : null}
       <footer>

@@ -28,6 +28,7 @@ export function listView(host, chosen) {
   const shown = computed(() => (search.value && tab.value !== "Runs" ? "Found" : tab.value));
   effect(() => {
     if (shown.value !== "Types" && shown.value !== "Found") return;
+    operations(); // their types come and go with them
     problem.value = undefined;
     catalogue.loadWhole().catch((error) => (problem.value = problemOf(error)));
   });
@@ -88,7 +89,8 @@ export function listView(host, chosen) {
     /** @type {HTMLElement[]} */ ([...(nav?.querySelectorAll(".entries > :not([hidden]) [data-row]") ?? [])]);
   effect(() => {
     const { operation, type } = chosen.value;
-    [shown.value, search.value, types.value]; // the rows change with these
+    [shown.value, search.value, types.value, operations()]; // the rows change with these
+    const focused = document.activeElement?.getAttribute("data-operation");
     queueMicrotask(() => {
       for (const row of nav?.querySelectorAll("a[aria-current]") ?? []) row.removeAttribute("aria-current");
       const row = rows().find(({ dataset }) =>
@@ -96,6 +98,10 @@ export function listView(host, chosen) {
       );
       row?.setAttribute("aria-current", "true");
       if (!search.peek()) row?.scrollIntoView({ block: "nearest" });
+      if (focused && document.activeElement === document.body)
+        rows()
+          .find(({ dataset }) => dataset.operation === focused)
+          ?.focus();
     });
   });
 

@@ -1,5 +1,5 @@
 /** The page of an operation: its description on one side; its call, form and answer on the other. */
-import { many } from "../format.js";
+import { list, many } from "../format.js";
 import { jsonView } from "../json-view.js";
 import { mark, prose } from "../notes.js";
 import { bodyOf, foreignBodyOf, parametersOf } from "../routes.js";
@@ -26,6 +26,7 @@ export function operationView(described, host) {
       <p class="lead">${prose(about.summary)}</p>
       <p class="route"><b data-method=${method}>${method}</b><code>${path.split(/(\{\w+\})/).map((part, i) => (i % 2 ? html`<var>${part}</var>` : part))}</code></p>
       ${about.deprecated ? deprecation(about, host) : null}
+      ${() => presence(rowOf(host, id))}
     </header>
     <div class="described">
       <dl class="limits">${factsOf(about).map(([title, value]) => html`<div><dt>${title}</dt><dd>${value}</dd></div>`)}</dl>
@@ -34,6 +35,17 @@ export function operationView(described, host) {
     </div>
     <div class="beside">${tryOut(described, host)}</div>
     <div class="described">${result(about, context)}${response(about, context)}${errors(about, context)}</div>`;
+}
+
+/** The entry of an operation in the current list. @param {import("./page.js").Host} host @param {string} operation */
+export const rowOf = ({ catalogue }, operation) =>
+  catalogue.index.value?.operations.find(({ name }) => name === operation);
+
+/** Says so if only some nodes have an operation, or none. @param {import("./catalogue.js").Row | undefined} row */
+function presence(row) {
+  if (!row)
+    return html`<p class="notice" role="status">${mark("warning", "gone")}No node has this operation any more.</p>`;
+  return row.nodes?.length ? html`<p class="note">Only on ${list(row.nodes)}.</p>` : null;
 }
 
 /** @param {any} about @param {import("./page.js").Host} host */

@@ -1,9 +1,9 @@
 /** The reference of a program: its operations and types. It is `/docs`, and the page Operations of the dashboard. */
 import { problemOf } from "../http.js";
 import { mark, trouble } from "../notes.js";
-import { cell, effect, html, onEnd, steady, untracked } from "../view.js";
+import { cell, computed, effect, html, onEnd, steady, untracked } from "../view.js";
 import { listView } from "./list.js";
-import { operationView } from "./operation.js";
+import { operationView, rowOf } from "./operation.js";
 import { typeView } from "./type.js";
 
 /** @typedef {import("../http.js").Request} Request */
@@ -29,14 +29,18 @@ import { typeView } from "./type.js";
  *   replaces `open` for a stream that has only a path, until the calling effect ends
  * @property {() => boolean} isSignedIn
  * @property {((place: Place) => void)=} onOpen
- * @property {((access: any, path: string) => { why: string, view: () => unknown } | undefined)=} refusal why the form may not be sent now
+ * @property {((access: any, path: string, method: string) => { why: string, view: () => unknown } | undefined)=} refusal why the form may not be sent now
  * @property {((path: string) => string | undefined)=} modeFor
+ * @property {string=} cluster the other cluster to which the server relays the requests
  * @property {History=} history
  */
+
+const REFRESH_MS = 750;
 
 /** @param {Host} host */
 export const referencePage = (host) =>
   loaded(host.catalogue.load, (index) => {
+    if (index.has_cluster) keepCurrent(host);
     const first =
       index.operations.find(({ is_own, name }) => is_own || name === "cluster.status") ?? index.operations[0];
     const chosen = steady(() => {
@@ -67,11 +71,15 @@ export const referencePage = (host) =>
           (root) => arrive(root ? typeView(type, root, host) : unknown("type", type)),
         );
       if (operation === undefined) return html`<p class="empty">This program has no operations.</p>`;
-      if (!index.operations.some(({ name }) => name === operation)) return unknown("operation", operation);
-      return loaded(
-        () => host.catalogue.operation(operation),
-        (it) => arrive(it ? operationView(it, host) : unknown("operation", operation)),
-      );
+      // An operation that goes away keeps its form: its node may only be restarting.
+      let wasListed = false;
+      const isKnown = computed(() => (wasListed ||= Boolean(rowOf(host, operation))));
+      const view = () =>
+        loaded(
+          () => host.catalogue.operation(operation),
+          (it) => arrive(it ? operationView(it, host) : unknown("operation", operation)),
+        );
+      return html`${() => (isKnown.value ? view() : unknown("operation", operation))}`;
     };
     return html`
       <section class="reference" data-chosen=${() => (host.place.value.operation ?? host.place.value.type) !== undefined} @click=${(/** @type {any} */ event) => (isFollowed = Boolean(event.target.closest("a")))}>
@@ -82,6 +90,23 @@ export const referencePage = (host) =>
         </article>
       </section>`;
   });
+
+/** Follows the operations that come and go with other nodes, until the calling effect ends. @param {Host} host */
+function keepCurrent({ catalogue, isSignedIn }) {
+  effect(() => {
+    isSignedIn(); // each refusal is a line in the audit, so only a sign-in leads to another attempt
+    let isWaiting = false;
+    const timer = setInterval(async () => {
+      if (document.hidden || isWaiting) return;
+      isWaiting = true;
+      await catalogue.refresh().catch((error) => {
+        if ([401, 403].includes(problemOf(error).document.status ?? 0)) clearInterval(timer);
+      });
+      isWaiting = false;
+    }, REFRESH_MS);
+    onEnd(() => clearInterval(timer));
+  });
+}
 
 /** A view of something that must be loaded first. @template T @param {() => Promise<T>} load @param {(value: T) => unknown} view */
 function loaded(load, view) {

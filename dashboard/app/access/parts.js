@@ -1,9 +1,13 @@
 /** What the tokens and the audit share. */
 import { catalogue, hasBuiltIn } from "../catalogue.js";
+import { OTHER } from "../clusters/chosen.js";
 import { refusedNote } from "../parts.js";
 import { choose, place } from "../place.js";
 import { caller, readRefusal } from "../session.js";
+import { loadSheet } from "../sheets.js";
 import { html, untracked } from "../view.js";
+
+await loadSheet("access");
 
 /**
  * Shows a view only to a caller who may read it, so that no visit leaves a refusal in the audit. Another
@@ -24,7 +28,9 @@ export const guarded = (operation, access, what, view) =>
 const absent = (tag, what) =>
   catalogue.index.value?.operations.some(({ name, is_own }) => is_own && name.startsWith(`${tag}.`))
     ? html`<p class="empty">This program has operations of its own with the tag <code>${tag}</code>. They replace those for ${what}.</p>`
-    : html`<p class="empty">This program has no data directory for ${what}. Start it with a folder in <code>ARSENAL_DATA_DIR</code>.</p>`;
+    : OTHER
+      ? html`<p class="empty">Not in this version of <bdi>${OTHER}</bdi>, or it has no data directory for ${what}.</p>`
+      : html`<p class="empty">This program has no data directory for ${what}. Start it with a folder in <code>ARSENAL_DATA_DIR</code>.</p>`;
 
 /**
  * Buttons for a filter in the address.

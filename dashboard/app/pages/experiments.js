@@ -10,9 +10,12 @@ import { importField } from "../importing.js";
 import { now } from "../live.js";
 import { mark, state } from "../parts.js";
 import { link, place } from "../place.js";
+import { loadSheet } from "../sheets.js";
 import { hasCluster } from "../size.js";
 import { stopButton } from "../stop.js";
 import { computed, each, html, untracked } from "../view.js";
+
+await loadSheet("replay");
 
 /** @typedef {import("../experiment/report.js").Summary} Summary */
 

@@ -1,6 +1,8 @@
 /** The named tokens: list, create and revoke. */
+
 import { choice, guarded, moment } from "../access/parts.js";
 import { withQuery } from "../api.js";
+import { OTHER } from "../clusters/chosen.js";
 import { description, loadOperations } from "../description.js";
 import { ago, list as inWords } from "../format.js";
 import { problemOf } from "../http.js";
@@ -117,7 +119,7 @@ const revocation = ({ revoked, unanswered = [] }) => html`
 function row(token, done) {
   const { name, role, scopes, expires_at, created_by, created_at } = token.peek();
   const isValid = computed(() => token.value.state === "valid");
-  const isOwn = caller.peek()?.name === `token:${name}`;
+  const isOwn = !OTHER && caller.peek()?.name === `token:${name}`;
   const revoke = () =>
     actions([
       {

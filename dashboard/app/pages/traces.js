@@ -1,12 +1,12 @@
 /** Trace sessions, and the messages of one session as a sequence diagram. */
 import { poll, withQuery } from "../api.js";
-import { ago, byName, count, many, span } from "../format.js";
-import { lifelines, route } from "../lifelines.js";
+import { ago, byName, many } from "../format.js";
 import { nameOf, now, watchTypes } from "../live.js";
+import { messages } from "../messages.js";
 import { actions, mark, state } from "../parts.js";
-import { choose, link, place } from "../place.js";
+import { link, place } from "../place.js";
 import { hasCluster, onNode, WHOLE } from "../size.js";
-import { detail, exports, session, standing, subjectOf } from "../trace.js";
+import { exports, session, standing, subjectOf } from "../trace.js";
 import { cell, computed, each, html, untracked } from "../view.js";
 
 /** @typedef {import("../types.d.ts").TraceSession} TraceSession */
@@ -126,62 +126,20 @@ function start(again) {
 /** The trace with this id. @param {string} id */
 function one(id) {
   const it = session(id);
-  const query = () => place.value.query;
-  const chosen = cell(/** @type {string | undefined} */ (undefined));
-  const rows = computed(() => {
-    const { find = "", failed, request } = query();
-    const wanted = find.toLowerCase();
-    const all = it.rows.value;
-    if (!wanted && !failed && !request) return all;
-    return all.filter(
-      (row) =>
-        (!failed || row.error) &&
-        (!request || row.request === request) &&
-        (!wanted ||
-          `${row.title} ${route(row)} ${row.to?.pid} ${row.payload ?? ""} ${row.error ?? ""}`
-            .toLowerCase()
-            .includes(wanted)),
-    );
-  });
-  const by = () => /** @type {import("../sequence.js").By | undefined} */ (query().lines);
-  const longest = computed(() => Math.max(0, ...rows.value.map(({ waited, took }) => (waited ?? 0) + (took ?? 0))));
   const about = () => it.about.value;
   const subject = () => {
     const session = about();
     return session && subjectOf(session, it.rows.value);
   };
-  const only = (/** @type {string} */ request) =>
-    html`<button @click=${() => choose({ request: query().request ? undefined : request })}>${query().request ? "Show all messages" : "Show only this request"}</button>`;
   return html`
     <div class="trace-page">
       <header>
         <a class="back" href=${() => link("traces")}>‹ All traces</a>
         <h1><bdi title=${() => subject()?.pid}>${() => subject()?.name ?? "Trace"}</bdi></h1>
         <span class="end">${() => (it.isRunning.value && about() ? untracked(() => actions([{ label: "End now", request: () => ({ method: "DELETE", path: it.path }), show: () => "" }])) : null)}</span>
-        ${exports(it)}
+        ${exports(id, (format) => `${it.path}/export?format=${format}`)}
       </header>
       ${standing(it)}
-      <div class="filters" hidden=${() => it.rows.value.length === 0}>
-        <input type="search" data-filter aria-label="Find" placeholder="Message, actor, content    /" .value=${() => query().find ?? ""} @input=${(/** @type {any} */ event) => choose({ find: event.target.value || undefined })}>
-        <label><input type="checkbox" .checked=${() => query().failed === "1"} @change=${(/** @type {any} */ event) => choose({ failed: event.target.checked ? "1" : undefined })}> only failed</label>
-        <select aria-label="Life lines" @change=${(/** @type {any} */ event) => choose({ lines: event.target.value || undefined })}>
-          ${[
-            ["", "Lines: automatic"],
-            ["actor", "A line per actor"],
-            ["type", "A line per type"],
-            ...(hasCluster ? [["node", "A line per node"]] : []),
-          ].map(
-            ([value, text]) => html`<option value=${value} .selected=${() => (by() ?? "") === value}>${text}</option>`,
-          )}
-        </select>
-        ${() => (query().request ? html`<button class="plain" @click=${() => choose({ request: undefined })}>one request ×</button>` : null)}
-        <span class="pages">${() => `${count(rows.value.length)} shown; slowest ${span(longest.value / 1000)}`}</span>
-      </div>
-      ${() => (it.rows.value.length > 0 && rows.value.length === 0 ? html`<p class="empty">No message matches.</p>` : null)}
-      <div class="sequence" hidden=${() => rows.value.length === 0}>${lifelines({ rows: () => rows.value, by, chosen: () => chosen.value, choose: (id) => (chosen.value = id), isLive: () => it.isRunning.value })}</div>
-      ${() => {
-        const row = it.rows.value.find(({ id }) => id === chosen.value);
-        return row ? detail(row, only) : null;
-      }}
+      ${messages(it, hasCluster)}
     </div>`;
 }

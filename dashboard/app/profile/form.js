@@ -1,5 +1,6 @@
 /** The form that records a profile, and the progress of the recording. */
 import { call, Problem } from "../api.js";
+import { sentTo } from "../clusters/chosen.js";
 import { byName, clock } from "../format.js";
 import { sandboxNames, statuses, watchTypes } from "../live.js";
 import { actions, trouble } from "../parts.js";
@@ -10,7 +11,7 @@ import { KINDS } from "./words.js";
 
 /** @typedef {import("../types.d.ts").OperationRun} Run */
 
-const SECONDS = [5, 10, 30, 60];
+export const SECONDS = [5, 10, 30, 60];
 const RUNS = "/api/v1/operations/runs";
 
 const query = () => place.value.query;
@@ -42,6 +43,17 @@ function narrowing(name, label, all, known) {
     <option value="">${all}</option>${() => options().map((value) => html`<option .selected=${query()[name] === value}>${value}</option>`)}</select>`;
 }
 
+/** Follows a recording to its end. @param {Run} begun @param {AbortSignal} signal @param {(run: Run) => void} onProgress @param {string=} cluster */
+export async function endOf(begun, signal, onProgress, cluster) {
+  const path = `${RUNS}/${encodeURIComponent(begun.id)}?wait_ms=500`;
+  let last = begun;
+  while (last.state === "running" || last.state === "cancelling") {
+    onProgress(last);
+    last = (await call(sentTo(cluster, { method: "GET", path }), { signal })).data;
+  }
+  return last;
+}
+
 /** @param {() => void} again reads the list of profiles again */
 export function recordForm(again) {
   const types = watchTypes();
@@ -51,14 +63,9 @@ export function recordForm(again) {
   onEnd(() => stop.abort());
   /** @param {Run} begun */
   const follow = async (begun) => {
-    const path = `${RUNS}/${encodeURIComponent(begun.id)}?wait_ms=500`;
-    let last = begun;
     problem.value = undefined;
     try {
-      while (last.state === "running" || last.state === "cancelling") {
-        run.value = last;
-        last = (await call({ method: "GET", path }, { signal: stop.signal })).data;
-      }
+      const last = await endOf(begun, stop.signal, (next) => (run.value = next));
       if (last.state === "succeeded")
         location.hash = link("profiles", { ...choices(), profile: /** @type {any} */ (last.result).id });
       else if (last.state !== "cancelled") problem.value = new Problem(/** @type {any} */ (last.error));

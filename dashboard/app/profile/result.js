@@ -166,12 +166,15 @@ function select(label, options) {
 
 /** @typedef {[string, Record<string, string>]} Option */
 
+/** Nodes of several clusters may have the same name. @param {Summary["nodes"]} nodes */
+const namesOf = (nodes) => [...new Set(nodes.map(({ node }) => node))];
+
 /** @param {Summary} summary */
 const nodeChoice = ({ nodes }) =>
   select("Nodes in the graph", () => [
     ["Nodes merged", { split: "", on: "" }],
     ["Split by node", { split: "1", on: "" }],
-    ...nodes.map(({ node }) => /** @type {Option} */ ([`Only ${node}`, { split: "", on: node }])),
+    ...namesOf(nodes).map((node) => /** @type {Option} */ ([`Only ${node}`, { split: "", on: node }])),
   ]);
 
 /** @param {Summary} summary @param {() => readonly Summary[]} all */
@@ -187,14 +190,14 @@ const baselineChoice = ({ id, kind, nodes }, all) =>
             { baseline: each.id, against: "" },
           ]),
       ),
-    ...(nodes.length > 1 ? nodes : []).map(
-      ({ node }) => /** @type {Option} */ ([`Against node ${node}`, { baseline: "", against: node }]),
+    ...(namesOf(nodes).length > 1 ? namesOf(nodes) : []).map(
+      (node) => /** @type {Option} */ ([`Against node ${node}`, { baseline: "", against: node }]),
     ),
   ]);
 
 /** @param {string} name */
 const callers = (name) =>
-  html`<a data-row title="Show its callers" href=${() => link("profiles", { ...query(), callers: name })}><bdi>${name}</bdi></a>`;
+  html`<a data-row title="Show its callers" href=${() => link(place.value.page, { ...query(), callers: name })}><bdi>${name}</bdi></a>`;
 
 /** @param {import("../types.d.ts").ProfileReport} report */
 function functions({ functions, owners, kind }) {

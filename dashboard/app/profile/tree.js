@@ -44,7 +44,7 @@ function add(root, { frames, stacks, summary }, { node, isSplit, isOwnOnly, call
   );
   let total = 0;
   for (const { frames: all, value } of stacks) {
-    if (node && frames[all[0] ?? -1]?.name !== node) continue;
+    if (node && !all.some((index) => frames[index]?.kind === "node" && frames[index].name === node)) continue;
     total += value;
     let path = all;
     if (callersOf) path = all.slice(0, all.findLastIndex((index) => frames[index]?.name === callersOf) + 1).reverse();

@@ -1,0 +1,61 @@
+/** A profile over several clusters: each records its own, and the server merges and keeps them. */
+import { call, Problem } from "../api.js";
+import { actions } from "../parts.js";
+import { link, place } from "../place.js";
+import { endOf, SECONDS } from "../profile/form.js";
+import { result } from "../profile/result.js";
+import { KINDS } from "../profile/words.js";
+import { cell, computed, html, onEnd, untracked } from "../view.js";
+import { home, sentTo } from "./chosen.js";
+import { clusterChoice, durationChoice, failureNote, inEach } from "./parts.js";
+
+export function profileView() {
+  const id = computed(() => place.value.query.profile);
+  const explain = () =>
+    html`<div class="trace-page blank"><p class="empty">The clusters record at the same time, and are the first level of one flame graph. It is kept among the <a href=${link("profiles")}>profiles of ${home}</a>.</p></div>`;
+  return html`
+    <div class="traces profiles">
+      <aside aria-label="New profile">${recordForm()}</aside>
+      ${() => {
+        const chosen = id.value;
+        return chosen ? untracked(() => result(chosen, () => [])) : explain();
+      }}
+    </div>`;
+}
+
+function recordForm() {
+  const { names, view } = clusterChoice();
+  const [kind, seconds] = [cell("cpu"), cell(10)];
+  const stop = new AbortController();
+  const { signal } = stop;
+  onEnd(() => stop.abort());
+  const requestFor = (/** @type {string} */ cluster) =>
+    sentTo(cluster, {
+      method: "POST",
+      path: "/api/v1/cluster/profiles",
+      body: { kind: kind.value, duration_ms: seconds.value * 1000 },
+    });
+  const record = async (/** @type {string} */ cluster) => {
+    const run = await endOf((await call(requestFor(cluster), { signal })).data, signal, () => {}, cluster);
+    if (run.state !== "succeeded") throw new Problem(run.error ?? { detail: `its recording was ${run.state}` });
+    return /** @type {{ id: string }} */ (run.result).id;
+  };
+  const send = async () => {
+    const { ids, failures } = await inEach(names.peek(), record);
+    if (ids.length === 0) return failures;
+    const { data } = await call(
+      { method: "POST", path: "/api/v1/clusters/profiles", body: { profiles: ids } },
+      { signal },
+    );
+    location.hash = link("clusters", { view: "profile", profile: data.id });
+    return failures;
+  };
+  return html`
+    <form class="start" @submit=${(/** @type {Event} */ event) => event.preventDefault()}>
+      <span class="choice" role="group" aria-label="What to measure">${Object.entries(KINDS).map(([value, { name }]) => html`<button type="button" aria-pressed=${() => String(kind.value === value)} @click=${() => (kind.value = value)}>${name}</button>`)}</span>
+      <p class="note">${() => KINDS[kind.value]?.answers}</p>
+      ${view()}
+      ${durationChoice(seconds, [1, ...SECONDS])}
+      <div hidden=${() => names.value.length === 0}>${actions([{ label: "Record", access: "operate", request: () => names.value.map(requestFor), send, show: (failures) => failures.map(failureNote) }])}</div>
+    </form>`;
+}

@@ -1,0 +1,129 @@
+/** A trace over several clusters: a session in each, which the server joins. */
+import { call, poll } from "../api.js";
+import { byName, list, span } from "../format.js";
+import { messages } from "../messages.js";
+import { actions } from "../parts.js";
+import { link, place } from "../place.js";
+import { rowsOf } from "../sequence.js";
+import { EVENTS_MAX, exports, standing } from "../trace.js";
+import { cell, computed, effect, html, onEnd, steady, untracked } from "../view.js";
+import { sentTo } from "./chosen.js";
+import { clusterChoice, durationChoice, failureNote, inEach } from "./parts.js";
+
+/** @typedef {import("../types.d.ts").JoinedTrace} Joined */
+
+const PATH = "/api/v1/clusters/trace";
+const SKEW_US = 100_000; // a smaller difference between clocks is not mentioned
+
+export function traceView() {
+  const sessions = computed(() => place.value.query.sessions);
+  const explain = () =>
+    html`<div class="trace-page blank"><p class="empty">A call from one cluster to another is one arrow if it carries the header <code>traceparent</code>.</p></div>`;
+  return html`
+    <div class="traces">
+      <aside aria-label="New trace">${start()}<a href=${link("clusters", { view: "trace", sessions: "" })}>Join the newest trace of each cluster</a></aside>
+      ${() => {
+        const ids = sessions.value?.split(",").filter(Boolean);
+        return ids ? untracked(() => joined(ids)) : explain();
+      }}
+    </div>`;
+}
+
+/** The types of a cluster's actors; of a lone program, those of its 1,000 oldest. @param {string} cluster @returns {Promise<string[]>} */
+async function typesOf(cluster) {
+  const read = async (/** @type {string} */ path) => (await call(sentTo(cluster, { method: "GET", path }))).data;
+  /** @type {{ type?: string }[]} */
+  const rows = (await read("/docs/index.json")).has_cluster
+    ? (await read("/api/v1/cluster/distribution")).types
+    : (await read("/api/v1/cluster/processes?sort=age&limit=1000")).data.items;
+  return [...new Set(rows.flatMap(({ type }) => type ?? []))].sort(byName);
+}
+
+/** The choice of the type that a cluster traces. @param {string} cluster @param {(type: string | undefined) => void} onChoice */
+function typeChoice(cluster, onChoice) {
+  const types = cell(/** @type {string[]} */ ([]));
+  const note = cell("Loading its types …");
+  untracked(() => typesOf(cluster)).then(
+    (all) => {
+      types.value = all;
+      note.value = all.length > 0 ? "" : "Left out: it has no actors.";
+      onChoice(all[0]);
+    },
+    ({ message }) => {
+      note.value = `Left out: ${message}`;
+      onChoice(undefined);
+    },
+  );
+  return html`
+    <select aria-label=${`Type in ${cluster}`} hidden=${() => Boolean(note.value)} @change=${(/** @type {any} */ event) => onChoice(event.target.value)}>${() => types.value.map((type) => html`<option value=${type}>${type}</option>`)}</select>
+    <p class="note" hidden=${() => !note.value}>${note}</p>`;
+}
+
+function start() {
+  const choice = clusterChoice();
+  const types = cell(/** @type {Map<string, string | undefined>} */ (new Map()));
+  const [seconds, hasPayloads] = [cell(15), cell(true)];
+  const names = () => choice.names.value.filter((name) => types.value.get(name));
+  let isShown = true;
+  onEnd(() => (isShown = false));
+  const requestFor = (/** @type {string} */ cluster) => {
+    const body = { type: types.value.get(cluster), duration_ms: seconds.value * 1000, payloads: hasPayloads.value };
+    return sentTo(cluster, { method: "POST", path: "/api/v1/traces", body });
+  };
+  const send = async () => {
+    const { ids, failures } = await inEach(names(), async (name) => (await call(requestFor(name))).data.session.id);
+    if (ids.length > 0 && isShown) location.hash = link("clusters", { view: "trace", sessions: ids.join(",") });
+    return failures;
+  };
+  return html`
+    <form class="start" @submit=${(/** @type {Event} */ event) => event.preventDefault()}>
+      ${choice.view((name) => typeChoice(name, (type) => (types.value = new Map(types.peek()).set(name, type))))}
+      ${durationChoice(seconds, [5, 15, 60, 600])}
+      <label class="check"><input type="checkbox" checked @change=${(/** @type {any} */ event) => (hasPayloads.value = event.target.checked)}> include message contents</label>
+      <div hidden=${() => names().length === 0}>${actions([{ label: "Start", access: "operate", request: () => names().map(requestFor), send, show: (failures) => failures.map(failureNote) }])}</div>
+    </form>`;
+}
+
+/** @param {readonly string[]} ids as `CLUSTER/ID`; none for the newest session of each cluster */
+function joined(ids) {
+  const trace = cell(/** @type {Joined | undefined} */ (undefined));
+  const sessions = () => trace.value?.sessions ?? [];
+  const running = () => sessions().filter(({ is_running }) => is_running);
+  const isRunning = computed(() => !trace.value || running().length > 0);
+  const failures = steady(() => trace.value?.failures ?? []);
+  const isComplete = computed(() => !isRunning.value && (ids.length === 0 || failures.value.length === 0));
+  /** @param {readonly string[]} some */
+  const queryOf = (some) => new URLSearchParams([...some.map((id) => ["session", id]), ["limit", String(EVENTS_MAX)]]);
+  /** @type {ReturnType<typeof poll<Joined>>} */
+  const told = poll(() => (isComplete.value ? undefined : `${PATH}?${queryOf(ids)}`), 1000);
+  effect(() => void (trace.value = told.data.value ?? trace.peek()));
+  const it = {
+    isRunning,
+    rows: computed(() => rowsOf(trace.value?.events ?? [])),
+    omitted: computed(() => trace.value?.omitted ?? 0),
+    problem: told.problem,
+    about: cell(/** @type {import("../trace.js").TraceSession | undefined} */ (undefined)),
+    missing: cell(/** @type {readonly string[]} */ ([])),
+  };
+  const end = () =>
+    running().map(({ cluster, id }) =>
+      sentTo(cluster, { method: "DELETE", path: `/api/v1/traces/${encodeURIComponent(id)}` }),
+    );
+  const fileOf = (/** @type {string} */ format) =>
+    `${PATH}${format === "chrome" ? "/export" : ""}?${queryOf(sessions().map(({ cluster, id }) => `${cluster}/${id}`))}`;
+  return html`
+    <div class="trace-page">
+      <header>
+        <h2>Trace <span>${() => list(sessions().map(({ cluster }) => cluster))}</span></h2>
+        <span class="end" hidden=${() => running().length === 0}>${actions([{ label: "End now", access: "operate", request: end, show: () => "" }])}</span>
+        ${exports("clusters", fileOf)}
+      </header>
+      ${standing(it)}${() => failures.value.map(failureNote)}${() => sessions().map(clockNote)}
+      ${messages(it, true)}
+    </div>`;
+}
+
+/** @param {Joined["sessions"][number]} session */
+const clockNote = ({ cluster, clock_ahead_us: us }) =>
+  Math.abs(us) >= SKEW_US &&
+  html`<p class="note">The clock of <bdi>${cluster}</bdi> is ${span(Math.abs(us) / 1000)} ${us > 0 ? "ahead" : "behind"}. Its times are corrected.</p>`;
