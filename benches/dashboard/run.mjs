@@ -1,10 +1,13 @@
 #!/usr/bin/env -S node --experimental-websocket
 // Measures the load of the dashboard on a browser and on a node, and its time to the first paint. See README.md.
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { launch } from "../../dashboard/tests/browser/chromium.mjs";
 import { program, startCluster, until } from "../../dashboard/tests/browser/cluster.mjs";
+import { startService } from "../../dashboard/tests/browser/service.mjs";
 
 const { values, positionals } = parseArgs({
   options: {
@@ -59,6 +62,39 @@ async function visit(at, use) {
     await use(page);
   } finally {
     await context.close();
+  }
+}
+
+/** 20 other clusters: one stays silent, one refuses the token, and 18 are real nodes. */
+async function clusters() {
+  /** @param {number} at @param {string[]} more */
+  const node = (at, more) => startService({ file: program, port: 4600 + at, args: ["serve", "--listen", `127.0.0.1:${7600 + at}`, ...more] });
+  const silent = createServer((socket) => socket.resume().on("error", () => {}));
+  await once(silent.listen(4525, "127.0.0.1"), "listening");
+  const others = await Promise.all(Array.from({ length: 18 }, (_, at) => node(at + 1, [])));
+  const flags = [{ ...cluster, url: "http://127.0.0.1:4525" }, { ...others[0], url: cluster.url }, ...others]
+    .flatMap(({ url, tokenFile }, i) => [`c${i}.servers=${url}`, `c${i}.token-file=${tokenFile}`])
+    .flatMap((each) => ["--clusters", each]);
+  const home = await node(0, flags);
+  const page = await browser.newPage({ baseURL: home.url, viewport: VIEWPORT });
+  /** @param {string} state @param {number} rows */
+  const shown = async (state, rows) => {
+    const all = `.states tbody[data-name^="c"][data-state="${state}"]`;
+    const found = await page.waitForFunction((it) => document.querySelectorAll(it.all).length === it.rows && performance.now(), { all, rows });
+    return Number(await found.jsonValue());
+  };
+  try {
+    await page.request.post("/-/session", { data: { token: home.token } });
+    await page.goto("/");
+    const start = await page.locator('#rail [href="#/clusters"]').evaluate((/** @type {HTMLElement} */ link) => {
+      link.click();
+      return performance.now();
+    });
+    tell("20 clusters: the 18 that answer", (await shown("answered", 18)) - start, "ms", { most: 1000 });
+    tell("20 clusters: all outcomes", (await shown("failed", 2)) - start, "ms", { most: 3000 });
+  } finally {
+    await Promise.all([page.close(), home.stop(), ...others.map(({ stop }) => stop())]);
+    silent.close();
   }
 }
 
@@ -197,7 +233,7 @@ async function heap() {
   });
 }
 
-const parts = { start, frames, death, tabs, heap };
+const parts = { start, clusters, frames, death, tabs, heap };
 try {
   for (const [name, run] of Object.entries(parts)) {
     if (positionals.length === 0 || positionals.includes(name)) await run();

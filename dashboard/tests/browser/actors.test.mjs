@@ -1,14 +1,10 @@
 // The dashboard of a program without a cluster: `troubled` of tests/programs, with its planted faults.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { test } from "node:test";
 import { findBarriers } from "./barriers.mjs";
 import { launch } from "./chromium.mjs";
-import { PATIENCE, until } from "./cluster.mjs";
+import { PATIENCE } from "./cluster.mjs";
+import { startLone } from "./programs.mjs";
 
 const program = process.env.ARSENAL_ACTORS_PROGRAM ?? "";
 const skip = !program && "ARSENAL_ACTORS_PROGRAM is not set";
@@ -29,22 +25,9 @@ const PAGES = {
 /** Names and paths of operations, such as `cluster.findings`, are the same in all programs, and ractor has a feature `cluster`. */
 const OF_CLUSTER = /.*(?<![/\w]|feature )(nodes?|clusters?|quorum|voters?|sandbox(es)?|simulated)\b(?![./]\w).*/gi;
 
-/** Starts the program, and returns the address that signs in. @param {import("node:test").TestContext} t */
-async function start(t) {
-  const home = mkdtempSync(join(tmpdir(), "arsenal-actors-"));
-  const env = { HOME: home, XDG_STATE_HOME: home, XDG_RUNTIME_DIR: home, ARSENAL_HTTP: "127.0.0.1:0" };
-  const child = spawn(program, { env, stdio: ["ignore", "ignore", "pipe"] });
-  t.after(async () => {
-    if (child.kill("SIGKILL")) await once(child, "exit");
-    rmSync(home, { recursive: true });
-  });
-  let said = "";
-  child.stderr.on("data", (text) => (said = (said + text).slice(0, 10_000)));
-  return until("the program prints its address", () => /^Arsenal: (http\S+)\n/m.exec(said)?.[1]);
-}
-
 test("a program without a cluster has a dashboard without one", { timeout: 90_000 * PATIENCE, skip }, async (t) => {
-  const address = await start(t);
+  const { address, stop } = await startLone(program);
+  t.after(stop);
   const browser = await launch();
   t.after(() => browser.close());
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: "reduce" });

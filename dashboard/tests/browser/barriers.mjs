@@ -9,7 +9,7 @@ const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
 /** Finds accessibility problems. @param {Page} page @param {"light" | "dark"} colorScheme */
 export async function findBarriers(page, colorScheme) {
   await page.emulateMedia({ colorScheme });
-  await page.evaluate(axe);
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe);
   const { violations } = await page.evaluate(() =>
     /** @type {any} */ (globalThis).axe.run({ resultTypes: ["violations"] }),
   );

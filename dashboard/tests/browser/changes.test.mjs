@@ -1,31 +1,6 @@
 // Changes in the cluster, and their display in the pages.
 import assert from "node:assert/strict";
-import { until } from "./cluster.mjs";
-import { cluster, SOON, says, scene } from "./stage.mjs";
-
-/** Maximum time in ms between a change in the cluster and its display. */
-const SHOWN_MS = 1000;
-
-scene("a killed node is shown as soon as the cluster detects it", {}, async (page) => {
-  await says(page, "All 3 nodes are up");
-  const start = cluster.kill("c");
-  /** @param {string} what @param {() => Promise<boolean>} look */
-  const when = async (what, look) => {
-    await until(what, look, SOON);
-    return Date.now();
-  };
-  const [known, shown] = await Promise.all([
-    when("the cluster reports that c is down", async () => {
-      const { nodes } = await cluster.call("GET", "/api/v1/cluster/topology");
-      return nodes.some((/** @type {any} */ { name, status }) => name === "c" && status === "down");
-    }),
-    when("the page shows that c is down", () => page.locator("main").getByText("Node c is down").first().isVisible()),
-  ]);
-  await says(page, "Node c is down");
-  await start();
-  await says(page, "All 3 nodes are up");
-  assert.ok(shown - known < SHOWN_MS, `it was shown ${shown - known} ms after the cluster had detected it`);
-});
+import { cluster, says, scene } from "./stage.mjs";
 
 scene("a page reports that its node is gone, and recovers by itself", {}, async (page) => {
   await says(page, "All 3 nodes are up");

@@ -31,6 +31,29 @@ export async function until(what, look, ms = 20_000 * PATIENCE) {
   }
 }
 
+/** @param {string} url @param {string} token */
+export function clientOf(url, token) {
+  /**
+   * Sends a request to a node, with the token. A mutating request is repeated until the cluster is
+   * stable.
+   * @param {string} method @param {string} path @param {unknown=} body
+   * @param {"cluster" | "simulated"} mode the cluster that is meant
+   * @returns {Promise<any>}
+   */
+  return async (method, path, body, mode = "cluster") => {
+    const headers = { Authorization: `Bearer ${token}`, "Content-Type": "application/json", "Arsenal-Mode": mode };
+    const request = { method, headers, body: body === undefined ? null : JSON.stringify(body) };
+    return until(`${method} ${path}`, async () => {
+      const answer = await fetch(url + path, request);
+      const text = await answer.text();
+      const data = text ? JSON.parse(text) : {};
+      if (answer.ok) return data;
+      if (!["cluster_forming", "cluster_unstable"].includes(data.code))
+        throw new Error(`${method} ${path}: ${answer.status} ${text}`);
+    });
+  };
+}
+
 /**
  * Starts `arsenal dev`. It listens on the given ports and the next ones.
  * @param {{ http?: number, listen?: number, args?: string[], program?: string }} options
@@ -74,7 +97,8 @@ export async function startCluster({ http = 4510, listen = 7510, args = [], prog
     throw new Error(`${/** @type {Error} */ (error).message}\n${said}`, { cause: error });
   }
   const url = `http://127.0.0.1:${http}`;
-  const token = readFileSync(said.match(/token +(\S+)\n/)?.[1] ?? "", "utf8").trim();
+  const tokenFile = said.match(/token +(\S+)\n/)?.[1] ?? "";
+  const token = readFileSync(tokenFile, "utf8").trim();
 
   /** The process of a node, and its command line. @param {string} name */
   const processOf = (name) => {
@@ -87,29 +111,11 @@ export async function startCluster({ http = 4510, listen = 7510, args = [], prog
     throw new Error(`there is no process of node ${name}`);
   };
 
-  /**
-   * Sends a request to a node, with the token. A mutating request is repeated until the cluster is
-   * stable.
-   * @param {string} method @param {string} path @param {unknown=} body
-   * @param {"cluster" | "simulated"} mode the cluster that is meant
-   * @returns {Promise<any>}
-   */
-  const call = async (method, path, body, mode = "cluster") => {
-    const headers = { Authorization: `Bearer ${token}`, "Content-Type": "application/json", "Arsenal-Mode": mode };
-    const request = { method, headers, body: body === undefined ? null : JSON.stringify(body) };
-    return until(`${method} ${path}`, async () => {
-      const answer = await fetch(url + path, request);
-      const text = await answer.text();
-      const data = text ? JSON.parse(text) : {};
-      if (answer.ok) return data;
-      if (!["cluster_forming", "cluster_unstable"].includes(data.code))
-        throw new Error(`${method} ${path}: ${answer.status} ${text}`);
-    });
-  };
-
+  const call = clientOf(url, token);
   return {
     url,
     token,
+    tokenFile,
     call,
     stop,
     /** The id of the process of a node. @param {string} name */

@@ -188,9 +188,11 @@ async function runInPage({ address, id, label, result, ms }) {
       await until("more rows", () => view.querySelector("button.more")?.textContent !== left);
       continue;
     }
-    const opened = new Promise((done) => it.addEventListener("toggle", done, { once: true }));
-    it.setAttribute("open", "");
-    await opened;
+    // A whole level at once: there may be hundreds.
+    const folds = [...view.querySelectorAll("details.fold:not([open])")];
+    const opened = folds.map((fold) => new Promise((done) => fold.addEventListener("toggle", done, { once: true })));
+    for (const fold of folds) fold.setAttribute("open", "");
+    await Promise.all(opened);
   }
   const text = view.textContent ?? "";
   /** @type {Blame[]} */
@@ -297,13 +299,16 @@ async function forEach(operations, check) {
   assert.equal(failures.length, 0, `these forms fail:\n\n${failures.join("\n\n")}`);
 }
 
+/** The outermost field of a violation. Its `name` may be that of a whole body. @param {import("../../app/http.js").Violation} violation */
+const fieldOf = ({ in: place, name, pointer }) => (place === "body" && pointer?.split("/")[1]) || name;
+
 /**
  * Checks that a problem is shown, and each wrong value at its field.
  * @param {{ view: any, blames: Blame[] }} shown @param {any} problem
  */
 function checkProblem({ view, blames }, { detail, violations = [] }) {
   assert.ok(view.includes(withoutMarks(detail)), `"${detail}" is not in "${view}"`);
-  for (const { name, message } of violations)
+  for (const { name, message } of violations.map((/** @type {any} */ each) => ({ ...each, name: fieldOf(each) })))
     assert.ok(
       blames.some((each) => each.name === name && each.message.endsWith(withoutMarks(message))),
       `"${message}" is not at the field ${name}: ${JSON.stringify(blames)}`,
@@ -374,6 +379,11 @@ scene("each form does the same as plain HTTP", { at: "#/operations", isSignedIn:
   // This cluster is too young to remember the moment in the examples.
   const moments = operations.flatMap(({ parameters }) => parameters.filter(({ name }) => name === "at"));
   for (const each of moments) each.example = new Date().toISOString();
+  // With the built-in operations, a description takes many seconds to unfold.
+  const builtIn = operations
+    .find(({ id }) => id === "clusters.describe")
+    ?.parameters.find(({ name }) => name === "built_in");
+  if (builtIn) builtIn.example = false;
   const sampleOf = sampler(root, operations);
   await forEach(operations, async (operation) => {
     const check = (/** @type {Input} */ input) =>
@@ -384,7 +394,7 @@ scene("each form does the same as plain HTTP", { at: "#/operations", isSignedIn:
     const { names, wrong } = spoilt(operation, input, root);
     if (names.length === 0) return;
     const { violations = [] } = (await check(wrong)).data;
-    const reported = new Set(violations.map((/** @type {{ name: string }} */ { name }) => name));
+    const reported = new Set(violations.map(fieldOf));
     assert.deepEqual(
       names.filter((name) => !reported.has(name)),
       [],

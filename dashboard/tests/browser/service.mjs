@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import http from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { program, until } from "./cluster.mjs";
+import { clientOf, program, until } from "./cluster.mjs";
 
 export const shop = join(dirname(program), "shop");
 const PORT = 4540;
@@ -27,9 +27,9 @@ export async function startService({ file = shop, port = PORT, args = [] } = {})
       ),
     );
   };
-  /** Kills the service as in a crash. */
-  const kill = async () => {
-    if (child.kill("SIGKILL")) await once(child, "exit");
+  /** Ends the service, by default as in a crash. @param {NodeJS.Signals} signal */
+  const kill = async (signal = "SIGKILL") => {
+    if (child.kill(signal)) await once(child, "exit");
   };
   process.on("exit", endNow);
   await start();
@@ -39,7 +39,8 @@ export async function startService({ file = shop, port = PORT, args = [] } = {})
     await kill();
     rmSync(folder, { recursive: true });
   };
-  return { url, tokenFile, token: readFileSync(tokenFile, "utf8").trim(), start, kill, stop };
+  const token = readFileSync(tokenFile, "utf8").trim();
+  return { url, tokenFile, token, call: clientOf(url, token), start, kill, stop };
 }
 
 /**

@@ -16,7 +16,9 @@ const failures = fileURLToPath(new URL("../failures/", import.meta.url));
 /** Time limit in ms for a single step. Successful steps are not slowed down by it. */
 export const SOON = 20_000 * PATIENCE;
 
-export const cluster = await startCluster();
+/** The two lanes run side by side, each with a cluster of its own. */
+const ports = process.argv[1]?.endsWith("second.mjs") ? { http: 4560, listen: 7560 } : {};
+export const cluster = await startCluster(ports);
 /** True if the program has the operation of examples/custom-operation. */
 export const hasGreeting = program.endsWith("custom-operation");
 const browser = await launch().catch(async (error) => {
@@ -40,9 +42,9 @@ after(async () => {
 /** Errors that the browser logs for responses that a test provokes. The page reports those itself. */
 const EXPECTED = /^Failed to load resource|^WebSocket connection to/;
 
-/** Opens a page in a fresh browser profile, and runs a test on it. @param {string} name @param {Scene} scene @param {(page: Page) => Promise<void>} run */
+/** Opens a page in a fresh browser profile, and runs a test on it. @param {string} name @param {Scene} scene @param {(page: Page, t: import("node:test").TestContext) => Promise<void>} run */
 export function scene(name, { at = "#/now", isSignedIn, mayLog, ms = 60_000, skip = false }, run) {
-  test(name, { timeout: ms * PATIENCE, skip }, async () => {
+  test(name, { timeout: ms * PATIENCE, skip }, async (t) => {
     const context = await browser.newContext({
       baseURL: cluster.url,
       viewport: { width: 1440, height: 900 },
@@ -64,7 +66,7 @@ export function scene(name, { at = "#/now", isSignedIn, mayLog, ms = 60_000, ski
       });
       try {
         await page.goto(`/${at}`);
-        await run(page);
+        await run(page, t);
         if (errors.length > 0) throw new Error("the page logged errors");
       } catch (error) {
         throw await told(name, page, /** @type {Error} */ (error), errors);

@@ -62,3 +62,19 @@ test("a trace that begins in the middle is shown", () => {
   assert.equal(rowsOf([event("handled", "a.1.1", "s9", { duration_us: 1 })]).length, 1);
   assert.deepEqual(rowsOf([]), []);
 });
+
+test("actors with the same id in two clusters stay apart, and a call between them is one row", () => {
+  const same = { at: "", at_us: 1, node: "a", number: 1, pid: "a.1.7", span_id: "call" };
+  const rows = rowsOf([
+    { ...same, cluster: "one", kind: "sent", type: "Till" },
+    { ...same, cluster: "eu", kind: "received", type: "Stock" },
+  ]);
+  assert.deepEqual(
+    rows.map(({ from, to }) => [from?.cluster, to?.cluster]),
+    [["one", "eu"]],
+  );
+  assert.deepEqual(
+    linesOf(rows, "actor", 9).map(({ node, title }) => `${node} ${title}`),
+    ["eu/a Stock 7", "one/a Till 7"],
+  );
+});
