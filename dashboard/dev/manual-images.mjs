@@ -1,7 +1,7 @@
 // Takes the pictures of the manual again, in docs/images: `node dev/manual-images.mjs`, after a change of the pages.
 import { fileURLToPath } from "node:url";
 import { launch } from "../tests/browser/chromium.mjs";
-import { startCluster } from "../tests/browser/cluster.mjs";
+import { program, startCluster } from "../tests/browser/cluster.mjs";
 import { startService } from "../tests/browser/service.mjs";
 
 const folder = fileURLToPath(new URL("../../docs/images/", import.meta.url));
@@ -19,6 +19,22 @@ async function take(name, colorScheme, prepare) {
   await page.close();
 }
 
+/** The cluster with the trouble, the service and an address without a server, as another node shows them. */
+async function takeClusters() {
+  const others = { eu: cluster, shop: service, us: { ...cluster, url: "http://127.0.0.1:4536" } };
+  const settings = Object.entries(others).flatMap(([name, { url, tokenFile }]) => [
+    `${name}.servers=${url}`,
+    `${name}.token-file=${tokenFile}`,
+  ]);
+  const flags = [...settings, "eu.changes=true"].flatMap((each) => ["--clusters", each]);
+  const args = ["serve", "--listen", "127.0.0.1:7535", "--cluster-name", "staging", ...flags];
+  const { url, token, stop } = await startService({ file: program, port: 4535, args });
+  await take("clusters", "light", async (page) => {
+    await page.request.post(`${url}/-/session`, { data: { token } });
+    await page.goto(`${url}/#/clusters`);
+  }).finally(stop);
+}
+
 try {
   await take("documentation", "light", async (page) => {
     await page.goto(`${service.url}/docs/#/operations/item.create?with={"name":"Tea","cents":250}`);
@@ -30,6 +46,7 @@ try {
     await page.goto(`${cluster.url}/#/actors`);
     await page.getByText("leaky.0").first().click();
   });
+  await takeClusters();
   await cluster.call("POST", "/api/v1/simulation", { node_count: 5 });
   const groups = [
     ["a", "b"],
