@@ -316,6 +316,7 @@ fn prepare(
     arguments: Arguments<'_>,
 ) -> Result<(), OperationError> {
     check(spec, context, arguments)?;
+    context.all_have(spec, members)?;
     let missing: Vec<&NodeName> = members
         .iter()
         .filter(|member| !member.status.is_callable())

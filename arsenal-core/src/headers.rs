@@ -63,6 +63,9 @@ pub const AUDIT: HeaderName = HeaderName::from_static("arsenal-audit");
 /// In a request, the cluster that it is for; in a response, the cluster that answered, if that has a name.
 pub const CLUSTER: HeaderName = HeaderName::from_static("arsenal-cluster");
 
+/// The operation that a request is meant for. It is refused if its path leads to another one, as it can after a proxy.
+pub const OPERATION: HeaderName = HeaderName::from_static("arsenal-operation");
+
 /// The trace that the request belongs to (W3C Trace Context).
 pub const TRACE_PARENT: HeaderName = HeaderName::from_static("traceparent");
 

@@ -11,8 +11,9 @@ use futures_util::stream::BoxStream;
 use crate::{
     context::{NodeContext, NodeParts},
     described::Described,
-    error::OperationError,
+    error::{Code, OperationError},
     locks::IgnorePoison as _,
+    membership::Member,
     name::NodeName,
     spec::{OperationSpec, Require},
 };
@@ -75,6 +76,28 @@ impl NodeContext {
             |offers: Arc<Offers>| offers.lacking.get(spec.name).is_some_and(|it| it.contains(node));
         self.may_reach(node).is_err()
             || (spec.require == Require::Any && self.node.offers().is_some_and(lacks))
+    }
+
+    /// Refuses an operation that needs every node before it runs on some, if one is known to lack it.
+    pub(crate) fn all_have(
+        &self,
+        spec: &OperationSpec,
+        members: &[Member],
+    ) -> Result<(), OperationError> {
+        let offers = self.node.offers().filter(|_| spec.require == Require::All);
+        let lacking = offers.as_ref().and_then(|it| it.lacking.get(spec.name));
+        let Some(Member { name, .. }) =
+            lacking.and_then(|all| members.iter().find(|it| all.contains(&it.name)))
+        else {
+            return Ok(());
+        };
+        Err(OperationError::new(
+            Code::NodeRequired,
+            format!(
+                "`{}` needs every node, and node `{name}` lacks it; nothing was executed",
+                spec.name
+            ),
+        ))
     }
 
     /// Refuses a node outside of the sandbox that the request is for.

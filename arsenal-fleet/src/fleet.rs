@@ -34,8 +34,10 @@ type Others = Arc<BTreeMap<String, (Arc<Remote>, Looks)>>;
 
 /// The other clusters and the other programs that a node knows.
 pub struct Fleet {
-    /// A node may learn the name of its cluster later.
-    name: OnceLock<Box<dyn Fn() -> Option<String> + Send + Sync>>,
+    /// The name of the own cluster.
+    name: Option<String>,
+    /// A node without one may learn it from the others.
+    adopted: OnceLock<Box<dyn Fn() -> Option<String> + Send + Sync>>,
     others: watch::Sender<Others>,
     own_looks: Looks,
     settings: Mutex<BTreeMap<String, String>>,
@@ -46,10 +48,11 @@ pub struct Fleet {
 }
 
 impl Fleet {
-    /// Creates the tool, for a node that may run a sandbox.
-    pub fn new(sandbox: Option<String>) -> Arc<Self> {
+    /// Creates the tool, with the name of the own cluster, for a node that may run a sandbox.
+    pub fn new(name: Option<String>, sandbox: Option<String>) -> Arc<Self> {
         Arc::new(Self {
-            name: OnceLock::new(),
+            name,
+            adopted: OnceLock::new(),
             others: watch::Sender::default(),
             own_looks: Looks::default(),
             settings: Mutex::default(),
@@ -76,9 +79,9 @@ impl Fleet {
         services.with(tunnel).with(CurrentOffers::default()).with(self)
     }
 
-    /// Sets the source of the own cluster's name, once.
+    /// Sets the source of the name that the node adopts, once.
     pub fn name_by(&self, name: impl Fn() -> Option<String> + Send + Sync + 'static) {
-        self.name.get_or_init(|| Box::new(name));
+        self.adopted.get_or_init(|| Box::new(name));
     }
 
     /// Applies the entries of the setting `clusters`, and reads their files. `shown` are the settings that are compared.
@@ -93,7 +96,9 @@ impl Fleet {
     ) -> Result<(), String> {
         *self.settings.lock().ignore_poison() = shown;
         let (mut others, mut mistakes) = (BTreeMap::new(), Vec::new());
-        for (name, settings) in settings::parse(entries).map_err(|all| all.join("\n"))? {
+        let mut all = settings::parse(entries).map_err(|all| all.join("\n"))?;
+        all.remove(&self.name());
+        for (name, settings) in all {
             match Remote::new(name.clone(), settings, self.room.clone()) {
                 Ok(remote) => drop(others.insert(name, (Arc::new(remote), Looks::default()))),
                 Err(mistake) => mistakes.push(mistake),
@@ -101,6 +106,9 @@ impl Fleet {
         }
         if !mistakes.is_empty() {
             return Err(mistakes.join("\n"));
+        }
+        if !others.keys().eq(self.others().keys()) {
+            tracing::info!(names = ?others.keys(), "other clusters");
         }
         self.others.send_replace(Arc::new(others));
         Ok(())
@@ -211,7 +219,7 @@ impl Fleet {
     }
 
     fn name(&self) -> String {
-        self.name.get().and_then(|name| name()).unwrap_or_else(|| HERE.to_owned())
+        self.name.clone().or_else(|| self.adopted.get()?()).unwrap_or_else(|| HERE.to_owned())
     }
 
     fn others(&self) -> Others {

@@ -59,6 +59,11 @@ impl ClusterSettings {
                     ))?);
                 }
             }
+            "token-file"
+                if value.starts_with("ars_") && value.len() > 32 && !value.contains(['.', '/']) =>
+            {
+                return Err("is a token; save it in a file, and name that");
+            }
             "token-file" => self.token_file = Some(value.into()),
             "ca-file" => self.ca_file = Some(value.into()),
             "changes" => self.allows_changes = switch()?,

@@ -6,7 +6,7 @@ use std::{fmt, sync::Arc, time::Duration};
 use arsenal_core::{
     address::address,
     context::{NodeContext, NodeParts},
-    described::Document,
+    described::{Described, Document, merge},
     error::{Code, OperationError, Problem},
     headers::{DEADLINE_MS, MODE},
     openapi,
@@ -81,9 +81,10 @@ pub(crate) fn needs_credentials(caller: &Principal) -> Result<(), OperationError
 }
 
 /// Returns the operations of this program as others read them, so that both compare alike.
-pub(crate) fn own_document(node: &NodeParts) -> Document {
-    Document::read(openapi::document(&node.registry).to_string().as_bytes())
-        .expect("Arsenal reads its own document")
+pub(crate) fn own_document(node: &NodeParts, added: &[Arc<Described>]) -> Document {
+    let mut document = openapi::document(&node.registry);
+    merge(&mut document, added);
+    Document::read(document.to_string().as_bytes()).expect("Arsenal reads its own document")
 }
 
 /// Runs work that takes longer than a request may hold a thread.
@@ -147,7 +148,10 @@ impl Source {
     pub(crate) async fn document(&self) -> Result<Arc<Document>, OperationError> {
         let Some(remote) = &self.remote else {
             let node = Arc::clone(self.context.parts());
-            return aside(move || Arc::new(own_document(&node))).await;
+            return aside(move || {
+                Arc::new(own_document(&node, &node.offers().unwrap_or_default().added))
+            })
+            .await;
         };
         needs_credentials(self.context.principal())?;
         let catalogue = timeout(self.limit, remote.catalogue(Duration::ZERO))

@@ -138,7 +138,7 @@ pub(crate) async fn assemble(
         .with(Arc::clone(&inspection))
         .with(Arc::clone(&alerts));
     #[cfg(feature = "fleet")]
-    let services = arsenal_fleet::Fleet::new(None).install(services);
+    let services = arsenal_fleet::Fleet::new(None, None).install(services);
     let parts = standalone::node(registry, equipment, services)?;
     let parts = Arc::new(parts.with_metrics(Arc::clone(&alerts) as _).with_metrics(monitor));
     let mut components: Vec<Arc<dyn Component>> =

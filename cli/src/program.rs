@@ -74,7 +74,7 @@ async fn parsed(
 ) -> (Catalogue, Result<ArgMatches, clap::Error>) {
     let words: Vec<String> =
         arguments.iter().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
-    let mut client = server_flags(&words).client().ok();
+    let mut client = commands::describing_client(&words);
     let is_help = words.iter().any(|word| ["-h", "--help", "help"].contains(&word.as_str()));
     let is_own = is_own(program, words.first().map_or("", String::as_str));
     let mut served = match &client {

@@ -16,7 +16,10 @@ pub(crate) fn equip(
     builder: NodeBuilder,
     config: &ServeConfig,
 ) -> Result<NodeBuilder, ConfigError> {
-    let fleet = Fleet::new(env::var("ARSENAL_SANDBOX").ok());
+    let fleet = Fleet::new(
+        config.cluster_name.as_ref().map(ToString::to_string),
+        env::var("ARSENAL_SANDBOX").ok(),
+    );
     configure(&fleet, config, &config.service)?;
     Ok(builder.services(|services| fleet.install(services)))
 }

@@ -82,15 +82,31 @@ impl Controls {
             self.idempotency_key = Some(key(only(name, headers)?)?);
         } else if *name == headers::MODE {
             check_mode(mode, only(name, headers)?)?;
-        } else if *name == headers::CLUSTER {
-            return Err("needs a server with the feature `fleet`");
         } else if name.as_str().starts_with(headers::PREFIX)
             && ![headers::REQUEST_ID, headers::CSRF].contains(name)
         {
-            return Err("is not a header of Arsenal");
+            return check_rare(spec, name, headers);
         }
         Ok(())
     }
+}
+
+#[cold]
+fn check_rare(
+    spec: &OperationSpec,
+    name: &HeaderName,
+    headers: &HeaderMap,
+) -> Result<(), &'static str> {
+    if *name == headers::OPERATION {
+        return (only(name, headers)? == spec.name)
+            .then_some(())
+            .ok_or("is not the operation of this path; a proxy may have decoded the path");
+    }
+    Err(if *name == headers::CLUSTER {
+        "needs a server with the feature `fleet`"
+    } else {
+        "is not a header of Arsenal"
+    })
 }
 
 fn only<'a>(name: &HeaderName, headers: &'a HeaderMap) -> Result<&'a HeaderValue, &'static str> {

@@ -1,9 +1,6 @@
 //! Makes the description of a cluster, or of one node.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    sync::Arc,
-};
+use std::{collections::BTreeSet, sync::Arc};
 
 use arsenal_core::{
     described::{Described, Document},
@@ -24,7 +21,7 @@ const HISTORY: [&str; 3] = ["created_at", "preferred_node", "restart_requests"];
 type Read = Result<Option<Part>, OperationError>;
 
 impl Description {
-    /// Describes a cluster. The program and the settings are those of the node that answers.
+    /// Describes a cluster. Blueprints and settings are those of the node that answers.
     ///
     /// # Errors
     ///
@@ -32,7 +29,7 @@ impl Description {
     pub async fn of_cluster(source: &Source, built_in: bool) -> Result<Self, OperationError> {
         let document = source.document().await?;
         let reader = Reader { source, document: &document };
-        let mut all = reader.node(built_in).await?;
+        let mut all = reader.program(built_in, |it| it.scope == it.tag).await?;
         let levels =
             |row: &Value| json!({ "warning": row.get("warning"), "critical": row.get("critical") });
         let (status, thresholds, rules, children, groups) = join5(
@@ -45,6 +42,9 @@ impl Description {
             reader.rows("supervisor.list_groups", "", |row| without(Some(row), &["name"])),
         )
         .await;
+        let verdict =
+            status.iter().flatten().find_map(|it| it.pointer("/quorum/verdict")?.as_str());
+        let is_stale = matches!(verdict, Some("forming" | "minority" | "split_brain"));
         if let Ok(Some(status)) = &status {
             let nodes =
                 status.get("versions").and_then(Value::as_object).into_iter().flat_map(Map::values);
@@ -65,14 +65,22 @@ impl Description {
             ("children", children),
             ("groups", groups),
         ] {
-            all.add(name, part);
+            let stale = || {
+                OperationError::conflict(format!(
+                    "the node that answers for `{}` has no majority",
+                    source.name
+                ))
+            };
+            all.add(name, if is_stale { Err(stale()) } else { part });
         }
         Ok(all)
     }
 
     /// Describes what can differ between the nodes of one cluster.
     pub(crate) async fn of_node(source: &Source, built_in: bool) -> Result<Self, OperationError> {
-        Reader { source, document: &source.document().await? }.node(built_in).await
+        Reader { source, document: &source.document().await? }
+            .program(built_in, |it| it.nodes.is_empty())
+            .await
     }
 
     fn add(&mut self, name: &str, read: Read) {
@@ -89,13 +97,22 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    async fn node(&self, built_in: bool) -> Result<Description, OperationError> {
-        let document = Arc::clone(self.document);
+    /// `counts` chooses among the operations that the node serves.
+    async fn program(
+        &self,
+        built_in: bool,
+        counts: fn(&Described) -> bool,
+    ) -> Result<Description, OperationError> {
         let mut all = Description {
             format: 1,
-            parts: aside(move || program(&document, built_in)).await?,
+            parts: [(String::from("versions"), versions(self.document))].into(),
             unread: Vec::new(),
         };
+        for part in [OPERATIONS].into_iter().chain(built_in.then_some(BUILT_IN)) {
+            let mut chosen = self.document.operations.clone();
+            chosen.retain(|it| counts(it) && it.is_built_in == (part == BUILT_IN));
+            all.add(part, aside(move || contracts(&chosen)).await?);
+        }
         let (blueprints, settings) =
             tokio::join!(self.blueprints(), self.read("clusters.settings", json!({})));
         all.add(BLUEPRINTS, blueprints);
@@ -164,14 +181,23 @@ fn too_large() -> OperationError {
     OperationError::conflict(format!("more than {} MiB", PART_BYTES_MAX >> 20))
 }
 
-fn program(document: &Document, built_in: bool) -> BTreeMap<String, Part> {
-    let own = || document.operations.iter().filter(|it| it.nodes.is_empty());
-    let operations = |is_built_in: bool| {
-        own()
-            .filter(|it| it.is_built_in == is_built_in)
-            .map(|it| (it.name.clone(), contract(it)))
-            .collect()
-    };
+fn contracts(operations: &[Arc<Described>]) -> Read {
+    // As text until all are known to fit: each repeats the types that it uses.
+    let (mut texts, mut bytes) = (Vec::new(), 0);
+    for operation in operations {
+        let text = contract(operation).to_string();
+        bytes += text.len();
+        if bytes > PART_BYTES_MAX {
+            return Err(too_large());
+        }
+        texts.push((operation.name.clone(), text));
+    }
+    Ok(Some(
+        texts.into_iter().map(|(name, text)| (name, text.parse().unwrap_or_default())).collect(),
+    ))
+}
+
+fn versions(document: &Document) -> Part {
     let mut versions = Part::from([(String::from("arsenal"), json!(document.release))]);
     // A program without a name of its own has the name and the version of Arsenal.
     if !document.title.eq_ignore_ascii_case("arsenal") {
@@ -180,12 +206,7 @@ fn program(document: &Document, built_in: bool) -> BTreeMap<String, Part> {
             format!("{} {}", document.title, document.version).into(),
         );
     }
-    let mut parts = BTreeMap::from([
-        (String::from("versions"), versions),
-        (OPERATIONS.to_owned(), operations(false)),
-    ]);
-    parts.extend(built_in.then(|| (BUILT_IN.to_owned(), operations(true))));
-    parts
+    versions
 }
 
 /// Returns what the clients of an operation rely on.

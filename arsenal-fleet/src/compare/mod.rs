@@ -1,4 +1,4 @@
-//! Descriptions of clusters, and their differences. The comparison is pure.
+//! Descriptions of clusters, and their differences.
 
 mod describe;
 mod model;
@@ -7,10 +7,14 @@ mod shape;
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
 use arsenal_core::name::NodeName;
 use serde_json::Value;
+use tokio::time::Instant;
 
 pub(crate) use self::describe::contract;
 pub use self::model::{Comparison, Description, Difference, FailOn};
@@ -25,12 +29,28 @@ pub const BUILT_IN: &str = "built_in_operations";
 /// Maximum number of characters of a value in a difference.
 const SHOWN_CHARS_MAX: usize = 120;
 
+/// Maximum length of a name, and of the path to a field.
+const PATH_CHARS_MAX: usize = 300;
+
+/// The bounds of the work for one part. References let small schemas stand for a vast number of places.
+const PART_WITHIN: Duration = Duration::from_secs(5);
+const PLACES_MAX: usize = 100_000;
+
+impl Description {
+    /// Returns true if it has the parts that every description has.
+    pub fn is_complete(&self) -> bool {
+        ["versions", OPERATIONS].iter().all(|part| {
+            self.parts.contains_key(*part) || self.unread.iter().any(|it| it.starts_with(part))
+        })
+    }
+}
+
 impl Comparison {
     /// Compares two descriptions. A part that one of them could not read is never equal.
     pub fn between(from: &Description, to: &Description) -> Self {
-        let not_compared: Vec<String> = from.unread.iter().chain(&to.unread).cloned().collect();
+        let mut not_compared: Vec<String> = from.unread.iter().chain(&to.unread).cloned().collect();
         let unread: BTreeSet<_> =
-            not_compared.iter().filter_map(|it| it.split(':').next()).collect();
+            from.unread.iter().chain(&to.unread).filter_map(|it| it.split(':').next()).collect();
         let mut differences = Vec::new();
         for (part, from, to) in
             pairs(&from.parts, &to.parts).filter(|(part, ..)| !unread.contains(part.as_str()))
@@ -41,7 +61,7 @@ impl Comparison {
                     for (name, from, to) in pairs(from, to) {
                         // Only the types of one document have unique names.
                         found.types.retain(|_| part != BLUEPRINTS);
-                        found.name.clone_from(name);
+                        found.name = format!("{name:.PATH_CHARS_MAX$}");
                         found.value("", from, to);
                     }
                 }
@@ -56,8 +76,15 @@ impl Comparison {
                     found.add("", count(from), count(to), found.is_contract && to.is_none());
                 }
             }
-            differences
-                .extend(found.all.into_iter().map(|it| Difference { part: part.clone(), ..it }));
+            not_compared.extend(
+                (!found.goes_on(0)).then(|| format!("{part}: too large to be compared to its end")),
+            );
+            differences.extend(
+                found
+                    .all
+                    .into_iter()
+                    .map(|it| Difference { part: format!("{part:.PATH_CHARS_MAX$}"), ..it }),
+            );
         }
         Self { differences, not_compared, ..Self::default() }
     }
@@ -105,11 +132,27 @@ struct Found {
     /// The named types that were compared already, and whether as input.
     types: BTreeSet<(String, String, bool)>,
     all: Vec<Difference>,
+    deadline: Instant,
 }
 
 impl Found {
     fn new(is_contract: bool) -> Self {
-        Self { is_contract, name: String::from("*"), types: BTreeSet::new(), all: Vec::new() }
+        Self {
+            is_contract,
+            name: String::from("*"),
+            types: BTreeSet::new(),
+            all: Vec::new(),
+            deadline: Instant::now() + PART_WITHIN,
+        }
+    }
+
+    /// Returns false from the moment at which a bound is reached.
+    fn goes_on(&mut self, waiting: usize) -> bool {
+        let now = Instant::now();
+        if self.all.len() + waiting > PLACES_MAX {
+            self.deadline = now;
+        }
+        now < self.deadline
     }
 
     fn value(&mut self, field: &str, from: Option<&Value>, to: Option<&Value>) {
@@ -143,6 +186,9 @@ impl Found {
     }
 
     fn add(&mut self, field: &str, from: Option<String>, to: Option<String>, breaks_clients: bool) {
+        if !self.goes_on(0) {
+            return;
+        }
         let field = (!field.is_empty()).then(|| field.to_owned());
         self.all.push(Difference {
             name: self.name.clone(),
@@ -185,7 +231,11 @@ fn pairs<K: Ord, V, M: IntoIterator<Item = (K, V)>>(
 }
 
 fn below(field: &str, name: &str) -> String {
-    if field.is_empty() { name.to_owned() } else { format!("{field}.{name}") }
+    if field.is_empty() {
+        format!("{name:.PATH_CHARS_MAX$}")
+    } else {
+        format!("{field:.PATH_CHARS_MAX$}.{name:.PATH_CHARS_MAX$}")
+    }
 }
 
 fn shown(value: &Value) -> String {

@@ -9,20 +9,17 @@ use std::{
 use serde_json::Value;
 
 use super::{
-    Found, below, pairs,
-    shape::{LOWER, Shape, UPPER},
+    Found, PATH_CHARS_MAX, below, pairs,
+    shape::{LOWER, Root, Shape, UPPER},
     shown,
 };
-
-/// Maximum length of the path to a field. Longer ones lose their ends.
-const PATH_CHARS_MAX: usize = 300;
 
 /// A schema, and whether its value is required.
 type Field<'a> = (&'a Value, bool);
 
 pub(super) struct Schemas<'a> {
     found: &'a mut Found,
-    roots: (&'a Value, &'a Value),
+    roots: (Root<'a>, Root<'a>),
     is_input: bool,
     waiting: VecDeque<(String, Field<'a>, Field<'a>)>,
     /// Types may contain themselves.
@@ -32,22 +29,21 @@ pub(super) struct Schemas<'a> {
 impl<'a> Schemas<'a> {
     /// `side` is `input` or `output`.
     pub(super) fn compare(found: &'a mut Found, side: &str, from: &'a Value, to: &'a Value) {
+        let roots = [from, to].map(|schema| Root { schema, deadline: found.deadline }).into();
         let waiting = [(side.to_owned(), (from, true), (to, true))].into();
-        let mut this = Self {
-            found,
-            roots: (from, to),
-            is_input: side == "input",
-            waiting,
-            visited: BTreeSet::new(),
-        };
-        while let Some((path, from, to)) = this.waiting.pop_front() {
-            this.field(&format!("{path:.PATH_CHARS_MAX$}"), from, to);
+        let mut this =
+            Self { found, roots, is_input: side == "input", waiting, visited: BTreeSet::new() };
+        while let Some((path, from, to)) = this.waiting.pop_front()
+            && this.found.goes_on(this.waiting.len())
+        {
+            this.field(&path, from, to);
         }
     }
 
     fn field(&mut self, path: &str, (from, was_required): Field<'a>, (to, is_required): Field<'a>) {
         let (from, to) = (Shape::of(from, self.roots.0), Shape::of(to, self.roots.1));
-        let is_same_type = from.types == to.types && from.has_cases() == to.has_cases();
+        let is_same_type = from.types == to.types
+            && (!from.types.is_empty() || from.has_cases() == to.has_cases());
         let (mut before, mut after) = (Vec::new(), Vec::new());
         let (mut narrows, mut widens) = (false, false);
         if !is_same_type || from.is_nullable != to.is_nullable || was_required != is_required {
@@ -109,13 +105,20 @@ impl<'a> Schemas<'a> {
                 breaks,
             );
         }
+        // An enum among the fields of a struct has come or gone.
+        let is_flattened = from.has_cases() != to.has_cases();
         for (name, old, new) in pairs(from.cases(), to.cases()) {
-            let path = format!("{path}({name})");
+            let path = format!("{path:.PATH_CHARS_MAX$}({name:.PATH_CHARS_MAX$})");
             match old.zip(new) {
                 Some((old, new)) => self.waiting.push_back((path, (old, true), (new, true))),
                 None => {
                     let text = |case: Option<&Value>| case.map(|_| String::from("a case"));
-                    self.found.add(&path, text(old), text(new), new.is_none() == self.is_input);
+                    self.found.add(
+                        &path,
+                        text(old),
+                        text(new),
+                        is_flattened || new.is_none() == self.is_input,
+                    );
                 }
             }
         }

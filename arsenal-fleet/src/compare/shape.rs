@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
+use tokio::time::Instant;
 
 use super::shown;
 
@@ -25,47 +26,59 @@ pub(super) struct Shape<'a> {
     /// The types but null; empty for any, and for alternatives of several.
     pub(super) types: BTreeSet<&'a str>,
     pub(super) is_nullable: bool,
-    keywords: BTreeMap<&'a str, &'a Value>,
-    root: &'a Value,
+    /// The schema, and those to which it leads. Each may add fields, as the tag of an enum does to a struct.
+    hops: Vec<&'a Value>,
+    root: Root<'a>,
+}
+
+/// The schema that has the definitions.
+#[derive(Clone, Copy)]
+pub(super) struct Root<'a> {
+    pub(super) schema: &'a Value,
+    /// From then on, every shape is empty, so that the comparison ends.
+    pub(super) deadline: Instant,
+}
+
+/// Returns the schema that may also be null.
+fn optional(schema: &Value) -> Option<&Value> {
+    let [inner, null] = schema.get("anyOf")?.as_array()?.as_slice() else { return None };
+    (null.get("type")? == "null").then_some(inner)
 }
 
 impl<'a> Shape<'a> {
-    pub(super) fn of(schema: &'a Value, root: &'a Value) -> Self {
+    pub(super) fn of(schema: &'a Value, root: Root<'a>) -> Self {
         let mut shape = Self {
             name: None,
             inner: schema,
             types: BTreeSet::new(),
             is_nullable: false,
-            keywords: BTreeMap::new(),
+            hops: Vec::new(),
             root,
         };
-        for _ in 0..HOPS_MAX {
-            for (key, value) in shape.inner.as_object().into_iter().flatten() {
-                shape.keywords.entry(key).or_insert(value);
-            }
-            if let Some(target) = shape.keywords.remove("$ref").and_then(Value::as_str) {
-                shape.name = Some(target);
-                shape.inner = root.pointer(target.trim_start_matches('#')).unwrap_or(&Value::Null);
-            } else if let [inner, null] = shape.list("anyOf")
-                && null.get("type").is_some_and(|it| it == "null")
-            {
-                shape.keywords.remove("anyOf");
-                (shape.inner, shape.is_nullable) = (inner, true);
-            } else {
-                break;
+        let mut next = (Instant::now() < root.deadline).then_some(schema);
+        while let Some(hop) = next.filter(|_| shape.hops.len() < HOPS_MAX) {
+            shape.hops.push(hop);
+            shape.is_nullable |= optional(hop).is_some();
+            let target = hop.get("$ref").and_then(Value::as_str);
+            next = target.map_or_else(
+                || optional(hop),
+                |it| root.schema.pointer(it.trim_start_matches('#')),
+            );
+            if let Some(inner) = next.filter(|_| shape.get("properties").is_none()) {
+                (shape.inner, shape.name) = (inner, target.or(shape.name));
             }
         }
         shape.types = shape.list("type").iter().filter_map(Value::as_str).collect();
         shape.is_nullable |= shape.types.remove("null");
         // The cases say it.
-        if ["enum", "const"].iter().any(|key| shape.keywords.contains_key(key)) {
+        if ["enum", "const"].iter().any(|key| shape.get(key).is_some()) {
             shape.types.clear();
         }
         shape
     }
 
     pub(super) fn has_cases(&self) -> bool {
-        ["enum", "const", "oneOf", "anyOf"].iter().any(|key| self.keywords.contains_key(key))
+        ["enum", "const", "oneOf", "anyOf"].iter().any(|key| self.get(key).is_some())
     }
 
     /// Returns its type in words.
@@ -103,17 +116,22 @@ impl<'a> Shape<'a> {
             .into_iter()
             .chain(UPPER)
             .chain(OTHERS)
-            .filter_map(|key| Some((key, *self.keywords.get(key)?)));
+            .filter_map(|key| Some((key, self.get(key)?)));
         given.filter(|(_, value)| !value.is_null()).collect()
     }
 
     /// Returns the schemas of its fields and items, each with whether it is required.
     pub(super) fn fields(&self) -> BTreeMap<String, (&'a Value, bool)> {
-        let required: BTreeSet<_> =
-            self.list("required").iter().filter_map(Value::as_str).collect();
+        let required: BTreeSet<_> = self
+            .each("required")
+            .filter_map(Value::as_array)
+            .flatten()
+            .filter_map(Value::as_str)
+            .collect();
         let named = ["properties", "patternProperties"]
             .into_iter()
-            .filter_map(|key| self.keywords.get(key)?.as_object())
+            .flat_map(|key| self.each(key))
+            .filter_map(Value::as_object)
             .flatten();
         let named = named.map(|(name, it)| (name.clone(), (it, required.contains(name.as_str()))));
         let numbered = self
@@ -155,7 +173,10 @@ impl<'a> Shape<'a> {
             .map(|(it, _)| Self::of(it, self.root))
             .find(|it| it.constants().count() == 1);
         let only = fields.keys().next().filter(|_| fields.len() == 1).cloned();
-        tag.and_then(|it| Some(it.constants().next()?.0)).or(only).unwrap_or_else(|| self.kind())
+        tag.and_then(|it| Some(it.constants().next()?.0))
+            .or(only)
+            .or_else(|| Some(self.name?.rsplit('/').next()?.to_owned()))
+            .unwrap_or_else(|| self.kind())
     }
 
     fn constants(&self) -> impl Iterator<Item = (String, &'a Value)> + use<'a> {
@@ -166,9 +187,19 @@ impl<'a> Shape<'a> {
             .map(|it| (shown(it), it))
     }
 
-    fn list(&self, key: &str) -> &'a [Value] {
-        self.keywords.get(key).map_or(&[], |it| {
-            it.as_array().map_or_else(|| std::slice::from_ref(*it), Vec::as_slice)
-        })
+    fn list(&self, key: &'static str) -> &'a [Value] {
+        self.get(key)
+            .map_or(&[], |it| it.as_array().map_or_else(|| std::slice::from_ref(it), Vec::as_slice))
+    }
+
+    fn get(&self, key: &'static str) -> Option<&'a Value> {
+        self.each(key).next()
+    }
+
+    fn each(&self, key: &'static str) -> impl Iterator<Item = &'a Value> {
+        self.hops
+            .iter()
+            .filter(move |hop| key != "anyOf" || optional(hop).is_none())
+            .filter_map(move |hop| hop.get(key))
     }
 }

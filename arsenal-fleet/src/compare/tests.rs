@@ -51,6 +51,13 @@ enum Payment<T> {
     Card { number: T },
 }
 
+#[derive(JsonSchema)]
+#[serde(tag = "kind")]
+enum Wrapped<T> {
+    Nothing,
+    Whole(Order<T>),
+}
+
 #[test]
 fn each_change_is_one_line_that_breaks_one_side_or_both() {
     let expected = |field: &str, input, output| (field.to_owned(), input, output);
@@ -72,6 +79,30 @@ fn each_change_is_one_line_that_breaks_one_side_or_both() {
     assert_eq!(change::<Plain, Order<Option<u8>>>(), expected("value", false, false));
     assert_eq!(change::<Plain, Order<u8>>(), expected("value", true, false));
     assert_eq!(change::<Order<u8>, Plain>(), expected("value", true, true));
+}
+
+#[test]
+fn a_struct_is_compared_beside_a_tag_and_beside_an_enum() {
+    let fields = |from, to| {
+        let found = of_contracts(&json!({ "output": from }), &json!({ "output": to }));
+        found
+            .into_iter()
+            .filter(|it| it.breaks_clients)
+            .filter_map(|it| it.field)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        fields(json!(schema_for!(Wrapped<u8>)), json!(schema_for!(Wrapped<bool>)))[0],
+        "output(Whole).value"
+    );
+    let flattened = json!({ "type": "object", "properties": { "a": { "type": "string" } }, "oneOf": [{ "properties": { "b": true } }] });
+    assert_eq!(
+        fields(
+            flattened,
+            json!({ "type": "object", "properties": { "a": { "type": "integer" } } })
+        ),
+        ["output(b)", "output.a"]
+    );
 }
 
 #[test]

@@ -43,16 +43,18 @@ impl Nodes {
         let (routes, programs) = (Arc::default(), Programs::default());
         self.routes.send_replace(Some(Arc::downgrade(&routes)));
         let mut known = BTreeMap::<(NodeName, u64), (AbortHandle, Option<Peer>)>::new();
-        let (mut asking, mut has_news) = (FuturesUnordered::new(), false);
+        let (mut asking, mut planned) = (FuturesUnordered::new(), Vec::new());
         loop {
             let view = node.cluster.view();
-            known.retain(|(name, generation), (question, _)| {
-                let stays = view
-                    .member(name.as_str())
-                    .is_some_and(|it| it.generation == *generation && it.status.is_callable());
+            let answers = |name: &NodeName| {
+                view.member(name.as_str()).is_some_and(|it| it.status.is_callable())
+            };
+            known.retain(|(name, generation), (question, peer)| {
+                let is_same =
+                    view.member(name.as_str()).is_some_and(|it| it.generation == *generation);
+                let stays = is_same && (peer.is_some() || answers(name));
                 if !stays {
                     question.abort();
-                    has_news = true;
                 }
                 stays
             });
@@ -67,9 +69,14 @@ impl Nodes {
                     (handle, None)
                 });
             }
-            if std::mem::take(&mut has_news) {
-                let peers =
-                    known.iter().filter_map(|((name, _), (_, peer))| Some((name, peer.as_ref()?)));
+            let peers = known
+                .iter()
+                .filter_map(|(id, (_, peer))| Some((id, peer.as_ref()?, answers(&id.0))));
+            let current: Vec<_> =
+                peers.clone().map(|(id, _, answers)| (id.clone(), answers)).collect();
+            if current != planned {
+                planned = current;
+                let peers = peers.map(|((name, _), peer, answers)| (name, peer, answers));
                 let (plan, offers) = Plan::of(&node.registry, self.sandbox.as_deref(), peers);
                 *self.plan.write().ignore_poison() = Arc::new(plan);
                 node.set_offers(offers);
@@ -78,7 +85,6 @@ impl Nodes {
                 changed = changes.changed() => if changed.is_err() { return },
                 Some(learned) = asking.next() => if let Ok((peer, id)) = learned {
                     known.entry(id).and_modify(|(_, place)| *place = peer);
-                    has_news = true;
                 },
             }
         }
@@ -121,7 +127,10 @@ impl Nodes {
             let (json, node) =
                 (ask::<Box<RawValue>>(node, peer, &Asked::Document).await?, Arc::clone(node));
             let read = aside(move || {
-                Some(Program::new(Document::read(json.get().as_bytes())?, &own_document(&node)))
+                Some(Program::new(
+                    Document::read(json.get().as_bytes())?,
+                    &own_document(&node, &[]),
+                ))
             });
             read.await?.ok_or_else(|| OperationError::conflict("its document is not understood"))
         };

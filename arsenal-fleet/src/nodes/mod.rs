@@ -17,14 +17,15 @@ use std::{
 use arsenal_core::{
     authorize::authorize_foreign,
     context::NodeParts,
-    error::OperationError,
+    error::{Code, OperationError},
+    headers::OPERATION,
     locks::IgnorePoison as _,
     membership::{CallError, NodeStatus},
     name::NodeName,
 };
 use axum::{Router, extract::Request, response::Response};
 use bytes::Bytes;
-use futures_util::future::join_all;
+use futures_util::{StreamExt as _, future::join_all};
 use http::header::LOCATION;
 use tokio::{
     sync::{OnceCell, Semaphore, watch},
@@ -42,7 +43,10 @@ use crate::{
 };
 
 /// Maximum number of requests on their way; further ones wait. Each takes one of the 64 streams between two nodes.
-const IN_FLIGHT_MAX: usize = 48;
+const IN_FLIGHT_MAX: usize = 32;
+
+/// Maximum number of open streams; further ones are refused.
+const STREAMS_MAX: usize = 24;
 
 pub(crate) struct Nodes {
     /// The sandbox that this node runs.
@@ -52,6 +56,7 @@ pub(crate) struct Nodes {
     /// The own operations, once the node has started. They refer to the node, which refers to this.
     routes: watch::Sender<Option<Weak<OnceLock<Router>>>>,
     in_flight: Semaphore,
+    streams: Arc<Semaphore>,
 }
 
 impl Nodes {
@@ -62,6 +67,7 @@ impl Nodes {
             plan: RwLock::default(),
             routes: watch::Sender::default(),
             in_flight: Semaphore::new(IN_FLIGHT_MAX),
+            streams: Arc::new(Semaphore::new(STREAMS_MAX)),
         }
     }
 
@@ -77,7 +83,14 @@ impl Nodes {
         mut request: Request,
     ) -> Response {
         let (passage, operation) = (Passage::new(node, &mut request, None), &added.operation);
-        if let Err(error) = authorize_foreign(operation, &passage.caller) {
+        let is_meant = request.headers().get(OPERATION).is_none_or(|it| *it == operation.name);
+        let meant = is_meant.then_some(()).ok_or_else(|| {
+            OperationError::new(
+                Code::InvalidInput,
+                "`Arsenal-Operation` is not the operation of this path",
+            )
+        });
+        if let Err(error) = meant.and_then(|()| authorize_foreign(operation, &passage.caller)) {
             return passage.refuse(Some(operation), &error, request).await;
         }
         passage
@@ -111,6 +124,9 @@ impl Nodes {
             credential: caller.credential().map(|it| (it.id.clone(), it.grant.clone())),
             address: caller.origin().address,
         }));
+        let slot =
+            operation.is_stream.then(|| Arc::clone(&self.streams).try_acquire_owned()).transpose();
+        let slot = slot.map_err(|_full| failed(peer, CallError::Overloaded))?;
         let deadline = Instant::now() + patience(operation.timeout, request.headers());
         let _place = timeout_at(deadline, self.in_flight.acquire())
             .await
@@ -123,7 +139,14 @@ impl Nodes {
                 head.headers.insert(LOCATION, location);
             }
             let body = if is_stream(&head.headers) {
-                stream_body(passage, pieces)
+                stream_body(
+                    passage,
+                    pieces
+                        .inspect(move |_| {
+                            let _held = &slot;
+                        })
+                        .boxed(),
+                )
             } else {
                 wire::whole(pieces).await?.into()
             };

@@ -62,15 +62,15 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
-    /// `sandbox` is the one that this node runs.
+    /// `sandbox` is the one that this node runs. Each peer comes with whether it answers.
     pub(super) fn of<'a>(
         own: &Registry,
         sandbox: Option<&str>,
-        peers: impl Iterator<Item = (&'a NodeName, &'a Peer)>,
+        peers: impl Iterator<Item = (&'a NodeName, &'a Peer, bool)>,
     ) -> (Self, Offers) {
         let (mut plan, mut offers, mut added) =
             (Self::default(), Offers::default(), BTreeMap::new());
-        for (node, Peer { card, program }) in peers {
+        for (node, Peer { card, program }, answers) in peers {
             if sandbox.is_some() && card.sandbox.as_deref() == sandbox {
                 offers.fellows.insert(node.clone());
             }
@@ -81,6 +81,9 @@ impl Plan {
                 .filter(|it| !card.operations.contains(it.name) && !it.is_built_in())
             {
                 offers.lacking.entry(spec.name.to_owned()).or_default().insert(node.clone());
+            }
+            if !answers {
+                continue;
             }
             offers.differing.extend(differences.keys().cloned());
             // A sandbox is there to differ.

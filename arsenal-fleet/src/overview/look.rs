@@ -107,7 +107,7 @@ async fn look(source: &Source) -> Result<Seen, OperationError> {
         source.read_if_any::<Status>("cluster.status", json!({})),
         source.read_if_any::<Alerts>("alert.list", json!({ "ended": 0 })),
     );
-    let (found, lack) = (found?, status.as_ref().err().or(alerts.as_ref().err()));
+    let (found, lack) = (found?, status.as_ref().err().or_else(|| alerts.as_ref().err()));
     let mut row = ClusterRow {
         state: ClusterAnswer::Answered,
         note: lack.map(|error| source.failure(error).detail),

@@ -39,7 +39,10 @@ impl Overview {
                         .extend(seen.not_judged.iter().map(|what| format!("{name}: {what}")));
                 }
                 Some(Err(failure)) => all.failures.push(failure.clone()),
-                None => all.not_judged.push(format!("{name}: has not answered yet")),
+                None => {
+                    all.not_judged.push(format!("{name}: has not answered yet"));
+                    all.pending.push(name.clone());
+                }
             }
         }
         found.sort_by_cached_key(|(_, finding)| rank(finding));

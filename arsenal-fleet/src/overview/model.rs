@@ -78,7 +78,11 @@ pub struct AllFindings {
     pub unlisted: usize,
     /// What was not looked at, each with its cluster.
     pub not_judged: Vec<String>,
-    /// The clusters whose problems are not known.
+    /// The clusters that have not answered within `wait_ms`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(transform = Shortfall::Unanswered)]
+    pub pending: Vec<String>,
+    /// The clusters that have failed.
     #[schemars(transform = Shortfall::Unanswered)]
     pub failures: Vec<ClusterFailure>,
 }

@@ -12,6 +12,7 @@ use arsenal_core::{
     membership::Mode,
     principal::Principal,
     request_id::RequestId,
+    spec::Method,
     telemetry::audit::{Elsewhere, Log, Record, is_denial},
 };
 use axum::{body::to_bytes, extract::Request, response::Response};
@@ -72,7 +73,9 @@ impl Passage {
         let (uri, headers) = (request.uri().clone(), request.headers().clone());
         let sending =
             async { send(packed(request, operation, self.cluster.is_none()).await?).await };
-        let is_change = operation.is_change() && headers.get(DRY_RUN).is_none_or(|it| it != "true");
+        let is_change = (operation.is_change()
+            || (self.cluster.is_some() && operation.method != Method::Get))
+            && headers.get(DRY_RUN).is_none_or(|it| it != "true");
         let Some(queue) = self.node.audit().filter(|_| is_change) else {
             return sending.await.unwrap_or_else(|error| problem(&error, &headers));
         };

@@ -11,7 +11,8 @@ use arsenal_core::{
     described::Described,
     error::{Code, OperationError},
     headers::{
-        CLUSTER, CSRF, DEADLINE_MS, IDEMPOTENCY_KEY, LAST_EVENT_ID, REQUEST_ID, TRACE_PARENT,
+        CLUSTER, CSRF, DEADLINE_MS, IDEMPOTENCY_KEY, LAST_EVENT_ID, OPERATION, REQUEST_ID,
+        TRACE_PARENT,
     },
     http::{drain, problem, relative, whole_body},
     limits::BODY_BYTES_MAX,
@@ -105,7 +106,7 @@ fn travels(name: &HeaderName, operation: &Described, is_trusted: bool) -> bool {
     let text = name.as_str();
     if text.starts_with("arsenal-") {
         // So a request is never relayed twice.
-        return ![CLUSTER, CSRF].contains(name);
+        return ![CLUSTER, CSRF, OPERATION].contains(name);
     }
     let is_harmless =
         is_trusted || (text != "host" && !HELD_BACK.iter().any(|it| text.contains(it)));

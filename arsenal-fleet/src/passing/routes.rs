@@ -51,8 +51,11 @@ impl<T> Routes<T> {
 /// as internal ones, and must run the operation for which the caller was checked.
 pub(crate) fn pinned(template: &str, uri: &Uri) -> Result<Uri, OperationError> {
     let segments = template.split('/').zip(uri.path().split('/')).map(|(pattern, segment)| {
-        let text =
-            percent_decode_str(segment).decode_utf8().ok().filter(|it| it != "." && it != "..")?;
+        let text = percent_decode_str(segment).decode_utf8().ok()?;
+        // A proxy may decode the slashes, too.
+        if text.split(['/', '\\']).any(|it| it == "." || it == "..") {
+            return None;
+        }
         Some(if pattern.starts_with('{') {
             past_fixed_route(&address("{}", &[&text]))
         } else {
@@ -77,7 +80,8 @@ mod tests {
             pinned("/notes/{id}", &path.parse().unwrap()).ok().map(|it| it.to_string())
         };
         assert_eq!(pinned("/notes/shares?a=1").unwrap(), "/notes/%73hares?a=1");
-        assert_eq!(pinned("/notes/..\\tokens").unwrap(), "/notes/%2E.%5Ctokens");
+        assert_eq!(pinned("/notes/a\\b").unwrap(), "/notes/%61%5Cb");
+        assert_eq!(pinned("/notes/..%2Ftokens"), None);
         assert_eq!(pinned("/notes/%2e%2E"), None);
     }
 

@@ -2,6 +2,7 @@
 //! without their names and roles, the local access rules could not apply.
 
 mod documents;
+mod outgoing;
 mod rules;
 
 use std::{sync::Arc, time::Duration};
@@ -10,7 +11,7 @@ use arsenal_core::{
     authorize::{hidden_member_of, without_member},
     context::NodeParts,
     described::Described,
-    error::{OperationError, Violation, ViolationPlace},
+    error::{OperationError, Problem, Violation, ViolationPlace},
     headers::{
         API_VERSION, AUDIT, CLUSTER, DEPRECATION, IDEMPOTENCY_REPLAYED, MODE, NODE, PARTIAL,
         REQUEST_ID, RETRY_AFTER, STALE, SUNSET,
@@ -24,8 +25,9 @@ use http::{
 };
 use tokio::time::timeout;
 
+use self::outgoing::{bind, separate_key};
 use crate::{
-    passing::{Passage, is_stream, patience, pinned, run_location, stream_body},
+    passing::{Passage, is_stream, patience, run_location, stream_body},
     remote::{ANSWER_BYTES_MAX, Catalogue, Remote},
     source::needs_credentials,
 };
@@ -52,6 +54,10 @@ pub(crate) async fn relay(
     let relay =
         Relay { passage: Passage::new(node, &mut request, Some(remote.name.clone())), remote };
     let mut response = relay.answer(request).await;
+    if response.status().is_server_error() {
+        let (cluster, status) = (&relay.remote.name, response.status().as_u16());
+        tracing::warn!(cluster, status, request_id = %relay.passage.id, "a relayed request has failed");
+    }
     // The same address has other answers for other clusters.
     let own = [
         (CLUSTER, relay.remote.name.as_str()),
@@ -88,7 +94,7 @@ impl Relay {
             catalogue.routes.find(request.method(), request.uri().path())
         else {
             let what = format!(
-                "has no operation `{} {:.200}`: it is not in this version",
+                "serves no `{} {:.200}` from here: it is not in this version, or is no operation",
                 request.method(),
                 request.uri().path()
             );
@@ -101,8 +107,10 @@ impl Relay {
         {
             return passage.refuse(Some(operation), &error, request).await;
         }
+        let catalogue = &catalogue;
         let send = |mut request: http::Request<Bytes>| async move {
-            *request.uri_mut() = pinned(template, request.uri())?;
+            bind(&mut request, catalogue, template, operation)?;
+            separate_key(request.headers_mut(), &passage.caller);
             let sent = timeout(
                 patience(operation.timeout, request.headers()),
                 self.send(operation, server, &request),
@@ -169,6 +177,7 @@ impl Relay {
         head.headers.extend(opened.media_type().map(|it| (CONTENT_TYPE, it)));
         head.headers.extend(run_location(request.uri().path(), given).map(|it| (LOCATION, it)));
         if is_stream(&head.headers) && operation.is_stream {
+            remote.admit_stream()?;
             head.headers.insert("x-accel-buffering", HeaderValue::from_static("no"));
             return Ok(Response::from_parts(
                 head,
@@ -176,6 +185,16 @@ impl Relay {
             ));
         }
         let mut body = remote.body(opened, ANSWER_BYTES_MAX).await?;
+        if head.status == http::StatusCode::FORBIDDEN
+            && let Ok(problem) = serde_json::from_slice::<Problem>(&body)
+            && problem.code == "forbidden"
+            && problem.suggestion.is_none()
+        {
+            return Err(OperationError::from(problem).suggest(format!(
+                "cluster `{0}` has refused; it judges the token in `clusters.{0}.token-file`",
+                remote.name
+            )));
+        }
         if let Some(member) = hidden_member_of(&operation.name, &passage.caller) {
             body = without_member(&body, member)
                 .map_err(|_broken| remote.unreadable("broken JSON"))?;

@@ -56,7 +56,7 @@ pub(super) fn admit(
 /// token, which the local role and scopes would not bound.
 fn uses_rights(operation: &Described) -> bool {
     let acts = ["experiment", "remedy"].contains(&operation.tag.as_str())
-        || operation.name == "supervisor.restore";
+        || ["silence.create", "supervisor.restore"].contains(&operation.name.as_str());
     operation.is_built_in
         && (operation.tag == "token"
             || operation.path.starts_with(RUNS_PATH)

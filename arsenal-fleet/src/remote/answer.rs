@@ -1,6 +1,6 @@
 //! Checks and reads the answer of another cluster, within bounds.
 
-use std::sync::Arc;
+use std::sync::{Arc, atomic::Ordering};
 
 use arsenal_core::{
     answer::{DRY_RUN_MEDIA_TYPE, EVENTS_MEDIA_TYPE, JSON_MEDIA_TYPE},
@@ -20,7 +20,7 @@ use tokio::{
     time::timeout,
 };
 
-use super::{Opened, Remote};
+use super::{Opened, Remote, Server};
 
 /// Maximum size of one answer; the export of a full trace fits.
 pub(crate) const ANSWER_BYTES_MAX: usize = 64 << 20;
@@ -45,6 +45,17 @@ struct Held(Vec<u8>, OwnedSemaphorePermit);
 impl AsRef<[u8]> for Held {
     fn as_ref(&self) -> &[u8] {
         &self.0
+    }
+}
+
+/// Passes over a server whose body fails, or is given up.
+struct Unfinished<'a>(&'a Remote, Option<usize>);
+
+impl Drop for Unfinished<'_> {
+    fn drop(&mut self) {
+        if let Some(server) = self.1 {
+            self.0.pass_over(server);
+        }
     }
 }
 
@@ -76,7 +87,11 @@ fn media_type(response: &reqwest::Response) -> Option<&'static str> {
 }
 
 impl Remote {
-    pub(super) fn check_head(&self, response: &reqwest::Response) -> Result<(), OperationError> {
+    pub(super) fn check_head(
+        &self,
+        server: &Server,
+        response: &reqwest::Response,
+    ) -> Result<(), OperationError> {
         response.headers().values().try_for_each(|value| self.refuse_token(value.as_bytes()))?;
         let check = |key: &str| format!("check `clusters.{}.{key}`", self.name);
         // Programs without a name, and those of 0.1, send none.
@@ -90,6 +105,19 @@ impl Remote {
             return Err(
                 error.suggest(check("servers") + ", and that the name is its --cluster-name")
             );
+        }
+        let is_named = response.headers().contains_key(CLUSTER);
+        // An error may be that of a proxy.
+        if server.is_named.fetch_or(is_named, Ordering::Relaxed)
+            && !is_named
+            && response.status().as_u16() < 400
+        {
+            let error = self.error(
+                "cluster_mismatch",
+                502,
+                "is not at its address: a program without a name answers there now",
+            );
+            return Err(error.suggest(check("servers") + "; a reload of the settings accepts it"));
         }
         match (response.status().as_u16(), media_type(response)) {
             // The status 401 would sign the user out here.
@@ -117,6 +145,7 @@ impl Remote {
         if opened.response.content_length().is_some_and(|length| length > bytes_max as u64) {
             return Err(too_large());
         }
+        let mut unfinished = Unfinished(self, Some(opened.server));
         let mut held = Held(Vec::new(), self.room.take(0)?);
         while let Some(chunk) = self.chunk(&mut opened).await? {
             let length = held.0.len() + chunk.len();
@@ -129,6 +158,7 @@ impl Remote {
             held.0.extend_from_slice(&chunk);
         }
         self.refuse_token(&held.0)?;
+        unfinished.1.take();
         Ok(Bytes::from_owner(held))
     }
 
@@ -137,11 +167,15 @@ impl Remote {
         self: Arc<Self>,
         opened: Opened,
     ) -> BoxStream<'static, Result<Bytes, OperationError>> {
-        try_unfold((self, opened, BytesMut::new()), async |(remote, mut opened, mut rest)| {
+        try_unfold(Some((self, opened, BytesMut::new())), async |state| {
+            let Some((remote, mut opened, mut rest)) = state else { return Ok(None) };
             let next =
                 timeout(3 * HEARTBEAT_AFTER, remote.next_events(&mut opened, &mut rest)).await;
             let piece = next.map_err(|_elapsed| remote.unanswered("has fallen silent"))??;
-            Ok(piece.map(|piece| (piece, (remote, opened, rest))))
+            let is_last = piece
+                .split(|byte| *byte == b'\n')
+                .any(|line| line == b"event: end" || line == b"event: problem");
+            Ok(Some((piece, (!is_last).then_some((remote, opened, rest)))))
         })
         .boxed()
     }
@@ -150,20 +184,20 @@ impl Remote {
         &self,
         opened: &mut Opened,
         rest: &mut BytesMut,
-    ) -> Result<Option<Bytes>, OperationError> {
+    ) -> Result<Bytes, OperationError> {
         while let Some(chunk) = self.chunk(opened).await? {
             rest.extend_from_slice(&chunk);
             if let Some(behind) =
                 rest.windows(2).rev().take(chunk.len()).position(|pair| pair == b"\n\n")
             {
                 let events = rest.split_to(rest.len() - behind).freeze();
-                return self.refuse_token(&events).map(|()| Some(events));
+                return self.refuse_token(&events).map(|()| events);
             }
             if rest.len() > 2 * EVENT_BYTES_MAX {
                 return Err(self.unreadable("an event that is too large"));
             }
         }
-        Ok(None)
+        Err(self.unanswered("broke off the stream"))
     }
 
     async fn chunk(&self, opened: &mut Opened) -> Result<Option<Bytes>, OperationError> {

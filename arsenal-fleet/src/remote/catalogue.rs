@@ -62,6 +62,7 @@ impl Remote {
                 let json = self.body(opened, DOCUMENT_BYTES_MAX).await?;
                 let read = spawn_blocking(move || Catalogue::read(&json, tag)).await.ok().flatten();
                 let unread = || {
+                    self.pass_over(server);
                     self.unreadable(&format!(
                         "status {} and no document of Arsenal at /openapi.json",
                         status.as_u16()

@@ -6,7 +6,10 @@ mod failover;
 
 use std::{
     fs,
-    sync::{Arc, Mutex, atomic::AtomicUsize},
+    sync::{
+        Arc, Mutex,
+        atomic::{AtomicBool, AtomicU64, AtomicUsize},
+    },
 };
 
 use arsenal_access::secrets::Token;
@@ -28,16 +31,26 @@ pub(crate) struct Remote {
     pub(crate) name: String,
     pub(crate) settings: ClusterSettings,
     token: Option<Token>,
-    /// One for each server.
-    clients: Vec<reqwest::Client>,
+    servers: Vec<Server>,
     /// The index of the server that has answered last.
     current: AtomicUsize,
+    /// The time at which a server that answers was last passed over.
+    passed_over: Mutex<Option<Instant>>,
     /// Its operations, with the time at which it has confirmed them.
     catalogue: Mutex<Option<(Arc<Catalogue>, Instant)>>,
     /// Held while these are asked for.
     asking: tokio::sync::Mutex<()>,
     in_flight: Arc<Semaphore>,
     room: Room,
+}
+
+struct Server {
+    address: String,
+    client: reqwest::Client,
+    /// Set once it has sent the name of the cluster. An answer without one is then that of another program.
+    is_named: AtomicBool,
+    /// The time of its quickest answer.
+    quickest_ms: AtomicU64,
 }
 
 impl Remote {
@@ -55,19 +68,38 @@ impl Remote {
             }
         });
         let authorities = authorities.transpose()?.unwrap_or_default();
-        let clients = settings.servers.iter().map(|server| transport::client(server, &authorities));
+        let servers = settings.servers.iter().map(|address| {
+            transport::client(address, &authorities).map(|client| Server {
+                address: address.clone(),
+                client,
+                is_named: AtomicBool::new(false),
+                quickest_ms: AtomicU64::new(u64::MAX),
+            })
+        });
         Ok(Self {
-            clients: clients
+            servers: servers
                 .collect::<Result<_, _>>()
                 .map_err(|error| format!("clusters.{name}: {error}"))?,
             name,
             settings,
             token,
+            passed_over: Mutex::default(),
             current: AtomicUsize::new(0),
             catalogue: Mutex::default(),
             asking: tokio::sync::Mutex::default(),
             in_flight: Arc::new(Semaphore::new(IN_FLIGHT_MAX)),
             room,
+        })
+    }
+
+    /// Leaves a quarter of the places to requests that end.
+    pub(crate) fn admit_stream(&self) -> Result<(), OperationError> {
+        let has_room = self.in_flight.available_permits() >= IN_FLIGHT_MAX / 4;
+        has_room.then_some(()).ok_or_else(|| {
+            OperationError::new(
+                Code::Overloaded,
+                format!("too many streams of cluster `{}` are open", self.name),
+            )
         })
     }
 

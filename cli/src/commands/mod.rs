@@ -35,7 +35,9 @@ pub(crate) use contexts::{ContextCommand, run as run_context};
 pub use lines::Document;
 pub(crate) use run::run as run_operation;
 pub(crate) use tree::{flag, groups, kebab};
-pub(crate) use whole::{chosen, is_own, other_cluster, reordered, server_flags, whole, with_own};
+pub(crate) use whole::{
+    chosen, describing_client, is_own, other_cluster, reordered, server_flags, whole, with_own,
+};
 
 /// The commands that are not operations.
 #[derive(Debug, Subcommand)]

@@ -67,14 +67,19 @@ pub(super) fn shortfall(
     } else if found.is_empty() {
         return Ok(());
     }
+    let is_of_clusters =
+        call.details.path.starts_with("/api/v1/clusters") && call.operation.tag() == "clusters";
     let (exit, headline) = if found.iter().all(|(kind, _)| *kind == Shortfall::Unanswered) {
-        let noun = if call.details.has_cluster && call.operation.tag() != "clusters" {
-            "nodes"
-        } else {
-            "servers"
-        };
-        (Exit::Partial, format!("some {noun} did not answer"))
-    } else if answer.get("is_equal").is_some() && call.operation.tag() == "clusters" {
+        let noun = if call.details.has_cluster { "nodes" } else { "servers" };
+        (
+            Exit::Partial,
+            if is_of_clusters {
+                String::from("not everything could be read")
+            } else {
+                format!("some {noun} did not answer")
+            },
+        )
+    } else if answer.get("is_equal").is_some() && is_of_clusters {
         (Exit::Failed, String::from("they differ"))
     } else {
         (Exit::Failed, format!("`{}` ran, but did not fully succeed", call.operation.name))

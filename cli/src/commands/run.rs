@@ -192,7 +192,7 @@ fn refuse_useless(
 }
 
 /// Returns a client of the server, or of the node that `--node` names, whose address the server knows.
-pub(super) async fn client(flags: &CommonFlags) -> Result<Client, Failure> {
+async fn client(flags: &CommonFlags) -> Result<Client, Failure> {
     let place = flags.server.place()?;
     if place.is_one_of_several {
         let server = &place.server;

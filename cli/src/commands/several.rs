@@ -5,12 +5,7 @@ use std::time::UNIX_EPOCH;
 use arsenal_client::Client;
 use futures_util::future::join_all;
 
-use super::{
-    flags::CommonFlags,
-    pages,
-    report::shortfall,
-    run::{Call, client},
-};
+use super::{flags::CommonFlags, pages, report::shortfall, run::Call};
 use crate::{
     catalogue::{Details, Operation, now},
     error::{Exit, Failure},
@@ -74,7 +69,8 @@ pub(super) async fn ask<'a>(
     let one = async |name: &String| {
         let mut own = flags.clone();
         own.server.context = Some(name.clone());
-        let call = call(client(&own).await?);
+        let client = own.server.client_at(&own.server.place_of_context()?)?;
+        let call = call(own.request.cluster.iter().fold(client, Client::with_cluster));
         let (answer, about) = call.send(&call.request).await?;
         Ok::<_, Failure>((call, answer.unwrap_or(Tree::Null), about))
     };

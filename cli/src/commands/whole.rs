@@ -2,12 +2,13 @@
 
 use std::{collections::VecDeque, ffi::OsString};
 
+use arsenal_client::Client;
 use arsenal_core::registry::Registry;
 use clap::{Arg, ArgMatches, Command, Subcommand as _};
 
 #[cfg(feature = "sso")]
 use super::login::LoginCommand;
-use super::{OwnCommand, groups, kebab, tree::SHORT};
+use super::{OwnCommand, groups, kebab, several, tree::SHORT};
 use crate::{
     catalogue::{Catalogue, Operation},
     help,
@@ -141,22 +142,29 @@ pub(crate) fn server_flags(words: &[String]) -> ServerFlags {
             if is_parameter(flag) { format!("--arsenal-{flag}") } else { format!("--{flag}") };
         value_of(words, &flag)
     };
-    // Of several contexts, the first one describes the operations.
-    let several = super::several::contexts(
-        value("context").as_deref(),
-        words.iter().any(|it| it == ALL_CONTEXTS),
-    );
     ServerFlags {
         server: value("server"),
-        context: several
-            .ok()
-            .flatten()
-            .and_then(|all| all.into_iter().next())
-            .or_else(|| value("context")),
+        context: value("context"),
         token_file: value("token-file").map(Into::into),
         ca_file: value("ca-file").map(Into::into),
         simulated: None,
     }
+}
+
+/// Returns a client of the server that describes the operations. Of several contexts, that is the first.
+pub(crate) fn describing_client(words: &[String]) -> Option<Client> {
+    let flags = server_flags(words);
+    let Ok(Some(all)) =
+        several::contexts(flags.context.as_deref(), words.iter().any(|it| it == ALL_CONTEXTS))
+    else {
+        return flags.client().ok();
+    };
+    let first = ServerFlags {
+        context: all.into_iter().next(),
+        ca_file: flags.ca_file,
+        ..ServerFlags::default()
+    };
+    first.client_at(&first.place_of_context().ok()?).ok()
 }
 
 /// Returns the other cluster that words name before they are parsed. `served` are the operations of the server.

@@ -84,7 +84,8 @@ fn is_deep(rows: &Rows<'_>, look: &Look<'_>) -> bool {
     let paths = rows.paths();
     let main = paths.iter().filter(|(_, is_wide)| !is_wide).count();
     let has_table = |row: &Tree| row.fields().iter().any(|it| it.0 != CHILDREN && is_table(&it.1));
-    (main <= MAIN_MIN && paths.len() > 2 * MAIN_MIN)
+    (rows.is_by_context && is_usual && main < paths.len() && !rows.schema.names().is_empty())
+        || (main <= MAIN_MIN && paths.len() > 2 * MAIN_MIN)
         || (main <= 2 * MAIN_MIN && rows.items.iter().all(has_table))
 }
 

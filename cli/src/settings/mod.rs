@@ -125,10 +125,18 @@ impl ServerFlags {
     ///
     /// A file cannot be read, or the context does not exist.
     pub fn place(&self) -> Result<Place, Failure> {
-        let surroundings = Surroundings::look()?;
-        let (server, credential, ca_file) = self.chosen(&surroundings)?;
-        let source = self.source(&surroundings);
-        let is_one_of_several = self.is_one_of_several(&surroundings);
+        self.place_in(&Surroundings::look()?)
+    }
+
+    /// As [`Self::place`], for one of several contexts. A token in the environment cannot be meant for them all.
+    pub(crate) fn place_of_context(&self) -> Result<Place, Failure> {
+        self.place_in(&Surroundings { token: None, token_file: None, ..Surroundings::look()? })
+    }
+
+    fn place_in(&self, surroundings: &Surroundings) -> Result<Place, Failure> {
+        let (server, credential, ca_file) = self.chosen(surroundings)?;
+        let source = self.source(surroundings);
+        let is_one_of_several = self.is_one_of_several(surroundings);
         let authorities = ca_file.map(|file| read(&file)).transpose()?.unwrap_or_default();
         let token = match credential {
             Credential::None => None,

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use arsenal_cluster::node::RuntimeExt as _;
 use arsenal_core::{
+    answer::columns,
     membership::{Mode, Quorum},
     prelude::*,
 };
@@ -12,6 +13,7 @@ use serde::{Deserialize, Serialize};
 
 /// The quorum verdict of a node, with the facts behind it.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = columns(["cluster_name", "node", "Verdict=quorum.verdict", "Missing=quorum.missing", "versions", "mode", "advice"]))]
 pub struct ClusterStatus {
     /// The node that answered.
     pub node: NodeName,

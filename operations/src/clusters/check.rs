@@ -1,13 +1,13 @@
 //! `POST /api/v1/clusters/differences`
 
-use arsenal_core::{error::Violation, prelude::*};
+use arsenal_core::{error::Code, prelude::*};
 use arsenal_fleet::{
     Fleet,
     compare::{BUILT_IN, Comparison, Description, FailOn},
 };
 use arsenal_node::Node;
 
-/// Lists the differences from a saved description to a cluster.
+/// Lists the differences from a saved description (`-f FILE`) to a cluster.
 ///
 /// Nothing is changed.
 #[operation(
@@ -32,11 +32,13 @@ pub async fn check(
     #[param(body)]
     saved: Description,
 ) -> Result<Comparison, OperationError> {
-    if saved.format != 1 {
-        return Err(OperationError::invalid_input([Violation::of_body(
-            "format",
-            "must be 1; a later release wrote this file",
-        )]));
+    let mistake = match saved.format {
+        1 if saved.is_complete() => None,
+        1 => Some("lacks the part `versions` or `operations`"),
+        _ => Some("has another format than 1; a later release may have written it"),
+    };
+    if let Some(mistake) = mistake {
+        return Err(OperationError::new(Code::InvalidInput, format!("the description {mistake}")));
     }
     let source = Fleet::of(&context)?.source(&context, cluster.as_deref())?;
     let current = Description::of_cluster(&source, saved.parts.contains_key(BUILT_IN)).await?;

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 /// A cluster, and what was chosen in it.
 pub(super) struct Chosen {
     pub(super) source: Source,
-    id: Option<String>,
+    pub(super) id: Option<String>,
     is_named: bool,
 }
 
@@ -30,7 +30,9 @@ impl Chosen {
             let (cluster, id) = text
                 .split_once('/')
                 .map_or((text, None), |(cluster, id)| (cluster, Some(id.to_owned())));
-            let source = fleet.source(context, Some(cluster))?;
+            let source = fleet
+                .source(context, Some(cluster))
+                .map_err(|it| it.suggest("write CLUSTER/ID, or CLUSTER for its newest one"))?;
             if all.iter().any(|it| it.source.name == source.name) {
                 return Err(OperationError::new(
                     Code::InvalidInput,

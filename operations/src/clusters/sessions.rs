@@ -2,8 +2,8 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use arsenal_actors::trace::{ClusterEvents, TraceEvents};
-use arsenal_core::{answer::Shortfall, prelude::*};
+use arsenal_actors::trace::{ClusterEvents, SessionId, TraceEvents};
+use arsenal_core::{answer::Shortfall, error::Code, prelude::*};
 use arsenal_fleet::{ClusterFailure, Source};
 use arsenal_node::Node;
 use futures_util::future::join_all;
@@ -62,6 +62,10 @@ impl SessionChoice {
         context: &NodeContext,
     ) -> Result<(Vec<ClusterEvents>, JoinedSessions), OperationError> {
         let (node, chosen) = (Node::of(context)?, Chosen::all(context, self.session)?);
+        for id in chosen.iter().filter_map(|it| it.id.as_ref()) {
+            id.parse::<SessionId>()
+                .map_err(|why| OperationError::new(Code::InvalidInput, format!("`{id}` {why}")))?;
+        }
         let read = join_all(chosen.iter().map(|it| session(node, it, self.limit))).await;
         let (mut parts, mut about) = (Vec::new(), JoinedSessions::default());
         let wanted = self.trace_id.map(|id| id.to_ascii_lowercase());

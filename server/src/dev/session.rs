@@ -60,7 +60,7 @@ async fn watch(plans: &[Plan], clusters: &mut [Cluster], flags: &DevFlags) -> an
     let (plan, first) = plans.first().zip(firsts.first()).context("there is no cluster")?;
     if plans.len() > 1 {
         say(format_args!(
-            "\n{} clusters run. The addresses below are those of `one`, whose page Clusters shows all.",
+            "\n{} clusters run. The lines below are about `one`, whose page Clusters shows all.",
             plans.len()
         ));
     }

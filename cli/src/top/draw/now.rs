@@ -75,7 +75,8 @@ fn problems(pen: &mut Pen<'_>, model: &Model, room: usize) {
     let columns = pen.columns();
     let all = &findings.all;
     // The selected one is explained, the others have their advice if there is room for all.
-    let explained = all.get(selected).map(|finding| explanation(finding, columns));
+    let explained =
+        all.get(selected).map(|finding| explanation(finding, columns, model.cluster.as_deref()));
     let explained = explained.unwrap_or_default();
     let has_advice = all.len() * 2 + explained.len() <= room;
     let mut left = room;
@@ -123,12 +124,13 @@ fn one(pen: &mut Pen<'_>, model: &Model, finding: &Finding, is_selected: bool) {
 }
 
 /// Evidence, consequence, advice, and the operations that help.
-fn explanation(finding: &Finding, columns: usize) -> Vec<String> {
+fn explanation(finding: &Finding, columns: usize, cluster: Option<&str>) -> Vec<String> {
     let wide = columns.saturating_sub(4);
     let mut lines = text::wrap(&format!("{}. {}", finding.evidence, finding.meaning), wide);
     lines.extend(text::wrap(&format!("→ {}", finding.advice), wide));
     if let Some(step) = finding.next.iter().find(|step| step.method != "GET") {
-        lines.push(format!("  {}: {} {}", step.label, step.method, step.path));
+        let place = cluster.map(|name| format!(" (Arsenal-Cluster: {name})")).unwrap_or_default();
+        lines.push(format!("  {}{place}: {} {}", step.label, step.method, step.path));
     }
     lines
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Client {
-    /// Lists the differences from a saved description to a cluster.
+    /// Lists the differences from a saved description (`-f FILE`) to a cluster.
     ///
     /// Nothing is changed.
     ///
@@ -347,8 +347,8 @@ pub struct ClusterRow {
     /// Number of its findings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub findings: Option<u64>,
-    /// Its status as `cluster.health` has it, or `unknown`.
-    pub health: String,
+    /// Its health.
+    pub health: HealthVerdict,
     /// True for the cluster of the node that answers.
     pub is_here: bool,
     /// Its name; `here` for this cluster if it has none.
@@ -397,13 +397,16 @@ texts! {
 /// The problems of all clusters.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct FindingsOfClusters {
-    /// The clusters whose problems are not known.
+    /// The clusters that have failed.
     pub failures: Vec<ClusterFailure>,
     /// The worst first. Each is a finding as its release writes it, with the further field
     /// `cluster`. Its `next` requests are for that cluster.
     pub findings: Vec<BTreeMap<String, Value>>,
     /// What was not looked at, each with its cluster.
     pub not_judged: Vec<String>,
+    /// The clusters that have not answered within `wait_ms`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub pending: Vec<String>,
     /// Number of further findings.
     pub unlisted: u64,
 }

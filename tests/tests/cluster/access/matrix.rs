@@ -147,8 +147,8 @@ fn statuses(client: &Client, spec: &OperationSpec) -> Vec<(&'static str, u64)> {
             if forwarded.status == 401 { 401 } else { forwarded.ok(200).as_u64().unwrap() },
         ),
     ];
-    // A simulated cluster has no tokens to change.
-    if spec.tag != "token" || spec.method == Method::Get {
+    // A simulated cluster has no tokens to change, and knows no other clusters.
+    if !["clusters", "token"].contains(&spec.tag) || spec.method == Method::Get {
         found.push((
             "simulated",
             http(true).header("arsenal-mode", "simulated").send().status.into(),

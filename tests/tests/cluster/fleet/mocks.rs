@@ -126,13 +126,24 @@ fn dead_servers_are_passed_over_and_a_stranger_gets_no_change() {
     eu.start(PROGRAM, "");
     let (closed, file) =
         (format!("127.0.0.1:{}", eu.cluster.spare_port()), eu.cluster.folder().join("token"));
+    let stalling = table(
+        "stalls",
+        &["trickle", "gigabyte"]
+            .map(|it| mock(it, &Heard::default()))
+            .each_ref()
+            .map(String::as_str),
+        &file,
+    );
     let failover = table("eu", &[&mock("frozen", &heard), &closed, eu.node().address()], &file);
     us.start(
         PROGRAM,
-        &(failover + &table("asia", &[eu.node().address()], &file) + "changes = true"),
+        &(stalling + &failover + &table("asia", &[eu.node().address()], &file) + "changes = true"),
     );
     relayed(us.node(), "eu", "GET", "/api/v1/cluster/status").send().ok(200);
     assert!(!heard.lock().unwrap().contains("/api/"), "only the first request has tried it");
+    let stalls =
+        || relayed(us.node(), "stalls", "GET", "/api/v1/things").deadline_ms(500).send().status;
+    assert_eq!([stalls(), stalls()], [504, 502], "the second request goes to the second server");
     relayed(us.node(), "asia", "POST", "/api/v1/supervisor/pause")
         .send()
         .problem(502, "cluster_mismatch");

@@ -63,6 +63,8 @@ fn the_operations_of_a_fourth_node_come_and_go_with_it() {
             Err(all.to_string())
         }
     });
+    a.post("/api/v1/test/count-on-all", &json!({})).problem(503, "node_required");
+    assert!(a.get("/api/v1/clusters/description").text().contains("test.parcel"));
     a.get(&format!("{PARCEL}?size=huge")).problem(422, "invalid_input");
     let (echo, words) = ("/api/v1/test/echo/1", json!({ "words": [] }));
     holder(a, "reader", "read", &[]).post(echo, &words).problem(403, "forbidden");

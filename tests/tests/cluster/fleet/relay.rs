@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
-use super::{Site, holder, lines, plain_program, relayed, tool, typed, until_finding};
+use super::{Site, holder, lines, plain_program, relayed, table, tool, typed, until_finding};
 use crate::{
-    harness::{Dev, PROGRAM, Tab, until},
+    harness::{Dev, PROGRAM, Process, Tab, until},
     released::{start_released, states},
 };
 
@@ -141,7 +141,7 @@ fn the_local_role_and_scopes_bound_what_an_admin_token_there_would_show() {
     node.get("/api/v1/clusters/description?cluster=eu").problem(401, "unauthenticated");
     let (monitor, reader) =
         (holder(node, "monitor", "monitor", &[]), holder(node, "reader", "read", &[]));
-    let scoped = holder(node, "scoped", "admin", &["token", "process"]);
+    let scoped = holder(node, "scoped", "admin", &["token", "process", "silence.create"]);
     let shows_arguments = |caller| {
         relayed(caller, "eu", "GET", STOCK).send().ok(200).to_string().contains(r#""start":4711"#)
     };
@@ -152,6 +152,7 @@ fn the_local_role_and_scopes_bound_what_an_admin_token_there_would_show() {
         (&reader, "GET", "supervisor/backup"),
         (&reader, "GET", "operations/runs"),
         (&scoped, "GET", "supervisor/children"),
+        (&scoped, "POST", "health/silences"),
         (&scoped, "POST", "access/tokens/more"),
     ] {
         relayed(caller, "eu", method, &format!("/api/v1/{path}")).send().problem(403, "forbidden");
@@ -159,10 +160,60 @@ fn the_local_role_and_scopes_bound_what_an_admin_token_there_would_show() {
     for path in ["/metrics", "/", "/api/v1/cluster/nodes/a/self"] {
         relayed(node, "eu", "GET", path).send().problem(404, "not_in_cluster");
     }
+    let start = |caller| {
+        relayed(caller, "eu", "POST", "/api/v1/processes")
+            .header("idempotency-key", "1")
+            .json(&json!({ "blueprint": "counter" }))
+            .send()
+            .ok(201)
+    };
+    assert!(start(node) == start(node) && start(node) != start(&scoped));
     let stream =
         relayed(&reader, "eu", "GET", "/api/v1/test/ticks/a?count=600&every_ms=50").events();
     assert!(node.delete("/api/v1/access/tokens/reader").status < 300);
     assert_eq!(stream.last().unwrap().data["code"], "unauthenticated");
+}
+
+#[test]
+fn a_proxy_that_decodes_paths_leads_to_no_other_operation() {
+    if std::process::Command::new("nginx").arg("-v").output().is_err() {
+        return arsenal_test_support::skip("the relay behind a proxy", "nginx");
+    }
+    let (mut us, mut eu) = (Site::planned("us"), Site::planned("eu"));
+    eu.start(PROGRAM, "");
+    let (folder, proxy) = (eu.cluster.folder(), format!("127.0.0.1:{}", eu.cluster.spare_port()));
+    let temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
+        .map(|it| format!("{it}_temp_path .;"))
+        .concat();
+    let server = format!(
+        "listen {proxy}; location /eu/ {{ proxy_buffering off; proxy_pass http://{}/; }}",
+        eu.node().address()
+    );
+    let settings = format!(
+        "daemon off; master_process off; pid nginx.pid; events {{}} http {{ access_log off; {temporary} server {{ {server} }} }}"
+    );
+    std::fs::write(folder.join("nginx.conf"), settings).unwrap();
+    let _nginx = Process::start_line(
+        &format!("exec nginx -e stderr -p {} -c nginx.conf", folder.display()),
+        folder,
+        "nginx",
+    );
+    us.start(PROGRAM, &table("eu", &[&format!("{proxy}/eu")], &folder.join("token")));
+    let monitor = holder(us.node(), "monitor", "monitor", &[]);
+    let status =
+        |path: &str| relayed(&monitor, "eu", "GET", &format!("/api/v1/{path}")).send().status;
+    until("nginx answers", || {
+        (status("blueprints/counter") == 200).then_some(()).ok_or_else(String::new)
+    });
+    assert_eq!(
+        ["blueprints/..%2Fsupervisor%2Fbackup", "operations/%72uns", "cluster/nodes/a%2Fself"]
+            .map(status),
+        [400, 422, 422]
+    );
+    let stream =
+        relayed(us.node(), "eu", "GET", "/api/v1/test/ticks/a?count=600&every_ms=50").events();
+    eu.process().signal("KILL");
+    assert_eq!(stream.last().unwrap().data["code"], "cluster_unanswered");
 }
 
 #[test]

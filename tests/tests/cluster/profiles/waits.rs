@@ -59,39 +59,38 @@ fn each_kind_of_wait_is_found_at_its_line() {
     if cfg!(target_os = "linux") {
         ways.extend(["blocked", "computing"]);
     }
-    for how in ways {
-        let cluster = Cluster::start(1);
-        let a = cluster.node("a");
-        lower_threshold(a);
-        let pid = start(a, "a", "waiting", "one");
-        begin(a, "one", how);
-        let finding = stack_of_finding(a, |it| it["id"] == "stuck_handler:Waiting.begin");
-        let (kind, waits) = (how.replace("select", "lock"), &finding["stack"]["waits"]);
-        let line = line_of(PLACES, &kind);
-        let first = &waits[0]["frames"][0];
-        assert_eq!(
-            (&waits[0]["kind"], &first["line"]),
-            (&json!(kind), &json!(line)),
-            "{finding:#}"
-        );
-        assert!(
-            finding["evidence"]
-                .as_str()
-                .unwrap()
-                .ends_with(&format!("tests/src/places.rs:{line})")),
-            "{finding}"
-        );
-        let frames = waits[0]["frames"].as_array().unwrap();
-        assert!(
-            frames.iter().any(|frame| frame["line"] == line_of(PLACES, "outer")),
-            "{finding:#}"
-        );
-        if how == "select" {
-            assert_eq!(waits[1]["frames"][0]["line"], line_of(PLACES, "timer"), "{finding:#}");
-        }
-        a.post("/api/v1/test/releases", &json!({})).ok(200);
-        until_handled(a, &pid);
+    // Each mostly waits for its finding.
+    for batch in ways.chunks(4) {
+        std::thread::scope(|scope| {
+            for how in batch {
+                scope.spawn(|| assert_found_at_its_line(how));
+            }
+        });
     }
+}
+
+fn assert_found_at_its_line(how: &str) {
+    let cluster = Cluster::start(1);
+    let a = cluster.node("a");
+    lower_threshold(a);
+    let pid = start(a, "a", "waiting", "one");
+    begin(a, "one", how);
+    let finding = stack_of_finding(a, |it| it["id"] == "stuck_handler:Waiting.begin");
+    let (kind, waits) = (how.replace("select", "lock"), &finding["stack"]["waits"]);
+    let line = line_of(PLACES, &kind);
+    let first = &waits[0]["frames"][0];
+    assert_eq!((&waits[0]["kind"], &first["line"]), (&json!(kind), &json!(line)), "{finding:#}");
+    assert!(
+        finding["evidence"].as_str().unwrap().ends_with(&format!("tests/src/places.rs:{line})")),
+        "{finding}"
+    );
+    let frames = waits[0]["frames"].as_array().unwrap();
+    assert!(frames.iter().any(|frame| frame["line"] == line_of(PLACES, "outer")), "{finding:#}");
+    if how == "select" {
+        assert_eq!(waits[1]["frames"][0]["line"], line_of(PLACES, "timer"), "{finding:#}");
+    }
+    a.post("/api/v1/test/releases", &json!({})).ok(200);
+    until_handled(a, &pid);
 }
 
 #[test]
