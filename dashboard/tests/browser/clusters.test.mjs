@@ -47,7 +47,7 @@ describe("several clusters", { skip }, () => {
     assert.equal((await pagesOf(page)).includes("Profiles"), !fleet.hasRelease);
 
     await switchTo(page, "lone");
-    await shows(page, "handler of Crunch");
+    await page.getByRole("cell", { name: "Blocker", exact: true }).waitFor();
     assert.equal(await page.locator(".drawer").count(), 0);
     assert.equal((await pagesOf(page)).includes("Lab"), false);
     await switchTo(page, "shop");
