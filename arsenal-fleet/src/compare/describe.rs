@@ -163,7 +163,10 @@ impl Reader<'_> {
         let each = stream::iter(listed.into_keys()).map(|name| async move {
             let answer: Value =
                 self.source.read("blueprint.inspect", json!({ "name": name })).await?;
-            Ok::<_, OperationError>((name, json!({ "input": answer.get("arguments_schema") })))
+            Ok::<_, OperationError>((
+                name,
+                json!({ "input": answer.get("arguments_schema").cloned().map(bare) }),
+            ))
         });
         let (mut each, mut part, mut bytes) = (each.buffer_unordered(8), Part::new(), 0);
         while let Some((name, blueprint)) = each.try_next().await? {
@@ -231,9 +234,23 @@ pub(crate) fn contract(operation: &Described) -> Value {
         "deprecated": operation.is_deprecated,
         "timeout_ms": object.get("x-arsenal-timeout-ms"),
         "limits": object.get("x-arsenal-limits"),
-        "input": input,
-        "output": operation.result_schema(),
+        "input": bare(input.into()),
+        "output": bare(operation.result_schema().into()),
     })
+}
+
+/// Removes the prose of a schema, so that a saved description does not change with a comment.
+fn bare(mut schema: Value) -> Value {
+    if let Some(members) = schema.as_object_mut() {
+        members.retain(|key, it| key != "description" || !it.is_string());
+        for (_, member) in members.iter_mut().filter(|(key, _)| *key != "default") {
+            *member = bare(member.take());
+        }
+    }
+    for item in schema.as_array_mut().into_iter().flatten() {
+        *item = bare(item.take());
+    }
+    schema
 }
 
 fn without(object: Option<&Value>, names: &[&str]) -> Value {

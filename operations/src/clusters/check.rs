@@ -1,15 +1,18 @@
 //! `POST /api/v1/clusters/differences`
 
+use std::collections::BTreeMap;
+
 use arsenal_core::{error::Code, prelude::*};
 use arsenal_fleet::{
     Fleet,
     compare::{BUILT_IN, Comparison, Description, FailOn},
 };
 use arsenal_node::Node;
+use serde_json::Value;
 
 /// Lists the differences from a saved description (`-f FILE`) to a cluster.
 ///
-/// Nothing is changed.
+/// The body is an answer of `clusters.describe`. Nothing is changed.
 #[operation(
     post,
     "/api/v1/clusters/differences",
@@ -20,6 +23,7 @@ use arsenal_node::Node;
     body_limit = "16MiB",
     concurrency = 2
 )]
+#[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 pub async fn check(
     context: NodeContext,
     /// The cluster; by default, this one.
@@ -28,10 +32,15 @@ pub async fn check(
     /// The differences that count as a failure.
     #[param(query, default = FailOn::Any)]
     fail_on: FailOn,
-    /// An answer of `clusters.describe`.
-    #[param(body)]
-    saved: Description,
+    /// The version of the description's format.
+    #[param(default = 1)]
+    format: u32,
+    /// The parts of the description.
+    parts: BTreeMap<String, BTreeMap<String, Value>>,
+    /// The parts that it lacks.
+    unread: Option<Vec<String>>,
 ) -> Result<Comparison, OperationError> {
+    let saved = Description { format, parts, unread: unread.unwrap_or_default() };
     let mistake = match saved.format {
         1 if saved.is_complete() => None,
         1 => Some("lacks the part `versions` or `operations`"),

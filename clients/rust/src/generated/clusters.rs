@@ -5,7 +5,7 @@ use super::*;
 impl Client {
     /// Lists the differences from a saved description (`-f FILE`) to a cluster.
     ///
-    /// Nothing is changed.
+    /// The body is an answer of `clusters.describe`. Nothing is changed.
     ///
     /// `POST /api/v1/clusters/differences`
     #[inline]
@@ -150,7 +150,17 @@ pub struct ClustersCheckQuery {
 
 /// The body of [`Client::clusters_check`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct ClustersCheckBody {}
+pub struct ClustersCheckBody {
+    /// The version of the description's format.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub format: Option<u32>,
+    /// The parts of the description.
+    pub parts: BTreeMap<String, BTreeMap<String, Value>>,
+    /// The parts that it lacks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unread: Option<Vec<String>>,
+}
+
 /// The query of [`Client::clusters_compare`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ClustersCompareQuery {
