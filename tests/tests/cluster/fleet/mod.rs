@@ -122,7 +122,7 @@ fn until_finding(node: &Client, id: &str) -> Value {
             .iter()
             .find(|it| it["id"] == id)
             .cloned()
-            .ok_or(found.to_string())
+            .ok_or_else(|| found.to_string())
     })
 }
 
