@@ -27,6 +27,14 @@ scene("a message sent from its form arrives", { isSignedIn: true }, async (page)
   assert.equal(await countOf(pid), before + 5);
 });
 
+scene("the confirmation of a drain says that the node leaves", { isSignedIn: true }, async (page) => {
+  await unlock(page);
+  await page.goto("/#/cluster?node=c");
+  await page.getByRole("button", { name: "Drain and leave", exact: true }).click();
+  await page.getByText("Node c leaves the cluster.").waitFor();
+  await page.getByRole("button", { name: "Cancel", exact: true }).click();
+});
+
 scene("without the role, a control is locked and states the reason", {}, async (page) => {
   const pid = await actorOf("Counter");
   await page.goto(`/#/actors?actor=${pid}`);

@@ -113,7 +113,7 @@ scene("the cluster is shown as it was, with all controls locked", { isSignedIn: 
   await bar.getByText(new Date(at).toLocaleTimeString("en-GB")).waitFor();
   await page.getByRole("heading", { name: "3 nodes" }).waitFor();
   await page.getByRole("heading", { name: "Actors at this moment" }).waitFor();
-  await page.getByRole("button", { name: "Drain", exact: true }).click();
+  await page.getByRole("button", { name: "Drain and leave", exact: true }).click();
   await page.getByText("This page shows the past.").waitFor();
   await hasNoBarriers(page);
   await page.getByRole("navigation").getByRole("link", { name: "Now", exact: true }).click();

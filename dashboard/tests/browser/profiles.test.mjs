@@ -96,6 +96,11 @@ scene("a stuck handler shows where it waits, and a profile of waits has it", { i
     await page.goto(`/#/now?actor=${pid}`);
     await page.locator(".drawer .stack").getByText("waits for a timer").waitFor();
     await page.locator("main .evidence").getByText("It waits for a timer").waitFor();
+    await page.goto("/#/now");
+    const stack = page.locator(".findings .waits:visible").first();
+    await stack.getByText("Stack", { exact: true }).click();
+    const functionName = await stack.locator("li code").first().boundingBox();
+    assert.ok(functionName && functionName.width > functionName.height, "the name of a function runs down the page");
     await page.goto("/#/profiles?kind=waits&seconds=1&type=Stuck");
     await unlock(page);
     await page.getByRole("button", { name: "Record" }).click();
