@@ -33,6 +33,11 @@ pages! {
     WritingOperations: "docs/writing-operations.md",
 }
 
+/// The programs of the released manuals that depend on this crate. Those of earlier ones are in `arsenal-server`.
+#[cfg(doctest)]
+#[doc = include_str!("../../tests/released/1796ec6.md")]
+struct ReleasedPrograms;
+
 #[cfg(test)]
 mod tests {
     use std::{fs, path::Path};

@@ -73,7 +73,7 @@ impl ErrorCases for OperationError {
     }
 }
 
-/// The requirements for an error type that derives [`OperationError`].
+/// The requirements for an error type that derives [`derive@OperationError`].
 #[doc(hidden)]
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not an error",

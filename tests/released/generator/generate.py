@@ -1,119 +1,124 @@
 #!/usr/bin/env python3
-"""Writes `src/paths/`: the public paths of each release, as Rust that names them."""
+"""Records the working tree as a release: writes Rust that uses all of its public API."""
 
 import argparse
-import os
-import shlex
-import shutil
+import json
 import subprocess
-import tempfile
 from collections import defaultdict
+from collections.abc import Iterator
 from pathlib import Path
 
-from crates import Item, Release
-from members import members
+from crates import Item, PublicApi
+from data import check_data, is_exhaustive
+from functions import Call, Check, check_constant, function, has_type
+from rustdoc import PROFILE, ROOT, document, read
+from syntax import Generics, Syntax, UnnameableError, angled
+from traits import check_impls, check_trait
 
-# Oldest first: a file has only what the files before it lack.
-RELEASES = ["816309b", "af27b3e"]
 PACKAGE = Path(__file__).resolve().parent.parent
-ROOT = PACKAGE.parent.parent
 OUTPUT = PACKAGE / "src" / "paths"
+EXHAUSTIVE = PACKAGE / "exhaustive.txt"
 NOTICE = "Written by `generator/generate.py`."
-# A path, and one thing that it promises: its namespace, or the line of a member.
-Promise = tuple[str, str]
-# What af27b3e had already removed when this list was first written.
-LOST: set[Promise] = {
-    ("arsenal_cluster::sandbox::Records", "{ fn f() { _ = <It>::get; } }"),
-    ("arsenal_cluster::sandbox::Records", "{ fn f() { _ = <It>::list; } }"),
-}
-# Functions that have become generic. Every call compiles as before, but a bare name has no type.
-CALLED: dict[Promise, str] = {
-    ("arsenal_cluster::simulation::live::Simulation", "{ fn f() { _ = <It>::start; } }"): (
-        "{ fn f(a0: arsenal_cluster::simulation::live::SimulationPlan) { _ = <It>::start(a0); } }"
-    ),
-}
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    # Not the usual target folder: cargo would take the crates of a release for those of today.
-    parser.add_argument("--target-dir", type=Path, default=ROOT / "target" / "paths")
-    target = parser.parse_args().target_dir.resolve()
-    written = set(LOST)
-    for commit in RELEASES:
-        folder = target / "released" / commit
-        if not folder.exists():
-            document(commit, target, folder)
-        release = Release(folder)
-        lines = [
-            f"//! The public paths that came with {commit}. {NOTICE}",
-            "",
-            "use crate::any;",
-            "",
-            *paths(release, written),
-            *blocks(release, written),
-        ]
-        (OUTPUT / f"of_{commit}.rs").write_text("\n".join(lines) + "\n")
-    modules = "".join(f"mod of_{commit};\n" for commit in RELEASES)
+    parser.add_argument("commit", help="the name of the release")
+    parser.add_argument("--json", type=Path, help="a folder with rustdoc's output, to use again")
+    arguments = parser.parse_args()
+    api = read(arguments.json) if arguments.json else document([])
+    file = OUTPUT / f"of_{arguments.commit}.rs"
+    file.touch()
+    files = sorted(OUTPUT.glob("of_*.rs"))
+    modules = "".join(f"mod {each.stem};\n" for each in files)
     (OUTPUT / "mod.rs").write_text(f"//! The releases. {NOTICE}\n\n{modules}")
+    earlier = {line for each in files if each != file for line in each.read_text().splitlines()}
+    checks = [check for check in all_checks(api) if check.code not in earlier]
+    header = [f"//! The public API that came with {arguments.commit}. {NOTICE}", "", "use crate::*;", ""]
+    write_what_compiles(file, [Check(line) for line in header] + checks)
+    EXHAUSTIVE.write_text("".join(f"{path}\n" for path in sorted(exhaustive_types(api))))
 
 
-def document(commit: str, target: Path, folder: Path) -> None:
-    """Puts rustdoc's JSON for the libraries of a commit into `folder`."""
-    with tempfile.TemporaryDirectory() as temporary:
-        archive = subprocess.check_output(["git", "archive", commit], cwd=ROOT)
-        # With the times of the archive, cargo would take the crates of another commit for these.
-        subprocess.run(["tar", "-xm"], input=archive, cwd=temporary, check=True)
-        # Build scripts watch RUSTC_BOOTSTRAP. If only rustdoc sees it, dependencies stay fresh.
-        rustdoc = Path(temporary) / "rustdoc-json"
-        flags = "-Z unstable-options --output-format json --document-hidden-items --cap-lints allow"
-        real = shlex.quote(os.environ.get("RUSTDOC", "rustdoc"))
-        rustdoc.write_text(f'#!/bin/sh\nRUSTC_BOOTSTRAP=1 exec {real} "$@" {flags}\n')
-        rustdoc.chmod(0o755)
-        for stale in (target / "doc").glob("arsenal*.json"):
-            stale.unlink()
-        subprocess.run(
-            ["cargo", "doc", "--locked", "--workspace", "--lib", "--no-deps"],
-            cwd=temporary,
-            env={**os.environ, "RUSTDOC": str(rustdoc), "CARGO_TARGET_DIR": str(target)},
-            check=True,
-        )
-    folder.mkdir(parents=True)
-    for file in (target / "doc").glob("arsenal*.json"):
-        if file.stem not in ("arsenal_test_support", "arsenal_released"):
-            shutil.move(file, folder)
+def exhaustive_types(api: PublicApi) -> Iterator[str]:
+    """Returns one path of each struct and enum that cannot grow."""
+    for item, paths in api.paths.items():
+        if api.kind(item) in ("struct", "enum") and is_exhaustive(api, item):
+            yield paths[0]
 
 
-def paths(release: Release, written: set[Promise]) -> list[str]:
+def all_checks(api: PublicApi) -> list[Check]:
+    checks = list(check_paths(api))
+    for item in sorted(api.paths, key=lambda item: (api.paths[item][0], api.kind(item))):
+        for check in check_item(api, item):
+            # A block gives each check a scope of its own.
+            checks.append(Check(f"const _: () = {{ {check.code} }};", check.is_guess))
+    return list(dict.fromkeys(checks))
+
+
+def check_paths(api: PublicApi) -> Iterator[Check]:
     namespaces: dict[str, set[str]] = defaultdict(set)
-    for export in release.exports:
+    for export in api.exports:
         namespaces[export.path].add(export.namespace)
-    lines = []
     for path, spaces in namespaces.items():
         for space in sorted(spaces):
-            line = f"use {path} as _;" if len(spaces) == 1 else f"only!({space} {path});"
-            if (path, line) not in written:
-                written.add((path, line))
-                lines.append(line)
-    return lines
+            yield Check(f"use {path} as _;" if len(spaces) == 1 else f"only!({space} {path});")
 
 
-def blocks(release: Release, written: set[Promise]) -> list[str]:
-    grouped: dict[tuple[Item, tuple[str, ...]], list[str]] = defaultdict(list)
-    for export in release.exports:
-        if export.item is None:
-            continue
-        all_lines = [CALLED.get((export.path, it), it) for it in members(release, export.item)]
-        new = tuple(line for line in all_lines if (export.path, line) not in written)
-        written.update((export.path, line) for line in new)
-        if new:
-            grouped[export.item, new].append(export.path)
-    lines = []
-    for (_, new), group in grouped.items():
-        lines += ["", f"members!({', '.join(group)} => {{"]
-        lines += [f"    {line}" for line in new]
-        lines.append("});")
-    return lines
+def check_item(api: PublicApi, item: Item) -> Iterator[Check]:
+    kind, inner = api.kind(item), api.inner(item)
+    syntax = Syntax(api, item.crate)
+    if kind in ("struct", "enum"):
+        yield from check_data(api, item)
+        yield from check_impls(api, item.crate, inner["impls"])
+    elif kind == "trait":
+        yield from check_trait(api, item)
+    for path in api.paths[item]:
+        if kind == "function":
+            yield from Call(syntax, path, inner, Generics()).checks()
+        elif kind in ("constant", "static"):
+            yield check_constant(syntax, path, inner["type"], Generics())
+        elif kind == "type_alias":
+            yield from check_alias(syntax, path, item)
+
+
+def check_alias(syntax: Syntax, path: str, item: Item) -> Iterator[Check]:
+    inner = syntax.api.inner(item)
+    try:
+        generics, target = syntax.generics(inner["generics"]), syntax.type(inner["type"])
+    except UnnameableError:
+        return
+    value = f"value: &{path}{angled(generics.arguments)}"
+    yield Check(function(generics, [value], has_type("value", target)))
+
+
+def write_what_compiles(file: Path, checks: list[Check]) -> None:
+    """Writes the checks, without the guesses that the release itself does not fulfil."""
+    while True:
+        file.write_text("".join(f"{check.code}\n" for check in checks))
+        errors = compiler_errors(file)
+        if not errors:
+            return
+        mistakes = [message for index, message in errors.items() if not checks[index].is_guess]
+        if mistakes:
+            raise SystemExit("\n".join(mistakes))
+        for index in errors:
+            print(f"not promised: {checks[index].code}")
+        checks = [check for index, check in enumerate(checks) if index not in errors]
+
+
+def compiler_errors(file: Path) -> dict[int, str]:
+    """Returns the errors in a file of the package, each by the index of its line."""
+    command = ["cargo", "check", "--workspace", "--lib", *PROFILE, "--message-format=json-diagnostic-short"]
+    ran = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, check=False)
+    errors = {}
+    for line in ran.stdout.splitlines():
+        message = json.loads(line).get("message") or {}
+        for span in message["spans"] if message.get("level") == "error" else []:
+            if span["is_primary"] and ROOT / span["file_name"] == file:
+                errors[span["line_start"] - 1] = message["rendered"].strip()
+    if ran.returncode != 0 and not errors:
+        raise SystemExit("the workspace does not compile: see `cargo check --workspace`")
+    return errors
 
 
 if __name__ == "__main__":

@@ -1,6 +1,8 @@
-//! Names every documented path of each release, so that the compiler notices a removal.
+//! Uses the whole public API of each release, so that the compiler notices a break.
 
 #![allow(unused, irrefutable_let_patterns, reason = "names are resolved, and never used")]
+
+use std::marker::PhantomData;
 
 /// Checks the members of a type or a trait under each of its paths.
 macro_rules! members {
@@ -29,9 +31,29 @@ macro_rules! only {
 }
 
 /// Stands for an argument of any type.
-fn any<T>() -> T {
-    unreachable!("nothing calls the functions of this crate")
+const fn any<T>() -> T {
+    panic!("nothing calls the functions of this crate")
 }
+
+/// Compiles if a value can be sent to another thread.
+fn is_send(_value: impl Send) {}
+
+/// The type of a value. Unlike an assignment, a comparison of two of these allows no coercion.
+struct TypeOf<T: ?Sized>(PhantomData<T>);
+
+const fn type_of<T: ?Sized>(_value: &T) -> TypeOf<T> {
+    TypeOf(PhantomData)
+}
+
+impl<T: ?Sized> TypeOf<T> {
+    /// Compiles if this is the type.
+    fn is<Expected: Same<T> + ?Sized>(self) {}
+}
+
+#[diagnostic::on_unimplemented(message = "the released type `{Self}` has become `{T}`")]
+trait Same<T: ?Sized> {}
+
+impl<T: ?Sized> Same<T> for T {}
 
 #[rustfmt::skip]
 mod paths;
