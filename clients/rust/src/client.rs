@@ -169,7 +169,7 @@ impl Client {
             return Err(self.refused(&about, &body));
         }
         let client = self.clone();
-        let chunks = response.bytes_stream().map_err(move |error| client.failed(&error));
+        let chunks = transport::chunks(response).map_err(move |error| client.failed(&error));
         Ok(Answer { value: chunks, about })
     }
 
@@ -185,7 +185,7 @@ impl Client {
             let body = response.bytes().await.map_err(|error| self.failed(&error))?;
             return Err(self.refused(&about, &body));
         }
-        Ok(Answer { value: Events::new(self.server.clone(), response.bytes_stream()), about })
+        Ok(Answer { value: Events::new(self.server.clone(), transport::chunks(response)), about })
     }
 
     async fn respond(

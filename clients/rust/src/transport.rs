@@ -2,7 +2,10 @@
 
 use std::{error::Error as _, time::Duration};
 
-use reqwest::{Client, ClientBuilder, redirect::Policy};
+use bytes::Bytes;
+use futures_util::Stream;
+use http_body_util::BodyDataStream;
+use reqwest::{Body, Client, ClientBuilder, Response, redirect::Policy};
 
 use crate::Error;
 
@@ -54,6 +57,12 @@ fn builder(server: &str) -> ClientBuilder {
         .redirect(Policy::none());
     // A proxy cannot reach the loopback interface of this machine, and must not get the token.
     if is_loopback(server) { builder.no_proxy() } else { builder }
+}
+
+/// Returns the body of a response as it arrives. The feature `stream` of reqwest does the same, but its dependencies for
+/// the web would move eight versions in the lock file of a program.
+pub fn chunks(response: Response) -> impl Stream<Item = reqwest::Result<Bytes>> + Send + Unpin {
+    BodyDataStream::new(Body::from(response))
 }
 
 /// Returns the innermost reason of an error: the outer ones repeat the address, which may hold a secret.

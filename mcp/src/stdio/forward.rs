@@ -7,7 +7,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_client::transport::{client, reason};
+use arsenal_client::transport::{chunks, client, reason};
 use arsenal_core::{
     answer::EVENTS_MEDIA_TYPE, error::Problem, headers::MODE, locks::IgnorePoison as _,
 };
@@ -121,7 +121,7 @@ impl Forwarder {
 
     /// Passes on the notifications of a stream, and returns the answer at its end.
     async fn relay(&self, response: Response, id: &Value, lines: &Sender<String>) -> String {
-        let mut events = SseStream::from_bytes_stream(response.bytes_stream());
+        let mut events = SseStream::from_bytes_stream(chunks(response));
         while let Some(Ok(event)) = events.next().await {
             let Ok(message) = serde_json::from_str::<Value>(&event.data.unwrap_or_default()) else {
                 continue;

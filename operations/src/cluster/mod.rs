@@ -8,7 +8,7 @@ pub mod connections;
 pub mod distribution;
 #[cfg(feature = "cluster")]
 pub mod events;
-#[cfg(feature = "experiments")]
+#[cfg(feature = "experiment-operations")]
 pub mod experiments;
 #[cfg(feature = "processes")]
 pub mod failures;
@@ -23,7 +23,7 @@ pub mod nodes;
 pub mod partitions;
 #[cfg(feature = "processes")]
 pub mod processes;
-#[cfg(feature = "profiles")]
+#[cfg(feature = "profile-operations")]
 pub mod profiles;
 #[cfg(feature = "cluster")]
 pub mod round_trips;

@@ -8,7 +8,7 @@ pub mod drift;
 pub mod export_trace;
 pub mod findings;
 pub mod list;
-#[cfg(feature = "profiles")]
+#[cfg(feature = "profile-operations")]
 pub mod merge_profiles;
 mod sessions;
 pub mod settings;

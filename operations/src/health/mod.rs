@@ -4,7 +4,7 @@ pub mod alerts;
 pub mod history;
 pub mod history_shares;
 pub mod metrics;
-#[cfg(feature = "remedies")]
+#[cfg(feature = "remedy-operations")]
 pub mod remedies;
 pub mod silences;
 pub mod thresholds;

@@ -16,7 +16,7 @@ pub async fn inspect_process(
     pid: ProcessAddress,
 ) -> Result<ProcessDetail, OperationError> {
     let detail = detail(&context, &pid).await?;
-    #[cfg(feature = "profiles")]
+    #[cfg(feature = "profile-operations")]
     if detail.process.counts.as_ref().is_some_and(|counters| counters.handling.is_some()) {
         let stack = arsenal_profiler::stack_of_process(&context, &detail.process.pid).await;
         return Ok(ProcessDetail { stack, ..detail });

@@ -22,7 +22,7 @@ pub async fn delete_faults(
     between: Option<Vec<NodeName>>,
 ) -> Result<HealedLinks, OperationError> {
     // It would renew its cuts.
-    #[cfg(feature = "experiments")]
+    #[cfg(feature = "experiment-operations")]
     drop(arsenal_experiments::Experiments::stop_all(&context).await);
     let between = between.as_deref().and_then(|nodes| <&[NodeName; 2]>::try_from(nodes).ok());
     end_faults(&context, between.map(<[NodeName; 2]>::each_ref)).await
