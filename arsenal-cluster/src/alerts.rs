@@ -5,4 +5,7 @@
 //! node watches, and their alerts become one when the sides meet again.
 
 #[doc(inline)]
-pub use arsenal_node::alerts::{Acknowledgement, Alert, Silence};
+pub use arsenal_node::{
+    alerts::Acknowledgement,
+    released::{Alert, Silence},
+};

@@ -2,9 +2,13 @@
 
 #[doc(inline)]
 pub use arsenal_node::health::{
-    Aggregate, Line, MeasuredTroubles, NodeHistory, NodeMeasurements, OperationTrouble, Range,
-    Resource, SamplingRate, SamplingReason, Series, SeriesDeviation, ShortResource, ThresholdName,
-    ThresholdRow, Thresholds, Timings, Together, Unit, judging, read_time, rounded, time_of,
+    Aggregate, Line, NodeHistory, NodeMeasurements, OperationTrouble, Range, Resource,
+    SamplingRate, SamplingReason, ShortResource, Timings, Together, Unit, judging, read_time,
+    rounded, time_of,
+};
+#[doc(inline)]
+pub use arsenal_node::released::{
+    MeasuredTroubles, Series, SeriesDeviation, ThresholdName, ThresholdRow, Thresholds,
 };
 #[doc(inline)]
 pub use arsenal_runtime::findings::TopBy;

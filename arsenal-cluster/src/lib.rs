@@ -23,6 +23,7 @@ pub mod handle;
 pub mod health;
 pub mod message;
 pub mod node;
+pub mod open;
 pub mod prelude;
 pub mod process;
 #[cfg(feature = "sandboxes")]

@@ -41,6 +41,8 @@ mod fan_out;
 pub mod fnv;
 pub mod follow;
 #[doc(hidden)]
+pub mod frozen;
+#[doc(hidden)]
 pub mod fuzz;
 mod gather;
 pub mod headers;

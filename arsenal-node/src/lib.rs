@@ -17,6 +17,7 @@ pub mod memory;
 mod node;
 pub mod outage;
 mod readable;
+pub mod released;
 
 pub use arsenal_access::settings::Settings;
 pub use background::BACKGROUND_MAX;

@@ -188,14 +188,13 @@ fn detect(evidence: &Evidence, found: &mut Findings) -> Result<(), OperationErro
         } else {
             format!("It is blocked by {}: move that work to `spawn_blocking`.", blockers.join(", "))
         };
-        let mut finding = Finding {
-            summary: String::from("The runtime of the program is blocked"),
-            nodes: vec![node],
-            evidence: format!("A new task has waited for {}", span(blocked_ms)),
-            meaning: String::from("No actor, timer or connection on it makes progress."),
-            advice,
-            ..Finding::new(FindingCode::StuckHandler, FindingLevel::Critical, "runtime")
-        };
+        let mut finding =
+            Finding::new(FindingCode::StuckHandler, FindingLevel::Critical, "runtime");
+        finding.summary = String::from("The runtime of the program is blocked");
+        finding.nodes = vec![node];
+        finding.evidence = format!("A new task has waited for {}", span(blocked_ms));
+        finding.meaning = String::from("No actor, timer or connection on it makes progress.");
+        finding.advice = advice;
         finding.number("blocked_ms", blocked_ms);
         found.findings.push(finding);
     }

@@ -16,6 +16,7 @@ pub mod operations;
 pub mod processes;
 #[cfg(feature = "cluster")]
 pub mod registry;
+mod released;
 #[cfg(feature = "simulation")]
 pub mod simulation;
 #[cfg(feature = "cluster")]

@@ -4,14 +4,27 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// Defines the series, each with its place in memory and in files, its unit, and the way in which the nodes of
-/// a cluster add up.
+/// a cluster add up. A new series goes below `later`: the released enum is frozen, and only its successor gets it.
 macro_rules! series {
-    ($($(#[doc = $doc:literal])+ $variant:ident = $id:literal, $name:literal, $unit:ident, $together:ident;)+) => {
+    (released { $($released:tt)+ } later { $($later:tt)* }) => {
+        series!(@enum [#[schemars(with = "open::Series")]] $($released)+);
+        series!(@frozen $($released)+);
+
+        /// The successor of [`Series`](super::Series), which also has the series of later releases.
+        pub mod open {
+            use super::{Deserialize, JsonSchema, Serialize, Together, Unit};
+
+            series!(@enum [#[non_exhaustive]] $($released)+ $($later)*);
+        }
+    };
+    (
+        @enum [$($attribute:tt)*]
+        $($(#[doc = $doc:literal])+ $variant:ident = $id:literal, $name:literal, $unit:ident, $together:ident;)+
+    ) => {
         /// A number that each node measures about itself.
-        #[derive(
-            Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema,
-        )]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
         #[serde(rename_all = "snake_case")]
+        $($attribute)*
         #[repr(u8)]
         // The numbers are stored in files: they are never used again for another series.
         pub enum Series {
@@ -19,8 +32,13 @@ macro_rules! series {
         }
 
         impl Series {
-            /// All series, in the order of their numbers.
-            pub const ALL: [Self; SERIES] = [$(Self::$variant,)+];
+            /// All variants, in the order of their numbers.
+            pub(crate) const VARIANTS: [Self; [$($id as u8,)+].len()] = [$(Self::$variant,)+];
+
+            /// Returns the series with this number; `None` if this type does not have it.
+            pub fn of_number(number: u8) -> Option<Self> {
+                Self::VARIANTS.get(usize::from(number)).copied()
+            }
 
             /// Returns the name, as it appears in JSON.
             pub const fn as_str(self) -> &'static str {
@@ -37,65 +55,72 @@ macro_rules! series {
                 match self { $(Self::$variant => Together::$together,)+ }
             }
         }
-
-        /// Number of series.
-        pub const SERIES: usize = [$($id as u8,)+].len();
+    };
+    (@frozen $($(#[doc = $doc:literal])+ $variant:ident = $id:literal, $name:literal, $unit:ident, $together:ident;)+) => {
+        impl From<Series> for open::Series {
+            fn from(released: Series) -> Self {
+                match released { $(Series::$variant => Self::$variant,)+ }
+            }
+        }
     };
 }
 
 series! {
-    /// CPU time of the process, in percent of one core.
-    CpuPercent = 0, "cpu_percent", Percent, Mean;
-    /// Resident memory of the process.
-    MemoryBytes = 1, "memory_bytes", Bytes, Sum;
-    /// Used memory in percent of what the container or the machine has.
-    MemoryPercent = 2, "memory_percent", Percent, Mean;
-    /// Load average of the machine over one minute.
-    Load = 3, "load", Count, Mean;
-    /// Open files and connections of the process.
-    OpenFiles = 4, "open_files", Count, Sum;
-    /// Open files and connections in percent of their limit.
-    OpenFilesPercent = 5, "open_files_percent", Percent, Mean;
-    /// Threads of the process.
-    Threads = 6, "threads", Count, Sum;
-    /// Bytes that the network interfaces of the machine receive in a second.
-    ReceivedBytesPerS = 7, "received_bytes_per_s", BytesPerS, Sum;
-    /// Bytes that the network interfaces of the machine send in a second.
-    SentBytesPerS = 8, "sent_bytes_per_s", BytesPerS, Sum;
-    /// Used space in percent of the disk of the data directory.
-    DiskPercent = 9, "disk_percent", Percent, Mean;
-    /// Share of time for which the threads of the runtime are busy, in percent.
-    RuntimeBusyPercent = 10, "runtime_busy_percent", Percent, Mean;
-    /// Tasks that wait for a thread of the runtime.
-    RuntimeQueue = 11, "runtime_queue", Count, Sum;
-    /// Time for which a task that is due waits for a thread of the runtime.
-    RuntimeDelayMs = 12, "runtime_delay_ms", Ms, Mean;
-    /// Actors.
-    Actors = 13, "actors", Count, Sum;
-    /// Messages that wait in mailboxes.
-    MailboxMessages = 14, "mailbox_messages", Count, Sum;
-    /// Messages that actors handle in a second.
-    MessagesPerS = 15, "messages_per_s", PerS, Sum;
-    /// Actors that fail in a second.
-    FailuresPerS = 16, "failures_per_s", PerS, Sum;
-    /// Actors that replace failed ones in a second.
-    RestartsPerS = 17, "restarts_per_s", PerS, Sum;
-    /// Operations that end in a second.
-    OperationsPerS = 18, "operations_per_s", PerS, Sum;
-    /// Operations that fail in a second, without those that refuse a request for a reason of the caller.
-    OperationErrorsPerS = 19, "operation_errors_per_s", PerS, Sum;
-    /// Frames that go to other nodes in a second.
-    FramesPerS = 20, "frames_per_s", PerS, Sum;
-    /// The longest round-trip time to another node.
-    RoundTripMs = 21, "round_trip_ms", Ms, Mean;
-    /// Other nodes that gossip hears.
-    GossipNodes = 22, "gossip_nodes", Count, Mean;
-    /// The 99th percentile of the durations of operations.
-    OperationP99Ms = 23, "operation_p99_ms", Ms, Mean;
-    /// The 99th percentile of the durations of message handlers.
-    HandlerP99Ms = 24, "handler_p99_ms", Ms, Mean;
-    /// Free space on the disk of the data directory.
-    DiskFreeBytes = 25, "disk_free_bytes", Bytes, Sum;
+    released {
+        /// CPU time of the process, in percent of one core.
+        CpuPercent = 0, "cpu_percent", Percent, Mean;
+        /// Resident memory of the process.
+        MemoryBytes = 1, "memory_bytes", Bytes, Sum;
+        /// Used memory in percent of what the container or the machine has.
+        MemoryPercent = 2, "memory_percent", Percent, Mean;
+        /// Load average of the machine over one minute.
+        Load = 3, "load", Count, Mean;
+        /// Open files and connections of the process.
+        OpenFiles = 4, "open_files", Count, Sum;
+        /// Open files and connections in percent of their limit.
+        OpenFilesPercent = 5, "open_files_percent", Percent, Mean;
+        /// Threads of the process.
+        Threads = 6, "threads", Count, Sum;
+        /// Bytes that the network interfaces of the machine receive in a second.
+        ReceivedBytesPerS = 7, "received_bytes_per_s", BytesPerS, Sum;
+        /// Bytes that the network interfaces of the machine send in a second.
+        SentBytesPerS = 8, "sent_bytes_per_s", BytesPerS, Sum;
+        /// Used space in percent of the disk of the data directory.
+        DiskPercent = 9, "disk_percent", Percent, Mean;
+        /// Share of time for which the threads of the runtime are busy, in percent.
+        RuntimeBusyPercent = 10, "runtime_busy_percent", Percent, Mean;
+        /// Tasks that wait for a thread of the runtime.
+        RuntimeQueue = 11, "runtime_queue", Count, Sum;
+        /// Time for which a task that is due waits for a thread of the runtime.
+        RuntimeDelayMs = 12, "runtime_delay_ms", Ms, Mean;
+        /// Actors.
+        Actors = 13, "actors", Count, Sum;
+        /// Messages that wait in mailboxes.
+        MailboxMessages = 14, "mailbox_messages", Count, Sum;
+        /// Messages that actors handle in a second.
+        MessagesPerS = 15, "messages_per_s", PerS, Sum;
+        /// Actors that fail in a second.
+        FailuresPerS = 16, "failures_per_s", PerS, Sum;
+        /// Actors that replace failed ones in a second.
+        RestartsPerS = 17, "restarts_per_s", PerS, Sum;
+        /// Operations that end in a second.
+        OperationsPerS = 18, "operations_per_s", PerS, Sum;
+        /// Operations that fail in a second, without those that refuse a request for a reason of the caller.
+        OperationErrorsPerS = 19, "operation_errors_per_s", PerS, Sum;
+        /// Frames that go to other nodes in a second.
+        FramesPerS = 20, "frames_per_s", PerS, Sum;
+        /// The longest round-trip time to another node.
+        RoundTripMs = 21, "round_trip_ms", Ms, Mean;
+        /// Other nodes that gossip hears.
+        GossipNodes = 22, "gossip_nodes", Count, Mean;
+        /// The 99th percentile of the durations of operations.
+        OperationP99Ms = 23, "operation_p99_ms", Ms, Mean;
+        /// The 99th percentile of the durations of message handlers.
+        HandlerP99Ms = 24, "handler_p99_ms", Ms, Mean;
+        /// Free space on the disk of the data directory.
+        DiskFreeBytes = 25, "disk_free_bytes", Bytes, Sum;
+    }
+    later {}
 }
 
 /// The unit of a series.
@@ -125,37 +150,55 @@ pub enum Together {
     Mean,
 }
 
+/// Number of the variants of [`Series`].
+pub const SERIES: usize = Series::VARIANTS.len();
+
+/// Number of all series.
+pub(crate) const ALL_SERIES: usize = open::Series::VARIANTS.len();
+
 impl Series {
+    /// All variants, in the order of their numbers.
+    pub const ALL: [Self; SERIES] = Self::VARIANTS;
+}
+
+impl open::Series {
+    /// All series, in the order of their numbers.
+    pub const ALL: &'static [Self] = &Self::VARIANTS;
+
     /// Returns the place of the series in [`Values`].
     const fn index(self) -> usize {
         self as usize
     }
+}
 
-    /// Returns the series with this number; `None` if this release does not know it.
-    pub fn of_number(number: u8) -> Option<Self> {
-        Self::ALL.get(usize::from(number)).copied()
+/// Fails with the series itself if it came after the release.
+impl TryFrom<open::Series> for Series {
+    type Error = open::Series;
+
+    fn try_from(successor: open::Series) -> Result<Self, Self::Error> {
+        Self::of_number(successor as u8).ok_or(successor)
     }
 }
 
 /// One value of each series. Unknown ones are not numbers.
 #[derive(Clone, Copy, Debug)]
-pub struct Values([f32; SERIES]);
+pub struct Values([f32; ALL_SERIES]);
 
 impl Default for Values {
     fn default() -> Self {
-        Self([f32::NAN; SERIES])
+        Self([f32::NAN; ALL_SERIES])
     }
 }
 
 impl Values {
     /// Returns the value of a series, if it is known.
-    pub fn get(&self, series: Series) -> Option<f64> {
-        self.0.get(series.index()).copied().filter(|value| !value.is_nan()).map(f64::from)
+    pub fn get(&self, series: impl Into<open::Series>) -> Option<f64> {
+        self.0.get(series.into().index()).copied().filter(|value| !value.is_nan()).map(f64::from)
     }
 
     /// Sets the value of a series. `None` means unknown.
-    pub fn set(&mut self, series: Series, value: Option<f64>) {
-        if let Some(place) = self.0.get_mut(series.index()) {
+    pub fn set(&mut self, series: impl Into<open::Series>, value: Option<f64>) {
+        if let Some(place) = self.0.get_mut(series.into().index()) {
             #[expect(clippy::cast_possible_truncation, reason = "six digits are enough")]
             let value = value.map_or(f32::NAN, |value| value as f32);
             *place = value;
@@ -163,6 +206,11 @@ impl Values {
     }
 
     /// Returns all known values.
+    pub fn all_known(&self) -> impl Iterator<Item = (open::Series, f64)> + '_ {
+        open::Series::ALL.iter().filter_map(|series| Some((*series, self.get(*series)?)))
+    }
+
+    /// Returns the known values of the series that [`Series`] has.
     pub fn known(&self) -> impl Iterator<Item = (Series, f64)> + '_ {
         Series::ALL.into_iter().filter_map(|series| Some((series, self.get(series)?)))
     }
@@ -174,13 +222,22 @@ mod tests {
 
     #[test]
     fn each_series_has_its_place_and_its_name() {
-        for (index, series) in Series::ALL.into_iter().enumerate() {
+        for (index, series) in open::Series::ALL.iter().copied().enumerate() {
             assert_eq!(series.index(), index, "{series:?}");
-            assert_eq!(Series::of_number(u8::try_from(index).unwrap()), Some(series));
+            assert_eq!(open::Series::of_number(u8::try_from(index).unwrap()), Some(series));
             let json = postcard::to_stdvec(&series).unwrap();
             assert_eq!(usize::from(json[0]), index, "{series:?}");
         }
         assert_eq!(Series::of_number(255), None);
+    }
+
+    #[test]
+    fn a_released_series_is_the_same_as_its_successor() {
+        for series in Series::ALL {
+            let successor = open::Series::from(series);
+            assert_eq!(successor.as_str(), series.as_str());
+            assert_eq!(Series::try_from(successor), Ok(series));
+        }
     }
 
     #[test]

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     history::Summary,
-    series::{Series, Values},
+    series::{Values, open::Series},
     timings::Timings,
 };
 
@@ -159,7 +159,7 @@ impl Store {
 fn encode(summary: &Summary) -> Vec<u8> {
     #[expect(clippy::cast_possible_truncation, reason = "they were read from such numbers")]
     let short = |value: f64| value as f32;
-    let values = summary.mean.known().map(|(series, mean)| {
+    let values = summary.mean.all_known().map(|(series, mean)| {
         let [min, max] = [&summary.min, &summary.max].map(|them| them.get(series).unwrap_or(mean));
         (series as u8, short(mean), short(min), short(max))
     });

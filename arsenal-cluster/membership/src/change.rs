@@ -12,10 +12,13 @@ use serde::{Deserialize, Serialize};
 use super::{event_filter::EventKind, split::Evidence};
 
 /// A change that a node has seen.
+// Its variants may get fields, so other crates create them from those of the released type.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "kind", rename_all = "snake_case")]
+#[non_exhaustive]
 pub enum Change {
     /// The status of a node changed.
+    #[non_exhaustive]
     NodeStatus {
         /// The node.
         node: NodeName,
@@ -30,11 +33,13 @@ pub enum Change {
         reason: String,
     },
     /// A node was removed from the member list: it was down for a long time and is not a voter.
+    #[non_exhaustive]
     NodeForgotten {
         /// The node.
         node: NodeName,
     },
     /// The quorum verdict of this node changed.
+    #[non_exhaustive]
     Verdict {
         /// The previous verdict.
         before: Verdict,
@@ -44,6 +49,7 @@ pub enum Change {
         missing: BTreeSet<NodeName>,
     },
     /// The voter list changed.
+    #[non_exhaustive]
     Voters {
         /// The version of the new list.
         version: u64,
@@ -52,6 +58,7 @@ pub enum Change {
     },
     /// Split brain: two sides of the cluster can decide independently. Changes are refused until an
     /// operator resolves it.
+    #[non_exhaustive]
     SplitBrain {
         /// The evidence that was seen first.
         evidence: Evidence,
@@ -59,6 +66,7 @@ pub enum Change {
     /// The split brain is resolved.
     SplitBrainResolved,
     /// Another process claimed the name of a live node and was refused.
+    #[non_exhaustive]
     NameRefused {
         /// The name.
         node: NodeName,
@@ -69,26 +77,31 @@ pub enum Change {
     },
     /// Other nodes refuse this node because another process with its name is alive. This node
     /// decides nothing.
+    #[non_exhaustive]
     NameHeld {
         /// The generation that holds the name.
         holder: u64,
     },
     /// This node was paused. It confirms its paths before it decides anything.
+    #[non_exhaustive]
     Paused {
         /// Length of the pause in milliseconds.
         for_ms: u64,
     },
     /// The gossip of this node was restarted, after a failure or on request.
+    #[non_exhaustive]
     GossipRestarted {
         /// Number of restarts since the node started.
         times: u32,
     },
     /// The refresh loop of this node was restarted, after a panic or on request.
+    #[non_exhaustive]
     BeatRestarted {
         /// Number of restarts since the node started.
         times: u32,
     },
     /// A mutating request, reported by the node that received it.
+    #[non_exhaustive]
     Changed {
         /// The operation.
         operation: String,
@@ -103,6 +116,7 @@ pub enum Change {
         times: u32,
     },
     /// A process failed.
+    #[non_exhaustive]
     ProcessFailed {
         /// The process id.
         pid: String,
@@ -119,6 +133,7 @@ pub enum Change {
         times: u32,
     },
     /// A process was started to replace a failed one.
+    #[non_exhaustive]
     ProcessRestarted {
         /// The process id.
         pid: String,
@@ -132,6 +147,7 @@ pub enum Change {
         times: u32,
     },
     /// A sandbox was created.
+    #[non_exhaustive]
     SandboxCreated {
         /// The sandbox id.
         id: String,
@@ -142,6 +158,7 @@ pub enum Change {
         times: u32,
     },
     /// A sandbox was deleted.
+    #[non_exhaustive]
     SandboxDeleted {
         /// The sandbox id.
         id: String,
@@ -152,6 +169,7 @@ pub enum Change {
         times: u32,
     },
     /// An operator cut the link to another node. Both ends report it.
+    #[non_exhaustive]
     LinkCut {
         /// The other node.
         node: NodeName,
@@ -161,12 +179,14 @@ pub enum Change {
         until: String,
     },
     /// The link to another node is no longer cut. Both ends report it.
+    #[non_exhaustive]
     LinkHealed {
         /// The other node.
         node: NodeName,
     },
     /// Events before the next one are no longer available. Sent only to clients that follow the
     /// events.
+    #[non_exhaustive]
     EventsMissed {
         /// The reason.
         why: Missed,

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 )]
 #[serde(rename_all = "snake_case")]
 #[expect(missing_docs, reason = "each is the change of the same name")]
+#[non_exhaustive]
 pub enum EventKind {
     NodeStatus,
     NodeForgotten,
@@ -52,6 +53,7 @@ impl EventKind {
 
 /// A filter for events. By default, all events pass.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct EventFilter {
     /// The kinds that pass; all kinds if empty.
     pub kinds: BTreeSet<EventKind>,
@@ -60,10 +62,19 @@ pub struct EventFilter {
     pub node: Option<NodeName>,
 }
 
+impl EventFilter {
+    /// Creates a filter for these kinds, or for all if there are none, and for one node or all.
+    pub fn new(kinds: impl IntoIterator<Item = EventKind>, node: Option<NodeName>) -> Self {
+        let mut filter = Self { kinds: BTreeSet::new(), node };
+        filter.kinds.extend(kinds);
+        filter
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Change, Missed, events::ClusterEvent, samples::name};
+    use crate::{Missed, change::Change, events::ClusterEvent, samples::name};
 
     #[test]
     fn a_filter_lets_through_what_it_names_and_that_events_were_missed() {

@@ -107,7 +107,7 @@ mod tests {
     use futures_util::{FutureExt as _, StreamExt as _};
 
     use super::*;
-    use crate::{EVENTS_MAX, EventKind, samples::name};
+    use crate::{EVENTS_MAX, open::EventKind, samples::name};
 
     const GENERATION: u64 = 7;
 

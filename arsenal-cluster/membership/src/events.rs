@@ -6,7 +6,7 @@ use std::{
     sync::{Mutex, MutexGuard},
 };
 
-use arsenal_core::{answer::Unit, locks::IgnorePoison as _, name::NodeName};
+use arsenal_core::{answer::Unit, frozen, locks::IgnorePoison as _, name::NodeName};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
@@ -22,6 +22,7 @@ pub const EVENTS_MAX: usize = 1_000;
 
 /// An event in the cluster, as one node saw it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct ClusterEvent {
     /// The number of the event, counted from the start of the node.
     pub number: u64,
@@ -60,7 +61,11 @@ impl EventLog {
     }
 
     /// Adds an event to the log and wakes all subscribers.
-    pub fn push(&self, change: Change, at: String) {
+    pub fn push(&self, change: impl Into<Change>, at: String) {
+        self.record(change.into(), at);
+    }
+
+    fn record(&self, change: Change, at: String) {
         tracing::debug!(?change, "cluster event");
         self.newest.send_modify(|newest| {
             *newest += 1;
@@ -77,8 +82,13 @@ impl EventLog {
         });
     }
 
+    /// The same as [`Self::all_after`], without the events that the released type cannot hold.
+    pub fn after(&self, number: u64) -> Vec<crate::ClusterEvent> {
+        frozen::each(self.all_after(number))
+    }
+
     /// Returns the events after `number` that are still in the log.
-    pub fn after(&self, number: u64) -> Vec<ClusterEvent> {
+    pub fn all_after(&self, number: u64) -> Vec<ClusterEvent> {
         self.events().iter().filter(|event| event.number > number).cloned().collect()
     }
 

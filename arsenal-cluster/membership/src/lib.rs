@@ -19,6 +19,7 @@ mod lineage;
 mod member;
 mod members;
 pub mod partitions;
+mod released;
 pub mod resolution;
 #[cfg(test)]
 mod samples;
@@ -29,13 +30,23 @@ mod verdict;
 mod voter_store;
 mod zone;
 
+/// The successors of the types of events. Unlike those at the root of the crate, they get the kinds and fields of later
+/// releases.
+pub mod open {
+    pub use crate::{
+        change::Change,
+        event_filter::{EventFilter, EventKind},
+        event_watch::watch_events,
+        events::ClusterEvent,
+    };
+}
+
 pub use arsenal_core::process::ProcessCounts;
-pub use change::{Change, Missed};
+pub use change::Missed;
 pub use entries::VALUE_BYTES_MAX;
-pub use event_filter::{EventFilter, EventKind};
 pub use event_id::{EventId, InvalidEventId};
-pub use event_watch::{NeverTold, watch_events};
-pub use events::{ClusterEvent, EVENTS_MAX, EventLog};
+pub use event_watch::NeverTold;
+pub use events::{EVENTS_MAX, EventLog};
 #[expect(deprecated, reason = "programs still name it")]
 pub use facts::Judgement;
 pub use facts::{
@@ -46,6 +57,7 @@ pub use member::{MemberState, PathState, REASON_CLOSED, Sighting};
 /// The former name of [`PeerRejected`].
 pub use members::PeerRejected as NotTakenIn;
 pub use members::{LEASE, MEMBERS_MAX, Members, PeerRejected};
+pub use released::{Change, ClusterEvent, EventFilter, EventKind, watch_events};
 pub use split::{Evidence, Split};
 pub use verdict::{STABLE_AFTER, VoterConfig};
 pub use voter_store::VoterStore;

@@ -7,8 +7,8 @@ use arsenal_core::name::NodeName;
 use arsenal_core::process::SandboxId;
 use arsenal_node::{
     component::ComponentStatus,
-    health::{MeasuredTroubles, ThresholdName},
     readable,
+    released::{MeasuredTroubles, ThresholdName},
 };
 use arsenal_runtime::node::NamelessProcess;
 use schemars::JsonSchema;

@@ -28,15 +28,17 @@ mod evidence;
 #[cfg(feature = "sandboxes")]
 mod tests;
 
-use arsenal_core::{context::NodeContext, error::OperationError};
+use arsenal_core::{context::NodeContext, error::OperationError, frozen};
 #[doc(inline)]
 pub use arsenal_node::findings::{
-    ClusterHealth, FINDINGS_MAX, Finding, FindingCode, FindingLevel, Findings, HealthReason,
-    HealthVerdict, LookedAt, NextOperation, NotJudged, Problem, detector,
+    ClusterHealth, FINDINGS_MAX, FindingLevel, HealthReason, HealthVerdict, LookedAt,
+    NextOperation, NotJudged, Problem, detector,
 };
 #[doc(hidden)]
 pub use arsenal_node::findings::{Detected, Detecting, DetectorRegistration, detecting};
 use arsenal_node::findings::{Detector, Evidence, Inspection, detect};
+#[doc(inline)]
+pub use arsenal_node::released::{Finding, FindingCode, Findings};
 #[cfg(feature = "sandboxes")]
 #[doc(inline)]
 pub use arsenal_sandbox::findings::{LostShare, StoppedShare};
@@ -57,7 +59,8 @@ pub fn findings(facts: &ClusterFacts) -> Vec<Finding> {
     let mut evidence = Evidence::default();
     evidence.add(facts);
     evidence.set("at", &facts.partitions.updated_at);
-    detect(&evidence, detectors).expect("the facts have the members of all tools").findings
+    let found = detect(&evidence, detectors).expect("the facts have the members of all tools");
+    frozen::each(found.findings)
 }
 
 /// Collects the problems of this node.

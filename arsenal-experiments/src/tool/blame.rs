@@ -122,7 +122,7 @@ mod tests {
         let suspect =
             Suspect { name: "drill".into(), targets, taken, known, left_behind, is_recent: false };
         let findings = vec![failing("during"), failing("after")];
-        let mut found = Findings { findings, looked_at: LookedAt::default(), at: String::new() };
+        let mut found = Findings::new(findings, LookedAt::default(), String::new());
         blame(&suspect, &mut found);
         let names: Vec<_> = found.findings.iter().map(|it| it.experiment.as_deref()).collect();
         assert_eq!(names, [Some("drill"), None]);

@@ -156,10 +156,6 @@ fn health(findings: &[Map<String, Value>], looked_at: &LookedAt) -> HealthVerdic
         .map(super::rank)
         .map(|(level, code)| Finding::new(code, level, ""))
         .collect();
-    let known = arsenal_node::findings::Findings {
-        findings,
-        looked_at: looked_at.clone(),
-        at: String::new(),
-    };
+    let known = arsenal_node::findings::Findings::new(findings, looked_at.clone(), String::new());
     known.health(looked_at.missing.clone()).status
 }

@@ -11,8 +11,9 @@ mod silence_rules;
 mod silences;
 mod watching;
 
+pub(crate) use self::model::named_after;
 pub use self::{
-    model::{Acknowledgement, Alert, Silence},
+    model::{Acknowledgement, Alert, AlertList, Silence},
     operation::{call_share_alerts, share_alerts},
     silences::SILENCE,
     watching::Alerts,

@@ -17,6 +17,7 @@ use crate::findings::{Finding, FindingCode};
     "id", "Level=finding.level", "Summary=finding.summary", "Age=since", "Silence=silenced_by",
     "Acknowledged=acknowledged.by",
 ]))]
+#[non_exhaustive]
 pub struct Alert {
     /// Identifier: that of the finding. An alert that comes again has the same one.
     pub id: String,
@@ -69,7 +70,7 @@ impl Alert {
 
 /// Splits an id that is named after one of these nodes into that node and the kind of its finding: `disk_short:c.soon`
 /// into `c`, and `disk_short` with `.soon`.
-pub(super) fn named_after<'a>(
+pub(crate) fn named_after<'a>(
     id: &'a str,
     nodes: impl IntoIterator<Item = &'a NodeName>,
 ) -> Option<(&'a NodeName, [&'a str; 2])> {
@@ -78,6 +79,25 @@ pub(super) fn named_after<'a>(
         let rest = subject.strip_prefix(node.as_str())?;
         (rest.is_empty() || rest.starts_with('.')).then_some((node, [code, rest]))
     })
+}
+
+/// The alerts of the cluster.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Alerts")]
+#[non_exhaustive]
+pub struct AlertList {
+    /// The alerts that fire, the worst first.
+    pub firing: Vec<Alert>,
+    /// Alerts that have ended, the last one first.
+    pub ended: Vec<Alert>,
+}
+
+impl AlertList {
+    /// Creates the list.
+    #[doc(hidden)]
+    pub const fn new(firing: Vec<Alert>, ended: Vec<Alert>) -> Self {
+        Self { firing, ended }
+    }
 }
 
 /// Somebody takes care of an alert.
@@ -96,6 +116,7 @@ pub struct Acknowledgement {
 /// Alerts that nobody is to be notified of for a while. The voters keep it as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["id", "Ends=until_ms", "alert", "code", "node", "by", "reason"]))]
+#[non_exhaustive]
 pub struct Silence {
     /// Identifier.
     #[serde(default)]
@@ -120,6 +141,12 @@ pub struct Silence {
 }
 
 impl Silence {
+    /// Returns a silence of all alerts, which has no id yet.
+    #[doc(hidden)]
+    pub const fn new(by: String, until_ms: i64) -> Self {
+        Self { id: String::new(), alert: None, code: None, node: None, until_ms, by, reason: None }
+    }
+
     /// Returns true if nobody is to be notified of an alert at this time.
     pub fn covers(&self, alert: &Alert, now_ms: i64) -> bool {
         now_ms < self.until_ms

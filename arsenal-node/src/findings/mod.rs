@@ -32,7 +32,7 @@ pub use self::{
     measured::{amount, title},
     model::{Finding, FindingCode, FindingLevel, Findings, LookedAt, NextOperation, NotJudged},
     stack::{StackFrame, Wait, WaitKind, WaitStack},
-    verdict::{ClusterHealth, HealthReason, HealthVerdict},
+    verdict::{ClusterHealth, HealthReason, HealthVerdict, NodeHealth},
 };
 
 /// Maximum number of findings in a response. The worst come first.

@@ -17,6 +17,7 @@ use super::WaitStack;
 /// The problems of the cluster, and the scope of the check.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[expect(clippy::struct_field_names, reason = "the list is what the path is called")]
+#[non_exhaustive]
 pub struct Findings {
     /// Problems, the worst first; empty if there are none.
     pub findings: Vec<Finding>,
@@ -69,6 +70,7 @@ const fn is_none(number: &usize) -> bool {
 /// A problem.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["level", "summary", "nodes", "Age=since", "id"]))]
+#[non_exhaustive]
 pub struct Finding {
     /// Identifier, which stays the same while the problem lasts.
     pub id: String,
@@ -119,6 +121,7 @@ pub struct Finding {
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
 )]
 #[serde(rename_all = "snake_case")]
+#[non_exhaustive]
 pub enum FindingCode {
     /// Two sides claim to decide.
     SplitBrain,
@@ -206,6 +209,9 @@ pub enum FindingCode {
     Custom,
     /// A remedy has not helped, and tries no more.
     RemedyExhausted,
+    /// Stands for a kind that came after the release.
+    #[cfg(test)]
+    OfTests,
 }
 
 /// The severity of a finding.
@@ -234,6 +240,14 @@ pub struct NextOperation {
     /// The body; absent if it needs none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub body: Option<Map<String, Value>>,
+}
+
+impl Findings {
+    /// Returns the result of a check at this time (RFC 3339).
+    #[doc(hidden)]
+    pub const fn new(findings: Vec<Finding>, looked_at: LookedAt, at: String) -> Self {
+        Self { findings, looked_at, at }
+    }
 }
 
 impl FindingLevel {
@@ -302,6 +316,8 @@ impl FindingCode {
             Self::Failures => "failures",
             Self::Custom => "custom",
             Self::RemedyExhausted => "remedy_exhausted",
+            #[cfg(test)]
+            Self::OfTests => "of_tests",
         }
     }
 }

@@ -10,6 +10,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Finding, FindingCode, FindingLevel, Findings};
+use crate::health::NodeMeasurements;
 
 /// The health of a cluster or a node.
 #[derive(
@@ -38,6 +39,24 @@ pub struct ClusterHealth {
     pub nodes: BTreeMap<NodeName, HealthVerdict>,
     /// The problems, the worst first. `cluster.findings` has their details.
     pub reasons: Vec<HealthReason>,
+    /// Time of the check (RFC 3339).
+    #[schemars(transform = Unit::Time)]
+    pub at: String,
+}
+
+/// The health of a node.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct NodeHealth {
+    /// The node.
+    pub node: NodeName,
+    /// Its health.
+    pub status: HealthVerdict,
+    /// The problems that concern the node, the worst first.
+    pub findings: Vec<Finding>,
+    /// Its last measurements; absent if it does not answer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub measurements: Option<NodeMeasurements>,
     /// Time of the check (RFC 3339).
     #[schemars(transform = Unit::Time)]
     pub at: String,
@@ -125,6 +144,19 @@ impl Findings {
         let status = if unknown { worst.max(HealthVerdict::Unknown) } else { worst };
         let reasons = self.findings.iter().map(Finding::reason).collect();
         ClusterHealth { status, nodes, reasons, at: self.at.clone() }
+    }
+
+    /// Returns the health of one node, with its last measurements if it has answered.
+    #[doc(hidden)]
+    pub fn node_health(self, node: NodeName, measurements: Option<NodeMeasurements>) -> NodeHealth {
+        let health = self.health([node.clone()]);
+        NodeHealth {
+            status: health.nodes.get(&node).copied().unwrap_or(HealthVerdict::Unknown),
+            findings: self.of_node(&node).cloned().collect(),
+            measurements,
+            at: self.at,
+            node,
+        }
     }
 
     /// Returns the findings about a node.

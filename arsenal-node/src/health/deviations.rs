@@ -5,7 +5,7 @@ use std::time::Duration;
 use arsenal_health::{
     history::Summary,
     judging::anomaly::{Detector, SmallestChange},
-    series::Series,
+    series::open::Series,
     timings::Timings,
 };
 use schemars::JsonSchema;
@@ -32,6 +32,7 @@ const USUAL_MIN: u8 = 2;
 
 /// A series that differs from its past.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct SeriesDeviation {
     /// The series.
     pub series: Series,

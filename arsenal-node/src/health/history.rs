@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use arsenal_core::answer::{Unit, columns};
 use arsenal_health::{
     history::{Aggregate, Line, Range, Sample},
-    series::Series,
+    series::open::Series,
     timings::Timings,
 };
 use schemars::JsonSchema;
@@ -53,7 +53,9 @@ impl Monitor {
         self.watch();
         let last: Option<Sample> = self.state().history.last().copied();
         let values = last.iter().flat_map(|last| {
-            last.values.known().map(|(series, value)| (series.as_str().to_owned(), rounded(value)))
+            last.values
+                .all_known()
+                .map(|(series, value)| (series.as_str().to_owned(), rounded(value)))
         });
         NodeMeasurements {
             sampling: self.rate(),

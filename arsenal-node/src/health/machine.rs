@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use arsenal_health::series::{Series, Values};
+use arsenal_health::series::{Values, open::Series};
 use sysinfo::{IS_SUPPORTED_SYSTEM, MemoryRefreshKind, Networks, Process, System};
 use tokio::time::Instant;
 

@@ -10,6 +10,7 @@ mod history_file;
 mod history_file;
 mod machine;
 mod memory_limits;
+mod merging;
 mod monitor;
 mod operations;
 mod own_process;
@@ -24,7 +25,7 @@ use std::collections::BTreeMap;
 pub use arsenal_health::{
     history::{Aggregate, Line, Range},
     judging,
-    series::{Series, Together, Unit, Values},
+    series::{Together, Unit, Values, open::Series},
     timings::Timings,
 };
 use schemars::JsonSchema;
@@ -35,6 +36,7 @@ pub use self::{
     history::{NodeHistory, NodeMeasurements, rounded},
     machine::as_f64,
     memory_limits::MemoryLimits,
+    merging::{MeasurementHistory, SeriesHistory},
     monitor::Monitor,
     operations::OperationTrouble,
     own_process::{open_files_limit, own_process},
@@ -49,6 +51,7 @@ use crate::readable::readable;
 /// Problems in the measurements of a node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
+#[non_exhaustive]
 pub struct MeasuredTroubles {
     /// Resources that are nearly used up, or will be soon.
     #[serde(deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]

@@ -18,7 +18,7 @@ use arsenal_core::{
 };
 use arsenal_health::{
     history::{History, Summary},
-    series::{Series, Values},
+    series::{Values, open::Series},
     timings::Timings,
 };
 use tokio::{

@@ -6,7 +6,7 @@ use arsenal_core::health::HealthStatus;
 use arsenal_health::{
     history::History,
     judging::forecast::forecast,
-    series::{Series, Values},
+    series::{Values, open::Series},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};

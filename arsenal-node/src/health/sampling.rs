@@ -5,7 +5,7 @@ use std::time::Duration;
 use arsenal_core::telemetry::OperationReading;
 use arsenal_health::{
     history::Sample,
-    series::{Series, Values},
+    series::{Values, open::Series},
     timings::Timings,
 };
 use tokio::{

@@ -25,6 +25,7 @@ macro_rules! thresholds {
             Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
         )]
         #[serde(rename_all = "snake_case")]
+        #[non_exhaustive]
         pub enum ThresholdName {
             $($(#[doc = $doc])+ $variant,)+
         }
@@ -83,6 +84,7 @@ thresholds! {
 #[schemars(transform = columns([
     "name", "warning", "critical", "Changed=is_changed", "description",
 ]))]
+#[non_exhaustive]
 pub struct ThresholdRow {
     /// The name.
     pub name: ThresholdName,

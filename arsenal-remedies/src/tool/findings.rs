@@ -79,30 +79,24 @@ fn exhausted(attempt: &RemedyAttempt) -> Option<Finding> {
     );
     let body = Map::from_iter([(String::from("target"), json!(target))]);
     let subject = format!("{rule}:{target}{}", if attempt.step == 0 { ":undo" } else { "" });
-    let mut found = Finding {
-        summary: format!("The remedy {rule} has given up on {target}"),
-        // An alert about a node that does not answer would never end.
-        nodes: attempt
-            .node
-            .iter()
-            .filter(|_| !is_of_absence(attempt.finding.code))
-            .cloned()
-            .collect(),
-        evidence: format!(
-            "{}. The finding was: {}",
-            sentence(attempt.exhausted.as_ref()?),
-            attempt.finding.summary
-        ),
-        meaning: String::from("The rule does nothing more for this target."),
-        advice: String::from(
-            "Find the cause in the evidence of the attempts, remove it, and reset the rule.",
-        ),
-        next: vec![
-            NextOperation::get("Show the attempts", "remedy.history", &history),
-            NextOperation::new("Reset the rule", "remedy.reset", "POST", &reset, Some(body)),
-        ],
-        ..Finding::new(FindingCode::RemedyExhausted, FindingLevel::Critical, &subject)
-    };
+    let mut found = Finding::new(FindingCode::RemedyExhausted, FindingLevel::Critical, &subject);
+    found.summary = format!("The remedy {rule} has given up on {target}");
+    // An alert about a node that does not answer would never end.
+    found.nodes =
+        attempt.node.iter().filter(|_| !is_of_absence(attempt.finding.code)).cloned().collect();
+    found.evidence = format!(
+        "{}. The finding was: {}",
+        sentence(attempt.exhausted.as_ref()?),
+        attempt.finding.summary
+    );
+    found.meaning = String::from("The rule does nothing more for this target.");
+    found.advice = String::from(
+        "Find the cause in the evidence of the attempts, remove it, and reset the rule.",
+    );
+    found.next = vec![
+        NextOperation::get("Show the attempts", "remedy.history", &history),
+        NextOperation::new("Reset the rule", "remedy.reset", "POST", &reset, Some(body)),
+    ];
     found.number("attempts", attempt.round);
     Some(found)
 }

@@ -19,7 +19,10 @@ use arsenal_core::{
     name::NodeName,
     telemetry::{ChangeLog, ChangeMade},
 };
-use arsenal_membership::{Change, EventKind, EventLog};
+use arsenal_membership::{
+    self as released, EventLog,
+    open::{Change, EventKind},
+};
 use tokio::time::Instant;
 
 use self::streaks::{Key, Streaks};
@@ -44,13 +47,14 @@ impl Activity {
 
     /// Records an event that is never combined with others.
     #[doc(hidden)]
-    pub fn tell(&self, change: Change) {
+    pub fn tell(&self, change: impl Into<Change>) {
         self.log.push(change, self.clock.now());
     }
 
     /// Records an event that is combined with others of its kind, if there are many.
     #[doc(hidden)]
-    pub fn tell_combined(&self, change: Change) {
+    pub fn tell_combined(&self, change: impl Into<Change>) {
+        let change = change.into();
         self.tell_unless_repeated(Key(change.kind(), [""; 3]), || change);
     }
 
@@ -63,9 +67,9 @@ impl Activity {
         }
     }
 
-    fn tell_unless_repeated(&self, key: Key<'_>, change: impl FnOnce() -> Change) {
+    fn tell_unless_repeated<C: Into<Change>>(&self, key: Key<'_>, change: impl FnOnce() -> C) {
         let now = Instant::now();
-        let told = self.streaks().happened(key, now, change);
+        let told = self.streaks().happened(key, now, || change().into());
         if let Some(change) = told {
             self.log.push(change, self.clock.at(now));
         }
@@ -80,7 +84,7 @@ impl ChangeLog for Activity {
     fn changed(&self, made: ChangeMade<'_>) {
         let ChangeMade { operation, path, by, outcome } = made;
         let like = Key(EventKind::Changed, [operation, by, outcome]);
-        self.tell_unless_repeated(like, || Change::Changed {
+        self.tell_unless_repeated(like, || released::Change::Changed {
             operation: operation.to_owned(),
             path: path.to_owned(),
             by: by.to_owned(),

@@ -4,7 +4,7 @@ use arsenal_actors::{
     instrument::{End, News, short_type},
     process::ProcessTable,
 };
-use arsenal_membership::{Change, EventKind};
+use arsenal_membership::{Change, open::EventKind};
 
 use super::{Activity, streaks::Key};
 

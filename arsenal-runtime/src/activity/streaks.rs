@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use arsenal_membership::{Change, EventKind};
+use arsenal_membership::open::{Change, EventKind};
 use tokio::time::Instant;
 
 /// Number of events in a streak that are reported individually.
@@ -103,13 +103,14 @@ mod tests {
     const SECOND: Duration = Duration::from_secs(1);
 
     fn failed(of: &str) -> Change {
-        Change::ProcessFailed {
+        arsenal_membership::Change::ProcessFailed {
             pid: String::from("a.1.2"),
             name: None,
             actor_type: of.to_owned(),
             error: String::from("broken"),
             times: 1,
         }
+        .into()
     }
 
     fn times(changes: &[Change]) -> Vec<u32> {

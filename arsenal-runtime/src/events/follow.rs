@@ -11,7 +11,10 @@ use arsenal_core::{
     limits::MERGED_EVENT_ID_BYTES_MAX,
     membership::NodeStatus,
 };
-use arsenal_membership::{Change, ClusterEvent, EventFilter, EventId, EventKind, watch_events};
+use arsenal_membership::{
+    EventId,
+    open::{Change, ClusterEvent, EventFilter, EventKind, watch_events},
+};
 use futures_util::{
     StreamExt as _,
     future::pending,
@@ -62,7 +65,7 @@ pub async fn follow_all(
     let watch = |filter, last: Option<&EventId>, replay| {
         watch_events(log, filter, last, replay, clock).map_err(|why| bad_id(&why))
     };
-    let statuses = EventFilter { kinds: [EventKind::NodeStatus].into(), node: None };
+    let statuses = EventFilter::new([EventKind::NodeStatus], None);
     let mut reader = Reader {
         seen: watch(query.filter.clone(), seen.as_ref(), query.replay)?.boxed(),
         statuses: watch(statuses, None, 0)?.boxed(),

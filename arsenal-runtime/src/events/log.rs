@@ -8,7 +8,10 @@ use arsenal_core::{
     error::{Violation, ViolationPlace},
     prelude::*,
 };
-use arsenal_membership::{ClusterEvent, EventFilter, EventId, EventLog, watch_events};
+use arsenal_membership::{
+    EventId, EventLog,
+    open::{ClusterEvent, EventFilter, watch_events},
+};
 use futures_util::StreamExt as _;
 
 /// The start of a stream.

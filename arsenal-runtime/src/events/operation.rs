@@ -1,7 +1,7 @@
 //! `GET /api/v1/cluster/activity`
 
 use arsenal_core::{answer::Stream, prelude::*};
-use arsenal_membership::{ClusterEvent, EventFilter, EventKind};
+use arsenal_membership::open::{ClusterEvent, EventFilter, EventKind};
 
 use super::{Start, follow};
 use crate::node::ClusterNode;
@@ -43,7 +43,7 @@ pub async fn activity(
 ) -> Result<impl Stream<Item = Result<Event<ClusterEvent>, OperationError>>, OperationError> {
     let runtime = ClusterNode::of(&context)?;
     let log = runtime.activity().log();
-    let filter = EventFilter { kinds: kinds.into_iter().flatten().collect(), node: None };
+    let filter = EventFilter::new(kinds.into_iter().flatten(), None);
     let since = since.map(|since| log.id(log.before(&since)).to_string());
     let start = Start { last: context.last_event_id().or(since.as_deref()), replay };
     follow(log, filter, start, *runtime.clock())

@@ -17,24 +17,21 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
         Verdict::Majority => return voters_left(facts).into_iter().collect(),
         Verdict::Solo | Verdict::Forming | Verdict::Whole | Verdict::Unstable => return Vec::new(),
     };
-    vec![Finding {
-        nodes: quorum.live.iter().cloned().collect(),
-        since: Some(quorum.since.clone()),
-        evidence: sentence(&facts.partitions.reason),
-        ..found
-    }]
+    found.nodes = quorum.live.iter().cloned().collect();
+    found.since = Some(quorum.since.clone());
+    found.evidence = sentence(&facts.partitions.reason);
+    vec![found]
 }
 
 fn split_brain(quorum: &Quorum) -> Finding {
-    Finding {
-        summary: String::from("Split brain: two sides claim to decide"),
-        meaning: String::from("Changes are refused until an operator chooses the voters."),
-        advice: String::from(
-            "Choose the voters of the side whose state is to be kept. You see the effect first.",
-        ),
-        next: vec![next::show_partitions(), next::plan_voters(&quorum.expected)],
-        ..Finding::new(FindingCode::SplitBrain, FindingLevel::Critical, "")
-    }
+    let mut found = Finding::new(FindingCode::SplitBrain, FindingLevel::Critical, "");
+    found.summary = String::from("Split brain: two sides claim to decide");
+    found.meaning = String::from("Changes are refused until an operator chooses the voters.");
+    found.advice = String::from(
+        "Choose the voters of the side whose state is to be kept. You see the effect first.",
+    );
+    found.next = vec![next::show_partitions(), next::plan_voters(&quorum.expected)];
+    found
 }
 
 /// Finds voters that have left the cluster. Those that are down are other findings.
@@ -50,20 +47,17 @@ fn voters_left(facts: &Facts) -> Option<Finding> {
     let (live, expected) = (quorum.live.len(), quorum.expected.len());
     let bears = live.saturating_sub(expected / 2 + 1);
     let (noun, verb) = if gone.len() == 1 { ("Voter", "has") } else { ("Voters", "have") };
-    let mut found = Finding {
-        summary: format!("{noun} {} {verb} left", list(&gone)),
-        since: Some(quorum.since.clone()),
-        evidence: format!("{live} of {expected} voters are there"),
-        meaning: match bears {
-            0 => String::from("If one more voter fails, nothing can be decided."),
-            bears => format!("The cluster bears the loss of {bears} more."),
-        },
-        advice: String::from(
-            "Start it again. If it is not to come back, choose the voters without it.",
-        ),
-        next: vec![next::show_node(first), next::plan_voters(&quorum.live)],
-        ..Finding::new(FindingCode::VoterMissing, FindingLevel::Warning, first.as_str())
+    let mut found = Finding::new(FindingCode::VoterMissing, FindingLevel::Warning, first.as_str());
+    found.summary = format!("{noun} {} {verb} left", list(&gone));
+    found.since = Some(quorum.since.clone());
+    found.evidence = format!("{live} of {expected} voters are there");
+    found.meaning = match bears {
+        0 => String::from("If one more voter fails, nothing can be decided."),
+        bears => format!("The cluster bears the loss of {bears} more."),
     };
+    found.advice =
+        String::from("Start it again. If it is not to come back, choose the voters without it.");
+    found.next = vec![next::show_node(first), next::plan_voters(&quorum.live)];
     found.number("voters_live", live);
     found.number("voters_expected", expected);
     found.nodes = gone;
@@ -71,15 +65,13 @@ fn voters_left(facts: &Facts) -> Option<Finding> {
 }
 
 fn minority(quorum: &Quorum) -> Finding {
-    let mut found = Finding {
-        summary: String::from("This side has no majority"),
-        meaning: String::from("Changes are refused on this side, and its reads may be stale."),
-        advice: String::from(
-            "Restore the missing voters, or the network to them. Choose other voters only if these are lost for good.",
-        ),
-        next: vec![next::show_connections(), next::show_partitions()],
-        ..Finding::new(FindingCode::Minority, FindingLevel::Critical, "")
-    };
+    let mut found = Finding::new(FindingCode::Minority, FindingLevel::Critical, "");
+    found.summary = String::from("This side has no majority");
+    found.meaning = String::from("Changes are refused on this side, and its reads may be stale.");
+    found.advice = String::from(
+        "Restore the missing voters, or the network to them. Choose other voters only if these are lost for good.",
+    );
+    found.next = vec![next::show_connections(), next::show_partitions()];
     found.number("voters_live", quorum.live.len());
     found.number("voters_expected", quorum.expected.len());
     found

@@ -30,18 +30,15 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
             next::show_node(one),
         )
     };
-    vec![Finding {
-        summary: String::from("The copies of what the voters decided differ"),
-        evidence: format!(
-            "After the same decisions, the copy of {first} is not that of {}",
-            list(&nodes)
-        ),
-        meaning: String::from(
-            "Changes that were acknowledged may be missing, and children may run twice or not at all.",
-        ),
-        advice: String::from(advice),
-        next: vec![help],
-        nodes,
-        ..Finding::new(FindingCode::CopiesDiffer, FindingLevel::Critical, "")
-    }]
+    let mut found = Finding::new(FindingCode::CopiesDiffer, FindingLevel::Critical, "");
+    found.summary = String::from("The copies of what the voters decided differ");
+    found.evidence =
+        format!("After the same decisions, the copy of {first} is not that of {}", list(&nodes));
+    found.meaning = String::from(
+        "Changes that were acknowledged may be missing, and children may run twice or not at all.",
+    );
+    found.advice = String::from(advice);
+    found.next = vec![help];
+    found.nodes = nodes;
+    vec![found]
 }

@@ -67,17 +67,15 @@ fn describe(center: &NodeName, pairs: &[&Pair]) -> Finding {
     };
     let subject = format!("{center}-{}", others.first().map_or("", |name| name.as_str()));
     let since = pairs.iter().filter_map(|pair| cut_since(pair)).min();
-    let mut found = Finding {
-        summary: format!("{center} does not reach {}", list(&others)),
-        since: since.filter(|since| !since.is_empty()).map(str::to_owned),
-        evidence,
-        meaning: String::from("Requests to one of them through the other fail."),
-        advice: String::from(
-            "Check the network between them, not the nodes. Until it is repaired, send requests to a third node.",
-        ),
-        next: vec![next::show_partitions(), next::show_node(center)],
-        ..Finding::new(FindingCode::LinkCut, FindingLevel::Critical, &subject)
-    };
+    let mut found = Finding::new(FindingCode::LinkCut, FindingLevel::Critical, &subject);
+    found.summary = format!("{center} does not reach {}", list(&others));
+    found.since = since.filter(|since| !since.is_empty()).map(str::to_owned);
+    found.evidence = evidence;
+    found.meaning = String::from("Requests to one of them through the other fail.");
+    found.advice = String::from(
+        "Check the network between them, not the nodes. Until it is repaired, send requests to a third node.",
+    );
+    found.next = vec![next::show_partitions(), next::show_node(center)];
     found.number("links", pairs.len());
     found.nodes.push(center.clone());
     found.nodes.extend(others);

@@ -12,17 +12,16 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
 
 fn describe(facts: &Facts, one: &NamelessProcess) -> Finding {
     let NamelessProcess { name, pid, kept_by, for_ms } = one;
-    let mut found = Finding {
-        summary: format!("Two processes have the name {name}"),
-        nodes: vec![pid.node.clone(), kept_by.node.clone()],
-        since: Some(before(&facts.at, *for_ms)),
-        evidence: format!("It belongs to {kept_by}. {pid} should have ended {} ago", span(*for_ms)),
-        measure: Some(String::from("late_ms")),
-        meaning: String::from("Both do the work that only one should do."),
-        advice: format!("{pid} is still handling a message. Kill it if it does not end."),
-        next: vec![next::show_process(pid), next::kill_process(pid)],
-        ..Finding::new(FindingCode::NamesInConflict, FindingLevel::Critical, name)
-    };
+    let mut found = Finding::new(FindingCode::NamesInConflict, FindingLevel::Critical, name);
+    found.summary = format!("Two processes have the name {name}");
+    found.nodes = vec![pid.node.clone(), kept_by.node.clone()];
+    found.since = Some(before(&facts.at, *for_ms));
+    found.evidence =
+        format!("It belongs to {kept_by}. {pid} should have ended {} ago", span(*for_ms));
+    found.measure = Some(String::from("late_ms"));
+    found.meaning = String::from("Both do the work that only one should do.");
+    found.advice = format!("{pid} is still handling a message. Kill it if it does not end.");
+    found.next = vec![next::show_process(pid), next::kill_process(pid)];
     found.number("late_ms", *for_ms);
     found.name_processes(&[pid.clone(), kept_by.clone()]);
     found

@@ -66,15 +66,13 @@ fn describe(code: FindingCode, reason: &str, nodes: &[&NodeInfo]) -> Option<Find
         0 => String::new(),
         ran => format!("; {} ran there", many(ran as u64, "process")),
     };
-    let mut found = Finding {
-        summary: format!("{noun} {} {verb} {state}", list(&names)),
-        since: Some(first.since.clone()),
-        evidence: format!("{}{ended}", sentence(reason)),
-        meaning: meaning.to_owned(),
-        advice: advice.to_owned(),
-        next: vec![next::show_node(&first.name), next::show_connections()],
-        ..Finding::new(code, level, first.name.as_str())
-    };
+    let mut found = Finding::new(code, level, first.name.as_str());
+    found.summary = format!("{noun} {} {verb} {state}", list(&names));
+    found.since = Some(first.since.clone());
+    found.evidence = format!("{}{ended}", sentence(reason));
+    found.meaning = meaning.to_owned();
+    found.advice = advice.to_owned();
+    found.next = vec![next::show_node(&first.name), next::show_connections()];
     found.number("nodes", names.len());
     found.number("processes", ran);
     found.nodes = names;

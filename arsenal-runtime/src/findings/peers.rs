@@ -57,27 +57,25 @@ fn unlike(facts: &Facts) -> Vec<Finding> {
             let node = *nodes.get(one.index)?;
             let value = |value| amount(value, series.unit());
             let name = series.as_str();
-            let mut found = Finding {
-                summary: format!("Node {node} differs from the others"),
-                nodes: vec![node.clone()],
-                evidence: format!(
+let mut found = Finding::new(
+                    FindingCode::NodeDiffers,
+                    FindingLevel::Warning,
+                    &format!("{node}.{name}"),
+                );
+found.summary = format!("Node {node} differs from the others");
+found.nodes = vec![node.clone()];
+found.evidence = format!(
                     "{}: {}, others {}",
                     title(name),
                     value(one.seen),
                     value(one.expected)
-                ),
-                measure: Some(name.to_owned()),
-                meaning: String::from("The work is not spread evenly, or something slows the node down."),
-                advice: String::from(
+                );
+found.measure = Some(name.to_owned());
+found.meaning = String::from("The work is not spread evenly, or something slows the node down.");
+found.advice = String::from(
                     "Look what runs there and nowhere else. If it is nothing of the cluster, look at the machine.",
-                ),
-                next: vec![next::show_history(name, None), next::show_node(node)],
-                ..Finding::new(
-                    FindingCode::NodeDiffers,
-                    FindingLevel::Warning,
-                    &format!("{node}.{name}"),
-                )
-            };
+                );
+found.next = vec![next::show_history(name, None), next::show_node(node)];
             found.float(name, one.seen);
             found.float("expected", one.expected);
             found.float("confidence", one.confidence);
@@ -110,25 +108,23 @@ fn clocks(facts: &Facts) -> Vec<Finding> {
         let is_critical = apart >= threshold.critical;
         let level = if is_critical { FindingLevel::Critical } else { FindingLevel::Warning };
         let direction = if *clock > usual { "ahead of" } else { "behind" };
-        let mut found = Finding {
-            summary: if is_tie {
-                format!("The clocks of {} differ", list(&nodes))
-            } else {
-                format!("The clock of node {node} is wrong")
-            },
-            evidence: format!("{node} is {} {direction} the others", span(apart)),
-            measure: Some(String::from("apart_ms")),
-            meaning: String::from(if refuses_gossip(clock.abs_diff(usual), uncertain) {
-                "The nodes refuse each other's gossip, and times in their logs and findings cannot be compared."
-            } else {
-                "Times in logs, events and findings of these nodes cannot be compared."
-            }),
-            advice: String::from(
-                "See if the time service (chrony, systemd-timesyncd) runs on the machine.",
-            ),
-            next: vec![next::show_node(node), next::show_connections()],
-            ..Finding::new(FindingCode::ClockSkew, level, node.as_str())
+        let mut found = Finding::new(FindingCode::ClockSkew, level, node.as_str());
+        found.summary = if is_tie {
+            format!("The clocks of {} differ", list(&nodes))
+        } else {
+            format!("The clock of node {node} is wrong")
         };
+        found.evidence = format!("{node} is {} {direction} the others", span(apart));
+        found.measure = Some(String::from("apart_ms"));
+        found.meaning = String::from(if refuses_gossip(clock.abs_diff(usual), uncertain) {
+            "The nodes refuse each other's gossip, and times in their logs and findings cannot be compared."
+        } else {
+            "Times in logs, events and findings of these nodes cannot be compared."
+        });
+        found.advice = String::from(
+            "See if the time service (chrony, systemd-timesyncd) runs on the machine.",
+        );
+        found.next = vec![next::show_node(node), next::show_connections()];
         found.nodes = nodes;
         found.number("apart_ms", apart);
         found
@@ -154,15 +150,13 @@ fn versions(facts: &Facts) -> Option<Finding> {
     let groups: Vec<_> = versions.iter().map(with).collect();
     let few = groups.iter().min_by_key(|(count, ..)| *count)?;
     let texts: Vec<&str> = groups.iter().map(|(_, text, _)| text.as_str()).collect();
-    let mut found = Finding {
-        summary: String::from("The nodes run different versions"),
-        nodes: few.2.clone(),
-        evidence: texts.join(", "),
-        meaning: String::from("The same request can have different results on different nodes."),
-        advice: String::from("Finish the upgrade, or go back to one version."),
-        next: vec![next::show_status()],
-        ..Finding::new(FindingCode::VersionSkew, FindingLevel::Warning, "")
-    };
+    let mut found = Finding::new(FindingCode::VersionSkew, FindingLevel::Warning, "");
+    found.summary = String::from("The nodes run different versions");
+    found.nodes = few.2.clone();
+    found.evidence = texts.join(", ");
+    found.meaning = String::from("The same request can have different results on different nodes.");
+    found.advice = String::from("Finish the upgrade, or go back to one version.");
+    found.next = vec![next::show_status()];
     found.number("versions", groups.len());
     Some(found)
 }
@@ -208,23 +202,20 @@ fn unheard(facts: &Facts, clocks: &[Finding]) -> Option<Finding> {
     }
     names.sort();
     let first = names.first()?;
-    let mut found = Finding {
-        summary: format!("Gossip of {} does not arrive", list(&names)),
-        evidence: format!(
-            "{} work over TCP, but not over UDP",
-            many(pairs.len() as u64, "connection")
-        ),
-        meaning: String::from(
-            "Processes and versions of these nodes are not known, and a failure is noticed late.",
-        ),
-        advice: String::from(if pairs.iter().all(is_skewed) {
-            "Correct the clocks: nodes refuse the gossip of a node whose clock differs by more than a minute."
-        } else {
-            "Allow UDP between the nodes, on the port of --listen."
-        }),
-        next: vec![next::show_connections(), next::show_tool("gossip")],
-        ..Finding::new(FindingCode::GossipFailing, FindingLevel::Critical, first.as_str())
-    };
+    let mut found =
+        Finding::new(FindingCode::GossipFailing, FindingLevel::Critical, first.as_str());
+    found.summary = format!("Gossip of {} does not arrive", list(&names));
+    found.evidence =
+        format!("{} work over TCP, but not over UDP", many(pairs.len() as u64, "connection"));
+    found.meaning = String::from(
+        "Processes and versions of these nodes are not known, and a failure is noticed late.",
+    );
+    found.advice = String::from(if pairs.iter().all(is_skewed) {
+        "Correct the clocks: nodes refuse the gossip of a node whose clock differs by more than a minute."
+    } else {
+        "Allow UDP between the nodes, on the port of --listen."
+    });
+    found.next = vec![next::show_connections(), next::show_tool("gossip")];
     found.number("silent", names.len());
     found.nodes = names;
     Some(found)

@@ -21,33 +21,30 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
 }
 
 fn describe(UnreadableRecord { kind, name, why }: &UnreadableRecord) -> Finding {
-    Finding {
-        summary: format!("The record of the {kind} `{name}` cannot be read"),
-        evidence: why.clone(),
-        meaning: String::from("It has no effect, and its name is not free."),
-        advice: String::from(
-            "If a later release wrote it, upgrade these nodes. Otherwise delete it, and create it again.",
-        ),
-        next: vec![next::delete_record(kind, name)],
-        ..Finding::new(
-            FindingCode::RecordUnreadable,
-            FindingLevel::Critical,
-            &format!("{kind}/{name}"),
-        )
-    }
+    let mut found = Finding::new(
+        FindingCode::RecordUnreadable,
+        FindingLevel::Critical,
+        &format!("{kind}/{name}"),
+    );
+    found.summary = format!("The record of the {kind} `{name}` cannot be read");
+    found.evidence = why.clone();
+    found.meaning = String::from("It has no effect, and its name is not free.");
+    found.advice = String::from(
+        "If a later release wrote it, upgrade these nodes. Otherwise delete it, and create it again.",
+    );
+    found.next = vec![next::delete_record(kind, name)];
+    found
 }
 
 fn held_back(count: u64) -> Finding {
-    let mut found = Finding {
-        summary: format!("A repair has held {} back", many(count, "record")),
-        evidence: String::from("They were missing on some voters, or had other values there"),
-        meaning: String::from("Children and sandboxes among them do not run."),
-        advice: String::from(
-            "Keep those that were lost (`voter keep-held`), and drop those that were deleted (`voter drop-held`).",
-        ),
-        next: vec![next::list_held_records()],
-        ..Finding::new(FindingCode::RecordsHeld, FindingLevel::Warning, "")
-    };
+    let mut found = Finding::new(FindingCode::RecordsHeld, FindingLevel::Warning, "");
+    found.summary = format!("A repair has held {} back", many(count, "record"));
+    found.evidence = String::from("They were missing on some voters, or had other values there");
+    found.meaning = String::from("Children and sandboxes among them do not run.");
+    found.advice = String::from(
+        "Keep those that were lost (`voter keep-held`), and drop those that were deleted (`voter drop-held`).",
+    );
+    found.next = vec![next::list_held_records()];
     found.number("records", count);
     found
 }

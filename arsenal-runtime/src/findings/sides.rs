@@ -11,18 +11,16 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
         return Vec::new();
     }
     let texts: Vec<String> = sides.iter().map(|side| list(&side.members)).collect();
-    let mut found = Finding {
-        summary: format!("The cluster is partitioned into {} sides", sides.len()),
-        nodes: sides.iter().flat_map(|side| side.members.iter().cloned()).collect(),
-        since: facts.partitions.pairs.iter().filter_map(cut_since).min().map(str::to_owned),
-        evidence: texts.join(" | "),
-        meaning: String::from("Nodes on different sides run, but do not reach each other."),
-        advice: String::from(
-            "Repair the network between them. Do not restart nodes: that loses their state.",
-        ),
-        next: vec![next::show_partitions(), next::show_connections()],
-        ..Finding::new(FindingCode::Partition, FindingLevel::Critical, "")
-    };
+    let mut found = Finding::new(FindingCode::Partition, FindingLevel::Critical, "");
+    found.summary = format!("The cluster is partitioned into {} sides", sides.len());
+    found.nodes = sides.iter().flat_map(|side| side.members.iter().cloned()).collect();
+    found.since = facts.partitions.pairs.iter().filter_map(cut_since).min().map(str::to_owned);
+    found.evidence = texts.join(" | ");
+    found.meaning = String::from("Nodes on different sides run, but do not reach each other.");
+    found.advice = String::from(
+        "Repair the network between them. Do not restart nodes: that loses their state.",
+    );
+    found.next = vec![next::show_partitions(), next::show_connections()];
     found.number("sides", sides.len());
     let mut cut: Vec<&Pair> = facts.partitions.pairs.iter().collect();
     cut.retain(|pair| cut_since(pair).is_some());

@@ -65,83 +65,75 @@ pub(super) fn have_no_leader(facts: &Facts) -> bool {
 }
 
 fn no_voters(facts: &Facts) -> Finding {
-    Finding {
-        summary: String::from("This node has found no voters"),
-        nodes: facts.shares.keys().cloned().collect(),
-        evidence: String::from("It has no list of voters, and has met no node that has one"),
-        meaning: String::from("It belongs to no cluster, and refuses changes."),
-        advice: String::from(
-            "Check the addresses to join, the secret and the name of the cluster.",
-        ),
-        next: vec![next::show_connections()],
-        ..Finding::new(FindingCode::NoLeader, FindingLevel::Critical, "")
-    }
+    let mut found = Finding::new(FindingCode::NoLeader, FindingLevel::Critical, "");
+    found.summary = String::from("This node has found no voters");
+    found.nodes = facts.shares.keys().cloned().collect();
+    found.evidence = String::from("It has no list of voters, and has met no node that has one");
+    found.meaning = String::from("It belongs to no cluster, and refuses changes.");
+    found.advice =
+        String::from("Check the addresses to join, the secret and the name of the cluster.");
+    found.next = vec![next::show_connections()];
+    found
 }
 
 fn no_leader(facts: &Facts) -> Finding {
     let voters = &facts.partitions.quorum.expected;
-    let found = Finding {
-        summary: String::from("The voters have no leader"),
-        nodes: voters.iter().cloned().collect(),
-        evidence: String::from("They reach each other, but have decided on nothing for seconds"),
-        meaning: String::from("Strict names, children and sandboxes cannot change."),
-        advice: String::from(
-            "If most voters have lost their data directories, choose them again: the newest copy that is left is \
+    let mut found = Finding::new(FindingCode::NoLeader, FindingLevel::Critical, "");
+    found.summary = String::from("The voters have no leader");
+    found.nodes = voters.iter().cloned().collect();
+    found.evidence = String::from("They reach each other, but have decided on nothing for seconds");
+    found.meaning = String::from("Strict names, children and sandboxes cannot change.");
+    found.advice = String::from(
+        "If most voters have lost their data directories, choose them again: the newest copy that is left is \
              kept. Otherwise, see if their disks hang.",
-        ),
-        next: vec![next::plan_voters(voters), next::show_partitions()],
-        ..Finding::new(FindingCode::NoLeader, FindingLevel::Critical, "")
-    };
+    );
+    found.next = vec![next::plan_voters(voters), next::show_partitions()];
     let missing: Vec<NodeName> =
         voters.difference(&facts.partitions.quorum.live).cloned().collect();
     let newest = reports(facts).map(|(_, report)| report.condition.revision).max();
     if !missing.is_empty() && newest == Some(0) {
-        return Finding {
-            evidence: String::from("A new cluster begins to decide once all its voters are there"),
-            advice: format!("Start {}, or choose the voters that are there.", list(&missing)),
-            next: vec![next::show_connections(), next::plan_voters(&facts.partitions.quorum.live)],
-            ..found
-        };
+        found.evidence =
+            String::from("A new cluster begins to decide once all its voters are there");
+        found.advice = format!("Start {}, or choose the voters that are there.", list(&missing));
+        found.next =
+            vec![next::show_connections(), next::plan_voters(&facts.partitions.quorum.live)];
+        return found;
     }
     let failing = reports(facts).filter(|(_, report)| report.condition.store_error.is_some());
     let failing: Vec<NodeName> = failing.map(|(node, _)| node.clone()).collect();
     if failing.is_empty() {
         return found;
     }
-    Finding {
-        evidence: format!("The store of {} does not work", list(&failing)),
-        advice: String::from(
-            "Make room on these disks, or repair them. The voters go on by themselves.",
-        ),
-        next: vec![next::show_tool("directory")],
-        ..found
-    }
+    found.evidence = format!("The store of {} does not work", list(&failing));
+    found.advice =
+        String::from("Make room on these disks, or repair them. The voters go on by themselves.");
+    found.next = vec![next::show_tool("directory")];
+    found
 }
 
 fn leader_stalled(leader: &NodeName) -> Finding {
-    Finding {
-        summary: format!("The leader {leader} cannot commit"),
-        nodes: vec![leader.clone()],
-        evidence: String::from("The voters answer it, but a change has waited for seconds"),
-        meaning: String::from("Strict names, children and sandboxes cannot change."),
-        advice: format!("Stop {leader}, so that another voter leads, and see if its disk hangs."),
-        next: vec![next::show_node(leader), next::show_tool("directory")],
-        ..Finding::new(FindingCode::LeaderStalled, FindingLevel::Critical, "")
-    }
+    let mut found = Finding::new(FindingCode::LeaderStalled, FindingLevel::Critical, "");
+    found.summary = format!("The leader {leader} cannot commit");
+    found.nodes = vec![leader.clone()];
+    found.evidence = String::from("The voters answer it, but a change has waited for seconds");
+    found.meaning = String::from("Strict names, children and sandboxes cannot change.");
+    found.advice =
+        format!("Stop {leader}, so that another voter leads, and see if its disk hangs.");
+    found.next = vec![next::show_node(leader), next::show_tool("directory")];
+    found
 }
 
 fn behind(node: &NodeName, evidence: String) -> Finding {
-    Finding {
-        summary: format!("Node {node} does not get the decisions of the voters"),
-        nodes: vec![node.clone()],
-        evidence,
-        meaning: String::from("Its lists are out of date, and it counts for no majority."),
-        advice: String::from(
-            "Restore its link to the leader. If that works, see if its disk hangs, and restart the node.",
-        ),
-        next: vec![next::show_partitions(), next::show_node(node)],
-        ..Finding::new(FindingCode::VoterBehind, FindingLevel::Critical, node.as_str())
-    }
+    let mut found = Finding::new(FindingCode::VoterBehind, FindingLevel::Critical, node.as_str());
+    found.summary = format!("Node {node} does not get the decisions of the voters");
+    found.nodes = vec![node.clone()];
+    found.evidence = evidence;
+    found.meaning = String::from("Its lists are out of date, and it counts for no majority.");
+    found.advice = String::from(
+        "Restore its link to the leader. If that works, see if its disk hangs, and restart the node.",
+    );
+    found.next = vec![next::show_partitions(), next::show_node(node)];
+    found
 }
 
 fn too_far(facts: &Facts) -> Option<Finding> {
@@ -155,38 +147,31 @@ fn too_far(facts: &Facts) -> Option<Finding> {
         .take(TRIPS_LISTED_MAX)
         .map(|((one, other), ms)| format!("{one} to {other} {ms} ms"));
     let concerned = reports(facts).filter(|(_, report)| !report.far_voters.is_empty());
-    let mut found = Finding {
-        summary: String::from("Voters are too far away"),
-        nodes: concerned.map(|(node, _)| node.clone()).collect(),
-        evidence: format!(
-            "Round trips beyond {limit} ms: {}",
-            trips.collect::<Vec<_>>().join(", ")
-        ),
-        meaning: String::from(
-            "These nodes lose their leases: strict children end, and changes may fail.",
-        ),
-        advice: format!(
-            "Bring the round trips below {limit} ms, or choose voters that are closer."
-        ),
-        next: vec![next::show_round_trips()],
-        ..Finding::new(FindingCode::VotersTooFar, FindingLevel::Critical, "")
-    };
+    let mut found = Finding::new(FindingCode::VotersTooFar, FindingLevel::Critical, "");
+    found.summary = String::from("Voters are too far away");
+    found.nodes = concerned.map(|(node, _)| node.clone()).collect();
+    found.evidence =
+        format!("Round trips beyond {limit} ms: {}", trips.collect::<Vec<_>>().join(", "));
+    found.meaning =
+        String::from("These nodes lose their leases: strict children end, and changes may fail.");
+    found.advice =
+        format!("Bring the round trips below {limit} ms, or choose voters that are closer.");
+    found.next = vec![next::show_round_trips()];
     found.number("round_trip_ms", longest);
     Some(found)
 }
 
 fn store_failing((node, report): (&NodeName, &CopyReport)) -> Option<Finding> {
-    Some(Finding {
-        summary: format!("Voter {node} cannot store decisions"),
-        nodes: vec![node.clone()],
-        evidence: report.condition.store_error.clone()?,
-        meaning: String::from("It counts for no majority, as if it were down."),
-        advice: String::from("Make room on its disk, or repair that. It votes again by itself."),
-        next: vec![next::show_tool("directory"), next::show_history("disk_percent", Some(node))],
-        ..Finding::new(
-            FindingCode::StoreFailing,
-            FindingLevel::Critical,
-            &format!("directory@{node}"),
-        )
-    })
+    let mut found = Finding::new(
+        FindingCode::StoreFailing,
+        FindingLevel::Critical,
+        &format!("directory@{node}"),
+    );
+    found.summary = format!("Voter {node} cannot store decisions");
+    found.nodes = vec![node.clone()];
+    found.evidence = report.condition.store_error.clone()?;
+    found.meaning = String::from("It counts for no majority, as if it were down.");
+    found.advice = String::from("Make room on its disk, or repair that. It votes again by itself.");
+    found.next = vec![next::show_tool("directory"), next::show_history("disk_percent", Some(node))];
+    Some(found)
 }

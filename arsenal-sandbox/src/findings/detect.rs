@@ -29,24 +29,23 @@ fn stopped(facts: &Facts) -> impl Iterator<Item = Finding> {
         let StoppedShare { name, node, reason, .. } = stopped.first()?;
         let nodes: Vec<NodeName> = stopped.iter().filter_map(|one| one.node.clone()).collect();
         let only = node.as_ref().filter(|_| stopped.len() == 1);
-        Some(Finding {
-            summary: format!("Processes of sandbox {name} do not run"),
-            evidence: match node {
+let mut found = Finding::new(FindingCode::SandboxStopped, FindingLevel::Warning, &id.to_string());
+found.summary = format!("Processes of sandbox {name} do not run");
+found.evidence = match node {
                 Some(node) => format!("Stopped on {node}: {reason}"),
                 None => format!("Not placed: {reason}"),
-            },
-            nodes,
-            meaning: String::from("They do not start by themselves while the cause lasts."),
-            advice: String::from(if node.is_some() {
+            };
+found.nodes = nodes;
+found.meaning = String::from("They do not start by themselves while the cause lasts.");
+found.advice = String::from(if node.is_some() {
                 "Remove the cause, for example with `sandbox scale` or with a program that has their blueprint, and \
                  restart the sandbox. Or delete it."
             } else {
                 "Start a node that has the names and labels that the sandbox asks for. `sandbox restart` replaces the \
                  names of nodes that are not in the cluster."
-            }),
-            next: vec![next::show_sandbox(id), next::restart_sandbox(id, only), next::delete_sandbox(id)],
-            ..Finding::new(FindingCode::SandboxStopped, FindingLevel::Warning, &id.to_string())
-        })
+            });
+found.next = vec![next::show_sandbox(id), next::restart_sandbox(id, only), next::delete_sandbox(id)];
+Some( found)
     })
 }
 
@@ -54,24 +53,22 @@ fn stopped(facts: &Facts) -> impl Iterator<Item = Finding> {
 fn orphaned(facts: &Facts) -> Vec<Finding> {
     let orphaned = facts.shares.iter().filter_map(|(node, share)| {
         let first = share.orphans.first()?;
-        let mut found = Finding {
-            summary: format!(
+let mut found = Finding::new(FindingCode::SandboxOrphaned, FindingLevel::Warning, node.as_str());
+found.summary = format!(
                 "{} of no use on {node}",
                 match share.orphans.len() {
                     1 => String::from("A sandbox is"),
                     many => format!("{} sandboxes are", count(many as u64)),
                 }
-            ),
-            nodes: vec![node.clone()],
-            evidence: format!("Processes of {first} have not ended"),
-            meaning: String::from("They go on working, although nobody can use or delete them any more."),
-            advice: String::from(
+            );
+found.nodes = vec![node.clone()];
+found.evidence = format!("Processes of {first} have not ended");
+found.meaning = String::from("They go on working, although nobody can use or delete them any more.");
+found.advice = String::from(
                 "If their handlers keep a thread busy, only a restart of the node ends them. Otherwise, they end by \
                  themselves once their cleanup (`post_stop`) returns.",
-            ),
-            next: vec![next::list_processes_by("handling_time"), next::show_node(node)],
-            ..Finding::new(FindingCode::SandboxOrphaned, FindingLevel::Warning, node.as_str())
-        };
+            );
+found.next = vec![next::list_processes_by("handling_time"), next::show_node(node)];
         found.number("sandboxes", share.orphans.len());
         Some(found)
     });
@@ -89,19 +86,17 @@ fn describe(facts: &Facts, node: &NodeName, lost: &[&LostShare]) -> Option<Findi
     let started = facts.nodes.iter().find(|known| known.name == *node);
     let started = started.filter(|known| known.status == NodeStatus::Up);
     let run = if started.is_some() { "an earlier run of node" } else { "node" };
-    let mut found = Finding {
-        summary: format!("{who} lost processes on {node}"),
-        nodes: vec![node.clone()],
-        since: started.and_then(|known| known.started_at.clone()),
-        evidence: format!("{} ended with {run} {node}", many(processes, "process")),
-        meaning: String::from("These processes of the sandbox do not run."),
-        advice: String::from(
-            "The processes start again when the node returns. To have them elsewhere, create the sandbox with \
+    let mut found = Finding::new(FindingCode::SandboxLost, FindingLevel::Warning, node.as_str());
+    found.summary = format!("{who} lost processes on {node}");
+    found.nodes = vec![node.clone()];
+    found.since = started.and_then(|known| known.started_at.clone());
+    found.evidence = format!("{} ended with {run} {node}", many(processes, "process"));
+    found.meaning = String::from("These processes of the sandbox do not run.");
+    found.advice = String::from(
+        "The processes start again when the node returns. To have them elsewhere, create the sandbox with \
              `on_node_loss` = `reschedule`.",
-        ),
-        next: vec![next::show_sandbox(&first.sandbox), next::delete_sandbox(&first.sandbox)],
-        ..Finding::new(FindingCode::SandboxLost, FindingLevel::Warning, node.as_str())
-    };
+    );
+    found.next = vec![next::show_sandbox(&first.sandbox), next::delete_sandbox(&first.sandbox)];
     if !facts.nodes.iter().any(|known| known.name == *node) {
         found.evidence =
             format!("{node} is not in the cluster, and should run {}", many(processes, "process"));

@@ -19,16 +19,14 @@ fn describe(since: &str, row: &ChildRow) -> Finding {
     } else {
         ("See what keeps it from running: its placement, its nodes, or the voters.", None)
     };
-    let mut found = Finding {
-        summary: format!("Child {name} does not run"),
-        nodes: row.node.iter().cloned().collect(),
-        since: Some(since.to_owned()),
-        evidence: row.why_not_running.clone().unwrap_or_default(),
-        meaning: String::from("The cluster should keep a process of it running, and has none."),
-        advice: String::from(advice),
-        next: [next::show_child(name)].into_iter().chain(help).collect(),
-        ..Finding::new(FindingCode::ChildMissing, FindingLevel::Critical, name)
-    };
+    let mut found = Finding::new(FindingCode::ChildMissing, FindingLevel::Critical, name);
+    found.summary = format!("Child {name} does not run");
+    found.nodes = row.node.iter().cloned().collect();
+    found.since = Some(since.to_owned());
+    found.evidence = row.why_not_running.clone().unwrap_or_default();
+    found.meaning = String::from("The cluster should keep a process of it running, and has none.");
+    found.advice = String::from(advice);
+    found.next = [next::show_child(name)].into_iter().chain(help).collect();
     if let Some(report) = &row.report {
         found.number("restarts", report.restarts);
     }
@@ -48,31 +46,31 @@ fn describe_trouble(facts: &Facts, node: &NodeName, child: &TroubledChild) -> Fi
     let name = child.name.as_str();
     match &child.trouble {
         ChildTrouble::RestartsShort { left, most, last_error } => {
-            let mut found = Finding {
-                summary: format!("Child {name} is about to be given up"),
-                nodes: vec![node.clone()],
-                evidence: format!(
-                    "{} of {most} restarts are left, after: {}",
-                    left,
-                    last_error.as_deref().unwrap_or("it ended by itself")
-                ),
-                meaning: String::from("After the last restart, the cluster leaves it stopped."),
-                advice: String::from("Remove the cause of the error, or allow more restarts."),
-                next: vec![next::show_child(name)],
-                ..Finding::new(FindingCode::RestartsShort, FindingLevel::Warning, name)
-            };
+            let mut found = Finding::new(FindingCode::RestartsShort, FindingLevel::Warning, name);
+            found.summary = format!("Child {name} is about to be given up");
+            found.nodes = vec![node.clone()];
+            found.evidence = format!(
+                "{} of {most} restarts are left, after: {}",
+                left,
+                last_error.as_deref().unwrap_or("it ended by itself")
+            );
+            found.meaning = String::from("After the last restart, the cluster leaves it stopped.");
+            found.advice = String::from("Remove the cause of the error, or allow more restarts.");
+            found.next = vec![next::show_child(name)];
             found.number("restarts_left", *left);
             found
         }
-        ChildTrouble::Misplaced { wanted, for_ms } => Finding {
-            summary: format!("Child {name} runs on the wrong node"),
-            nodes: vec![node.clone()],
-            since: Some(before(&facts.at, *for_ms)),
-            evidence: format!("It should run on {wanted}, and runs on {node}"),
-            meaning: String::from("It works, but not where an operator or its placement wants it."),
-            advice: String::from("Rebalance the children, or move this one."),
-            next: vec![next::show_child(name), next::rebalance()],
-            ..Finding::new(FindingCode::ChildMisplaced, FindingLevel::Warning, name)
-        },
+        ChildTrouble::Misplaced { wanted, for_ms } => {
+            let mut found = Finding::new(FindingCode::ChildMisplaced, FindingLevel::Warning, name);
+            found.summary = format!("Child {name} runs on the wrong node");
+            found.nodes = vec![node.clone()];
+            found.since = Some(before(&facts.at, *for_ms));
+            found.evidence = format!("It should run on {wanted}, and runs on {node}");
+            found.meaning =
+                String::from("It works, but not where an operator or its placement wants it.");
+            found.advice = String::from("Rebalance the children, or move this one.");
+            found.next = vec![next::show_child(name), next::rebalance()];
+            found
+        }
     }
 }

@@ -8,8 +8,9 @@ use std::{
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
 
-use crate::{Answer, Client, Error, Events, Request, types::DryRun};
+use crate::{Answer, Client, Error, Events, Request, request::Body, types::DryRun};
 
 /// The outcome of a call, once it is there.
 type Outcome<T> = BoxFuture<'static, Result<Answer<T>, Error>>;
@@ -56,6 +57,17 @@ impl<T> Call<T> {
         self
     }
 
+    /// Sets a field of the body that the type of the body lacks, because it came in a later release.
+    pub fn field(mut self, name: &str, value: impl Into<Value>) -> Self {
+        let mut fields = match self.request.body {
+            Body::Json(Value::Object(ref fields)) => fields.clone(),
+            Body::None | Body::Json(_) | Body::Raw { .. } => Map::new(),
+        };
+        fields.insert(name.to_owned(), value.into());
+        self.request = self.request.json(Value::Object(fields));
+        self
+    }
+
     /// Only reports where the operation would run, and refuses what the operation would refuse.
     pub fn dry_run(self) -> Call<DryRun> {
         Call::json(&self.client, self.request.dry_run())
@@ -74,6 +86,20 @@ impl<T: DeserializeOwned> Call<T> {
             Box::pin(async move { client.call(&request).await })
         };
         Self { client: client.clone(), request, send }
+    }
+
+    /// Reads the answer as another type, such as its successor in [`types::open`](crate::types::open).
+    ///
+    /// ```no_run
+    /// # async fn example(client: arsenal_client::Client) -> Result<(), arsenal_client::Error> {
+    /// use arsenal_client::types::open::ThresholdRow;
+    ///
+    /// let thresholds = client.threshold_list().read_as::<Vec<ThresholdRow>>().await?;
+    /// # Ok(())
+    /// # }
+    /// ```
+    pub fn read_as<Other: DeserializeOwned>(self) -> Call<Other> {
+        Call::json(&self.client, self.request)
     }
 }
 
@@ -114,5 +140,21 @@ impl<T> IntoFuture for Call<T> {
 impl<T> fmt::Debug for Call<T> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.debug_struct("Call").field("request", &self.request).finish_non_exhaustive()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::types::NodeDrainBody;
+
+    #[test]
+    fn a_later_field_joins_those_of_the_released_body() {
+        let client = Client::new("http://127.0.0.1:4000").unwrap();
+        let call =
+            client.node_drain("a", &NodeDrainBody { grace_ms: Some(5) }).field("later", true);
+        assert_eq!(call.request().body, Body::Json(json!({ "grace_ms": 5, "later": true })));
     }
 }

@@ -22,7 +22,7 @@
 //! ```
 //!
 //! The client works with later versions of the server, too: it ignores new fields, and new values of
-//! a text are `Other`.
+//! a text are `Other`. The successors in [`types::open`] have all fields and values of this version.
 //!
 //! Operations of your own program are called with [`Client::call`], by method and path:
 //!

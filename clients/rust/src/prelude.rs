@@ -2,6 +2,7 @@
 
 pub(crate) use std::{collections::BTreeMap, fmt::Display};
 
+use serde::de::DeserializeOwned;
 pub(crate) use serde::{Deserialize, Serialize};
 pub(crate) use serde_json::Value;
 
@@ -51,6 +52,33 @@ macro_rules! texts {
 
 pub(crate) use texts;
 
+/// Converts a released type to and from its successor of the same name.
+macro_rules! successor {
+    ($name:ident) => {
+        impl From<super::$name> for $name {
+            #[inline]
+            fn from(released: super::$name) -> Self {
+                through_json(&released)
+            }
+        }
+
+        impl From<$name> for super::$name {
+            #[inline]
+            fn from(successor: $name) -> Self {
+                through_json(&successor)
+            }
+        }
+    };
+}
+
+pub(crate) use successor;
+
+/// Converts as if a server had sent the value: unknown fields are left out, and unknown values are `Other`.
+pub(crate) fn through_json<To: DeserializeOwned>(value: &impl Serialize) -> To {
+    let converted = serde_json::to_value(value).and_then(serde_json::from_value);
+    converted.expect("both types read the same JSON, whose numbers are finite")
+}
+
 /// Returns true for `false` and empty lists, which need not be sent.
 pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
@@ -78,6 +106,16 @@ mod tests {
         assert_eq!(Change::deserialize(known).unwrap(), expected);
         let newer = json!({ "kind": "new", "node": "a" });
         assert_eq!(Change::deserialize(&newer).unwrap(), Change::Other(newer));
+    }
+
+    #[test]
+    fn a_released_type_converts_to_and_from_its_successor() {
+        let json = json!({ "id": "1", "by": "ann", "until_ms": 5, "code": "from_a_later_release" });
+        let successor = open::Silence::deserialize(&json).unwrap();
+        let released = Silence::from(successor.clone());
+        assert_eq!(released.code, Some(FindingCode::Other(String::from("from_a_later_release"))));
+        assert_eq!(open::Silence::from(released), successor);
+        assert_eq!(open::Series::from(Series::Load), open::Series::Load);
     }
 
     #[test]

@@ -1,4 +1,3 @@
 //! `GET /api/v1/cluster/activity`
 
-#[doc(inline)]
-pub use arsenal_runtime::events::activity;
+pub use crate::released::events::activity;

@@ -1,9 +1,8 @@
 //! `GET /api/v1/cluster/events`
 
 use arsenal_cluster::{
-    activity::{EventQuery, follow_all},
-    membership::{ClusterEvent, EventFilter, EventKind},
     node::RuntimeExt as _,
+    open::{ClusterEvent, EventFilter, EventKind},
 };
 use arsenal_core::{
     answer::Stream,
@@ -11,8 +10,10 @@ use arsenal_core::{
     membership::MembershipView,
     prelude::*,
 };
-use arsenal_runtime::events::{Start, follow};
+use arsenal_runtime::events::{EventQuery, Start, follow, follow_all};
 use futures_util::StreamExt as _;
+
+pub use crate::released::events::events;
 
 /// Streams cluster events as this node sees them.
 ///
@@ -22,8 +23,8 @@ use futures_util::StreamExt as _;
 /// keeps (1,000). If events are missing in between, also after a restart, the first event is
 /// `events_missed` and says why. An unknown node in `node` is refused with `not_found`, because it
 /// would never have events.
-#[operation(get, "/api/v1/cluster/events", tag = "cluster", stream)]
-pub async fn events(
+#[operation(get, "/api/v1/cluster/events", name = "cluster.events", stream)]
+pub(crate) async fn watch_events(
     context: NodeContext,
     /// Only events of this kind. May be repeated.
     #[param(name = "kind", length(max = 32))]
@@ -42,7 +43,7 @@ pub async fn events(
     if let Some(node) = &node {
         check_known(node, &context.membership())?;
     }
-    let filter = EventFilter { kinds: kinds.into_iter().flatten().collect(), node };
+    let filter = EventFilter::new(kinds.into_iter().flatten(), node);
     let last = context.last_event_id().map(str::to_owned);
     if include_activity {
         let replay = usize::try_from(replay).unwrap_or(usize::MAX);

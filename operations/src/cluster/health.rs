@@ -3,7 +3,7 @@
 use arsenal_core::{membership::NodeStatus, prelude::*};
 use arsenal_node::findings::ClusterHealth;
 
-use super::findings::list::call_findings;
+use super::findings::list::call_list_findings;
 
 /// Shows the health of the cluster and of each node.
 ///
@@ -11,7 +11,7 @@ use super::findings::list::call_findings;
 /// `warning` if somebody should look, and `unknown` if a node does not answer.
 #[operation(get, "/api/v1/cluster/health", tag = "cluster", timeout = "3s")]
 pub async fn health(context: NodeContext) -> Result<ClusterHealth, OperationError> {
-    let findings = call_findings(&context, None).await?;
+    let findings = call_list_findings(&context, None).await?;
     let view = context.membership();
     let there = view.members.iter().filter(|member| member.status != NodeStatus::Left);
     Ok(findings.health(there.map(|member| member.name.clone())))

@@ -1,68 +1,29 @@
 //! `GET /api/v1/health/history`
 
-use std::collections::BTreeMap;
-
 use arsenal_core::{
-    answer::{self, Shortfall, columns},
     error::{Violation, ViolationPlace},
     prelude::*,
 };
 use arsenal_node::{
     Node,
-    health::{
-        Aggregate, Line, NodeHistory, Range, Series, Timings, Together, Unit, read_time, rounded,
-        time_of,
-    },
+    health::{self as open, Aggregate, Range, Series, read_time},
 };
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
 
-use super::history_shares::call_share_history;
+use super::history_shares::call_history_of_node;
+
+pub use crate::released::health::{MeasurementHistory, SeriesHistory, history};
 
 /// The time range if a request has none, in seconds.
 const LAST: u32 = 15 * 60;
-
-/// Series over a time range, in equal steps.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-pub struct MeasurementHistory {
-    /// The beginning of the first step (RFC 3339).
-    #[schemars(transform = answer::Unit::Time)]
-    pub from: String,
-    /// The beginning of the first step, in ms since 1970.
-    #[schemars(transform = answer::Unit::EpochMilliseconds)]
-    pub from_ms: i64,
-    /// Length of a step in seconds.
-    pub step_s: u32,
-    /// The requested series.
-    pub series: Vec<SeriesHistory>,
-    /// Nodes that did not answer.
-    #[schemars(transform = Shortfall::Unanswered)]
-    pub missing: Vec<NodeName>,
-}
-
-/// A series of all nodes over a time range.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[schemars(transform = columns(["name", "unit", "Values=all"]))]
-pub struct SeriesHistory {
-    /// The series.
-    pub name: Series,
-    /// The unit of its values.
-    pub unit: Unit,
-    /// For each node, one value for each step; `null` where it is not known.
-    pub nodes: BTreeMap<NodeName, Line>,
-    /// The values of all nodes together: their sum, or their average for shares and times. A percentile is that of
-    /// all durations, not an average.
-    pub all: Line,
-}
 
 /// Shows how measurements have changed, on one node or on all.
 ///
 /// Samples of the last 15 minutes are kept for each second, those of the last six hours in steps of ten seconds,
 /// and those of the last seven days in steps of a minute. A node that nobody watches measures itself every ten
 /// seconds.
-#[operation(get, "/api/v1/health/history", tag = "health", timeout = "5s")]
+#[operation(get, "/api/v1/health/history", name = "health.history", timeout = "5s")]
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
-pub async fn history(
+pub(crate) async fn show_history(
     context: NodeContext,
     /// A series. May be repeated. `health.metrics` shows which there are.
     #[param(length(max = 32))]
@@ -81,7 +42,7 @@ pub async fn history(
     aggregate: Aggregate,
     /// Only this node.
     node: Option<NodeName>,
-) -> Result<MeasurementHistory, OperationError> {
+) -> Result<open::MeasurementHistory, OperationError> {
     let now = second(Node::of(&context)?.clock().millis());
     let to = read_second("to", to.as_deref())?.unwrap_or(now).min(now);
     let from = read_second("from", from.as_deref())?.unwrap_or_else(|| to.saturating_sub(LAST));
@@ -98,15 +59,9 @@ pub async fn history(
     let range = Range::of(from, to, points, now);
     let Range { from, step, steps } = range;
     let told =
-        call_share_history(&context, node, series.clone(), aggregate, from, step, steps).await?;
-    let each = series.iter().enumerate();
-    Ok(MeasurementHistory {
-        from: time_of(range.from),
-        from_ms: i64::from(range.from) * 1000,
-        step_s: range.step,
-        series: each.map(|(index, series)| merge(index, *series, &range, &told.data)).collect(),
-        missing: told.failures.into_iter().map(|failure| failure.node).collect(),
-    })
+        call_history_of_node(&context, node, series.clone(), aggregate, from, step, steps).await?;
+    let missing = told.failures.into_iter().map(|failure| failure.node).collect();
+    Ok(open::MeasurementHistory::merged(&series, &range, &told.data, missing))
 }
 
 fn second(ms: i64) -> u32 {
@@ -115,70 +70,4 @@ fn second(ms: i64) -> u32 {
 
 fn read_second(name: &'static str, text: Option<&str>) -> Result<Option<u32>, OperationError> {
     text.map(|text| read_time(name, text).map(second)).transpose()
-}
-
-/// Combines the lines of all nodes.
-fn merge(
-    index: usize,
-    series: Series,
-    range: &Range,
-    told: &BTreeMap<NodeName, NodeHistory>,
-) -> SeriesHistory {
-    let line = |history: &NodeHistory| history.lines.get(index).cloned().unwrap_or_default();
-    let nodes: BTreeMap<NodeName, Line> =
-        told.iter().map(|(node, history)| (node.clone(), line(history))).collect();
-    let steps = 0..range.steps as usize;
-    let all: Line = if series == Series::OperationP99Ms {
-        steps.map(|step| p99(told, step, |one| &one.operations)).collect()
-    } else if series == Series::HandlerP99Ms {
-        steps.map(|step| p99(told, step, |one| &one.handlers)).collect()
-    } else {
-        steps.map(|step| together(series, &nodes, step)).collect()
-    };
-    let all = all.into_iter().map(|value: Option<f64>| value.map(rounded)).collect();
-    SeriesHistory { name: series, unit: series.unit(), nodes, all }
-}
-
-fn together(series: Series, nodes: &BTreeMap<NodeName, Line>, step: usize) -> Option<f64> {
-    let known: Vec<f64> = nodes.values().filter_map(|line| *line.get(step)?).collect();
-    let count = u32::try_from(known.len()).ok().filter(|count| *count > 0)?;
-    let sum: f64 = known.iter().sum();
-    Some(match series.together() {
-        Together::Sum => sum,
-        Together::Mean => sum / f64::from(count),
-    })
-}
-
-fn p99(
-    told: &BTreeMap<NodeName, NodeHistory>,
-    step: usize,
-    of: impl Fn(&NodeHistory) -> &Vec<Timings>,
-) -> Option<f64> {
-    let mut all = Timings::default();
-    for timings in told.values().filter_map(|history| of(history).get(step)) {
-        all += *timings;
-    }
-    all.quantile_ms(0.99)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_percentile_of_all_nodes_is_no_average() {
-        let node = |millis: u64, times: u64| {
-            let mut timings = Timings::default();
-            timings.add(millis * 1_000_000, times);
-            let lines = vec![vec![timings.quantile_ms(0.99)], vec![Some(2.0)]];
-            NodeHistory { lines, operations: vec![timings], handlers: Vec::new() }
-        };
-        let told = [("a", node(1, 990)), ("b", node(900, 5))];
-        let told = told.map(|(name, history)| (name.parse().unwrap(), history)).into();
-        let range = Range { from: 0, step: 1, steps: 1 };
-        let all = merge(0, Series::OperationP99Ms, &range, &told).all;
-        assert!(all[0].is_some_and(|ms| ms < 2.0), "{all:?}: one of 200 was slow");
-        assert_eq!(merge(1, Series::Actors, &range, &told).all, [Some(4.0)]);
-        assert_eq!(merge(1, Series::CpuPercent, &range, &told).all, [Some(2.0)]);
-    }
 }

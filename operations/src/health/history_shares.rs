@@ -3,6 +3,8 @@
 use arsenal_core::prelude::*;
 use arsenal_node::health::{Aggregate, Monitor, NodeHistory, Range, Series};
 
+pub use crate::released::health::{call_share_history, share_history};
+
 /// Returns the history of each node in one range.
 ///
 /// Used between nodes, as input for `health.history`.
@@ -16,7 +18,7 @@ use arsenal_node::health::{Aggregate, Monitor, NodeHistory, Range, Series};
     call
 )]
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
-pub async fn share_history(
+pub(crate) async fn history_of_node(
     context: NodeContext,
     /// Only this node.
     #[expect(unused_variables, reason = "used by the target")]

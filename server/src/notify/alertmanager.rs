@@ -12,11 +12,11 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use arsenal_cluster::{
+use arsenal_core::name::NodeName;
+use arsenal_node::{
     alerts::{Alert, Silence},
     health::time_of,
 };
-use arsenal_core::name::NodeName;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 

@@ -49,7 +49,8 @@ fn an_alert_that_comes_back_is_not_hidden_by_its_earlier_end() {
 #[test]
 fn an_alert_that_lasts_is_repeated_and_an_end_is_not() {
     let mut manager = Manager::new();
-    let notified = [Alert { notified_at_ms: Some(0), ..alert(0, None) }];
+    let mut notified = [alert(0, None)];
+    notified[0].notified_at_ms = Some(0);
     let seconds = (0..200).filter(|second| !manager.posted(&notified, *second).is_empty());
     assert_eq!(seconds.collect::<Vec<_>>(), [0, 60, 120, 180]);
     let ended = [alert(0, Some(200))];
@@ -59,7 +60,8 @@ fn an_alert_that_lasts_is_repeated_and_an_end_is_not() {
 
 /// Returns an alert that has concerned `a` and `c`, and now concerns these nodes.
 fn spread(id: &str, nodes: &[&str]) -> Alert {
-    let mut alert = Alert { id: id.to_owned(), ..alert(10, None) };
+    let mut alert = alert(10, None);
+    id.clone_into(&mut alert.id);
     alert.concerned = ["a", "c"].map(|node| node.parse().unwrap()).into();
     alert.finding.nodes = nodes.iter().map(|node| node.parse().unwrap()).collect();
     alert
@@ -100,7 +102,8 @@ fn the_former_labels_end_when_the_level_rises_or_a_silence_begins() {
     assert_eq!(manager.times(&[warning], 10), ["warning 00:10 04:10"]);
     let risen = manager.times(&[alert(10, None)], 20);
     assert_eq!(risen, ["critical 00:10 04:20", "warning 00:10 00:20"]);
-    let silenced = Alert { silenced_by: Some(String::from("1")), ..alert(10, None) };
+    let mut silenced = alert(10, None);
+    silenced.silenced_by = Some(String::from("1"));
     assert_eq!(manager.times(&[silenced], 30), ["critical 00:10 00:30"]);
 }
 

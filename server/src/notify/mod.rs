@@ -23,12 +23,12 @@ use std::{
 };
 
 use arsenal_cluster::{
-    alerts::Alert,
     component::{Component, ComponentError, ComponentNode},
     node::NodeRuntime,
     process::Health,
 };
 use arsenal_core::{locks::IgnorePoison as _, membership::Cluster as _};
+use arsenal_node::alerts::Alert;
 use arsenal_node::alerts::call_share_alerts;
 use futures_util::future::join;
 use tokio::time::{Instant, timeout};
@@ -105,7 +105,7 @@ impl Notifier {
             }
             for (index, target, ledger) in &mut managers {
                 let (mut alerts, now) = (recent(runtime), runtime.clock().millis());
-                let silences = runtime.silences();
+                let silences = runtime.alert_handle().silences();
                 for alert in &mut alerts {
                     alertmanager::omit_silenced_nodes(alert, &silences, now);
                 }
@@ -164,7 +164,12 @@ impl Notifier {
             }
             alerts.retain(|alert| webhook::is_news(alert, alert.notified_at_ms));
             if is_told && !alerts.is_empty() {
-                let told = runtime.alerts_notified(&alerts).iter().map(Alert::to_json).collect();
+                let told = runtime
+                    .alert_handle()
+                    .alerts_notified(&alerts)
+                    .iter()
+                    .map(Alert::to_json)
+                    .collect();
                 let (context, me) = (node.context(LOOK_EVERY), runtime.me().id.name.clone());
                 // A node that does not hear of it may notify again.
                 let _told = call_share_alerts(&context, me, None, told).await;
@@ -204,7 +209,7 @@ impl Notifier {
 /// Returns the alerts that fire, and those that have ended recently.
 fn recent(runtime: &NodeRuntime) -> Vec<Alert> {
     let now = runtime.clock().millis();
-    let (firing, ended) = runtime.alerts();
+    let (firing, ended) = runtime.alert_handle().alerts();
     let ended = ended.into_iter().filter(|alert| now - alert.changed_at_ms < TOLD_FOR_MS);
     firing.into_iter().chain(ended).collect()
 }

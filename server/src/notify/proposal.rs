@@ -1,6 +1,6 @@
 //! The link from a notification to the proposal of a remedy.
 
-use arsenal_cluster::alerts::Alert;
+use arsenal_node::alerts::Alert;
 
 /// Returns the number of the newest proposal for an alert that fires.
 pub(super) fn newest(alert: &Alert) -> Option<u64> {

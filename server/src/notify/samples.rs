@@ -1,6 +1,6 @@
 //! Alerts for the tests of this folder.
 
-use arsenal_cluster::alerts::Alert;
+use arsenal_node::alerts::Alert;
 use serde_json::json;
 
 /// Returns the critical alert `node_down:c`, which fired and perhaps ended at these seconds.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_cluster::{alerts::Alert, findings::FindingLevel, health::time_of};
+use arsenal_node::{alerts::Alert, findings::FindingLevel, health::time_of};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde_json::{Value, json};
 
@@ -136,7 +136,8 @@ mod tests {
 
     #[test]
     fn an_end_never_follows_the_return_of_its_alert() {
-        let ended = Alert { notified_at_ms: Some(10_000), ..alert(10, Some(50)) };
+        let mut ended = alert(10, Some(50));
+        ended.notified_at_ms = Some(10_000);
         let alerts = [alert(60, None), ended];
         let mut delivered = Delivered::default();
         assert_eq!(delivered.due(&alerts), [&alerts[1], &alerts[0]]);

@@ -2,17 +2,14 @@
 
 use std::sync::Weak;
 
-use arsenal_cluster::{
-    health::{Series, Unit},
-    node::NodeRuntime,
-};
+use arsenal_cluster::{health::Unit, node::NodeRuntime, open::Series};
 use opentelemetry::metrics::MeterProvider as _;
 use opentelemetry_sdk::metrics::SdkMeterProvider;
 
 /// Registers a gauge for each series. They are read shortly before they are sent.
 pub(super) fn send(meters: &SdkMeterProvider, runtime: &Weak<NodeRuntime>) {
     let meter = meters.meter("arsenal");
-    for series in Series::ALL {
+    for &series in Series::ALL {
         let runtime = Weak::clone(runtime);
         let read = move || runtime.upgrade()?.last_measured(series);
         meter

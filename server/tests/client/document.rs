@@ -32,6 +32,24 @@ impl Document {
         &self.0["components"]["schemas"][name]
     }
 
+    /// Returns the names of the schemas in the arguments and the answers of all operations.
+    pub(crate) fn used_schemas(&self) -> BTreeSet<String> {
+        self.operations().iter().flat_map(|operation| self.schemas_of(operation)).collect()
+    }
+
+    /// Returns the names of the schemas in the arguments and the answer of an operation.
+    pub(crate) fn schemas_of(&self, operation: &Operation<'_>) -> BTreeSet<String> {
+        let mut schemas = self.input_schemas(operation);
+        schemas.extend(self.referenced(operation.answer().1));
+        schemas
+    }
+
+    /// Returns the names of the schemas in the query and the body of an operation.
+    pub(crate) fn input_schemas(&self, operation: &Operation<'_>) -> BTreeSet<String> {
+        let inputs = operation.parameters("query").into_iter().chain(operation.body());
+        inputs.flat_map(|input| self.referenced(input)).collect()
+    }
+
     /// Returns the names of the schemas to which a part of the document refers, directly or through
     /// other schemas.
     pub(crate) fn referenced(&self, part: &Value) -> BTreeSet<String> {

@@ -1,12 +1,12 @@
 //! The files of the client: one for the operations of each tag with the types that only they use,
-//! and one for all other types.
+//! one for all other released types, and one for what came later.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 
-use crate::document::Document;
+use crate::{document::Document, open, release::Release};
 
 /// The file for the types of several tags.
 const SHARED: &str = "shared";
@@ -14,8 +14,21 @@ const SHARED: &str = "shared";
 /// Schemas that the client uses itself.
 const USED_BY_THE_CLIENT: [&str; 1] = ["DryRun"];
 
+const ABOUT_OPEN: &str = "The types that get the fields and values of later releases.
+//!
+//! A type of the same name in [`types`](crate::types) never changes, and converts to and from its
+//! successor here with `From`. [`Call::read_as`] reads an answer as a successor.";
+
 /// Returns the names of all files, with their text.
-pub(crate) fn files(document: &Document) -> BTreeMap<String, String> {
+pub(crate) fn files(today: &Document, release: &Release) -> BTreeMap<String, String> {
+    let released = release.view(today);
+    let mut files = released_files(&released);
+    let open = open::module(today, &released, release);
+    files.insert(String::from("open.rs"), laid_out(ABOUT_OPEN, &open));
+    files
+}
+
+fn released_files(document: &Document) -> BTreeMap<String, String> {
     let operations = document.operations();
     let mut owners = BTreeMap::<String, BTreeSet<&str>>::new();
     for name in USED_BY_THE_CLIENT {
@@ -28,11 +41,7 @@ pub(crate) fn files(document: &Document) -> BTreeMap<String, String> {
     let mut types = BTreeMap::<&str, Vec<TokenStream>>::new();
     for operation in &operations {
         let tag = operation.tag();
-        let mut used = document.referenced(operation.answer().1);
-        used.extend(operation.body().into_iter().flat_map(|body| document.referenced(body)));
-        let query = operation.parameters("query").into_iter();
-        used.extend(query.flat_map(|parameter| document.referenced(parameter)));
-        for name in used {
+        for name in document.schemas_of(operation) {
             owners.entry(name).or_default().insert(tag);
         }
         functions.entry(tag).or_default().push(document.function(operation));
@@ -66,7 +75,10 @@ fn index(tags: &[&str]) -> String {
     let names: Vec<_> = tags.iter().map(|tag| format_ident!("{tag}")).collect();
     let about = "The built-in operations and their types. `server/tests/client` writes these files from \
                  the\n//! OpenAPI document.";
-    laid_out(about, &quote!(#(mod #names;)* use crate::prelude::*; #(pub use #names::*;)*))
+    laid_out(
+        about,
+        &quote!(#(mod #names;)* pub mod open; use crate::prelude::*; #(pub use #names::*;)*),
+    )
 }
 
 /// Returns code as text, with an empty line between items of different kinds.

@@ -14,13 +14,18 @@ mod kinds;
 #[cfg(test)]
 mod names;
 #[cfg(test)]
+mod open;
+#[cfg(test)]
 mod operations;
+#[cfg(test)]
+mod release;
 
 use std::{collections::BTreeMap, env, fs, io, path::Path};
 
 use arsenal_core::{openapi::document_3_0, registry::Registry};
 
 use document::Document;
+use release::Release;
 
 arsenal_core::operations!(arsenal_server);
 
@@ -32,7 +37,8 @@ fn the_client_has_the_functions_of_the_document() {
     let mut document = document_3_0(&Registry::from_linked().unwrap());
     document.sort_all_objects();
     let document = Document(document);
-    let expected = files::files(&document);
+    let expected = files::files(&document, &Release::parse(include_str!("released.txt")));
+    fs::write("/tmp/m/released.txt", release::dump(&document)).unwrap(); // DUMP
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../clients/rust/src/generated");
     if env::var(OVERWRITE).is_ok_and(|value| value == "1") {
         drop(fs::remove_dir_all(&folder));

@@ -7,8 +7,9 @@ use serde_json::Value;
 use crate::{
     definitions::{Field, fields},
     docs::comment,
-    document::{Document, Operation, text},
+    document::{Document, Operation, items, text},
     names::{pascal, snake},
+    release::LATER_QUERY,
 };
 
 impl Document {
@@ -38,9 +39,9 @@ impl Document {
             ["summary", "description"].map(|part| text(operation.fields, part));
         let mut about = Vec::from([summary, description]);
         let (event, later);
-        if !has_query(operation) && !operation.parameters("query").is_empty() {
-            let names = operation.parameters("query").into_iter();
-            let names: Vec<_> = names.map(|it| format!("`{}`", text(it, "name"))).collect();
+        let later_names = items(&operation.fields[LATER_QUERY]).filter_map(Value::as_str);
+        let names: Vec<_> = later_names.map(|name| format!("`{name}`")).collect();
+        if !names.is_empty() {
             later = format!("[`Call::query`] sets {}.", names.join(", "));
             about.push(&later);
         }
@@ -89,12 +90,9 @@ impl Document {
     }
 }
 
-/// The operations that had no query in an earlier release. Their functions keep their arguments.
-const QUERIES_ADDED: &[&str] = &["sandbox.delete"];
-
 /// True if the function of an operation takes its query.
 fn has_query(operation: &Operation<'_>) -> bool {
-    !operation.parameters("query").is_empty() && !QUERIES_ADDED.contains(&operation.id())
+    !operation.parameters("query").is_empty()
 }
 
 /// Returns the expression that creates the request.

@@ -60,21 +60,20 @@ fn describe(cycle: &[&WaitingProcess]) -> Option<Finding> {
         [_] => format!("{} {} waits for itself", first.actor_type, first.pid),
         _ => format!("{} actors wait for each other: {}", cycle.len(), types.join(", ")),
     };
-    let mut found = Finding {
-        summary,
-        evidence: format!("{}, for {}", steps.join(" → "), span(lasts)),
-        measure: Some(String::from("waits_ms")),
-        meaning: String::from(
-            "None of them can reply. They handle no other message until a call reaches its time limit, if it has one.",
-        ),
-        advice: String::from(
-            "Kill one of them to free the others. In the code, let one send a message instead of a call, or give \
+    let mut found =
+        Finding::new(FindingCode::Deadlock, FindingLevel::Critical, &first.pid.to_string());
+    found.summary = summary;
+    found.evidence = format!("{}, for {}", steps.join(" → "), span(lasts));
+    found.measure = Some(String::from("waits_ms"));
+    found.meaning = String::from(
+        "None of them can reply. They handle no other message until a call reaches its time limit, if it has one.",
+    );
+    found.advice = String::from(
+        "Kill one of them to free the others. In the code, let one send a message instead of a call, or give \
              the call a time limit.",
-        ),
-        next: vec![next::show_process(&first.pid), next::kill_process(&first.pid)],
-        actor_type: Some(first.actor_type.clone()),
-        ..Finding::new(FindingCode::Deadlock, FindingLevel::Critical, &first.pid.to_string())
-    };
+    );
+    found.next = vec![next::show_process(&first.pid), next::kill_process(&first.pid)];
+    found.actor_type = Some(first.actor_type.clone());
     found.nodes = cycle.iter().map(|one| one.pid.node.clone()).collect();
     found.nodes.sort();
     found.nodes.dedup();

@@ -25,23 +25,20 @@ fn describe(name: &str, group: &[(&NodeName, &FactoryBacklog)]) -> Finding {
     let last = last_ms.map(|ms| format!("; the last one took {} in all", span(ms)));
     let verb = if jobs == 1 { "waits" } else { "wait" };
     let level = FindingLevel::of(all().map(|it| it.status).max());
-    let mut found = Finding {
-        summary: format!("Factory {name} falls behind"),
-        nodes: group.iter().map(|(node, _)| (*node).clone()).collect(),
-        evidence: format!(
-            "{} {verb} for {}{}",
-            many(jobs, "job"),
-            many(workers, "worker"),
-            last.unwrap_or_default()
-        ),
-        measure: Some(String::from("mailbox_depth")),
-        meaning: String::from(
-            "More jobs arrive than are completed: results are late, and memory grows.",
-        ),
-        advice: String::from("Give the factory more workers, or a limit for its queue."),
-        next: all().find_map(|it| it.pid.as_ref()).map(next::show_process).into_iter().collect(),
-        ..Finding::new(FindingCode::MailboxGrowth, level, &format!("factory.{name}"))
-    };
+    let mut found = Finding::new(FindingCode::MailboxGrowth, level, &format!("factory.{name}"));
+    found.summary = format!("Factory {name} falls behind");
+    found.nodes = group.iter().map(|(node, _)| (*node).clone()).collect();
+    found.evidence = format!(
+        "{} {verb} for {}{}",
+        many(jobs, "job"),
+        many(workers, "worker"),
+        last.unwrap_or_default()
+    );
+    found.measure = Some(String::from("mailbox_depth"));
+    found.meaning =
+        String::from("More jobs arrive than are completed: results are late, and memory grows.");
+    found.advice = String::from("Give the factory more workers, or a limit for its queue.");
+    found.next = all().find_map(|it| it.pid.as_ref()).map(next::show_process).into_iter().collect();
     found.name_processes(&all().filter_map(|it| it.pid.clone()).collect::<Vec<_>>());
     found.number("mailbox_depth", jobs);
     found.number("workers", workers);

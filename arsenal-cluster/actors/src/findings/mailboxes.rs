@@ -41,24 +41,19 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
 
 fn describe(kind: &str, group: &Group<'_>) -> Finding {
     let (number, backlog) = (count(group), Backlog::of(group));
-    let mut found = Finding {
-        summary: format!(
-            "{} {} behind",
-            actors(number, kind),
-            if number == 1 { "falls" } else { "fall" }
-        ),
-        evidence: backlog.evidence(),
-        measure: Some(String::from("mailbox_depth")),
-        meaning: String::from(
-            "More messages arrive than are handled: responses are late, and memory grows.",
-        ),
-        advice: String::from(if backlog.busy_share < BUSY_MIN {
-            "Its handler waits rather than computes: trace its messages to see which take long, and which actors send them."
-        } else {
-            "The actor is busy: spread its work over more actors, or send it fewer messages."
-        }),
-        ..about(FindingCode::MailboxGrowth, kind, group)
-    };
+    let mut found = about(FindingCode::MailboxGrowth, kind, group);
+    found.summary =
+        format!("{} {} behind", actors(number, kind), if number == 1 { "falls" } else { "fall" });
+    found.evidence = backlog.evidence();
+    found.measure = Some(String::from("mailbox_depth"));
+    found.meaning = String::from(
+        "More messages arrive than are handled: responses are late, and memory grows.",
+    );
+    found.advice = String::from(if backlog.busy_share < BUSY_MIN {
+        "Its handler waits rather than computes: trace its messages to see which take long, and which actors send them."
+    } else {
+        "The actor is busy: spread its work over more actors, or send it fewer messages."
+    });
     if backlog.is_counted() {
         found.number("mailbox_depth", backlog.depth);
         found.number("oldest_message_ms", backlog.oldest_ms);

@@ -33,13 +33,11 @@ fn describe(kind: &str, group: &Group<'_>) -> Finding {
     });
     let rest = rest.max().unwrap_or_default();
     let verb = if number == 1 { "is" } else { "are" };
-    let mut found = Finding {
-        summary: format!("{} {verb} paused", actors(number, kind)),
-        evidence: format!("Paused by an operation, for {} more", span(rest)),
-        meaning: String::from("Messages wait until the actor is resumed."),
-        advice: String::from("Resume the actor, unless an operator is examining it."),
-        ..about(FindingCode::ProcessUnwell, kind, group)
-    };
+    let mut found = about(FindingCode::ProcessUnwell, kind, group);
+    found.summary = format!("{} {verb} paused", actors(number, kind));
+    found.evidence = format!("Paused by an operation, for {} more", span(rest));
+    found.meaning = String::from("Messages wait until the actor is resumed.");
+    found.advice = String::from("Resume the actor, unless an operator is examining it.");
     found.number("rest_ms", rest);
     if let Some(worst) = worst(group) {
         found.next = vec![next::resume_process(&worst.pid), next::show_process(&worst.pid)];

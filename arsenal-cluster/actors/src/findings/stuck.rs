@@ -52,18 +52,16 @@ fn describe(kind: &str, message: Option<&str>, waits: bool, group: &Group<'_>) -
     let subject = message.map_or_else(|| kind.to_owned(), |name| format!("{kind}.{name}"));
     let (callback, worst) = (message.and_then(Callback::named), worst(group));
     let of = if callback.is_some() { "Its" } else { "The handler of" };
-    let mut found = Finding {
-        summary: format!(
-            "{} {} not finish {what}",
-            actors(number, kind),
-            if number == 1 { "does" } else { "do" }
-        ),
-        evidence: format!("{of} {what} has {how} for {}", span(longest)),
-        measure: Some(String::from("handling_ms")),
-        meaning: String::from(meaning(callback)),
-        advice: advice(waits, worst),
-        ..about(FindingCode::StuckHandler, &subject, group)
-    };
+    let mut found = about(FindingCode::StuckHandler, &subject, group);
+    found.summary = format!(
+        "{} {} not finish {what}",
+        actors(number, kind),
+        if number == 1 { "does" } else { "do" }
+    );
+    found.evidence = format!("{of} {what} has {how} for {}", span(longest));
+    found.measure = Some(String::from("handling_ms"));
+    found.meaning = String::from(meaning(callback));
+    found.advice = advice(waits, worst);
     found.number("handling_ms", longest);
     if !waits {
         found.number("blocked_threads", number);

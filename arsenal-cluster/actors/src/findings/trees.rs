@@ -25,21 +25,20 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
 fn describe(supervisor: &ProcessId, failed: &[&FailedProcesses]) -> Finding {
     let failures = failed.iter().map(|one| one.count as u64).sum::<u64>();
     let types: Vec<&str> = failed.iter().map(|one| one.actor_type.as_str()).collect();
-    let mut found = Finding {
-        summary: format!("{} types of actors fail under one supervisor", types.len()),
-        nodes: vec![supervisor.node.clone()],
-        since: failed.iter().map(|one| one.since.clone()).min(),
-        evidence: format!("{} below {supervisor}: {}", many(failures, "failure"), types.join(", ")),
-        measure: Some(String::from("failures")),
-        meaning: String::from("They probably fail because of something that they share."),
-        advice: String::from("Look at the supervisor and at what it gives to its children."),
-        next: vec![next::show_failing_tree(supervisor), next::show_process(supervisor)],
-        ..Finding::new(
-            FindingCode::FailingTree,
-            FindingLevel::of(failed.iter().filter_map(|one| one.loop_status).max()),
-            &supervisor.to_string(),
-        )
-    };
+    let mut found = Finding::new(
+        FindingCode::FailingTree,
+        FindingLevel::of(failed.iter().filter_map(|one| one.loop_status).max()),
+        &supervisor.to_string(),
+    );
+    found.summary = format!("{} types of actors fail under one supervisor", types.len());
+    found.nodes = vec![supervisor.node.clone()];
+    found.since = failed.iter().map(|one| one.since.clone()).min();
+    found.evidence =
+        format!("{} below {supervisor}: {}", many(failures, "failure"), types.join(", "));
+    found.measure = Some(String::from("failures"));
+    found.meaning = String::from("They probably fail because of something that they share.");
+    found.advice = String::from("Look at the supervisor and at what it gives to its children.");
+    found.next = vec![next::show_failing_tree(supervisor), next::show_process(supervisor)];
     found.number("types", types.len());
     found.number("failures", failures);
     found.name_processes(std::slice::from_ref(supervisor));

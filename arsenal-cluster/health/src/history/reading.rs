@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{History, MINUTES, SAMPLES, TENS};
 use crate::{
-    series::{Series, Values},
+    series::{Values, open::Series},
     timings::Timings,
 };
 
@@ -75,7 +75,8 @@ impl Range {
 
 impl History {
     /// Returns the values of a series in a range.
-    pub fn line(&self, series: Series, aggregate: Aggregate, range: &Range) -> Line {
+    pub fn line(&self, series: impl Into<Series>, aggregate: Aggregate, range: &Range) -> Line {
+        let series = series.into();
         let mut steps: Vec<(f64, u32)> = range.line((0.0, 0));
         let mut add = |at, value: Option<f64>| {
             let place = range.index(at).and_then(|index| steps.get_mut(index));

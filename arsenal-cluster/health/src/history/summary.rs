@@ -2,7 +2,7 @@
 
 use super::{Sample, ring::Dated};
 use crate::{
-    series::{Series, Values},
+    series::{ALL_SERIES, Values, open::Series},
     timings::Timings,
 };
 
@@ -39,14 +39,14 @@ impl Dated for Summary {
 #[derive(Debug)]
 pub(super) struct Collecting {
     step: u32,
-    counts: [u16; Series::ALL.len()],
+    counts: [u16; ALL_SERIES],
     /// Holds sums instead of averages. `None` before the first sample.
     summary: Option<Summary>,
 }
 
 impl Collecting {
     pub(super) const fn new(step: u32) -> Self {
-        Self { step, counts: [0; Series::ALL.len()], summary: None }
+        Self { step, counts: [0; ALL_SERIES], summary: None }
     }
 
     /// Adds a sample. Returns the summary of the step before, if the sample begins a new one.
@@ -70,7 +70,7 @@ impl Collecting {
 
     fn finish(&mut self) -> Option<Summary> {
         let mut summary = self.summary.take()?;
-        for (series, count) in Series::ALL.into_iter().zip(&mut self.counts) {
+        for (series, count) in Series::VARIANTS.into_iter().zip(&mut self.counts) {
             let sum = summary.mean.get(series);
             summary.mean.set(series, sum.map(|sum| sum / f64::from((*count).max(1))));
             *count = 0;
@@ -80,7 +80,7 @@ impl Collecting {
 }
 
 fn each(values: &Values) -> impl Iterator<Item = (Series, Option<f64>)> + '_ {
-    Series::ALL.into_iter().map(|series| (series, values.get(series)))
+    Series::VARIANTS.into_iter().map(|series| (series, values.get(series)))
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! The methods of the parts of a node, as methods of its runtime.
 
+mod health;
 #[cfg(feature = "sandboxes")]
 mod sandboxes;
 #[cfg(feature = "supervisor")]
@@ -23,7 +24,6 @@ use arsenal_core::{
     context::{NodeContext, NodeParts},
     decode::Misread,
     error::OperationError,
-    health::Threshold,
     membership::Quorum,
     name::NodeName,
     process::{ProcessId, ProcessName},
@@ -43,20 +43,12 @@ use arsenal_membership::{
     topology::{NodeInfo, Topology},
 };
 use arsenal_network::{ClusterName, Peer, PeerId};
-use arsenal_node::{
-    alerts::{Alert, Silence},
-    health::{
-        Aggregate, MeasuredTroubles, NodeHistory, NodeMeasurements, Range, Series, ThresholdName,
-        Thresholds,
-    },
-};
 use arsenal_runtime::{
     activity::Activity,
     node::{Drained, NameRequest, NamelessProcess, NotElected, RegistryMember, SpawnError},
     voters::{Backup, BackupRecord, HeldChoice, HeldOutcome, HeldRow, Restored},
 };
 use ractor::ActorCell;
-use serde_json::Value;
 use tokio::sync::watch;
 
 use super::NodeRuntime;
@@ -130,34 +122,7 @@ impl NodeRuntime {
         fn check_readable(kind: &str, name: &str, value: &str) -> Result<(), String>;
     }
 
-    forward! { (.monitor) => arsenal_node::health::Monitor;
-        fn measurements_now() -> NodeMeasurements;
-        fn last_measured(series: Series) -> Option<f64>;
-        fn history(series: &[Series], aggregate: Aggregate, range: &Range) -> NodeHistory;
-        fn disk_error() -> Option<String>;
-        fn measured_troubles() -> MeasuredTroubles;
-        fn thresholds() -> Thresholds;
-        async fn set_threshold(
-            name: ThresholdName, threshold: Option<Threshold>, time: Duration
-        ) -> Result<(), OperationError>;
-    }
-
     forward! { (.cluster_clock) => arsenal_node::findings::ClusterClock;
         async fn deadline_base_ms(context: &NodeContext) -> i64;
-    }
-
-    forward! { (.alerts) => arsenal_node::alerts::Alerts;
-        fn silences() -> Vec<Silence>;
-        async fn silence(silence: Silence, time: Duration) -> Result<Silence, OperationError>;
-        async fn end_silence(id: &str, time: Duration) -> Result<Silence, OperationError>;
-        fn alerts() -> (Vec<Alert>, Vec<Alert>);
-        fn alerts_changed_since(since_ms: i64) -> Vec<Alert>;
-        fn alert_changes() -> watch::Receiver<i64>;
-        fn alerts_notified(told: &[Alert]) -> Vec<Alert>;
-        fn is_alert_leader() -> bool;
-        fn take_alerts(from: &NodeName, every: Option<Duration>, alerts: Vec<Value>);
-        fn acknowledge_alert(
-            id: &str, by: String, note: Option<String>
-        ) -> Result<Alert, OperationError>;
     }
 }

@@ -1,18 +1,20 @@
 //! `GET /api/v1/cluster/sandboxes/{id}/events`
 
 use arsenal_cluster::{
-    activity::{EventQuery, follow_all},
-    membership::{Change, ClusterEvent, EventFilter, EventKind},
+    open::{Change, ClusterEvent, EventFilter, EventKind},
     sandbox::{SandboxId, definition},
 };
 use arsenal_core::{answer::Stream, prelude::*};
+use arsenal_runtime::events::{EventQuery, follow_all};
 use futures_util::{StreamExt as _, future::ready};
 
 use super::parse_id;
 
+pub use crate::released::events::sandbox_events;
+
 /// Streams what happens to a sandbox: changes, lost nodes, failed and restarted processes.
-#[operation(get, "/api/v1/cluster/sandboxes/{id}/events", tag = "sandbox", stream)]
-pub async fn sandbox_events(
+#[operation(get, "/api/v1/cluster/sandboxes/{id}/events", name = "sandbox.events", stream)]
+pub(crate) async fn watch_sandbox(
     context: NodeContext,
     /// The id from the response to `sandbox.create`.
     #[param(values = "sandbox.list")]
@@ -32,7 +34,7 @@ pub async fn sandbox_events(
         EventKind::SandboxCreated,
         EventKind::SandboxDeleted,
     ];
-    let filter = EventFilter { kinds: kinds.into(), node: None };
+    let filter = EventFilter::new(kinds, None);
     let last = context.last_event_id().map(str::to_owned);
     let replay = usize::try_from(replay).unwrap_or(usize::MAX);
     let events = follow_all(context, EventQuery { filter, replay, last }).await?;

@@ -3,11 +3,18 @@
 use arsenal_core::prelude::*;
 use arsenal_node::alerts::{Alert, Alerts, call_share_alerts};
 
+pub use crate::released::health::acknowledge_alert;
+
 /// Tells others that somebody takes care of an alert.
 ///
 /// Nobody is notified of it any more until it ends.
-#[operation(post, "/api/v1/health/alerts/{alert}/acknowledge", tag = "alert", idempotent)]
-pub async fn acknowledge_alert(
+#[operation(
+    post,
+    "/api/v1/health/alerts/{alert}/acknowledge",
+    name = "alert.acknowledge",
+    idempotent
+)]
+pub(crate) async fn acknowledge(
     context: NodeContext,
     /// The id of the alert.
     #[param(length(max = 300))]

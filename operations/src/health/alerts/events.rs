@@ -9,12 +9,14 @@ use arsenal_node::{
 };
 use futures_util::stream;
 
+pub use crate::released::health::watch_alerts;
+
 /// Streams alerts when they are raised, change or end.
 ///
 /// An event has the whole alert, and its id is the time of the change in ms since 1970. A client that reconnects
 /// with the last id receives all later changes.
 #[operation(get, "/api/v1/health/alerts/events", name = "alert.watch", stream)]
-pub async fn watch_alerts(
+pub(crate) async fn watch(
     context: NodeContext,
     /// Starts with the alerts that fire now, if the request has no `Last-Event-ID`.
     #[param(default = true)]

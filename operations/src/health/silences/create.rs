@@ -10,6 +10,8 @@ use arsenal_node::{
     findings::{ClusterClock, FindingCode},
 };
 
+pub use crate::released::health::create_silence;
+
 /// Silences alerts for a while, for example during a planned restart.
 ///
 /// They are still listed, but nobody is notified of them. Without `alert`, `code` and `node`, all alerts are silenced;
@@ -17,14 +19,14 @@ use arsenal_node::{
 #[operation(
     post,
     "/api/v1/health/silences",
-    tag = "silence",
+    name = "silence.create",
     partition = voters,
     status = 201,
     timeout = "10s",
     idempotent
 )]
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
-pub async fn create_silence(
+pub(crate) async fn create(
     context: NodeContext,
     /// Only the alert with this id.
     #[param(length(max = Silence::ALERT_MAX))]
@@ -53,16 +55,13 @@ pub async fn create_silence(
         let message = format!("no node `{node}`; there are {}", NodeName::listed(&names));
         return Err(OperationError::invalid_input([Violation::of_body("node", message)]));
     }
-    let silence = Silence {
-        id: String::new(),
-        alert,
-        code,
-        node,
-        until_ms: ClusterClock::of(&context)?.deadline_base_ms(&context).await
-            + i64::from(minutes) * 60_000,
-        by: context.principal().name().to_owned(),
-        reason,
-    };
+    let now_ms = ClusterClock::of(&context)?.deadline_base_ms(&context).await;
+    let by = context.principal().name().to_owned();
+    let mut silence = Silence::new(by, now_ms + i64::from(minutes) * 60_000);
+    silence.alert = alert;
+    silence.code = code;
+    silence.node = node;
+    silence.reason = reason;
     alerts.silence(silence, context.time_left() / 2).await
 }
 

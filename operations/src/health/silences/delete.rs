@@ -3,16 +3,18 @@
 use arsenal_core::prelude::*;
 use arsenal_node::alerts::{Alerts, Silence};
 
+pub use crate::released::health::delete_silence;
+
 /// Ends a silence.
 #[operation(
     delete,
     "/api/v1/health/silences/{silence}",
-    tag = "silence",
+    name = "silence.delete",
     partition = voters,
     timeout = "10s",
     idempotent
 )]
-pub async fn delete_silence(
+pub(crate) async fn delete(
     context: NodeContext,
     /// The id of the silence.
     #[param(values = "silence.list", length(max = 64))]

@@ -3,8 +3,10 @@
 use arsenal_core::prelude::*;
 use arsenal_node::alerts::{Alerts, Silence};
 
+pub use crate::released::health::list_silences;
+
 /// Lists the silences that have not ended.
-#[operation(get, "/api/v1/health/silences", tag = "silence")]
-pub async fn list_silences(context: NodeContext) -> Result<Vec<Silence>, OperationError> {
+#[operation(get, "/api/v1/health/silences", name = "silence.list")]
+pub(crate) async fn list(context: NodeContext) -> Result<Vec<Silence>, OperationError> {
     Ok(Alerts::of(&context)?.silences())
 }

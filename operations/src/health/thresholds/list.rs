@@ -3,10 +3,12 @@
 use arsenal_core::prelude::*;
 use arsenal_node::health::{Monitor, ThresholdRow};
 
+pub use crate::released::health::list_thresholds;
+
 /// Lists the values from which on something is a problem.
 ///
 /// They are the same on all nodes, and outlive restarts.
-#[operation(get, "/api/v1/health/thresholds", tag = "threshold")]
-pub async fn list_thresholds(context: NodeContext) -> Result<Vec<ThresholdRow>, OperationError> {
+#[operation(get, "/api/v1/health/thresholds", name = "threshold.list")]
+pub(crate) async fn list(context: NodeContext) -> Result<Vec<ThresholdRow>, OperationError> {
     Ok(Monitor::of(&context)?.thresholds().rows())
 }

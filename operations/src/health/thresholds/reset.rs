@@ -3,17 +3,19 @@
 use arsenal_core::prelude::*;
 use arsenal_node::health::{Monitor, ThresholdName, ThresholdRow};
 
+pub use crate::released::health::reset_threshold;
+
 /// Restores the default values of a threshold, on all nodes.
 #[operation(
     delete,
     "/api/v1/health/thresholds/{name}",
-    tag = "threshold",
+    name = "threshold.reset",
     access = admin,
     partition = voters,
     timeout = "10s",
     idempotent
 )]
-pub async fn reset_threshold(
+pub(crate) async fn reset(
     context: NodeContext,
     /// The threshold.
     name: ThresholdName,

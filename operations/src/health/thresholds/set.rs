@@ -3,6 +3,8 @@
 use arsenal_core::{health::Threshold, prelude::*};
 use arsenal_node::health::{Monitor, ThresholdName, ThresholdRow};
 
+pub use crate::released::health::set_threshold;
+
 /// The largest value of the format `int64`, which the schema declares.
 const VALUE_MAX: u64 = i64::MAX.unsigned_abs();
 
@@ -12,13 +14,13 @@ const VALUE_MAX: u64 = i64::MAX.unsigned_abs();
 #[operation(
     put,
     "/api/v1/health/thresholds/{name}",
-    tag = "threshold",
+    name = "threshold.set",
     access = admin,
     partition = voters,
     timeout = "10s",
     idempotent
 )]
-pub async fn set_threshold(
+pub(crate) async fn set(
     context: NodeContext,
     /// The threshold.
     name: ThresholdName,

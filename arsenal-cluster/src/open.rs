@@ -1,0 +1,26 @@
+//! The successors of released types: they get the findings, series, thresholds, events and fields of later releases.
+//!
+//! The types of the same names in the other modules never change, because programs may name all their fields and
+//! variants. Each converts to its successor with `From`, and back with `From` or `TryFrom`. Both have the same JSON.
+//!
+//! ```
+//! use arsenal_cluster::{findings::FindingCode, open};
+//!
+//! let code = open::FindingCode::from(FindingCode::NodeDown);
+//! assert_eq!(code.as_str(), "node_down");
+//! assert_eq!(FindingCode::from(code), FindingCode::NodeDown);
+//! ```
+
+#[doc(inline)]
+pub use arsenal_core::frozen::NoReleasedValue;
+#[doc(inline)]
+pub use arsenal_membership::open::{Change, ClusterEvent, EventFilter, EventKind};
+#[doc(inline)]
+pub use arsenal_node::{
+    alerts::{Alert, AlertList, Silence},
+    findings::{Finding, FindingCode, Findings, NodeHealth},
+    health::{
+        MeasuredTroubles, MeasurementHistory, Series, SeriesDeviation, SeriesHistory,
+        ThresholdName, ThresholdRow, Thresholds,
+    },
+};

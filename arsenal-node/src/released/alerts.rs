@@ -1,0 +1,90 @@
+//! Alerts and silences, as they were released.
+
+use std::collections::BTreeSet;
+
+use arsenal_core::{
+    frozen,
+    frozen::{each, optional},
+    name::NodeName,
+};
+
+use super::{Finding, FindingCode};
+use crate::alerts::{self as open, Acknowledgement, named_after};
+
+frozen! {
+    /// The alerts of the cluster.
+    #[derive(Clone, Debug)]
+    pub struct Alerts for open::AlertList {
+        /// The alerts that fire, the worst first.
+        pub firing: Vec<Alert> => each,
+        /// Alerts that have ended, the last one first.
+        pub ended: Vec<Alert> => each,
+    }
+}
+
+frozen! {
+    /// A finding that has lasted.
+    #[derive(Clone, Debug, PartialEq)]
+    pub struct Alert for open::Alert {
+        /// Identifier: that of the finding. An alert that comes again has the same one.
+        pub id: String,
+        /// True as long as the finding lasts, and a little longer.
+        pub is_firing: bool,
+        /// The time at which the finding was first seen (RFC 3339).
+        pub since: String,
+        /// The time at which it became an alert, in ms since 1970.
+        pub fired_at_ms: i64,
+        /// The time at which the alert ended, in ms since 1970.
+        pub ended_at_ms: Option<i64>,
+        /// The finding, as it was seen last, with the worst level that it has had.
+        pub finding: Finding,
+        /// All nodes that it has concerned so far.
+        pub concerned: BTreeSet<NodeName>,
+        /// Set if somebody takes care of it.
+        pub acknowledged: Option<Acknowledgement>,
+        /// The silence because of which nobody is notified.
+        pub silenced_by: Option<String>,
+        /// The node that watches the cluster and raised it.
+        pub raised_by: NodeName,
+        /// The time of the last change, in ms since 1970.
+        pub changed_at_ms: i64,
+        /// The last change that others were notified of.
+        pub notified_at_ms: Option<i64>,
+    }
+}
+
+impl Alert {
+    /// Returns the node that the alert is named after, such as `c` of `node_down:c`. It may have recovered.
+    pub fn named_node(&self) -> Option<&NodeName> {
+        let nodes = self.concerned.iter().chain(&self.finding.nodes);
+        named_after(&self.id, nodes).map(|(node, _)| node)
+    }
+}
+
+frozen! {
+    /// Alerts that nobody is to be notified of for a while. The voters keep it as JSON.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    pub struct Silence for open::Silence {
+        /// Identifier.
+        pub id: String,
+        /// Only this alert.
+        pub alert: Option<String>,
+        /// Only alerts of this kind.
+        pub code: Option<FindingCode> => optional,
+        /// Only alerts that concern this node.
+        pub node: Option<NodeName>,
+        /// The time at which it ends, in ms since 1970.
+        pub until_ms: i64,
+        /// The caller.
+        pub by: String,
+        /// The reason, for others.
+        pub reason: Option<String>,
+    }
+}
+
+impl Silence {
+    /// Returns true if nobody is to be notified of an alert at this time.
+    pub fn covers(&self, alert: &Alert, now_ms: i64) -> bool {
+        open::Silence::from(self.clone()).covers(&alert.clone().into(), now_ms)
+    }
+}

@@ -1,0 +1,25 @@
+//! The released functions of the operations whose types have successors: see `arsenal_core::frozen`.
+//!
+//! The operations themselves serve the successors. Each function here calls one, and converts its arguments and its answer.
+
+#[cfg(feature = "cluster")]
+pub(crate) mod events;
+pub(crate) mod health;
+
+use std::future::ready;
+
+use arsenal_core::{answer::Stream, prelude::*};
+use futures_util::StreamExt as _;
+
+/// Converts the events of a stream, without those that the released type cannot hold.
+fn each_event<Successor, Released: TryFrom<Successor>>(
+    events: impl Stream<Item = Result<Event<Successor>, OperationError>>,
+) -> impl Stream<Item = Result<Event<Released>, OperationError>> {
+    events.filter_map(|event| {
+        let released = event.map(|event| {
+            let data = Released::try_from(event.data).ok()?;
+            Some(Event { id: event.id, data })
+        });
+        ready(released.transpose())
+    })
+}
