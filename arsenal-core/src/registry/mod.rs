@@ -5,6 +5,7 @@ mod checks;
 mod columns;
 mod error;
 mod places;
+mod precedence;
 mod routes;
 mod schemas;
 #[cfg(test)]
@@ -25,9 +26,6 @@ use crate::{
     nearest,
     spec::{OperationSpec, Registration, Target, Version},
 };
-
-/// The tags of built-in operations that came after a release in which programs could use them.
-const LATER_TAGS: [&str; 6] = ["audit", "clusters", "experiment", "profile", "remedy", "token"];
 
 /// The catalogue of operations. It cannot be changed or removed at run time.
 #[derive(Clone, Debug, Default)]
@@ -55,9 +53,15 @@ impl Registry {
     /// only describe them: a node checks them when it starts.
     pub fn linked() -> impl Iterator<Item = &'static OperationSpec> {
         let mut all: Vec<_> = registered().collect();
-        give_way(&mut all);
+        precedence::give_way(&mut all);
         let has_runs = all.iter().any(|spec| spec.is_long());
         all.into_iter().filter(move |spec| has_runs || !is_for_runs(spec))
+    }
+
+    /// Returns the built-in operations that are left out, because the program has their names, routes or tags.
+    #[doc(hidden)]
+    pub fn replaced() -> Vec<&'static OperationSpec> {
+        precedence::give_way(&mut registered().collect())
     }
 
     /// Creates a catalogue of these operations. If one is long, it also has those that follow its runs.
@@ -72,6 +76,7 @@ impl Registry {
         if operations.iter().any(|spec| spec.is_long()) {
             operations.retain(|spec| !is_for_runs(spec));
             operations.extend(registered().filter(|spec| is_for_runs(spec)));
+            precedence::give_way(&mut operations);
         }
         operations.sort_by_key(|spec| (spec.name, spec.source.file, spec.source.line));
         let problems = checks::problems(&operations);
@@ -209,24 +214,6 @@ impl Registry {
                 .collect::<Vec<_>>()
         };
         RegistryError::unless_empty(self.operations.iter().flat_map(missing).collect())
-    }
-}
-
-/// Removes the built-in operations with a later tag if the program uses that or their paths, so that it still starts.
-fn give_way(all: &mut Vec<&'static OperationSpec>) {
-    for tag in LATER_TAGS {
-        let ours = all.iter().filter(|spec| spec.tag == tag && spec.is_built_in());
-        let paths: Vec<_> = ours.map(|spec| spec.path).collect();
-        let is_taken = |path: &&str| {
-            let mut below = paths.iter().filter_map(|ours| path.strip_prefix(ours));
-            below.any(|rest| rest.is_empty() || rest.starts_with('/'))
-        };
-        let clashes = |spec: &OperationSpec| {
-            spec.tag == tag || is_taken(&spec.path) || spec.aliases.iter().any(is_taken)
-        };
-        if all.iter().any(|spec| clashes(spec) && !spec.is_built_in()) {
-            all.retain(|spec| spec.tag != tag || !spec.is_built_in() || spec.is_internal);
-        }
     }
 }
 

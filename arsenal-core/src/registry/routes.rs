@@ -23,7 +23,7 @@ pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
     let mut problems = Vec::new();
     let mut routes = Routes::new();
     for spec in operations {
-        for template in std::iter::once(spec.path).chain(spec.aliases.iter().copied()) {
+        for template in templates(spec) {
             problems.extend(
                 template_problem(template)
                     .map(|what| format!("{}: the path `{template}` {what}", whence(spec))),
@@ -34,6 +34,24 @@ pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
         }
     }
     problems
+}
+
+/// Returns true if two operations cannot be served together: they have the same route, or spell one path in two ways.
+pub(super) fn share_a_route(one: &OperationSpec, other: &OperationSpec) -> bool {
+    let has_same_method = one.method == other.method && one.versions.overlap(other.versions);
+    let is_same_segment =
+        |(one, other): (&str, &str)| one == other || (is_capture(one) && is_capture(other));
+    templates(one).any(|path| {
+        templates(other).any(|other_path| {
+            let is_same_path = path.split('/').count() == other_path.split('/').count()
+                && path.split('/').zip(other_path.split('/')).all(is_same_segment);
+            is_same_path && (has_same_method || path != other_path)
+        })
+    })
+}
+
+fn templates(spec: &OperationSpec) -> impl Iterator<Item = &'static str> {
+    std::iter::once(spec.path).chain(spec.aliases.iter().copied())
 }
 
 fn conflict(

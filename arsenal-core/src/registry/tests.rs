@@ -196,12 +196,37 @@ fn a_program_keeps_a_tag_that_built_in_operations_got_later() {
     };
     let names = |specs| {
         let mut all = leaked(specs);
-        super::give_way(&mut all);
+        super::precedence::give_way(&mut all);
         all.iter().map(|spec| spec.path).collect::<Vec<_>>()
     };
     let built_in = || of("arsenal-operations", "profile.list", "/built-in");
     assert_eq!(names(vec![built_in(), of("shop", "user.list", "/own")]), ["/built-in", "/own"]);
     assert_eq!(names(vec![built_in(), of("shop", "profile.list", "/own")]), ["/own"]);
+}
+
+#[test]
+fn an_operation_of_a_program_wins_over_a_built_in_one() {
+    let of = |package, name, method, path| {
+        let spec = operation(name, method, path);
+        OperationSpec { source: Source { package, ..spec.source }, ..spec }
+    };
+    let replaced_by = |name, method, path| {
+        let mut all = leaked(vec![
+            of("arsenal-operations", "voter.replace", Method::Post, "/voters/{node}/replace"),
+            of("arsenal-operations", "voter.repair", Method::Post, "/voters/repair"),
+            of("arsenal-operations", "future.list", Method::Get, "/futures"),
+            of("club", name, method, path),
+        ]);
+        let replaced = super::precedence::give_way(&mut all);
+        assert!(all.iter().any(|spec| spec.source.package == "club"));
+        replaced.iter().map(|spec| spec.name).collect::<Vec<_>>()
+    };
+    assert_eq!(replaced_by("voter.replace", Method::Post, "/club"), ["voter.replace"]);
+    assert_eq!(replaced_by("club.mend", Method::Post, "/voters/repair"), ["voter.repair"]);
+    assert_eq!(replaced_by("club.show", Method::Get, "/voters/{id}/replace"), ["voter.replace"]);
+    assert_eq!(replaced_by("future.plan", Method::Get, "/club"), ["future.list"]);
+    assert_eq!(replaced_by("club.plan", Method::Get, "/futures/{id}"), ["future.list"]);
+    assert_eq!(replaced_by("voter.count", Method::Get, "/voters/repair"), [""; 0]);
 }
 
 #[test]

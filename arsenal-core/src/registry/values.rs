@@ -8,7 +8,8 @@ use crate::spec::{Method, OperationSpec, Parameter};
 /// Returns all such problems in a catalogue.
 pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
     let mut problems = Vec::new();
-    for spec in operations {
+    // A program may have replaced the operation from which a built-in one takes values.
+    for spec in operations.iter().filter(|spec| !spec.is_built_in()) {
         for parameter in spec.parameters {
             let problem = parameter.values.and_then(|values| of_argument(operations, values));
             problems.extend(problem.map(|why| said_of(spec, parameter, &why)));

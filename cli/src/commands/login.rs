@@ -4,7 +4,7 @@ use std::{fs, io, path::PathBuf};
 
 use arsenal_access::files;
 use arsenal_client::{Client, Request};
-use arsenal_core::{principal::Caller, registry::Registry};
+use arsenal_core::principal::Caller;
 use arsenal_sso::{Issuer, PublicClient, SsoError};
 use clap::Subcommand;
 use http::Method;
@@ -29,11 +29,6 @@ pub(crate) enum LoginCommand {
 }
 
 impl LoginCommand {
-    /// Returns false if operations of the program have these names, as they could before the commands came.
-    pub(crate) fn is_offered() -> bool {
-        !Registry::linked().any(|spec| Self::has_subcommand(spec.tag))
-    }
-
     pub(crate) async fn run(self) -> Result<(), Failure> {
         match self {
             Self::Login(flags) => login(&flags).await,

@@ -31,6 +31,10 @@ const CLUSTER_FLAGS: [&str; 3] = ["cluster", "node", "simulated"];
 /// Names that groups cannot have at the top, besides those of commands.
 const TAKEN: [&str; 2] = [CALL, "help"];
 
+/// The commands that are as old as the commands of operations. A group of one of these names is below [`CALL`]. Every
+/// later command gives way to a group of the program.
+const FIRST_COMMANDS: [&str; 6] = ["api", "completions", "context", "man", "new", "top"];
+
 /// Returns the whole command line. Only the group that the words name has flags.
 pub(crate) fn whole(program: &Command, catalogue: &Catalogue, words: &[String]) -> Command {
     let groups = groups(catalogue, named(words).map(|(group, _)| group));
@@ -66,18 +70,35 @@ pub(super) fn words_of(program: &Command, operation: &Operation) -> Vec<String> 
 
 /// Returns the program with the commands that are not operations.
 pub(crate) fn with_own(program: &Command) -> Command {
-    let about = program.get_about().cloned().unwrap_or_default();
-    let mut program = program.clone();
-    #[cfg(feature = "cluster")]
-    if help::has_cluster(&program) {
-        program = super::cluster::ClusterCommand::augment_subcommands(program);
+    let program = program.clone().subcommands(own_commands(program));
+    if help::has_cluster(&program) { program } else { without_cluster(program) }
+}
+
+/// Returns the commands that are not operations, without those that give way to a group of the program.
+fn own_commands(program: &Command) -> Vec<Command> {
+    let mut all = Command::new("own");
+    if help::has_cluster(program) {
+        #[cfg(feature = "cluster")]
+        {
+            all = super::cluster::ClusterCommand::augment_subcommands(all);
+        }
     }
     #[cfg(feature = "sso")]
-    if LoginCommand::is_offered() {
-        program = LoginCommand::augment_subcommands(program);
+    {
+        all = LoginCommand::augment_subcommands(all);
     }
-    program = OwnCommand::augment_subcommands(program).about(about);
-    if help::has_cluster(&program) { program } else { without_cluster(program) }
+    all = OwnCommand::augment_subcommands(all);
+    let of_program = Registry::linked().filter(|spec| !spec.is_built_in());
+    let groups: Vec<String> = of_program.map(|spec| kebab(spec.tag)).collect();
+    all.get_subcommands()
+        .filter(|command| !gives_way(command.get_name(), &groups))
+        .cloned()
+        .collect()
+}
+
+/// Returns true if one of these groups of a program may have had the name of a command before the command came.
+fn gives_way(command: &str, groups: &[String]) -> bool {
+    !FIRST_COMMANDS.contains(&command) && groups.iter().any(|group| group == command)
 }
 
 /// Hides the flags that only a cluster understands. They still work, since the server may have one.
@@ -90,12 +111,7 @@ fn without_cluster(command: Command) -> Command {
 
 /// Returns true if this is the name of a command that is not an operation.
 pub(crate) fn is_own(program: &Command, name: &str) -> bool {
-    #[cfg(feature = "sso")]
-    if LoginCommand::has_subcommand(name) {
-        return LoginCommand::is_offered();
-    }
-    let is_of_cluster = cfg!(feature = "cluster") && ["top", "new"].contains(&name);
-    OwnCommand::has_subcommand(name) || (is_of_cluster && help::has_cluster(program))
+    own_commands(program).iter().any(|command| command.get_name() == name)
 }
 
 /// Returns the operation that was chosen, with its arguments.
@@ -233,5 +249,12 @@ mod tests {
         let expected = words("arsenal cluster status -o json --context dev --server=x");
         assert_eq!(reordered(&typed), expected);
         assert_eq!(reordered(&words("arsenal --help")), words("arsenal --help"));
+    }
+
+    #[test]
+    fn a_later_command_gives_way_to_a_group_of_the_program() {
+        let groups = ["login", "man"].map(String::from);
+        assert!(gives_way("login", &groups));
+        assert!(!gives_way("logout", &groups) && !gives_way("man", &groups));
     }
 }

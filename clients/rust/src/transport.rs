@@ -1,6 +1,6 @@
 //! The one HTTP client of Arsenal's crates: for nodes, webhooks and collectors alike.
 
-use std::{error::Error as _, time::Duration};
+use std::{env, error::Error as _, time::Duration};
 
 use bytes::Bytes;
 use futures_util::Stream;
@@ -56,7 +56,22 @@ fn builder(server: &str) -> ClientBuilder {
         .connect_timeout(CONNECT_MAX)
         .redirect(Policy::none());
     // A proxy cannot reach the loopback interface of this machine, and must not get the token.
-    if is_loopback(server) { builder.no_proxy() } else { builder }
+    if is_loopback(server) || is_exempt_from_proxy(server) { builder.no_proxy() } else { builder }
+}
+
+/// Returns true if a pattern with a star in `NO_PROXY` names the server. reqwest only knows domains and networks.
+fn is_exempt_from_proxy(server: &str) -> bool {
+    let exempt = env::var("NO_PROXY").or_else(|_| env::var("no_proxy")).unwrap_or_default();
+    let url = reqwest::Url::parse(server).ok();
+    let host = url.as_ref().and_then(|url| url.host_str());
+    host.is_some_and(|host| exempt.split(',').any(|pattern| matches_star(pattern.trim(), host)))
+}
+
+/// Returns true for a pattern such as `*.corp` or `10.*` that the host matches. The host is in lower case.
+fn matches_star(pattern: &str, host: &str) -> bool {
+    let pattern = pattern.to_ascii_lowercase();
+    pattern.strip_prefix('*').is_some_and(|end| host.ends_with(end))
+        || pattern.strip_suffix('*').is_some_and(|start| host.starts_with(start))
 }
 
 /// Returns the body of a response as it arrives. The feature `stream` of reqwest does the same, but its dependencies for
@@ -80,4 +95,16 @@ pub fn is_loopback(server: &str) -> bool {
     let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
     host == "localhost"
         || host.parse::<std::net::IpAddr>().is_ok_and(|address| address.is_loopback())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_star_in_no_proxy_stands_for_the_start_or_the_end_of_a_host() {
+        assert!(matches_star("*.Corp", "alerts.eu.corp") && matches_star("10.*", "10.1.2.3"));
+        assert!(!matches_star("*.corp", "notcorp") && !matches_star("10.*", "110.1.2.3"));
+        assert!(!matches_star("corp", "corp") && !matches_star("", "corp"), "reqwest judges these");
+    }
 }

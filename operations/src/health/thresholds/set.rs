@@ -5,7 +5,7 @@ use arsenal_node::health::{Monitor, ThresholdName, ThresholdRow};
 
 pub use crate::released::health::set_threshold;
 
-/// The largest value of the format `int64`, which the schema declares.
+/// The largest value of the format `int64`, which the schema declares. A larger one means "never" just as well.
 const VALUE_MAX: u64 = i64::MAX.unsigned_abs();
 
 /// Sets the values from which on something is a problem, on all nodes.
@@ -25,14 +25,13 @@ pub(crate) async fn set(
     /// The threshold.
     name: ThresholdName,
     /// The value from which on it is a warning.
-    #[param(range(max = VALUE_MAX))]
     warning: u64,
     /// The value from which on it is critical.
-    #[param(range(max = VALUE_MAX))]
     critical: u64,
 ) -> Result<ThresholdRow, OperationError> {
     let monitor = Monitor::of(&context)?;
-    let threshold = Threshold { warning, critical };
+    let threshold =
+        Threshold { warning: warning.min(VALUE_MAX), critical: critical.min(VALUE_MAX) };
     monitor.set_threshold(name, Some(threshold), context.time_left() / 2).await?;
     Ok(name.row(Some(threshold)))
 }
