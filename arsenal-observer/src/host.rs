@@ -115,11 +115,11 @@ impl Probe for Host {
 
     fn read(&self, values: &mut Values) -> Totals {
         let actors = *self.actors.lock().ignore_poison();
-        values.set(Series::Actors, actors.map(|actors| as_f64(actors as u64)));
+        values.write(Series::Actors, actors.map(|actors| as_f64(actors as u64)));
         let totals = self.table.read(values);
         // The attribute counts no mailbox, so 0 would be a claim without a measurement.
-        let waiting = values.get(Series::MailboxMessages).filter(|waiting| *waiting > 0.0);
-        values.set(Series::MailboxMessages, waiting);
+        let waiting = values.read(Series::MailboxMessages).filter(|waiting| *waiting > 0.0);
+        values.write(Series::MailboxMessages, waiting);
         totals
     }
 

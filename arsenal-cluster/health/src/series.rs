@@ -192,22 +192,32 @@ impl Default for Values {
 
 impl Values {
     /// Returns the value of a series, if it is known.
-    pub fn get(&self, series: impl Into<open::Series>) -> Option<f64> {
-        self.0.get(series.into().index()).copied().filter(|value| !value.is_nan()).map(f64::from)
+    pub fn read(&self, series: open::Series) -> Option<f64> {
+        self.0.get(series.index()).copied().filter(|value| !value.is_nan()).map(f64::from)
     }
 
     /// Sets the value of a series. `None` means unknown.
-    pub fn set(&mut self, series: impl Into<open::Series>, value: Option<f64>) {
-        if let Some(place) = self.0.get_mut(series.into().index()) {
+    pub fn write(&mut self, series: open::Series, value: Option<f64>) {
+        if let Some(place) = self.0.get_mut(series.index()) {
             #[expect(clippy::cast_possible_truncation, reason = "six digits are enough")]
             let value = value.map_or(f32::NAN, |value| value as f32);
             *place = value;
         }
     }
 
+    /// The same as [`Self::read`], for a released series.
+    pub fn get(&self, series: Series) -> Option<f64> {
+        self.read(series.into())
+    }
+
+    /// The same as [`Self::write`], for a released series.
+    pub fn set(&mut self, series: Series, value: Option<f64>) {
+        self.write(series.into(), value);
+    }
+
     /// Returns all known values.
     pub fn all_known(&self) -> impl Iterator<Item = (open::Series, f64)> + '_ {
-        open::Series::ALL.iter().filter_map(|series| Some((*series, self.get(*series)?)))
+        open::Series::ALL.iter().filter_map(|series| Some((*series, self.read(*series)?)))
     }
 
     /// Returns the known values of the series that [`Series`] has.

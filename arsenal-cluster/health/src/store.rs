@@ -160,7 +160,7 @@ fn encode(summary: &Summary) -> Vec<u8> {
     #[expect(clippy::cast_possible_truncation, reason = "they were read from such numbers")]
     let short = |value: f64| value as f32;
     let values = summary.mean.all_known().map(|(series, mean)| {
-        let [min, max] = [&summary.min, &summary.max].map(|them| them.get(series).unwrap_or(mean));
+        let [min, max] = [&summary.min, &summary.max].map(|them| them.read(series).unwrap_or(mean));
         (series as u8, short(mean), short(min), short(max))
     });
     let stored = Stored {
@@ -176,9 +176,9 @@ fn decode(at: u32, bytes: &[u8]) -> Option<Summary> {
     let [mut mean, mut min, mut max] = [Values::default(); 3];
     for (number, of_mean, of_min, of_max) in stored.values {
         let Some(series) = Series::of_number(number) else { continue };
-        mean.set(series, Some(of_mean.into()));
-        min.set(series, Some(of_min.into()));
-        max.set(series, Some(of_max.into()));
+        mean.write(series, Some(of_mean.into()));
+        min.write(series, Some(of_min.into()));
+        max.write(series, Some(of_max.into()));
     }
     let Stored { operations, handlers, .. } = stored;
     Some(Summary { at, mean, min, max, operations, handlers })
@@ -210,7 +210,7 @@ mod tests {
     fn summary(at: u32, load: f64) -> Summary {
         let mut summary = Summary { at, ..Summary::default() };
         for values in [&mut summary.mean, &mut summary.min, &mut summary.max] {
-            values.set(Series::Load, Some(load));
+            values.write(Series::Load, Some(load));
         }
         summary.operations.add(1_000_000, 7);
         summary
@@ -232,7 +232,7 @@ mod tests {
         let (tens, minutes) = store.read(now).unwrap();
         let seen = |all: &[Summary]| -> Vec<_> {
             all.iter()
-                .map(|one| (now - one.at, one.max.get(Series::Load), one.operations.count()))
+                .map(|one| (now - one.at, one.max.read(Series::Load), one.operations.count()))
                 .collect()
         };
         assert_eq!(seen(&tens), [(10, Some(3.0), 7)]);

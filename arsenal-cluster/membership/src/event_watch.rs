@@ -119,7 +119,7 @@ mod tests {
     }
 
     fn push(log: &EventLog, for_ms: u64) {
-        log.push(Change::Paused { for_ms }, String::new());
+        log.record(Change::Paused { for_ms }, String::new());
     }
 
     pub(super) fn clock() -> WallClock {
@@ -186,7 +186,7 @@ mod tests {
         assert!(events.next().now_or_never().is_none());
         push(&log, 9);
         assert!(events.next().now_or_never().is_none(), "that is another kind");
-        log.push(Change::GossipRestarted { times: 1 }, String::new());
+        log.record(Change::GossipRestarted { times: 1 }, String::new());
         assert_eq!(events.next().await.unwrap().number, 3);
     }
 }

@@ -60,12 +60,13 @@ impl EventLog {
         EventId { node: self.node.clone(), generation: self.generation, number }
     }
 
-    /// Adds an event to the log and wakes all subscribers.
-    pub fn push(&self, change: impl Into<Change>, at: String) {
+    /// The same as [`Self::record`], for a change of the released type.
+    pub fn push(&self, change: crate::Change, at: String) {
         self.record(change.into(), at);
     }
 
-    fn record(&self, change: Change, at: String) {
+    /// Adds an event to the log and wakes all subscribers.
+    pub fn record(&self, change: Change, at: String) {
         tracing::debug!(?change, "cluster event");
         self.newest.send_modify(|newest| {
             *newest += 1;
@@ -162,7 +163,7 @@ mod tests {
         for at in
             ["2026-01-01T00:00:07.999Z", "2026-01-01T00:00:08.000Z", "2026-01-01T00:00:08.500Z"]
         {
-            log.push(Change::SplitBrainResolved, at.to_owned());
+            log.record(Change::SplitBrainResolved, at.to_owned());
         }
         assert_eq!(log.before("2026-01-01T00:00:08Z"), 1);
         assert_eq!(log.before("2026-01-01T00:00:08.100Z"), 2);

@@ -112,7 +112,7 @@ const DURATIONS_MIN: u64 = 100;
 fn value(summary: &Summary, series: Series) -> Option<f64> {
     match durations(series, summary.operations, summary.handlers) {
         Some(durations) => p99(durations),
-        None => summary.mean.get(series),
+        None => summary.mean.read(series),
     }
 }
 

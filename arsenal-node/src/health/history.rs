@@ -66,7 +66,7 @@ impl Monitor {
 
     /// Returns the last value of a series, if it is known.
     pub fn last_measured(&self, series: Series) -> Option<f64> {
-        self.state().history.last()?.values.get(series)
+        self.state().history.last()?.values.read(series)
     }
 
     /// Returns the history of this node, and measures it often for a while.
@@ -88,7 +88,7 @@ impl Monitor {
             } else if *series == Series::HandlerP99Ms {
                 p99(&handlers)
             } else {
-                state.history.line(*series, aggregate, range)
+                state.history.line_of(*series, aggregate, range)
             };
             line.into_iter().map(|value| value.map(rounded)).collect()
         });

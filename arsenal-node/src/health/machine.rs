@@ -34,8 +34,8 @@ impl Machine {
         let had_read = before.is_some();
         if let Some(system) = &mut self.system {
             read_process(system, had_read, values);
-            values.set(Series::MemoryPercent, memory_percent(system));
-            values.set(Series::Load, Some(System::load_average().one));
+            values.write(Series::MemoryPercent, memory_percent(system));
+            values.write(Series::Load, Some(System::load_average().one));
         }
         if let Some(networks) = &mut self.networks {
             networks.refresh(true);
@@ -44,13 +44,13 @@ impl Machine {
             let others = || networks.iter().filter(|(name, _)| *name != "lo");
             let received: u64 = others().map(|(_, data)| data.received()).sum();
             let sent: u64 = others().map(|(_, data)| data.transmitted()).sum();
-            values.set(Series::ReceivedBytesPerS, Some(as_f64(received) / seconds));
-            values.set(Series::SentBytesPerS, Some(as_f64(sent) / seconds));
+            values.write(Series::ReceivedBytesPerS, Some(as_f64(received) / seconds));
+            values.write(Series::SentBytesPerS, Some(as_f64(sent) / seconds));
         }
-        values.set(Series::Threads, threads());
+        values.write(Series::Threads, threads());
         let disk = self.folder.as_deref().and_then(disk);
-        values.set(Series::DiskPercent, disk.map(|disk| disk.percent));
-        values.set(Series::DiskFreeBytes, disk.map(|disk| disk.free_bytes));
+        values.write(Series::DiskPercent, disk.map(|disk| disk.percent));
+        values.write(Series::DiskFreeBytes, disk.map(|disk| disk.free_bytes));
         *values
     }
 }
@@ -58,13 +58,13 @@ impl Machine {
 fn read_process(system: &mut System, had_read: bool, values: &mut Values) {
     let process = own_process(system);
     let cpu = process.filter(|_| had_read).map(|process| process.cpu_usage().into());
-    values.set(Series::CpuPercent, cpu);
-    values.set(Series::MemoryBytes, process.map(|process| as_f64(process.memory())));
+    values.write(Series::CpuPercent, cpu);
+    values.write(Series::MemoryBytes, process.map(|process| as_f64(process.memory())));
     let open = process.and_then(Process::open_files).map(|open| as_f64(open as u64));
     let most = open_files_limit().map(as_f64);
-    values.set(Series::OpenFiles, open);
+    values.write(Series::OpenFiles, open);
     let share = open.zip(most).map(|(open, most)| 100.0 * open / most.max(1.0));
-    values.set(Series::OpenFilesPercent, share);
+    values.write(Series::OpenFilesPercent, share);
 }
 
 /// Returns the used memory in percent of what the control group has or, without a limit, the machine. Memory that the
@@ -126,14 +126,14 @@ mod tests {
     fn this_machine_has_known_values() {
         let mut machine = Machine::new(Some(std::env::temp_dir()));
         let first = machine.read();
-        assert_eq!(first.get(Series::CpuPercent), None, "it takes two readings");
+        assert_eq!(first.read(Series::CpuPercent), None, "it takes two readings");
         let values = machine.read();
         for series in [Series::MemoryPercent, Series::DiskPercent, Series::OpenFilesPercent] {
-            let percent = values.get(series).unwrap();
+            let percent = values.read(series).unwrap();
             assert!((0.0..=100.0).contains(&percent), "{series:?}: {percent}");
         }
-        assert!(values.get(Series::MemoryBytes).unwrap() > 1e6);
-        assert!(values.get(Series::Threads).unwrap() >= 1.0);
-        assert!(values.get(Series::CpuPercent).is_some());
+        assert!(values.read(Series::MemoryBytes).unwrap() > 1e6);
+        assert!(values.read(Series::Threads).unwrap() >= 1.0);
+        assert!(values.read(Series::CpuPercent).is_some());
     }
 }

@@ -272,7 +272,7 @@ fn levels(history: &History) -> BTreeMap<String, f64> {
     }
     let mean_over = |series: Series, time: u32| {
         let values = history.samples_since(last.saturating_sub(time));
-        let values = values.filter_map(|one| one.values.get(series));
+        let values = values.filter_map(|one| one.values.read(series));
         let (sum, count) =
             values.fold((0.0, 0_u32), |(sum, count), value| (sum + value, count + 1));
         (count > 0).then(|| sum / f64::from(count))

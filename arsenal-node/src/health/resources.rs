@@ -89,8 +89,8 @@ impl Resource {
 pub(super) fn short_resources(history: &History, thresholds: &Thresholds) -> Vec<ShortResource> {
     let Some(last) = history.last() else { return Vec::new() };
     let short = Resource::ALL.into_iter().filter_map(|resource| {
-        let percent = last.values.get(resource.series())?;
-        let free = last.values.get(Series::DiskFreeBytes);
+        let percent = last.values.read(resource.series())?;
+        let free = last.values.read(Series::DiskFreeBytes);
         if resource == Resource::Disk && free.is_some_and(|free| free >= DISK_ROOM) {
             return None;
         }
@@ -114,7 +114,7 @@ fn trend(history: &History, resource: Resource, now: u32) -> Option<u64> {
     let since = now.saturating_sub(TREND);
     let points = history
         .tens_since(since)
-        .filter_map(|ten| Some((f64::from(ten.at - since), ten.mean.get(resource.series())?)));
+        .filter_map(|ten| Some((f64::from(ten.at - since), ten.mean.read(resource.series())?)));
     let points: Vec<(f64, f64)> = points.collect();
     let (_, percent) = *points.last()?;
     if points.len() < POINTS_MIN || percent < TREND_FROM {
@@ -130,7 +130,7 @@ fn trend(history: &History, resource: Resource, now: u32) -> Option<u64> {
 fn above_for(history: &History, resource: Resource, threshold: u64, now: u32) -> u32 {
     let threshold = super::machine::as_f64(threshold);
     let is_above = |values: &Values| {
-        values.get(resource.series()).is_none_or(|percent| percent.floor() >= threshold)
+        values.read(resource.series()).is_none_or(|percent| percent.floor() >= threshold)
     };
     let samples = history.samples_since(0).rev().take_while(|one| is_above(&one.values));
     let tens = history.tens_since(0).rev().take_while(|one| is_above(&one.max));
@@ -148,7 +148,7 @@ mod tests {
         let mut history = History::default();
         for second in (0..3_600).step_by(10) {
             let mut sample = Sample { at: 1_000_000_000 + second, ..Sample::default() };
-            sample.values.set(Series::MemoryPercent, Some(percent(second)));
+            sample.values.write(Series::MemoryPercent, Some(percent(second)));
             history.push(&sample);
         }
         history
@@ -160,13 +160,13 @@ mod tests {
         assert_eq!(short_resources(&history(|_| 84.0), &thresholds), []);
         let mut large = history(|_| 84.0);
         let mut sample = Sample { at: 1_000_010_000, ..Sample::default() };
-        sample.values.set(Series::DiskPercent, Some(99.0));
-        sample.values.set(Series::DiskFreeBytes, Some(20e9));
+        sample.values.write(Series::DiskPercent, Some(99.0));
+        sample.values.write(Series::DiskFreeBytes, Some(20e9));
         large.push(&sample);
         assert_eq!(short_resources(&large, &thresholds), [], "there is room");
         for (free, status) in [(1e9, HealthStatus::Warning), (1e7, HealthStatus::Critical)] {
             sample.at += 1;
-            sample.values.set(Series::DiskFreeBytes, Some(free));
+            sample.values.write(Series::DiskFreeBytes, Some(free));
             large.push(&sample);
             assert_eq!(short_resources(&large, &thresholds)[0].status, status);
         }

@@ -86,21 +86,21 @@ impl<'a> Sampler<'a> {
         let runtime = self.probe.runtime().map(|runtime| runtime.metrics());
         let counters = Counters::read(self.probe.read(&mut values), operations, runtime.as_ref());
         let delay = self.probe.runtime_delay(late);
-        values.set(Series::RuntimeDelayMs, delay.map(|delay| delay.as_secs_f64() * 1e3));
+        values.write(Series::RuntimeDelayMs, delay.map(|delay| delay.as_secs_f64() * 1e3));
         let mut sample = Sample { at: second(self.node), ..Sample::default() };
         if let Some((at, before)) = self.before.replace((now, counters)) {
             let seconds = now.saturating_duration_since(at).as_secs_f64().max(0.001);
             sample.operations = counters.operations - before.operations;
             sample.handlers = counters.probed.handlers - before.probed.handlers;
             write_rates(&before, &counters, seconds, &mut values);
-            values.set(Series::OperationP99Ms, sample.operations.quantile_ms(0.99));
-            values.set(Series::HandlerP99Ms, sample.handlers.quantile_ms(0.99));
+            values.write(Series::OperationP99Ms, sample.operations.quantile_ms(0.99));
+            values.write(Series::HandlerP99Ms, sample.handlers.quantile_ms(0.99));
         }
         if let Some(runtime) = runtime.filter(|_| machine.is_some()) {
             let queue = runtime.global_queue_depth();
-            values.set(Series::RuntimeQueue, Some(as_f64(queue as u64)));
+            values.write(Series::RuntimeQueue, Some(as_f64(queue as u64)));
         } else {
-            values.set(Series::RuntimeBusyPercent, None);
+            values.write(Series::RuntimeBusyPercent, None);
         }
         Sample { values, ..sample }
     }
@@ -137,14 +137,14 @@ impl Counters {
 
 fn write_rates(before: &Counters, now: &Counters, seconds: f64, values: &mut Values) {
     let per_second = |now: u64, before: u64| Some(as_f64(now.saturating_sub(before)) / seconds);
-    values.set(Series::OperationsPerS, per_second(now.runs, before.runs));
-    values.set(Series::OperationErrorsPerS, per_second(now.faults, before.faults));
-    values.set(Series::MessagesPerS, per_second(now.probed.messages, before.probed.messages));
-    values.set(Series::FailuresPerS, per_second(now.probed.failures, before.probed.failures));
-    values.set(Series::RestartsPerS, per_second(now.probed.restarts, before.probed.restarts));
-    values.set(Series::FramesPerS, per_second(now.probed.frames, before.probed.frames));
+    values.write(Series::OperationsPerS, per_second(now.runs, before.runs));
+    values.write(Series::OperationErrorsPerS, per_second(now.faults, before.faults));
+    values.write(Series::MessagesPerS, per_second(now.probed.messages, before.probed.messages));
+    values.write(Series::FailuresPerS, per_second(now.probed.failures, before.probed.failures));
+    values.write(Series::RestartsPerS, per_second(now.probed.restarts, before.probed.restarts));
+    values.write(Series::FramesPerS, per_second(now.probed.frames, before.probed.frames));
     let busy = now.busy.saturating_sub(before.busy).as_secs_f64() / seconds;
-    values.set(Series::RuntimeBusyPercent, Some((100.0 * busy).min(100.0)));
+    values.write(Series::RuntimeBusyPercent, Some((100.0 * busy).min(100.0)));
 }
 
 /// Returns the seconds since 1970, by the clock of the node.

@@ -83,6 +83,15 @@ frozen! {
 }
 
 impl Silence {
+    /// Maximum number of characters of `alert`.
+    pub const ALERT_MAX: usize = open::Silence::ALERT_MAX;
+
+    /// Maximum number of characters of `reason`.
+    pub const REASON_MAX: usize = open::Silence::REASON_MAX;
+
+    /// Maximum duration, in minutes: 30 days.
+    pub const MINUTES_MAX: u32 = open::Silence::MINUTES_MAX;
+
     /// Returns true if nobody is to be notified of an alert at this time.
     pub fn covers(&self, alert: &Alert, now_ms: i64) -> bool {
         open::Silence::from(self.clone()).covers(&alert.clone().into(), now_ms)

@@ -48,7 +48,7 @@ impl Activity {
     /// Records an event that is never combined with others.
     #[doc(hidden)]
     pub fn tell(&self, change: impl Into<Change>) {
-        self.log.push(change, self.clock.now());
+        self.log.record(change.into(), self.clock.now());
     }
 
     /// Records an event that is combined with others of its kind, if there are many.
@@ -63,7 +63,7 @@ impl Activity {
         self.tell_of_processes(processes);
         let due = self.streaks().due(now);
         for change in due {
-            self.log.push(change, self.clock.at(now));
+            self.log.record(change, self.clock.at(now));
         }
     }
 
@@ -71,7 +71,7 @@ impl Activity {
         let now = Instant::now();
         let told = self.streaks().happened(key, now, || change().into());
         if let Some(change) = told {
-            self.log.push(change, self.clock.at(now));
+            self.log.record(change, self.clock.at(now));
         }
     }
 

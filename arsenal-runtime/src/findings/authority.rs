@@ -10,7 +10,7 @@ use super::{Facts, Finding, FindingCode, FindingLevel, next, voters};
 
 pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
     let quorum = &facts.partitions.quorum;
-    let found = match quorum.verdict {
+    let mut found = match quorum.verdict {
         Verdict::SplitBrain => split_brain(quorum),
         Verdict::Minority => minority(quorum),
         Verdict::Majority if voters::have_no_leader(facts) => return Vec::new(),

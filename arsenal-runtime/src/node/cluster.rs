@@ -13,7 +13,7 @@ use arsenal_core::{
     membership::{CallError, Cluster, MembershipView, Named, PeerStream},
     name::NodeName,
 };
-use arsenal_membership::{Change, Members};
+use arsenal_membership::{Members, open::Change};
 use arsenal_network::{PeerId, endpoint::Endpoint, uptime::Reading};
 use bytes::Bytes;
 use futures_util::{StreamExt as _, future::BoxFuture};
@@ -107,13 +107,13 @@ impl ClusterNode {
         self.voter_store.goes_by(members.electorate());
         // A node that leaves no longer needs a quorum. Other nodes may leave at the same time.
         let is_draining = self.departure.is_draining.load(Ordering::Acquire);
-        let changes = members.take_changes();
+        let changes = members.take_all_changes();
         let is_news = !changes.is_empty();
         for change in changes {
             if !(is_draining && matches!(change, Change::Verdict { .. })) {
                 change.log();
             }
-            self.events.push(change, self.clock.at(now));
+            self.events.record(change, self.clock.at(now));
         }
         let view = Arc::new(members.view(|instant| self.clock.at(instant)));
         let expires_at = members.holds_until();

@@ -11,7 +11,7 @@ pub(super) fn send(meters: &SdkMeterProvider, runtime: &Weak<NodeRuntime>) {
     let meter = meters.meter("arsenal");
     for &series in Series::ALL {
         let runtime = Weak::clone(runtime);
-        let read = move || runtime.upgrade()?.last_measured(series);
+        let read = move || runtime.upgrade()?.monitor_handle().last_measured(series);
         meter
             .f64_observable_gauge(format!("arsenal.{}", series.as_str()))
             .with_unit(unit(series.unit()))

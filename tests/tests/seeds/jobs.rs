@@ -34,6 +34,16 @@ pub(crate) struct Options {
 /// Runs a seed, with or without its whole log.
 pub(crate) type Story = fn(u64, bool) -> Report;
 
+#[cfg(feature = "heavy")]
+fn introduce(defect: Defect) {
+    defect.introduce();
+}
+
+#[cfg(not(feature = "heavy"))]
+fn introduce(defect: Defect) {
+    panic!("the defect {} needs `--features heavy`", defect.as_str());
+}
+
 /// The seeds of one story.
 pub(crate) struct Seeds(SeedProcess);
 
@@ -43,7 +53,7 @@ impl Seeds {
         if is_for_seed() {
             serve(|(seed, defect, prints_log): (u64, String, bool)| {
                 if let Some(defect) = Defect::named(&defect) {
-                    defect.introduce();
+                    introduce(defect);
                 }
                 seeded(seed, move || story(seed, prints_log)).join().expect("a run without a panic")
             });

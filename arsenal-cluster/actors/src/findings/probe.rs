@@ -14,7 +14,7 @@ impl Probe for ProcessTable {
 
     fn read(&self, values: &mut Values) -> Totals {
         let waiting: u64 = self.waiting_by_type().values().sum();
-        values.set(Series::MailboxMessages, Some(as_f64(waiting)));
+        values.write(Series::MailboxMessages, Some(as_f64(waiting)));
         let failures = self.failed_by_type().values().sum();
         let mut totals = Totals { failures, restarts: self.restarts(), ..Totals::default() };
         // The durations are those of the whole operating system process.

@@ -74,9 +74,13 @@ impl Range {
 }
 
 impl History {
+    /// The same as [`Self::line_of`], for a released series.
+    pub fn line(&self, series: crate::series::Series, aggregate: Aggregate, range: &Range) -> Line {
+        self.line_of(series.into(), aggregate, range)
+    }
+
     /// Returns the values of a series in a range.
-    pub fn line(&self, series: impl Into<Series>, aggregate: Aggregate, range: &Range) -> Line {
-        let series = series.into();
+    pub fn line_of(&self, series: Series, aggregate: Aggregate, range: &Range) -> Line {
         let mut steps: Vec<(f64, u32)> = range.line((0.0, 0));
         let mut add = |at, value: Option<f64>| {
             let place = range.index(at).and_then(|index| steps.get_mut(index));
@@ -95,7 +99,7 @@ impl History {
                 Aggregate::Min => min,
                 Aggregate::Max => max,
             };
-            add(at, values.get(series));
+            add(at, values.read(series));
         });
         let value = |(sum, count): (f64, u32)| match aggregate {
             Aggregate::Mean => sum / f64::from(count),
@@ -162,7 +166,7 @@ mod tests {
         let (mut history, begin) = (History::default(), 1_000_000_800);
         for second in (0..48 * 3_600).step_by(5) {
             let mut sample = Sample { at: begin + second, ..Sample::default() };
-            sample.values.set(Series::Load, Some(f64::from(second / 3_600)));
+            sample.values.write(Series::Load, Some(f64::from(second / 3_600)));
             sample.operations.add(1_000_000, 50);
             history.push(&sample);
         }
@@ -193,14 +197,14 @@ mod tests {
         let (history, now) = two_days();
         let range = Range::of(now - 48 * 3_600, now - 1, 48, now);
         assert_eq!(range.step, 3_600);
-        let line = history.line(Series::Load, Aggregate::Max, &range);
+        let line = history.line_of(Series::Load, Aggregate::Max, &range);
         let hours: Vec<f64> = line.into_iter().flatten().collect();
         assert!(hours.windows(2).all(|pair| pair[0] <= pair[1]), "{hours:?}");
         assert_eq!(hours.last(), Some(&47.0));
         let counted: u64 = history.timings(&range).iter().map(|(runs, _)| runs.count()).sum();
         let all = 48 * 3_600 * 10;
         assert!((all - 1_400..=all).contains(&counted), "{counted} of {all}: none twice");
-        let unknown = history.line(Series::Actors, Aggregate::Mean, &range);
+        let unknown = history.line_of(Series::Actors, Aggregate::Mean, &range);
         assert!(unknown.iter().all(Option::is_none));
     }
 
@@ -208,7 +212,7 @@ mod tests {
     fn the_last_seconds_are_there_at_once() {
         let (history, now) = two_days();
         let range = Range::of(now - 86_400, now, 10_000, now);
-        let line = history.line(Series::Load, Aggregate::Mean, &range);
+        let line = history.line_of(Series::Load, Aggregate::Mean, &range);
         let last = line.iter().rposition(Option::is_some).unwrap();
         assert!(range.from + u32::try_from(last).unwrap() * range.step >= now - 60);
     }

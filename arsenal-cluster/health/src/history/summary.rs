@@ -60,10 +60,14 @@ impl Collecting {
         for ((series, value), count) in each(&sample.values).zip(&mut self.counts) {
             let Some(value) = value else { continue };
             *count = count.saturating_add(1);
-            let known = |values: &Values| values.get(series);
-            summary.mean.set(series, Some(known(&summary.mean).unwrap_or(0.0) + value));
-            summary.min.set(series, Some(known(&summary.min).map_or(value, |min| min.min(value))));
-            summary.max.set(series, Some(known(&summary.max).map_or(value, |max| max.max(value))));
+            let known = |values: &Values| values.read(series);
+            summary.mean.write(series, Some(known(&summary.mean).unwrap_or(0.0) + value));
+            summary
+                .min
+                .write(series, Some(known(&summary.min).map_or(value, |min| min.min(value))));
+            summary
+                .max
+                .write(series, Some(known(&summary.max).map_or(value, |max| max.max(value))));
         }
         complete
     }
@@ -71,8 +75,8 @@ impl Collecting {
     fn finish(&mut self) -> Option<Summary> {
         let mut summary = self.summary.take()?;
         for (series, count) in Series::VARIANTS.into_iter().zip(&mut self.counts) {
-            let sum = summary.mean.get(series);
-            summary.mean.set(series, sum.map(|sum| sum / f64::from((*count).max(1))));
+            let sum = summary.mean.read(series);
+            summary.mean.write(series, sum.map(|sum| sum / f64::from((*count).max(1))));
             *count = 0;
         }
         Some(summary)
@@ -80,7 +84,7 @@ impl Collecting {
 }
 
 fn each(values: &Values) -> impl Iterator<Item = (Series, Option<f64>)> + '_ {
-    Series::VARIANTS.into_iter().map(|series| (series, values.get(series)))
+    Series::VARIANTS.into_iter().map(|series| (series, values.read(series)))
 }
 
 #[cfg(test)]
@@ -93,16 +97,16 @@ mod tests {
         let mut summaries = Vec::new();
         for (at, load) in [(20, 1.0), (23, 4.0), (29, 1.0), (30, 9.0), (41, 2.0)] {
             let mut sample = Sample { at, ..Sample::default() };
-            sample.values.set(Series::Load, Some(load));
+            sample.values.write(Series::Load, Some(load));
             sample.operations.add(1_000, 2);
             summaries.extend(ten.add(&sample));
         }
-        let of = |values: &Values| values.get(Series::Load).unwrap();
+        let of = |values: &Values| values.read(Series::Load).unwrap();
         let seen: Vec<_> = summaries
             .iter()
             .map(|one| (one.at, of(&one.mean), of(&one.min), of(&one.max), one.operations.count()))
             .collect();
         assert_eq!(seen, [(20, 2.0, 1.0, 4.0, 6), (30, 9.0, 9.0, 9.0, 2)]);
-        assert_eq!(summaries[0].mean.get(Series::Actors), None);
+        assert_eq!(summaries[0].mean.read(Series::Actors), None);
     }
 }

@@ -212,8 +212,13 @@ impl Members {
         self.adopted.clone()
     }
 
+    /// The same as [`Self::take_all_changes`], without the changes that the released type cannot hold.
+    pub fn take_changes(&mut self) -> Vec<crate::Change> {
+        arsenal_core::frozen::each(self.take_all_changes())
+    }
+
     /// Returns the changes since the last call.
-    pub fn take_changes(&mut self) -> Vec<Change> {
+    pub fn take_all_changes(&mut self) -> Vec<Change> {
         std::mem::take(&mut self.changes)
     }
 

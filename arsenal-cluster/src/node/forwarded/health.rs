@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 use arsenal_core::{error::OperationError, frozen::each, health::Threshold, name::NodeName};
 use arsenal_node::{
     alerts::Alerts,
-    health::{self as open, Aggregate, NodeHistory, NodeMeasurements, Range},
+    health::{Aggregate, Monitor, NodeHistory, NodeMeasurements, Range},
     released::{Alert, MeasuredTroubles, Series, Silence, ThresholdName, Thresholds},
 };
 use serde_json::Value;
@@ -14,32 +14,38 @@ use tokio::sync::watch;
 use super::NodeRuntime;
 
 impl NodeRuntime {
-    forward! { (.monitor) => arsenal_node::health::Monitor;
+    forward! { (.monitor) => Monitor;
         fn measurements_now() -> NodeMeasurements;
         fn disk_error() -> Option<String>;
     }
 
+    /// Returns the monitor, which works with the successors of the released types.
+    #[doc(hidden)]
+    pub const fn monitor_handle(&self) -> &Arc<Monitor> {
+        &self.monitor
+    }
+
     /// Returns the last value of a series, if it is known.
-    pub fn last_measured(&self, series: impl Into<open::Series>) -> Option<f64> {
+    pub fn last_measured(&self, series: Series) -> Option<f64> {
         self.monitor.last_measured(series.into())
     }
 
-    /// See [`arsenal_node::health::Monitor::history`].
+    /// See [`Monitor::history`].
     pub fn history(&self, series: &[Series], aggregate: Aggregate, range: &Range) -> NodeHistory {
         self.monitor.history(&each(series.to_vec()), aggregate, range)
     }
 
-    /// See [`arsenal_node::health::Monitor::measured_troubles`].
+    /// See [`Monitor::measured_troubles`].
     pub fn measured_troubles(&self) -> MeasuredTroubles {
         self.monitor.measured_troubles().into()
     }
 
-    /// See [`arsenal_node::health::Monitor::thresholds`].
+    /// See [`Monitor::thresholds`].
     pub fn thresholds(&self) -> Thresholds {
         self.monitor.thresholds().into()
     }
 
-    /// See [`arsenal_node::health::Monitor::set_threshold`].
+    /// See [`Monitor::set_threshold`].
     pub async fn set_threshold(
         &self,
         name: ThresholdName,

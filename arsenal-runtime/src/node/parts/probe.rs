@@ -10,12 +10,12 @@ impl Probe for ClusterNode {
     }
 
     fn read(&self, values: &mut Values) -> Totals {
-        values.set(Series::Actors, Some(as_f64(self.last_counts().total as u64)));
+        values.write(Series::Actors, Some(as_f64(self.last_counts().total as u64)));
         let peers = self.endpoint().map(|endpoint| endpoint.peers()).unwrap_or_default();
         let round_trip = peers.iter().filter_map(|peer| peer.rtt).max();
-        values.set(Series::RoundTripMs, round_trip.map(|time| time.as_secs_f64() * 1e3));
+        values.write(Series::RoundTripMs, round_trip.map(|time| time.as_secs_f64() * 1e3));
         let heard = self.members().others().values().filter(|state| state.is_heard()).count();
-        values.set(Series::GossipNodes, Some(as_f64(heard as u64)));
+        values.write(Series::GossipNodes, Some(as_f64(heard as u64)));
         let frames = self.endpoint().map_or(0, |endpoint| endpoint.frames_sent());
         Totals { frames, ..self.processes.read(values) }
     }

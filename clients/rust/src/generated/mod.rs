@@ -1,4 +1,4 @@
-//! The built-in operations and their types. `server/tests/client` writes these files from the
+//! The built-in operations and their types. `server/tests/server/client` writes these files from the
 //! OpenAPI document.
 
 mod alert;

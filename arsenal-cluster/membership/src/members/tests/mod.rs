@@ -91,7 +91,7 @@ fn told(members: &mut Members) -> Vec<String> {
         let Change::NodeStatus { node, before, status, .. } = change else { return None };
         Some(format!("{node} {before:?} {status:?}"))
     };
-    members.take_changes().into_iter().filter_map(text).collect()
+    members.take_all_changes().into_iter().filter_map(text).collect()
 }
 
 #[tokio::test(start_paused = true)]
@@ -197,7 +197,7 @@ async fn a_node_that_did_not_run_decides_nothing_until_its_paths_are_confirmed()
     let woken = now + SECOND * 3;
     members.tick(woken);
     assert_eq!(verdict_of(&members), Verdict::Unstable);
-    assert!(members.take_changes().contains(&Change::Paused { for_ms: 3_000 }));
+    assert!(members.take_all_changes().contains(&Change::Paused { for_ms: 3_000 }));
     // The answer to a ping from before the pause confirms nothing.
     members.beat(&[beat("b", 0, now), beat("c", 0, now)], woken);
     assert_eq!(verdict_of(&members), Verdict::Unstable);
@@ -214,13 +214,13 @@ async fn a_sleep_of_the_machine_that_no_instant_shows_is_a_pause() {
         members.path_up(&peer(voter, 1), now).unwrap();
     }
     assert_eq!(verdict_of(&members), Verdict::Whole);
-    drop(members.take_changes());
+    drop(members.take_all_changes());
     let woken = now + SECOND * 3 / 10;
     members.slept(SECOND * 600, woken);
     members.beat(&[beat("b", 0, now), beat("c", 0, now)], woken);
     assert_eq!(verdict_of(&members), Verdict::Unstable);
     let paused = |change: &Change| matches!(change, Change::Paused { .. });
-    let told: Vec<Change> = members.take_changes().into_iter().filter(paused).collect();
+    let told: Vec<Change> = members.take_all_changes().into_iter().filter(paused).collect();
     assert_eq!(told, [Change::Paused { for_ms: 600_300 }]);
     let later = woken + SECOND / 10;
     members.beat(&[beat("b", 0, later), beat("c", 0, later)], later);

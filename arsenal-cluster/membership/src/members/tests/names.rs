@@ -86,13 +86,13 @@ async fn a_newcomer_that_all_refuse_is_told_once_and_stops_nobody() {
     for voter in ["b", "c"] {
         members.path_up(&peer(voter, 1), now).unwrap();
     }
-    members.take_changes();
+    members.take_all_changes();
     let now = hear_twins(&mut members, now, || vec![holds("c", 1)]);
     members.refused(&peer("b", 2).id, &peer("b", 1).id);
     assert_eq!(members.holders(), [(name("b"), 1)].into());
     assert_eq!((generation_of(&members, "b"), verdict_of(&members)), (1, Verdict::Whole));
     let told = Change::NameRefused { node: name("b"), generation: 2, holder: 1 };
-    assert_eq!(members.take_changes(), [told]);
+    assert_eq!(members.take_all_changes(), [told]);
     // If another node has a path to the newcomer, there is a split brain. At first that may only be
     // outdated news about a dead process.
     members.heard(vec![heard("b", 1, 30), heard("b", 2, 30), holds("c", 2)], now);
@@ -140,7 +140,7 @@ async fn a_node_whose_name_is_held_decides_nothing_and_may_come_later() {
     let mut told = Vec::new();
     for _ in 0..6 {
         members.name_held(&peer("b", 1).id, now);
-        told.push(members.take_changes().contains(&held));
+        told.push(members.take_all_changes().contains(&held));
         now = pass(&mut members, now, 1);
     }
     assert_eq!(
@@ -160,12 +160,12 @@ async fn a_node_in_company_that_somebody_refuses_says_nothing_of_it() {
     let now = Instant::now();
     let mut members = a_of("a b c", now);
     members.path_up(&peer("b", 1), now).unwrap();
-    members.take_changes();
+    members.take_all_changes();
     for _ in 0..3 {
         members.name_held(&peer("a", 2).id, now);
         members.tick(now);
     }
-    assert_eq!(members.take_changes(), []);
+    assert_eq!(members.take_all_changes(), []);
 }
 
 #[tokio::test(start_paused = true)]
@@ -174,7 +174,7 @@ async fn refused_starts_from_long_ago_do_not_hide_new_ones() {
     let mut members = a_of("a b c", now);
     let told = |members: &mut Members, generation| {
         members.refused(&peer("b", generation).id, &peer("b", 1).id);
-        members.take_changes().iter().any(|change| matches!(change, Change::NameRefused { .. }))
+        members.take_all_changes().iter().any(|change| matches!(change, Change::NameRefused { .. }))
     };
     members.heard(vec![heard("b", 2, 1)], now);
     let remembered = u64::try_from(REFUSED_MAX).unwrap();

@@ -1,0 +1,6 @@
+//! The quick tests of the crate.
+
+mod discovery;
+mod messages;
+#[cfg(feature = "simulation")]
+mod names;

@@ -1,0 +1,4 @@
+//! Tests of `arsenal new`.
+
+mod app;
+mod observer;
