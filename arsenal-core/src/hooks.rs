@@ -199,11 +199,18 @@ impl fmt::Debug for Hooks {
 
 /// Hooks that are for no operation of the node. A node with such hooks does not start, because the
 /// checks that they contain would never run.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("hooks for unknown operations: {}", .problems.join("; "))]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HookError {
     problems: Vec<String>,
 }
+
+impl fmt::Display for HookError {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "hooks for unknown operations: {}", self.problems.join("; "))
+    }
+}
+
+impl std::error::Error for HookError {}
 
 /// The hooks of one operation on one node, chosen when the node is built.
 #[derive(Default)]

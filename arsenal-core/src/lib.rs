@@ -39,6 +39,9 @@ mod extensions;
 mod fan_out;
 #[doc(hidden)]
 pub mod fnv;
+#[cfg(feature = "local")]
+#[doc(hidden)]
+pub mod folders;
 pub mod follow;
 #[doc(hidden)]
 pub mod frozen;

@@ -11,7 +11,6 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use etcetera::BaseStrategy as _;
 use serde::{Deserialize, Serialize};
 
 /// Attempts to lock the file of a node.
@@ -137,12 +136,18 @@ fn has_ended(file: &Path) -> bool {
 
 /// Takes the lock that `File::try_lock` takes from Rust 1.89 on.
 #[cfg(unix)]
+#[expect(
+    unsafe_code,
+    reason = "rustix for this one call would be a fortieth of the smallest build"
+)]
 pub fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
-    use rustix::fs::FlockOperation::{NonBlockingLockExclusive, NonBlockingLockShared};
-    Ok(rustix::fs::flock(
-        file,
-        if is_shared { NonBlockingLockShared } else { NonBlockingLockExclusive },
-    )?)
+    use std::os::fd::AsRawFd as _;
+    let kind = if is_shared { libc::LOCK_SH } else { libc::LOCK_EX };
+    // SAFETY: `flock` takes no pointer, and the borrowed file keeps its descriptor open.
+    match unsafe { libc::flock(file.as_raw_fd(), kind | libc::LOCK_NB) } {
+        0 => Ok(()),
+        _ => Err(io::Error::last_os_error()),
+    }
 }
 
 /// Locks a file until it is closed, without waiting.
@@ -153,9 +158,7 @@ pub fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
 }
 
 fn folder() -> Option<PathBuf> {
-    let strategy = etcetera::choose_base_strategy().ok()?;
-    let folder = strategy.runtime_dir().or_else(|| strategy.state_dir());
-    Some(folder.unwrap_or_else(|| strategy.data_dir()).join("arsenal").join("http"))
+    Some(crate::folders::runtime()?.join("http"))
 }
 
 /// Creates the folder with access for the owner only.

@@ -117,9 +117,18 @@ impl JsonSchema for NodeName {
 }
 
 /// The error for a text that is not the name of a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("is not a node name: 1 to 63 of a-z, 0-9 and `-`, not starting or ending with `-`")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InvalidNodeName;
+
+impl fmt::Display for InvalidNodeName {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(
+            "is not a node name: 1 to 63 of a-z, 0-9 and `-`, not starting or ending with `-`",
+        )
+    }
+}
+
+impl std::error::Error for InvalidNodeName {}
 
 #[cfg(test)]
 mod tests {

@@ -1,16 +1,23 @@
 //! Text of files and requests as editors save it: with or without a byte order mark, and in the
 //! encodings that editors on Windows call "Unicode".
 
-use std::borrow::Cow;
+use std::{borrow::Cow, fmt};
 
 /// Byte order marks.
 const UTF8_MARK: &[u8] = &[0xEF, 0xBB, 0xBF];
 const UTF16_MARKS: [&[u8]; 2] = [&[0xFF, 0xFE], &[0xFE, 0xFF]];
 
 /// The bytes are not text in a supported encoding.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("it is neither UTF-8 nor UTF-16; save it as UTF-8")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotText;
+
+impl fmt::Display for NotText {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("it is neither UTF-8 nor UTF-16; save it as UTF-8")
+    }
+}
+
+impl std::error::Error for NotText {}
 
 /// Returns the text in UTF-8, without a byte order mark.
 ///

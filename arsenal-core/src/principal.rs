@@ -76,6 +76,11 @@ impl Principal {
         }
     }
 
+    /// Returns the caller that another node has named in an envelope.
+    pub(crate) fn received(name: &str, role: Role, is_authenticated: bool) -> Self {
+        Self { is_authenticated, ..Self::new(name, role) }
+    }
+
     /// Sets the time until which the credentials are valid.
     #[must_use]
     pub fn signed_in_until(self, until: SystemTime) -> Self {

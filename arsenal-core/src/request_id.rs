@@ -35,6 +35,11 @@ enum Text {
 }
 
 impl RequestId {
+    /// Returns the id that another node has sent.
+    pub(crate) fn received(text: &str) -> Self {
+        Self(Text::Given(text.into()))
+    }
+
     /// Generates an id: random per process, counted within it. Not a secret.
     #[expect(clippy::new_without_default, reason = "each id is different")]
     pub fn new() -> Self {

@@ -39,9 +39,16 @@ impl fmt::Display for Version {
 pub(crate) const INVALID: &str = "is not a version such as `1.4`";
 
 /// The error for a text that is not a version.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{INVALID}")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InvalidVersion;
+
+impl fmt::Display for InvalidVersion {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(INVALID)
+    }
+}
+
+impl std::error::Error for InvalidVersion {}
 
 impl FromStr for Version {
     type Err = InvalidVersion;

@@ -1,7 +1,7 @@
 //! Files that only their owner may read. They are created atomically and checked before use.
 
 use std::{
-    io,
+    fmt, io,
     path::{Path, PathBuf},
 };
 
@@ -13,12 +13,19 @@ use super::whole_file;
 const PRIVATE_BYTES_MAX: u64 = 4096;
 
 /// The reason why a credential file cannot be used. Never contains the content of the file.
-#[derive(Debug, thiserror::Error)]
-#[error("{path}: {reason}")]
+#[derive(Debug)]
 pub struct PrivateFileError {
     path: PathBuf,
     reason: String,
 }
+
+impl fmt::Display for PrivateFileError {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{}: {}", self.path.display(), self.reason)
+    }
+}
+
+impl std::error::Error for PrivateFileError {}
 
 impl PrivateFileError {
     /// Creates the error for a file.

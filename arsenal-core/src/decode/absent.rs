@@ -14,9 +14,16 @@ pub(super) fn value<T: DeserializeOwned>() -> Option<T> {
 struct Absent;
 
 /// An error without details, because nothing reads them.
-#[derive(Debug, thiserror::Error)]
-#[error("is missing")]
+#[derive(Debug)]
 struct NoValue;
+
+impl fmt::Display for NoValue {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("is missing")
+    }
+}
+
+impl std::error::Error for NoValue {}
 
 impl Error for NoValue {
     fn custom<T: fmt::Display>(_: T) -> Self {

@@ -19,10 +19,9 @@ use super::{
 use crate::spec::Rule;
 
 /// The error of a parameter, to be read after its name.
-#[derive(Debug, thiserror::Error)]
+#[derive(Debug)]
 pub enum TextError {
     /// The text is not a whole number, or is out of the bounds of the type.
-    #[error("{} a whole number from {min} to {max}", wrong(*.is_empty))]
     NotWhole {
         /// True if the text is empty.
         is_empty: bool,
@@ -32,9 +31,21 @@ pub enum TextError {
         max: String,
     },
     /// Any other error.
-    #[error("{0}")]
     Other(String),
 }
+
+impl fmt::Display for TextError {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NotWhole { is_empty, min, max } => {
+                write!(formatter, "{} a whole number from {min} to {max}", wrong(*is_empty))
+            }
+            Self::Other(message) => formatter.write_str(message),
+        }
+    }
+}
+
+impl std::error::Error for TextError {}
 
 impl TextError {
     /// Returns the same error, with the expected bounds narrowed by the rules.

@@ -2,16 +2,18 @@
 //!
 //! * Envelope: version (1 byte), length of the header (4 bytes, little endian), header, body (the rest:
 //!   the body of the HTTP request or the JSON object of the arguments). The header is JSON in version
-//!   1, and has the format of postcard in version 2. A field of version 2 never changes; a new one
+//!   1, and binary in version 2 (`binary.rs`). A field of version 2 never changes; a new one
 //!   needs a new version.
 //! * Answer: version (1 byte), kind (1 byte: 0 = JSON, 1 = problem, 128 = JSON from an earlier run
 //!   with the same idempotency key), JSON (the rest).
+
+use std::fmt;
 
 use bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
 use http::{HeaderMap, HeaderName, HeaderValue};
 use serde::{Deserialize, Serialize};
 
-use super::{Envelope, READS_UP_TO, WIRE_VERSION};
+use super::{Envelope, READS_UP_TO, WIRE_VERSION, binary};
 use crate::{
     answer::Reply,
     arguments::{HttpArguments, OwnedArguments},
@@ -40,55 +42,49 @@ const HEADERS_MAX: usize = 4096;
 
 /// Bytes that are not an envelope or an answer in a version that this node reads. The operation did
 /// not run.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EnvelopeError {
     /// Unsupported wire version.
-    #[error("wire version {0}; this node reads versions up to {READS_UP_TO}")]
     Version(u8),
     /// Truncated or malformed data.
-    #[error("malformed: {0}")]
     Malformed(String),
 }
 
-/// The header of an envelope.
-#[derive(Serialize, Deserialize)]
-struct Header {
-    operation: String,
-    schema_digest: u64,
-    principal: Principal,
-    request_id: RequestId,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    trace_context: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    idempotency_key: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    last_event_id: Option<String>,
-    sent_at_ms: u64,
-    time_left_ms: u64,
-    mode: Mode,
-    /// Absent if the body is one JSON object with all parameters.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    http: Option<HttpArguments>,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    headers: Vec<(String, String)>,
+impl fmt::Display for EnvelopeError {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Version(version) => write!(
+                formatter,
+                "wire version {version}; this node reads versions up to {READS_UP_TO}"
+            ),
+            Self::Malformed(reason) => write!(formatter, "malformed: {reason}"),
+        }
+    }
 }
 
-/// The header of an envelope in version 2.
+impl std::error::Error for EnvelopeError {}
+
+/// The header of an envelope.
 #[derive(Serialize, Deserialize)]
-struct BinaryHeader<'a> {
-    operation: &'a str,
-    schema_digest: u64,
-    principal: Principal,
-    request_id: RequestId,
-    trace_context: Option<&'a str>,
-    idempotency_key: Option<&'a str>,
-    last_event_id: Option<&'a str>,
-    sent_at_ms: u64,
-    time_left_ms: u64,
-    mode: Mode,
-    /// The template, path and query.
-    http: Option<(&'a str, &'a str, &'a str)>,
-    headers: Vec<(String, String)>,
+pub(super) struct Header {
+    pub(super) operation: String,
+    pub(super) schema_digest: u64,
+    pub(super) principal: Principal,
+    pub(super) request_id: RequestId,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) trace_context: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) idempotency_key: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) last_event_id: Option<String>,
+    pub(super) sent_at_ms: u64,
+    pub(super) time_left_ms: u64,
+    pub(super) mode: Mode,
+    /// Absent if the body is one JSON object with all parameters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) http: Option<HttpArguments>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) headers: Vec<(String, String)>,
 }
 
 impl Envelope {
@@ -103,30 +99,14 @@ impl Envelope {
             return self.encode_as_json();
         }
         let (http, headers, body) = match &self.arguments {
-            OwnedArguments::Http {
-                request: HttpArguments { template, path, query },
-                headers,
-                body,
-            } => (Some((&**template, &**path, &**query)), texts(headers), body),
+            OwnedArguments::Http { request, headers, body } => {
+                (Some(request), texts(headers), body)
+            }
             OwnedArguments::Json(object) => (None, Vec::new(), object),
-        };
-        let header = BinaryHeader {
-            operation: &self.operation,
-            schema_digest: self.schema_digest,
-            principal: self.principal,
-            request_id: self.request_id,
-            trace_context: self.trace_context.as_deref(),
-            idempotency_key: self.idempotency_key.as_deref(),
-            last_event_id: self.last_event_id.as_deref(),
-            sent_at_ms: self.sent_at_ms,
-            time_left_ms: self.time_left_ms,
-            mode: self.mode,
-            http,
-            headers,
         };
         let mut out = Vec::with_capacity(HEADER_BYTES_USUAL + body.len());
         out.extend_from_slice(&[BINARY_VERSION, 0, 0, 0, 0]);
-        let mut out = postcard::to_extend(&header, out).expect("a header has no unknown lengths");
+        binary::write(&mut out, &self, http, &headers);
         let length = u32::try_from(out.len() - PREFIX_BYTES).expect("a header is far below 4 GiB");
         if let Some(place) = out.get_mut(1..PREFIX_BYTES) {
             place.copy_from_slice(&length.to_le_bytes());
@@ -180,39 +160,16 @@ impl Envelope {
             return Err(cut());
         }
         let header = bytes.split_to(length);
-        let malformed = |reason: String| EnvelopeError::Malformed(reason);
-        if version == BINARY_VERSION {
-            let header =
-                postcard::from_bytes(&header).map_err(|error| malformed(error.to_string()))?;
-            return Self::of_binary(header, bytes);
-        }
-        let header =
-            serde_json::from_slice(&header).map_err(|error| malformed(error.to_string()))?;
-        Self::of_json(header, bytes)
+        let header = if version == BINARY_VERSION {
+            binary::read(&header)?
+        } else {
+            serde_json::from_slice(&header)
+                .map_err(|error| EnvelopeError::Malformed(error.to_string()))?
+        };
+        Self::of_header(header, bytes)
     }
 
-    fn of_binary(header: BinaryHeader<'_>, body: Bytes) -> Result<Self, EnvelopeError> {
-        let request = header.http.map(|(template, path, query)| HttpArguments {
-            template: template.to_owned(),
-            path: path.to_owned(),
-            query: query.to_owned(),
-        });
-        Ok(Self {
-            operation: header.operation.to_owned(),
-            schema_digest: header.schema_digest,
-            principal: header.principal,
-            request_id: header.request_id,
-            trace_context: header.trace_context.map(str::to_owned),
-            idempotency_key: header.idempotency_key.map(str::to_owned),
-            last_event_id: header.last_event_id.map(str::to_owned),
-            sent_at_ms: header.sent_at_ms,
-            time_left_ms: header.time_left_ms,
-            mode: header.mode,
-            arguments: arguments(request, header.headers, body)?,
-        })
-    }
-
-    fn of_json(header: Header, body: Bytes) -> Result<Self, EnvelopeError> {
+    fn of_header(header: Header, body: Bytes) -> Result<Self, EnvelopeError> {
         Ok(Self {
             operation: header.operation,
             schema_digest: header.schema_digest,

@@ -4,6 +4,7 @@
 //! [`stream`]. Envelopes have the newest version that the other node reads, up to
 //! [`READS_UP_TO`]; everything else has [`WIRE_VERSION`].
 
+mod binary;
 mod codec;
 mod stream;
 

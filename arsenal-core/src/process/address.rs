@@ -29,9 +29,20 @@ pub enum ProcessAddress {
 }
 
 /// A text that is not the address of a process.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("is neither a process id, `<node>.<generation>.<local>`, nor a name: {0}")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InvalidProcessAddress(InvalidProcessName);
+
+impl fmt::Display for InvalidProcessAddress {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self(as_name) = self;
+        write!(
+            formatter,
+            "is neither a process id, `<node>.<generation>.<local>`, nor a name: {as_name}"
+        )
+    }
+}
+
+impl std::error::Error for InvalidProcessAddress {}
 
 impl fmt::Display for ProcessAddress {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -19,9 +19,16 @@ pub struct ProcessId {
 }
 
 /// A text that is not a process id.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("is not a process id, `<node>.<generation>.<local>`")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InvalidProcessId;
+
+impl fmt::Display for InvalidProcessId {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("is not a process id, `<node>.<generation>.<local>`")
+    }
+}
+
+impl std::error::Error for InvalidProcessId {}
 
 impl fmt::Display for ProcessId {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

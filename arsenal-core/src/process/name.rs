@@ -30,21 +30,30 @@ impl ProcessName {
 }
 
 /// The reason why a text cannot be the name of a process.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InvalidProcessName {
     /// Empty, or longer than 256 bytes.
-    #[error("a name must have 1 to 256 bytes")]
     Length,
     /// The text contains a control character.
-    #[error("a name must not contain control characters")]
     Control,
     /// The text has the form of a process id.
-    #[error("a name must not have the form of a process id")]
     ProcessId,
     /// The text is `.` or `..`, which HTTP clients remove from a path.
-    #[error("a name must not be `.` or `..`: HTTP clients remove them from a path")]
     Dots,
 }
+
+impl fmt::Display for InvalidProcessName {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::Length => "a name must have 1 to 256 bytes",
+            Self::Control => "a name must not contain control characters",
+            Self::ProcessId => "a name must not have the form of a process id",
+            Self::Dots => "a name must not be `.` or `..`: HTTP clients remove them from a path",
+        })
+    }
+}
+
+impl std::error::Error for InvalidProcessName {}
 
 impl FromStr for ProcessName {
     type Err = InvalidProcessName;

@@ -30,9 +30,16 @@ impl SandboxId {
 }
 
 /// A text that is not a sandbox id.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("is not a sandbox id, `<owner>-<8 hex digits>`")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InvalidSandboxId;
+
+impl fmt::Display for InvalidSandboxId {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("is not a sandbox id, `<owner>-<8 hex digits>`")
+    }
+}
+
+impl std::error::Error for InvalidSandboxId {}
 
 impl fmt::Display for SandboxId {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -127,13 +127,21 @@ fn unwind() {
 }
 
 fn shake_hands() {
+    let provider = Arc::new(tokio_rustls::rustls::crypto::aws_lc_rs::default_provider());
     let own = rcgen::generate_simple_self_signed([String::from("localhost")]).unwrap();
     let key = PrivatePkcs8KeyDer::from(own.signing_key.serialize_der());
-    let server = ServerConfig::builder().with_no_client_auth();
+    let server = ServerConfig::builder_with_provider(Arc::clone(&provider))
+        .with_safe_default_protocol_versions()
+        .unwrap()
+        .with_no_client_auth();
     let server = server.with_single_cert(vec![own.cert.der().clone()], key.into()).unwrap();
     let mut roots = RootCertStore::empty();
     roots.add(own.cert.der().clone()).unwrap();
-    let client = ClientConfig::builder().with_root_certificates(roots).with_no_client_auth();
+    let client = ClientConfig::builder_with_provider(provider)
+        .with_safe_default_protocol_versions()
+        .unwrap()
+        .with_root_certificates(roots)
+        .with_no_client_auth();
     let client = ClientConnection::new(Arc::new(client), "localhost".try_into().unwrap()).unwrap();
     let (mut one, mut other): (Connection, Connection) =
         (client.into(), ServerConnection::new(Arc::new(server)).unwrap().into());

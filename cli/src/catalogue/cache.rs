@@ -8,7 +8,7 @@ use std::{
 
 use arsenal_client::{Client, Request, is_loopback};
 use arsenal_core::fnv::Fnv;
-use etcetera::BaseStrategy as _;
+use arsenal_core::folders;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use tokio::time::timeout;
@@ -48,15 +48,13 @@ impl Cache {
     /// Returns the cache for a server: a file in the user's cache folder. Without such a folder,
     /// nothing is remembered.
     pub(crate) fn of(server: &str) -> Self {
-        let strategy = etcetera::choose_base_strategy().ok();
         // Several programs serve at the same address, one after the other.
         let name = format!(
             "{:016x}",
             Fnv::new().with(program_name().as_bytes()).with(server.as_bytes()).get()
         );
-        let file = strategy.map(|strategy| {
-            strategy.cache_dir().join("arsenal").join("operations").join(format!("{name}.json"))
-        });
+        let file =
+            folders::cache().map(|cache| cache.join("operations").join(format!("{name}.json")));
         Self { file, is_near: is_loopback(server) }
     }
 

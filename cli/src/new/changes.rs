@@ -6,7 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use similar::TextDiff;
+use diffy::{DiffOptions, PatchFormatter};
 
 use super::error::NewError;
 
@@ -69,8 +69,13 @@ impl Changes {
             let path = shown(path, folder);
             let old =
                 before.as_ref().map_or_else(|| String::from("/dev/null"), |_| format!("a/{path}"));
-            let diff = TextDiff::from_lines(before.as_deref().unwrap_or_default(), text);
-            let diff = diff.unified_diff().header(&old, &format!("b/{path}")).to_string();
+            let diff = DiffOptions::new()
+                .set_original_filename(old)
+                .set_modified_filename(format!("b/{path}"))
+                .create_patch(before.as_deref().unwrap_or_default(), text);
+            // An empty line of the context keeps its space, as `diff -u` writes it.
+            let diff =
+                PatchFormatter::new().suppress_blank_empty(false).fmt_patch(&diff).to_string();
             diff.strip_suffix('\n').unwrap_or(&diff).to_owned()
         };
         self.0.iter().map(diff).collect()

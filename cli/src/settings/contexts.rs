@@ -9,8 +9,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use arsenal_core::folders;
 use arsenal_core::plain_text::plain_text;
-use etcetera::BaseStrategy as _;
 use serde::Deserialize;
 use toml_edit::{DocumentMut, Item, Table, TableLike, Value};
 
@@ -190,9 +190,8 @@ fn refused(file: &Path, reason: &dyn Display) -> Failure {
 
 /// Returns the path of the file.
 pub(crate) fn file() -> Result<PathBuf, Failure> {
-    let strategy =
-        etcetera::choose_base_strategy().map_err(|error| Failure::failed(error.to_string()))?;
-    Ok(strategy.config_dir().join("arsenal").join("contexts.toml"))
+    let folder = folders::config().ok_or_else(|| Failure::failed(folders::NO_HOME))?;
+    Ok(folder.join("contexts.toml"))
 }
 
 #[cfg(test)]

@@ -255,8 +255,8 @@ pub(crate) fn program_name() -> &'static str {
 
 /// Replaces `~` at the beginning of a path. No shell does so in a file, or after `--flag=`.
 pub(crate) fn expanded(path: &Path) -> PathBuf {
-    match (path.strip_prefix("~"), etcetera::home_dir()) {
-        (Ok(rest), Ok(home)) => home.join(rest),
+    match (path.strip_prefix("~"), env::home_dir()) {
+        (Ok(rest), Some(home)) => home.join(rest),
         _ => path.to_owned(),
     }
 }
@@ -321,7 +321,7 @@ mod tests {
 
     #[test]
     fn only_a_leading_tilde_is_the_home_folder() {
-        assert_eq!(expanded(Path::new("~/t")), etcetera::home_dir().unwrap().join("t"));
+        assert_eq!(expanded(Path::new("~/t")), env::home_dir().unwrap().join("t"));
         for path in ["~t", "a/~/t"] {
             assert_eq!(expanded(Path::new(path)), Path::new(path));
         }

@@ -2,19 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use etcetera::BaseStrategy as _;
+use arsenal_core::folders;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// Returns a folder in the user's state folder. People copy their configuration folders to other places.
 pub(crate) fn folder() -> Option<PathBuf> {
-    let strategy = etcetera::choose_base_strategy().ok()?;
-    Some(
-        strategy
-            .state_dir()
-            .unwrap_or_else(|| strategy.data_dir())
-            .join("arsenal")
-            .join(".sessions"),
-    )
+    Some(folders::state()?.join(".sessions"))
 }
 
 /// Returns the file for a server. Its name is the whole address, so that no other server gets the token.
