@@ -10,6 +10,7 @@ use std::{
 use arsenal_core::{
     credential::Revocation,
     error::{Code, OperationError},
+    lean::from_json,
     locks::IgnorePoison as _,
 };
 use serde::{Deserialize, Serialize};
@@ -140,7 +141,7 @@ impl SignOuts {
 
     pub(crate) fn read(&self, id: &str) {
         let text = self.settings.as_ref().and_then(|settings| settings.get(SIGN_OUT, id));
-        match text.and_then(|text| serde_json::from_str(&text).ok()) {
+        match text.and_then(|text| from_json(&text).ok()) {
             Some(sign_out) => self.state().end(id, sign_out),
             None => self.state().ended.retain(|other, it| other != id || it.until_ms > now_ms()),
         }

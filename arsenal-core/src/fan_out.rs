@@ -22,6 +22,7 @@ use crate::{
     envelope::{Envelope, UNCHECKED, decode_answer, schema_digest},
     error::{ErrorChain, Failure, OperationError},
     execution::execute,
+    lean::SharedSort as _,
     limits::FAN_OUT_IN_FLIGHT_MAX,
     membership::{CallError, Member},
     name::NodeName,
@@ -52,7 +53,7 @@ pub(crate) async fn fan_out(
     // Unordered, so that a node that hangs does not delay the calls behind it.
     let mut outcomes: Vec<_> =
         stream::iter(running).buffer_unordered(FAN_OUT_IN_FLIGHT_MAX).collect().await;
-    outcomes.sort_by_key(|(order, _)| *order);
+    outcomes.shared_sort_by_key(|(order, _)| *order);
     outcomes.into_iter().map(|(_, outcome)| outcome).collect()
 }
 

@@ -131,7 +131,7 @@ macro_rules! frozen {
         impl TryFrom<$successor> for $name {
             type Error = $crate::frozen::NoReleasedValue;
 
-            #[allow(unreachable_patterns, reason = "the successor may not have grown yet")]
+            #[allow(clippy::allow_attributes, unreachable_patterns, reason = "the successor may not have grown yet")]
             fn try_from(successor: $successor) -> Result<Self, Self::Error> {
                 type Successor = $successor;
                 match successor {

@@ -56,6 +56,8 @@ pub mod hooks;
 #[cfg(feature = "routes")]
 pub mod http;
 mod invoke;
+#[doc(hidden)]
+pub mod lean;
 pub mod limits;
 #[cfg(feature = "local")]
 #[doc(hidden)]

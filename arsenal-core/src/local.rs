@@ -13,6 +13,8 @@ use std::{
 
 use serde::{Deserialize, Serialize};
 
+use crate::lean::SharedSort as _;
+
 /// Attempts to lock the file of a node.
 const ATTEMPTS: u16 = 1000;
 
@@ -115,7 +117,7 @@ fn nodes_in(folder: &Path) -> Vec<LocalNode> {
     let mut nodes: Vec<LocalNode> = running
         .filter_map(|entry| serde_json::from_slice(&fs::read(entry.path()).ok()?).ok())
         .collect();
-    nodes.sort();
+    nodes.shared_sort();
     nodes
 }
 

@@ -1,6 +1,6 @@
 //! Suggestions for misspelled names: edit distances, and the choice of the nearest candidates.
 
-use crate::limits::SUGGESTIONS_MAX;
+use crate::{lean::SharedSort as _, limits::SUGGESTIONS_MAX};
 
 /// Maximum number of bytes of a text that are compared, so that one request costs little.
 const COMPARED_BYTES_MAX: usize = 128;
@@ -30,7 +30,7 @@ pub(crate) fn nearest_within<T>(
         .into_iter()
         .filter_map(|candidate| Some((distance(&candidate)?, candidate)))
         .collect();
-    near.sort_by_key(|(distance, _)| *distance);
+    near.shared_sort_by_key(|(distance, _)| *distance);
     let farthest = near.first().map_or(0, |(nearest, _)| nearest * 2 + slip);
     near.retain(|(distance, _)| *distance <= farthest);
     near.truncate(SUGGESTIONS_MAX);

@@ -8,7 +8,10 @@ use std::{
 };
 
 use arsenal_access::files;
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{
+    lean::{CollectInserting as _, from_json},
+    locks::IgnorePoison as _,
+};
 
 use crate::report::{ExperimentReplay, ExperimentSummary};
 
@@ -40,7 +43,7 @@ impl Store {
 
     pub(crate) fn get(&self, id: &str) -> Option<ExperimentReplay> {
         let json = self.runs().get(id)?.json.clone();
-        serde_json::from_str(&json.or_else(|| fs::read_to_string(self.file(id)?).ok())?).ok()
+        from_json(&json.or_else(|| fs::read_to_string(self.file(id)?).ok())?).ok()
     }
 
     /// Keeps a run. If its file cannot be written, it stays in memory.
@@ -81,7 +84,7 @@ impl Store {
                 let summary = replay.inspect_err(unread).ok()?.report.summary;
                 (self.file(&summary.id)? == file).then(|| (summary.id.clone(), Kept { summary, json: None }))
             });
-            Mutex::new(runs.collect())
+            Mutex::new(runs.collect_inserting())
         };
         self.runs.get_or_init(read).lock().ignore_poison()
     }

@@ -6,6 +6,7 @@ use arsenal_core::{
     error::{Code, OperationError},
     locks::IgnorePoison as _,
 };
+use futures_util::FutureExt as _;
 use tokio::{sync::oneshot, task::JoinSet};
 
 use crate::Node;
@@ -42,10 +43,13 @@ impl Node {
         work: impl Future<Output = T> + Send + 'static,
     ) -> Result<T, OperationError> {
         let (done, waits) = oneshot::channel();
-        self.background().spawn(async move {
-            // The caller may have stopped waiting.
-            let _gone = done.send(work.await);
-        });
+        self.background().spawn(
+            async move {
+                // The caller may have stopped waiting.
+                let _gone = done.send(work.await);
+            }
+            .boxed(),
+        );
         waits.await.map_err(|_lost| OperationError::internal().because("panicked or was aborted"))
     }
 

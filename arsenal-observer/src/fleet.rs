@@ -8,6 +8,7 @@ use arsenal_service::{
     StartError,
     settings::{ConfigError, Flags},
 };
+use futures_util::FutureExt as _;
 use tokio::task::JoinSet;
 
 use crate::config::Config;
@@ -32,21 +33,24 @@ pub(crate) fn start(
     if config.service.clusters.is_empty() {
         return Ok(tasks);
     }
-    tasks.spawn(Arc::clone(&fleet).run(Arc::clone(node), None));
+    tasks.spawn(Arc::clone(&fleet).run(Arc::clone(node), None).boxed());
     #[cfg(unix)]
     {
         use tokio::signal::unix::{SignalKind, signal};
         let mut hangups = signal(SignalKind::hangup()).map_err(anyhow::Error::new)?;
-        tasks.spawn(async move {
-            while hangups.recv().await.is_some() {
-                let read = Config::load(&flags).map_err(|error| error.to_string());
-                if let Err(error) =
-                    read.and_then(|it| fleet.configure(&it.service.clusters, fleet.settings()))
-                {
-                    tracing::error!("cannot reload the other clusters: {error}");
+        tasks.spawn(
+            async move {
+                while hangups.recv().await.is_some() {
+                    let read = Config::load(&flags).map_err(|error| error.to_string());
+                    if let Err(error) =
+                        read.and_then(|it| fleet.configure(&it.service.clusters, fleet.settings()))
+                    {
+                        tracing::error!("cannot reload the other clusters: {error}");
+                    }
                 }
             }
-        });
+            .boxed(),
+        );
     }
     Ok(tasks)
 }

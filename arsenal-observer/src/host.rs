@@ -21,6 +21,7 @@ use arsenal_node::{
 };
 use arsenal_service::clock::now;
 use async_trait::async_trait;
+use futures_util::FutureExt as _;
 use serde::{Deserialize, Serialize};
 use tokio::{
     runtime::Handle,
@@ -82,10 +83,13 @@ impl Host {
         };
         let sent = Sent(Arc::clone(&self.errand), Instant::now());
         *self.errand.lock().ignore_poison() = Errand::SentAt(sent.1);
-        runtime.spawn(async move {
-            let Sent(errand, at) = &sent;
-            *errand.lock().ignore_poison() = Errand::Took(at.elapsed());
-        });
+        runtime.spawn(
+            async move {
+                let Sent(errand, at) = &sent;
+                *errand.lock().ignore_poison() = Errand::Took(at.elapsed());
+            }
+            .boxed(),
+        );
     }
 }
 

@@ -23,6 +23,7 @@ use arsenal_service::{
     standalone,
 };
 use axum::{Router, http::HeaderValue};
+use futures_util::FutureExt as _;
 use tokio::{runtime::Handle, task::JoinSet};
 
 use crate::{Observing, assembly::assemble, config::Config};
@@ -75,10 +76,13 @@ impl Guest {
         let code = self.sessions.new_code().map_err(|error| anyhow!("{error}"))?;
         let announced = server::announce(&self.config, address, &self.node);
         let routes = self.guarded(probes::routes(Arc::new(|| Ok(()))));
-        self.serving.spawn(async move {
-            connections::serve(listener, terms, routes, pending()).await;
-            drop(announced);
-        });
+        self.serving.spawn(
+            async move {
+                connections::serve(listener, terms, routes, pending()).await;
+                drop(announced);
+            }
+            .boxed(),
+        );
         let (scheme, host) = (self.config.scheme(), reachable(address));
         Ok(Observing { address, sign_in_url: format!("{scheme}://{host}/#sign-in={code}") })
     }

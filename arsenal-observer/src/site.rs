@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, fs::File, io::ErrorKind, path::PathBuf, sync::Mutex};
 
-use arsenal_core::{local::try_lock, locks::IgnorePoison as _, name::NodeName};
+use arsenal_core::{lean::inserted, local::try_lock, locks::IgnorePoison as _, name::NodeName};
 use arsenal_remedies::{NodeState, Site};
 
 /// Copies of a program that share a data directory have one ledger, one name and the same process ids. So only the copy
@@ -43,6 +43,6 @@ impl Site for LoneSite {
     }
 
     fn nodes(&self) -> BTreeMap<NodeName, NodeState> {
-        BTreeMap::from([(self.name.clone(), NodeState::STEADY)])
+        inserted([(self.name.clone(), NodeState::STEADY)])
     }
 }

@@ -8,6 +8,7 @@ use std::{
     sync::Arc,
 };
 
+use arsenal_core::lean::CollectInserting as _;
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -123,7 +124,7 @@ impl Ledger {
 
     /// Returns the entries whose findings are still watched.
     pub(crate) fn open(&self) -> impl Iterator<Item = &Entry> {
-        let owed: BTreeSet<u64> = self.owed().map(|it| it.attempt.id).collect();
+        let owed: BTreeSet<u64> = self.owed().map(|it| it.attempt.id).collect_inserting();
         self.newest().filter(move |Entry { attempt, .. }| {
             matches!(attempt.outcome, Outcome::Proposed | Outcome::Running | Outcome::Proving)
                 || attempt.exhausted.is_some()
@@ -133,7 +134,7 @@ impl Ledger {
 
     /// Returns the numbers of the entries that are to be deleted, the oldest first.
     pub(crate) fn surplus(&self) -> Vec<u64> {
-        let open: BTreeSet<_> = self.open().map(|it| it.attempt.id).collect();
+        let open: BTreeSet<_> = self.open().map(|it| it.attempt.id).collect_inserting();
         let oldest = self.entries.keys().take(self.entries.len().saturating_sub(ENTRIES_MAX));
         oldest.filter(|id| !open.contains(id)).copied().collect()
     }

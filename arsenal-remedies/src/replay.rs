@@ -4,7 +4,12 @@ use std::collections::BTreeMap;
 
 use arsenal_actors::process::{ProcessFacts, Replacement};
 use arsenal_core::{
-    answer::columns, context::NodeParts, health::Threshold, name::NodeName, process::ProcessId,
+    answer::columns,
+    context::NodeParts,
+    health::Threshold,
+    lean::{CollectInserting as _, SharedSort as _},
+    name::NodeName,
+    process::ProcessId,
 };
 use arsenal_node::{
     alerts::Alert,
@@ -70,9 +75,9 @@ pub(crate) fn replay(
     let steady = |(name, it): (_, NodeState)| {
         (name, NodeState { labels: it.labels, is_voter: it.is_voter, ..NodeState::STEADY })
     };
-    let base = View { nodes: nodes.into_iter().map(steady).collect(), ..View::default() };
+    let base = View { nodes: nodes.into_iter().map(steady).collect_inserting(), ..View::default() };
     let (mut ledger, mut alerts) = (Ledger::default(), Vec::new());
-    ended.sort_by_key(|alert| alert.fired_at_ms);
+    ended.shared_sort_by_key(|alert| alert.fired_at_ms);
     for alert in ended.iter().filter(|it| signed.rule.when.has_kind_of(&it.finding)) {
         let lingered_s = if alert.finding.level == FindingLevel::Critical {
             ends_after.critical
@@ -89,7 +94,7 @@ pub(crate) fn replay(
             .processes
             .iter()
             .map(|pid| (pid.clone(), assumed(pid, alert, parts)))
-            .collect();
+            .collect_inserting();
         let view =
             View { now: gone_at, findings: vec![alert.finding.clone()], processes, ..base.clone() };
         let mut then = view.clone();

@@ -13,6 +13,7 @@ use arsenal_http::{
     middleware::{AnsweredBy, Gate, GateRules, for_pages_of},
     sessions::Sessions,
 };
+use futures_util::FutureExt as _;
 use tokio::task::JoinSet;
 use tower::{Layer as _, util::Either};
 use tower_http::cors::Cors;
@@ -71,7 +72,7 @@ fn with_provider(
     arsenal_sso::choose_cryptography();
     if let Some(settings) = config.sso.clone() {
         let provider = Arc::new(arsenal_sso::Provider::new(settings)?);
-        tasks.spawn(Arc::clone(&provider).run());
+        tasks.spawn(Arc::clone(&provider).run().boxed());
         sessions.sso =
             Some(arsenal_http::sessions::SingleSignOn { provider, scheme: config.scheme() });
     }

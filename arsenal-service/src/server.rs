@@ -160,11 +160,12 @@ impl<'a> Server<'a> {
             Files { config, sessions, encryption: terms.encryption.clone(), further, expiries };
         let listener = polled_by(door.handle(), listener).map_err(anyhow::Error::new)?;
         let (end, ended) = oneshot::channel::<()>();
-        let serving =
-            door.handle().spawn(connections::serve(listener, terms, routes, ended.map(drop)));
+        let serving = door
+            .handle()
+            .spawn(connections::serve(listener, terms, routes, ended.map(drop)).boxed());
         service_manager::tell_ready();
         let mut telling = JoinSet::new();
-        telling.spawn(service_manager::keep_telling());
+        telling.spawn(service_manager::keep_telling().boxed());
         let stopped = pin!(async {
             stop_requested.await;
             service_manager::tell_stopping();
@@ -235,7 +236,7 @@ fn serve_probes(
         ..terms.clone()
     };
     let listener = polled_by(door.handle(), listener)?;
-    door.handle().spawn(connections::serve(listener, terms, pages, std::future::pending()));
+    door.handle().spawn(connections::serve(listener, terms, pages, std::future::pending()).boxed());
     Ok(())
 }
 

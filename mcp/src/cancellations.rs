@@ -4,13 +4,11 @@
 //! first one by its id. All clients count their ids from the start, so each gets a session id to tell
 //! them apart. Nothing is stored for a session, and so it stays valid after a restart.
 
-use std::{
-    collections::BTreeMap,
-    sync::{Arc, Mutex, Weak},
-};
+use std::sync::{Arc, Mutex, Weak};
 
 use arsenal_core::{locks::IgnorePoison as _, principal::Principal};
 use http::{HeaderName, request::Parts};
+use litemap::LiteMap;
 use serde_json::Value;
 use tokio::sync::Notify;
 
@@ -22,7 +20,7 @@ type Key = (String, Vec<u8>, String);
 
 /// The calls that run. Each has an open request, so the limit of connections bounds them.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Cancellations(Arc<Mutex<BTreeMap<Key, Weak<Notify>>>>);
+pub(crate) struct Cancellations(Arc<Mutex<LiteMap<Key, Weak<Notify>>>>);
 
 impl Cancellations {
     /// Returns a signal for the cancellation of a call. The call is forgotten after the signal is dropped.

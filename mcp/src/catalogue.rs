@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use arsenal_core::{
     described::{Described, Document, search},
+    lean::SharedSort as _,
     nearest::{nearest, text_distance},
     registry::Registry,
 };
@@ -32,7 +33,7 @@ impl Catalogue {
     /// Adds the operations that only other nodes have.
     pub(crate) fn with(&self, added: &[Arc<Described>]) -> Self {
         let mut operations = [&self.operations, added].concat();
-        operations.sort_by(|one, other| one.name.cmp(&other.name));
+        operations.shared_sort_by(|one, other| one.name.cmp(&other.name));
         Self { operations, has_cluster: self.has_cluster }
     }
 
@@ -76,7 +77,7 @@ impl Catalogue {
         };
         let counted = self.operations().iter().map(|spec| (matches(spec), Arc::clone(spec)));
         let mut counted: Vec<_> = counted.filter(|(count, _)| *count > 0).collect();
-        counted.sort_by_key(|(count, _)| std::cmp::Reverse(*count));
+        counted.shared_sort_by_key(|(count, _)| std::cmp::Reverse(*count));
         counted.into_iter().map(|(_, spec)| spec).collect()
     }
 }

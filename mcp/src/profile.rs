@@ -2,7 +2,9 @@
 
 use std::{collections::BTreeSet, fmt};
 
-use arsenal_core::{described::Described, nearest::meant, spec::Access};
+use arsenal_core::{
+    described::Described, lean::CollectInserting as _, nearest::meant, spec::Access,
+};
 
 use crate::{catalogue::Catalogue, echo::echoed};
 
@@ -94,7 +96,8 @@ impl CheckedProfile {
 }
 
 fn known_tag(tag: &str, catalogue: &Catalogue) -> Result<String, InvalidProfile> {
-    let tags: BTreeSet<_> = catalogue.operations().iter().map(|spec| spec.tag.as_str()).collect();
+    let tags: BTreeSet<_> =
+        catalogue.operations().iter().map(|spec| spec.tag.as_str()).collect_inserting();
     if tags.contains(tag) {
         return Ok(tag.to_owned());
     }

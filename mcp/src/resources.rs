@@ -1,6 +1,6 @@
 //! Resources: data that people attach to a conversation.
 
-use arsenal_core::error::Problem;
+use arsenal_core::{error::Problem, lean::CollectInserting as _};
 use rmcp::model::{ErrorData, ReadResourceResult, Resource, ResourceContents, ResourceTemplate};
 use serde_json::{Map, Value, json};
 
@@ -77,7 +77,7 @@ pub(crate) async fn read(
 
 fn summaries(catalogue: &Catalogue) -> Value {
     let rows = catalogue.operations().iter().map(|spec| (spec.name.clone(), json!(spec.summary)));
-    Value::Object(rows.collect())
+    Value::Object(rows.collect_inserting())
 }
 
 pub(crate) fn failed(problem: &Problem) -> ErrorData {

@@ -7,6 +7,7 @@ use arsenal_fleet::Fleet;
 pub(crate) use arsenal_fleet::{Detour, to_clusters, to_nodes};
 use arsenal_runtime::node::ClusterNode;
 use arsenal_service::{config::ServiceConfig, reload::Reloaded};
+use futures_util::FutureExt as _;
 use tokio::task::JoinSet;
 
 use crate::config::{ConfigError, ServeConfig};
@@ -35,7 +36,9 @@ pub(crate) fn start(
         (Arc::clone(services.get::<Arc<Fleet>>()?), services.get::<Arc<ClusterNode>>()?);
     let (named, config) = (Arc::downgrade(member), config.clone());
     fleet.name_by(move || Some(named.upgrade()?.cluster_name()?.to_string()));
-    tasks.spawn(Arc::clone(&fleet).run(Arc::clone(node.parts()), Some(member.member_changes())));
+    tasks.spawn(
+        Arc::clone(&fleet).run(Arc::clone(node.parts()), Some(member.member_changes())).boxed(),
+    );
     Some(("the other clusters", Arc::new(move |service| configure(&fleet, &config, service))))
 }
 

@@ -11,7 +11,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::from_json, name::NodeName};
 use arsenal_node::outage::{LEASE, Outage};
 use serde::{Serialize, de::DeserializeOwned};
 use tempfile::TempDir;
@@ -100,7 +100,7 @@ impl arsenal_experiments::Machines for Dev {
 async fn read<T: DeserializeOwned>(stream: &mut UnixStream) -> io::Result<T> {
     let mut line = String::new();
     BufReader::new(stream.take(LINE_MAX)).read_line(&mut line).await?;
-    Ok(serde_json::from_str(&line)?)
+    Ok(from_json(&line)?)
 }
 
 async fn write(stream: &mut UnixStream, value: &(impl Serialize + Sync)) -> io::Result<()> {

@@ -33,6 +33,7 @@ use arsenal_service::{
     signals::Shutdown,
 };
 use axum::Router;
+use futures_util::FutureExt as _;
 use ractor::ActorRef;
 use ractor_cluster::NodeServerMessage;
 use tokio::task::JoinSet;
@@ -237,13 +238,13 @@ pub(crate) async fn start(
     let cluster_threads = ThreadApart::start("cluster").map_err(anyhow::Error::new)?;
     let apart = cluster_threads.handle();
     let network = open_network(config, generation, &credentials, server);
-    let network = apart.spawn(network).await.map_err(anyhow::Error::new)??;
+    let network = apart.spawn(network.boxed()).await.map_err(anyhow::Error::new)??;
     let builder = with_access(builder, &config.service).cluster_runtime(apart.clone());
     let builder = metrics.into_iter().fold(builder, NodeBuilder::metrics);
     let node = builder.start(Arc::clone(&network) as _, now()).await.map_err(anyhow::Error::new)?;
     let node = Arc::new(node);
     let (sessions, mut tasks) = guard::start(&config.service, &credentials.tokens, node.parts())?;
-    tasks.spawn(peers.remember(Arc::downgrade(node.runtime())));
+    tasks.spawn(peers.remember(Arc::downgrade(node.runtime())).boxed());
     if let Some(count) = config.simulate {
         simulate(node.runtime(), count).await?;
     }

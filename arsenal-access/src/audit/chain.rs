@@ -9,6 +9,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use arsenal_core::lean::SharedSort as _;
 use memchr::memrchr;
 
 use super::{AuditEntry, Log, line::Link};
@@ -191,7 +192,7 @@ impl Chain {
         for file in fs::read_dir(&self.folder)? {
             found.extend(file?.file_name().to_str().and_then(first_of));
         }
-        found.sort_unstable();
+        found.shared_sort();
         Ok(found)
     }
 

@@ -4,6 +4,7 @@ use std::{sync::Arc, time::Duration};
 
 use arsenal_core::{
     error::OperationError,
+    lean::{SharedSort as _, from_json},
     principal::{Principal, Role, TokenRole},
 };
 
@@ -103,11 +104,11 @@ impl NamedTokens {
         let mut entries: Vec<_> =
             self.table().by_name.values().filter(|it| is_meant(it)).cloned().collect();
         // Creators first, because that ends the others, too.
-        entries.sort_by_key(|entry| entry.record.ancestors.len());
+        entries.shared_sort_by_key(|entry| entry.record.ancestors.len());
         let mut revoked = Vec::new();
         for entry in entries {
             // The entry may be revoked by the memory of this node alone.
-            let stored = serde_json::from_str::<TokenRecord>(&entry.text).ok();
+            let stored = from_json::<TokenRecord>(&entry.text).ok();
             let Some(stored) = stored.filter(|it| it.revoked_ms.is_none()) else { continue };
             let record = TokenRecord { revoked_ms: Some(now_ms()), ..stored };
             self.replace(&entry.name, Some(&entry.text), Some(&record)).await?;

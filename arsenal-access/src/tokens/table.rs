@@ -14,6 +14,7 @@ use std::{
 
 use arsenal_core::{
     credential::{Credential, Revocation},
+    lean::{CollectInserting as _, from_json},
     locks::IgnorePoison as _,
     principal::{Grant, Principal, Role},
 };
@@ -160,7 +161,9 @@ impl NamedTokens {
 
     pub(crate) fn last_uses(&self, ids: Vec<String>) -> BTreeMap<String, u64> {
         let table = self.table();
-        ids.into_iter().filter_map(|id| table.by_id.get(id.as_bytes())?.last_use()).collect()
+        ids.into_iter()
+            .filter_map(|id| table.by_id.get(id.as_bytes())?.last_use())
+            .collect_inserting()
     }
 
     /// Reads one token from the store.
@@ -182,7 +185,7 @@ impl NamedTokens {
     }
 
     pub(crate) fn read_all(&self) {
-        let mut names: BTreeSet<String> = self.table().by_name.keys().cloned().collect();
+        let mut names: BTreeSet<String> = self.table().by_name.keys().cloned().collect_inserting();
         names.extend(self.settings.all(TOKEN).into_iter().map(|(name, _)| name));
         for name in names {
             self.read(&name);
@@ -200,7 +203,8 @@ impl NamedTokens {
         }
         let seen = {
             let mut table = self.table.write().ignore_poison();
-            table.seen.used = table.by_name.values().filter_map(|it| it.last_use()).collect();
+            table.seen.used =
+                table.by_name.values().filter_map(|it| it.last_use()).collect_inserting();
             table.seen.clone()
         };
         if !remembered::write(file, seen).await {
@@ -236,7 +240,7 @@ impl Table {
 
 impl Entry {
     fn read(name: &str, text: Box<str>, seen: &Seen) -> Option<Arc<Self>> {
-        let mut record = serde_json::from_str(&text).ok().filter(TokenRecord::is_well_formed)?;
+        let mut record = from_json(&text).ok().filter(TokenRecord::is_well_formed)?;
         let line = record.ancestors.iter().chain([&record.id]);
         record.revoked_ms =
             line.filter_map(|id| seen.revoked.get(id).copied()).chain(record.revoked_ms).min();

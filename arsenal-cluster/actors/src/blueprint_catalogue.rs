@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use arsenal_core::{nearest::meant, spec::Source};
+use arsenal_core::{lean::SharedSort as _, nearest::meant, spec::Source};
 
 use crate::blueprint::{BlueprintRegistration, BlueprintSpec};
 
@@ -50,8 +50,9 @@ impl BlueprintCatalogue {
         let mut blueprints: Vec<_> = all.collect();
         // The linker's order is arbitrary. Sorting by source location makes error messages
         // repeatable.
-        blueprints
-            .sort_by_key(|spec| (spec.name, is_built_in(spec), spec.source.file, spec.source.line));
+        blueprints.shared_sort_by_key(|spec| {
+            (spec.name, is_built_in(spec), spec.source.file, spec.source.line)
+        });
         // Built-in blueprints give way to those of the program, so that a later version of Arsenal
         // does not take a name away.
         blueprints.dedup_by(|next, kept| next.name == kept.name && is_built_in(next));

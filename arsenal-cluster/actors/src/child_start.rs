@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::from_json, name::NodeName};
 use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
 
@@ -89,7 +89,7 @@ impl ChildStart {
     ///
     /// The state does not have this type.
     pub fn state<T: DeserializeOwned>(&self) -> Result<Option<T>, InvalidState> {
-        let read = |state: &RawValue| serde_json::from_str(state.get()).map_err(without_value);
+        let read = |state: &RawValue| from_json(state.get()).map_err(without_value);
         self.moved_state.as_deref().map(read).transpose().map_err(InvalidState)
     }
 

@@ -1,12 +1,14 @@
 //! Hides the secrets in JSON that operations pass on: arguments of blueprints, records, and messages.
 
-use std::{collections::BTreeMap, mem, sync::LazyLock};
+use std::{mem, sync::LazyLock};
 
 use arsenal_core::{
+    lean::{CollectInserting as _, from_json},
     openapi::parameters_schema,
     secret::{HIDDEN, NestedSecrets, Secrets},
     spec::{OperationSpec, Parameter},
 };
+use litemap::LiteMap;
 use serde_json::{
     Map, Value,
     value::{RawValue, to_raw_value},
@@ -17,11 +19,11 @@ use crate::{blueprint_catalogue::BlueprintCatalogue, specs::secrets::hide_in_mes
 
 type OfBlueprint = (&'static [Parameter], Option<Secrets>);
 
-static BLUEPRINTS: LazyLock<BTreeMap<&str, OfBlueprint>> = LazyLock::new(|| {
+static BLUEPRINTS: LazyLock<LiteMap<&str, OfBlueprint>> = LazyLock::new(|| {
     // With two blueprints of one name, no node starts.
     let all = BlueprintCatalogue::from_linked().unwrap_or_default();
     let of = |parameters| (parameters, Secrets::of(parameters_schema(parameters)));
-    all.iter().map(|spec| (spec.name, of(spec.parameters))).collect()
+    all.iter().map(|spec| (spec.name, of(spec.parameters))).collect_inserting()
 });
 
 inventory::submit! { NestedSecrets(hide_in_request) }
@@ -49,7 +51,7 @@ pub fn hide_arguments(blueprint: &str, arguments: &mut Map<String, Value>) {
 
 /// Returns a record of the voters, valid or not, without the secret arguments of its blueprints.
 pub fn shown_record(record: &RawValue) -> Box<RawValue> {
-    let mut value = serde_json::from_str(record.get()).unwrap_or_else(|_| HIDDEN.into());
+    let mut value = from_json(record.get()).unwrap_or_else(|_| HIDDEN.into());
     hide_all_arguments(&mut value, true);
     to_raw_value(&value).unwrap_or_default()
 }

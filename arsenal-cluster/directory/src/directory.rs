@@ -8,9 +8,10 @@ use std::{
     },
 };
 
+use arsenal_core::lean::from_json;
 use arsenal_network::{PeerId, uptime::Uptime};
 use bytes::Bytes;
-use futures_util::future::join;
+use futures_util::{FutureExt as _, future::join};
 use serde::{Deserialize, Serialize};
 use tokio::task::{AbortHandle, JoinSet};
 
@@ -38,7 +39,7 @@ pub struct Told {
 impl Told {
     /// Reads what another node has told; `None` if it cannot be read.
     pub fn read(text: &str) -> Option<Self> {
-        serde_json::from_str(text).ok()
+        from_json(text).ok()
     }
 
     /// Returns it as text.
@@ -138,7 +139,7 @@ impl Directory {
             for peer in peers {
                 informed.entry(peer).or_insert_with_key(|peer| {
                     let (names, host) = (Arc::clone(&self.names), Arc::clone(host));
-                    sharing.spawn(share_with(names, host, peer.clone()))
+                    sharing.spawn(share_with(names, host, peer.clone()).boxed())
                 });
             }
             while sharing.try_join_next().is_some() {}

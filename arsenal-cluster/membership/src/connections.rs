@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, net::SocketAddr};
 use arsenal_core::{
     answer::{Unit, columns},
     duration::milliseconds,
+    lean::SharedSort as _,
     membership::NodeStatus,
     name::NodeName,
 };
@@ -142,7 +143,7 @@ pub fn connections(
 ) -> Connections {
     let mut failures: Vec<DialFailure> =
         wires.attempts.iter().map(|attempt| failure(attempt, wires.others, &time)).collect();
-    failures.sort_by_key(|failure| failure.address);
+    failures.shared_sort_by_key(|failure| failure.address);
     Connections {
         node: wires.me.id.name.clone(),
         address: wires.me.address,

@@ -3,7 +3,11 @@
 use std::collections::BTreeMap;
 
 use arsenal_core::{
-    answer::columns, membership::NodeStatus, name::NodeName, process::ProcessCounts,
+    answer::columns,
+    lean::{CollectInserting as _, SharedSort as _},
+    membership::NodeStatus,
+    name::NodeName,
+    process::ProcessCounts,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -92,7 +96,7 @@ pub fn distribution(topology: Topology, include_internal: bool) -> Distribution 
         .iter()
         .filter(|node| node.status.is_callable())
         .filter_map(|node| Some((node.name.clone(), counts(node.processes.clone()?))))
-        .collect();
+        .collect_inserting();
     let total = counted.values().map(|counts| counts.total).sum();
     Distribution {
         nodes: topology.nodes.into_iter().map(|node| load(node, &counted, total)).collect(),
@@ -133,7 +137,8 @@ fn load(node: NodeInfo, counted: &BTreeMap<NodeName, ProcessCounts>, total: usiz
 }
 
 fn types(counted: &BTreeMap<NodeName, ProcessCounts>) -> Vec<TypeSpread> {
-    let nothing: BTreeMap<NodeName, usize> = counted.keys().map(|node| (node.clone(), 0)).collect();
+    let nothing: BTreeMap<NodeName, usize> =
+        counted.keys().map(|node| (node.clone(), 0)).collect_inserting();
     let mut by_type = BTreeMap::<&String, BTreeMap<NodeName, usize>>::new();
     for (node, counts) in counted {
         for (kind, count) in counts.by_type.iter().flatten() {
@@ -152,7 +157,7 @@ fn types(counted: &BTreeMap<NodeName, ProcessCounts>) -> Vec<TypeSpread> {
         })
     };
     let mut types: Vec<TypeSpread> = by_type.into_iter().filter_map(spread).collect();
-    types.sort_by(|one, other| (other.total, &one.kind).cmp(&(one.total, &other.kind)));
+    types.shared_sort_by(|one, other| (other.total, &one.kind).cmp(&(one.total, &other.kind)));
     types
 }
 
@@ -160,7 +165,7 @@ fn types(counted: &BTreeMap<NodeName, ProcessCounts>) -> Vec<TypeSpread> {
 fn busy(kind: &str, counted: &BTreeMap<NodeName, ProcessCounts>) -> BTreeMap<NodeName, f64> {
     let telling = counted.iter().filter(|(_, counts)| counts.busy_share.is_some());
     let share = |counts: &ProcessCounts| counts.busy_by_type.get(kind).copied().unwrap_or_default();
-    telling.map(|(node, counts)| (node.clone(), share(counts))).collect()
+    telling.map(|(node, counts)| (node.clone(), share(counts))).collect_inserting()
 }
 
 /// Returns the largest value divided by the mean; `None` if all values are zero.

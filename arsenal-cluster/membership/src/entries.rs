@@ -9,6 +9,7 @@ use std::{
 };
 
 use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _, from_json},
     name::NodeName,
     process::{ProcessCounts, SandboxId},
 };
@@ -67,13 +68,13 @@ impl NodeFacts {
             }
             fits
         })
-        .collect()
+        .collect_inserting()
     }
 
     fn most_failed(&self) -> BTreeMap<&SandboxId, u32> {
         let mut sandboxes: Vec<_> = self.failed_in.iter().collect();
-        sandboxes.sort_by_key(|(_, failed)| Reverse(**failed));
-        sandboxes.iter().take(FAILED_IN_MAX).map(|(id, failed)| (*id, **failed)).collect()
+        sandboxes.shared_sort_by_key(|(_, failed)| Reverse(**failed));
+        sandboxes.iter().take(FAILED_IN_MAX).map(|(id, failed)| (*id, **failed)).collect_inserting()
     }
 
     /// Encodes the process counts. If not all process types fit, the rarest types are left out.
@@ -129,7 +130,7 @@ fn json(value: &impl Serialize) -> String {
 }
 
 fn read<T: DeserializeOwned>(text: &str) -> Option<T> {
-    serde_json::from_str(text)
+    from_json(text)
         .inspect_err(|error| tracing::debug!("cannot decode a gossip value: {error}"))
         .ok()
 }

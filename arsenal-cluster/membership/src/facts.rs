@@ -6,6 +6,7 @@ use std::{
 };
 
 use arsenal_core::{
+    lean::CollectInserting as _,
     membership::Verdict,
     name::NodeName,
     process::{ProcessCounts, SandboxId},
@@ -91,7 +92,7 @@ impl NodeCard {
     #[doc(hidden)]
     pub fn placement_labels(&self) -> BTreeMap<String, String> {
         let zone = self.zone.iter().map(|zone| (String::from("zone"), zone.to_string()));
-        self.labels.clone().into_iter().chain(zone).collect()
+        self.labels.clone().into_iter().chain(zone).collect_inserting()
     }
 }
 

@@ -9,7 +9,7 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::{fnv::Fnv, name::NodeName};
+use arsenal_core::{fnv::Fnv, lean::SharedSort as _, name::NodeName};
 
 use super::facts::{Electorate, ListId};
 
@@ -27,7 +27,7 @@ impl Electorate {
     /// Creates a list that replaces all of `lists`, and the lists that these have replaced.
     pub(super) fn in_place_of(version: u64, voters: BTreeSet<NodeName>, lists: &[&Self]) -> Self {
         let mut lists: Vec<&Self> = lists.iter().copied().filter(|list| list.is_learnt()).collect();
-        lists.sort_by_key(|list| list.version);
+        lists.shared_sort_by_key(|list| list.version);
         let before = lists.iter().flat_map(|list| list.ancestors.iter().copied());
         let mut ancestors: Vec<ListId> = Vec::new();
         for id in before.chain(lists.iter().map(|list| list.id())) {

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, net::SocketAddr, time::Duration};
 
-use arsenal_core::{membership::NodeStatus, name::NodeName};
+use arsenal_core::{lean::CollectInserting as _, membership::NodeStatus, name::NodeName};
 use arsenal_network::{
     Down,
     endpoint::{PeerState, SUSPECT_AFTER},
@@ -138,7 +138,8 @@ impl MemberState {
     pub(crate) fn told(&mut self, facts: NodeFacts, heard_at: Instant) {
         let known = std::mem::take(&mut self.cut_since);
         let since = |node: &NodeName| known.get(node).copied().unwrap_or(heard_at);
-        self.cut_since = facts.unreachable.iter().map(|node| (node.clone(), since(node))).collect();
+        self.cut_since =
+            facts.unreachable.iter().map(|node| (node.clone(), since(node))).collect_inserting();
         self.facts = Some((facts, heard_at));
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 use arsenal_network::PeerId;
 use tokio::time::Instant;
 
@@ -25,7 +25,7 @@ struct Sighted {
 impl Sightings {
     /// Applies the current state of gossip.
     pub(super) fn update(&mut self, all: &[Heard], now: Instant) {
-        let remembered: BTreeSet<&PeerId> = all.iter().map(|heard| &heard.id).collect();
+        let remembered: BTreeSet<&PeerId> = all.iter().map(|heard| &heard.id).collect_inserting();
         self.0.retain(|id, _| remembered.contains(id));
         for heard in all {
             let entry = self.0.entry(heard.id.clone());
@@ -89,9 +89,9 @@ impl Sightings {
             let alive = starts.iter().filter(|(_, sighted)| {
                 later.is_some_and(|later| sighted.advanced_at > later + ECHO)
             });
-            alive.map(|(generation, _)| *generation).collect::<BTreeSet<u64>>()
+            alive.map(|(generation, _)| *generation).collect_inserting::<BTreeSet<u64>>()
         };
         let alive = by_name.into_iter().map(|(name, starts)| (name.clone(), lives_on(&starts)));
-        alive.filter(|(_, generations)| generations.len() > 1).collect()
+        alive.filter(|(_, generations)| generations.len() > 1).collect_inserting()
     }
 }

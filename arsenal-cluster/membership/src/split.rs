@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -89,10 +89,10 @@ pub(super) fn rivals(
     let said: Vec<&BTreeMap<NodeName, u64>> = theirs.chain([ours]).collect();
     let with_company = |name: &NodeName, alive: &BTreeSet<u64>| {
         let held = said.iter().filter_map(|holders| holders.get(name)).copied();
-        held.filter(|generation| alive.contains(generation)).collect::<BTreeSet<u64>>()
+        held.filter(|generation| alive.contains(generation)).collect_inserting::<BTreeSet<u64>>()
     };
     let names = duplicates.iter().map(|(name, alive)| (name.clone(), with_company(name, alive)));
-    names.filter(|(_, generations)| generations.len() > 1).collect()
+    names.filter(|(_, generations)| generations.len() > 1).collect_inserting()
 }
 
 impl Split {

@@ -1,8 +1,9 @@
 //! The addresses to which a path is wanted, the peers that were found there, and the state of the
 //! dials. Pure: time is an argument.
 
-use std::{collections::BTreeMap, net::SocketAddr, time::Duration};
+use std::{net::SocketAddr, time::Duration};
 
+use litemap::LiteMap;
 use tokio::time::Instant;
 
 use super::{Attempt, DialError, PeerId, WantedPeer, paths::OpenPath};
@@ -12,7 +13,7 @@ use crate::log_throttle::LogThrottle;
 const TOLD_AT: u32 = 3;
 
 /// The addresses to which a path is wanted. `T` is the data that a network keeps for each.
-pub(super) struct DialTargets<T>(BTreeMap<SocketAddr, Entry<T>>);
+pub(super) struct DialTargets<T>(LiteMap<SocketAddr, Entry<T>>);
 
 struct Entry<T> {
     peer: WantedPeer,
@@ -34,7 +35,7 @@ struct Failure {
 
 impl<T> Default for DialTargets<T> {
     fn default() -> Self {
-        Self(BTreeMap::new())
+        Self(LiteMap::new_vec())
     }
 }
 

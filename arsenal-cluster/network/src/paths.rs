@@ -15,12 +15,9 @@
 #[path = "paths_tests.rs"]
 mod tests;
 
-use std::{
-    collections::{BTreeMap, VecDeque},
-    net::SocketAddr,
-    sync::Arc,
-};
+use std::{collections::VecDeque, net::SocketAddr, sync::Arc};
 
+use litemap::LiteMap;
 use tokio::time::Instant;
 
 use super::{
@@ -45,15 +42,15 @@ pub(super) struct Paths<L> {
     me: Peer,
     /// The number of paths that have begun.
     begun: u64,
-    by_peer: BTreeMap<PeerId, Path<L>>,
+    by_peer: LiteMap<PeerId, Path<L>>,
     contenders: NameClaims<L>,
     /// The hello messages that arrived before their session was ready here.
-    early: BTreeMap<PeerId, Heard>,
+    early: LiteMap<PeerId, Heard>,
     /// The refusals that arrived before their session was ready here: the holder of our name, and
     /// the time of arrival. A session has at most [`HANDSHAKE_MAX`] to become ready.
-    early_held: BTreeMap<PeerId, (PeerId, Instant)>,
+    early_held: LiteMap<PeerId, (PeerId, Instant)>,
     /// The sender that belongs to each label. Contains only paths that are up.
-    senders: BTreeMap<String, PeerId>,
+    senders: LiteMap<String, PeerId>,
     steps: VecDeque<Step<L>>,
 }
 
@@ -118,11 +115,11 @@ impl<L: Clone> Paths<L> {
         Self {
             me,
             begun: 0,
-            by_peer: BTreeMap::new(),
+            by_peer: LiteMap::new_vec(),
             contenders: NameClaims::new(),
-            early: BTreeMap::new(),
-            early_held: BTreeMap::new(),
-            senders: BTreeMap::new(),
+            early: LiteMap::new_vec(),
+            early_held: LiteMap::new_vec(),
+            senders: LiteMap::new_vec(),
             steps: VecDeque::new(),
         }
     }

@@ -6,7 +6,10 @@ use serde::{Deserialize, de::IgnoredAny};
 use serde_json::{Value, json, value::RawValue};
 
 use super::{Components, Described, Source, merge};
-use crate::spec::{Access, Method};
+use crate::{
+    lean::SharedSort as _,
+    spec::{Access, Method},
+};
 
 /// The tags of Arsenal 0.1, whose documents do not tell its operations from those of the program.
 const FIRST_TAGS: &str = "alert blueprint caller cluster fault group health node operation process registry \
@@ -94,7 +97,7 @@ impl Document {
                 );
             }
         }
-        operations.sort_by(|one, other| one.name.cmp(&other.name));
+        operations.shared_sort_by(|one, other| one.name.cmp(&other.name));
         let Info { title, version } = info;
         (release.is_some() || has_cluster).then_some(Self {
             title,
@@ -113,7 +116,7 @@ impl Document {
     /// Returns the list with which the page `/docs` starts. `command` is the program that its examples use.
     pub fn index(&self, command: &str) -> Value {
         let mut operations = self.operations.clone();
-        operations.sort_by_key(|it| it.is_built_in);
+        operations.shared_sort_by_key(|it| it.is_built_in);
         json!({
             "title": self.title,
             "version": self.version,

@@ -5,6 +5,7 @@ use serde_json::{Map, Value, json};
 use super::{Components, Described, Source, components::kind_and_name};
 use crate::{
     answer::JSON_MEDIA_TYPE,
+    lean::CollectInserting as _,
     openapi::{self, FIELDS_DESCRIPTION, redirect},
     spec::Location,
 };
@@ -27,7 +28,8 @@ impl Described {
         let all = arguments(&self.object());
         let required: Vec<_> =
             all.iter().filter(|it| it.is_required).map(|it| it.name.clone()).collect();
-        let properties: Map<_, _> = all.into_iter().map(|it| (it.name, it.schema)).collect();
+        let properties: Map<_, _> =
+            all.into_iter().map(|it| (it.name, it.schema)).collect_inserting();
         let schema = json!({ "type": "object", "properties": properties, "required": required, "additionalProperties": false });
         standalone(schema, components)
     }
@@ -101,7 +103,7 @@ fn standalone(mut schema: Value, components: &Components) -> Map<String, Value> 
     let reached = components.reached_from(&schema).into_iter();
     let definitions: Map<_, _> = reached
         .filter_map(|(target, it)| Some((kind_and_name(&target)?.1.to_owned(), it)))
-        .collect();
+        .collect_inserting();
     if let Some(keywords) = schema.as_object_mut().filter(|_| !definitions.is_empty()) {
         keywords.insert(String::from("$defs"), definitions.into());
     }

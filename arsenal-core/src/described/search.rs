@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::Described;
-use crate::{registry::Registry, spec::OperationSpec};
+use crate::{lean::SharedSort as _, registry::Registry, spec::OperationSpec};
 
 /// Weights of a word, by the best place where it occurs. The name of an operation is more
 /// significant than the text about it.
@@ -37,7 +37,7 @@ pub fn search(all: Vec<Arc<Described>>, text: &str) -> Vec<Arc<Described>> {
     }
     let mut found: Vec<_> =
         all.into_iter().filter_map(|it| Some((rank(&it, &words)?, it))).collect();
-    found.sort_by_key(|(rank, _)| std::cmp::Reverse(*rank));
+    found.shared_sort_by_key(|(rank, _)| std::cmp::Reverse(*rank));
     found.into_iter().map(|(_, operation)| operation).collect()
 }
 

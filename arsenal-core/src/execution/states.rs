@@ -8,6 +8,7 @@ use super::{
 };
 use crate::{
     hooks::{Hooks, OperationHooks},
+    lean::SharedSort as _,
     profiling::{Label, Subject},
     registry::Registry,
     spec::OperationSpec,
@@ -51,7 +52,7 @@ impl OperationStates {
             (address(spec), OperationState::new(spec, is_simulated))
         };
         let mut states: Vec<_> = registry.operations().iter().map(state).collect();
-        states.sort_by_key(|(address, _)| *address);
+        states.shared_sort_by_key(|(address, _)| *address);
         Self(states)
     }
 

@@ -21,6 +21,7 @@ use crate::{
     arguments::Arguments,
     context::{Invocation, NodeContext},
     dispatch::dispatch,
+    lean::CollectInserting as _,
     openapi::{Live, document, fill, sources},
     principal::Principal,
 };
@@ -76,7 +77,7 @@ async fn live(
             Some((name, first(&answer)?))
         }
     });
-    join_all(found).await.into_iter().flatten().collect()
+    join_all(found).await.into_iter().flatten().collect_inserting()
 }
 
 /// Returns the value that identifies the first row of a list, whatever its envelope.

@@ -7,6 +7,7 @@ use super::{
     router::templates,
 };
 use crate::{
+    lean::CollectInserting as _,
     nearest::nearest_within,
     registry::{OWN_PATHS, Registry},
     spec::Method,
@@ -39,7 +40,7 @@ impl Routes {
         let templates = templates(registry.documented().operations());
         let of_operations = templates.into_iter().map(|(template, operations)| Route {
             template,
-            methods: operations.into_iter().map(|spec| spec.method).collect(),
+            methods: operations.into_iter().map(|spec| spec.method).collect_inserting(),
         });
         Self(of_operations.chain(own).collect())
     }

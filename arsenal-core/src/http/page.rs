@@ -8,7 +8,11 @@ use std::{
 use serde_json::{Value, json};
 
 use super::files::{Fixed, media_type_of};
-use crate::{described::Described, registry::Registry};
+use crate::{
+    described::Described,
+    lean::{CollectInserting as _, SharedSort as _},
+    registry::Registry,
+};
 
 /// The file of the page itself.
 pub(super) const START: &str = "docs.html";
@@ -66,7 +70,10 @@ files! {
 /// Returns a file of the page.
 pub(super) fn file(name: &str) -> Option<&'static Fixed> {
     static FIXED: LazyLock<BTreeMap<&str, Fixed>> = LazyLock::new(|| {
-        FILES.iter().map(|(name, text)| (*name, Fixed::new(media_type_of(name), *text))).collect()
+        FILES
+            .iter()
+            .map(|(name, text)| (*name, Fixed::new(media_type_of(name), *text)))
+            .collect_inserting()
     });
     FIXED.get(name)
 }
@@ -77,8 +84,9 @@ pub(super) fn index(registry: &Registry, added: &[Arc<Described>]) -> Value {
     let own = registry.in_api_version().documented();
     let own = own.operations().iter().map(|spec| Arc::new(Described::from(*spec)));
     let mut operations: Vec<_> = own.chain(added.iter().cloned()).collect();
-    operations
-        .sort_by(|one, other| (one.is_built_in, &one.name).cmp(&(other.is_built_in, &other.name)));
+    operations.shared_sort_by(|one, other| {
+        (one.is_built_in, &one.name).cmp(&(other.is_built_in, &other.name))
+    });
     let (title, version) = registry.title();
     json!({
         "title": title,

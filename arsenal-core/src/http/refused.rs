@@ -20,6 +20,7 @@ use super::{
 };
 use crate::{
     error::{Code, OperationError},
+    lean::CollectInserting as _,
     spec::{Method, OperationSpec},
 };
 
@@ -42,12 +43,13 @@ impl MethodNotAllowed {
         routes: Arc<Routes>,
         shadowed: Arc<Shadowed>,
     ) -> Self {
-        let allowed: BTreeSet<Method> = operations.iter().map(|spec| spec.method).collect();
+        let allowed: BTreeSet<Method> =
+            operations.iter().map(|spec| spec.method).collect_inserting();
         let allowed: Vec<&str> = allowed.into_iter().map(name).collect();
         let documented = operations.iter().filter(|spec| !spec.is_internal);
         // If there are several versions of an operation, the last one provides the summary.
         let does: BTreeMap<Method, &str> =
-            documented.map(|spec| (spec.method, spec.summary)).collect();
+            documented.map(|spec| (spec.method, spec.summary)).collect_inserting();
         let does: Vec<String> = does.iter().map(sentence).collect();
         let (allowed, does) = (allowed.join(", ").into(), does.join(" ").into());
         Self { surface, allowed, does, routes: Some(routes), shadowed: Some(shadowed) }

@@ -14,7 +14,7 @@ use super::{
     respond::Surface,
     service::{OperationService, Running},
 };
-use crate::spec::Version;
+use crate::{lean::SharedSort as _, spec::Version};
 
 /// Passes a request to the operation of the requested version.
 #[derive(Clone)]
@@ -27,7 +27,7 @@ pub(super) struct VersionedService {
 impl VersionedService {
     /// The registry ensures that the versions do not overlap.
     pub(super) fn new(surface: &Arc<Surface>, mut services: Vec<OperationService>) -> Self {
-        services.sort_by_key(|service| service.versions().since);
+        services.shared_sort_by_key(|service| service.versions().since);
         Self { services, api_version: surface.registry().api_version() }
     }
 

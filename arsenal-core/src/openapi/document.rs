@@ -9,7 +9,7 @@ use super::{
     schemas::{Contract, DEFINITIONS, INPUT_DEFINITIONS, Schemas},
     shared, three_zero, twofold,
 };
-use crate::{error::Problem, registry::Registry, spec::OperationSpec};
+use crate::{error::Problem, lean::SharedSort as _, registry::Registry, spec::OperationSpec};
 
 /// The schemas of both directions while a document is built.
 pub(super) struct BothWays {
@@ -79,7 +79,7 @@ impl BothWays {
 fn paths(operations: &[&'static OperationSpec], schemas: &mut BothWays) -> Map<String, Value> {
     let mut paths = Map::new();
     let mut by_path = operations.to_vec();
-    by_path.sort_by_key(|spec| (spec.path, spec.method));
+    by_path.shared_sort_by_key(|spec| (spec.path, spec.method));
     for spec in by_path {
         let item = paths.entry(spec.path).or_insert_with(|| Map::new().into());
         if let Value::Object(item) = item {

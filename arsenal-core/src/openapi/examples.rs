@@ -7,7 +7,7 @@ use regex::Regex;
 use serde_json::{Map, Value, json};
 
 use super::VALUES;
-use crate::headers::shown::DRY_RUN;
+use crate::{headers::shown::DRY_RUN, lean::CollectInserting as _};
 
 /// Levels of nested objects that an example has. Schemas may be recursive.
 const DEPTH_MAX: u8 = 6;
@@ -112,7 +112,7 @@ impl Examples<'_> {
         }
         if let Some(Value::Array(parts)) = keywords.get("allOf") {
             let parts = parts.iter().filter_map(inner).filter_map(|part| part.as_object().cloned());
-            return Some(Value::Object(parts.flatten().collect()));
+            return Some(Value::Object(parts.flatten().collect_inserting()));
         }
         let kind = match keywords.get("type") {
             Some(Value::Array(kinds)) => kinds.iter().find(|kind| **kind != "null")?.as_str()?,

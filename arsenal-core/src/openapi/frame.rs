@@ -14,6 +14,7 @@ use crate::{
         DEADLINE_MS, DEPRECATION, DRY_RUN, IDEMPOTENCY_REPLAYED, MODE, NODE, PARTIAL, REQUEST_ID,
         STALE, SUNSET,
     },
+    lean::CollectInserting as _,
     registry::Registry,
     spec::OperationSpec,
 };
@@ -111,7 +112,7 @@ pub(super) fn outcome_headers_of(spec: &OperationSpec) -> impl Iterator<Item = &
 /// Returns references to shared headers, by name.
 pub(super) fn header_refs(names: impl IntoIterator<Item = &'static str>) -> Map<String, Value> {
     let reference = |name| json!({ "$ref": format!("#/components/headers/{name}") });
-    names.into_iter().map(|name| (name.to_owned(), reference(name))).collect()
+    names.into_iter().map(|name| (name.to_owned(), reference(name))).collect_inserting()
 }
 
 /// Returns a reference to a shared request header.

@@ -7,7 +7,10 @@ use super::{
     VALUES,
     schemas::{Schemas, has_rules, keywords},
 };
-use crate::spec::{Location, Number, Parameter, Rule};
+use crate::{
+    lean::CollectInserting as _,
+    spec::{Location, Number, Parameter, Rule},
+};
 
 /// Returns the parameter object of a value in path, query or header.
 pub(super) fn parameter(parameter: &Parameter, schemas: &mut Schemas) -> Value {
@@ -156,7 +159,7 @@ fn without_null(schema: Value) -> Value {
             let only = only.clone();
             keywords.remove("anyOf");
             // The keywords around the choice describe the argument, so they take precedence.
-            return Value::Object(only.into_iter().chain(keywords).collect());
+            return Value::Object(only.into_iter().chain(keywords).collect_inserting());
         }
     }
     if keywords.get("default").is_some_and(Value::is_null) {

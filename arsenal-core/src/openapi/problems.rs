@@ -8,6 +8,7 @@ use super::frame;
 use crate::{
     error::PROBLEM_MEDIA_TYPE,
     headers::shown::{IDEMPOTENCY_REPLAYED, RETRY_AFTER},
+    lean::CollectInserting as _,
     spec::{ErrorCase, Location, Method, OperationSpec, Target},
 };
 
@@ -112,7 +113,7 @@ pub(super) fn shared() -> Map<String, Value> {
             )
         })
     });
-    named.collect()
+    named.collect_inserting()
 }
 
 /// Returns the name of the shared response with these further headers, if there is one.
@@ -130,7 +131,7 @@ pub(super) fn responses(spec: &OperationSpec) -> Map<String, Value> {
     let own = own_cases(spec);
     let headers: Vec<_> = frame::outcome_headers_of(spec).collect();
     let mut by_status: BTreeMap<&str, Vec<(&str, &str)>> =
-        own.keys().map(|status| (status.as_str(), Vec::new())).collect();
+        own.keys().map(|status| (status.as_str(), Vec::new())).collect_inserting();
     for (name, status, meaning, _) in PROBLEMS.iter().filter(|(.., applies)| applies(spec)) {
         by_status.entry(status).or_default().push((name, meaning));
     }
@@ -145,7 +146,7 @@ pub(super) fn responses(spec: &OperationSpec) -> Map<String, Value> {
         let response = shared.map_or_else(whole, |name| frame::response_ref(&name));
         (status.to_owned(), response)
     };
-    by_status.into_iter().map(response).collect()
+    by_status.into_iter().map(response).collect_inserting()
 }
 
 /// Returns the errors of the operation's own type, by status.

@@ -6,7 +6,7 @@ use schemars::{Schema, SchemaGenerator, generate::SchemaSettings, transform::Rec
 use serde_json::{Map, Value};
 
 use super::{plain, type_paths};
-use crate::extensions::CHECKS_ITSELF;
+use crate::{extensions::CHECKS_ITSELF, lean::CollectInserting as _};
 
 /// The side of a type that a schema describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -57,9 +57,10 @@ impl Definitions {
         names: &BTreeMap<String, String>,
     ) -> (Map<String, Value>, BTreeMap<String, String>) {
         let new_name = |old: &str| names.get(self.path(old)).map_or(old, String::as_str).to_owned();
-        let renamed = self.schemas.keys().map(|old| (old.clone(), new_name(old))).collect();
+        let renamed =
+            self.schemas.keys().map(|old| (old.clone(), new_name(old))).collect_inserting();
         let schemas = self.schemas.iter().map(|(old, schema)| (new_name(old), schema.clone()));
-        (schemas.collect(), renamed)
+        (schemas.collect_inserting(), renamed)
     }
 }
 

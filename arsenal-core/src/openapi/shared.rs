@@ -9,6 +9,7 @@ use crate::{
         API_VERSION, DEADLINE_MS, DEPRECATION, DRY_RUN, IDEMPOTENCY_KEY, IDEMPOTENCY_REPLAYED,
         LAST_EVENT_ID, MODE, NODE, PARTIAL, REQUEST_ID, RETRY_AFTER, STALE, SUNSET,
     },
+    lean::inserted,
     limits::{IDEMPOTENCY_KEY_LENGTH_MAX, MERGED_EVENT_ID_BYTES_MAX},
     versions,
 };
@@ -21,7 +22,7 @@ const MODE_PATTERN: &str = "^(cluster|simulated(; ?node=[a-z0-9]([a-z0-9-]{0,61}
 pub(super) fn components(schemas: &mut Schemas) -> Map<String, Value> {
     let mut responses = problems::shared();
     responses.insert(frame::DRY_RUN_RESPONSE.to_owned(), answer::dry_run(schemas));
-    Map::from_iter([
+    inserted::<_, Map<_, _>>([
         (String::from("headers"), headers()),
         (String::from("parameters"), parameters()),
         (String::from("responses"), responses.into()),

@@ -11,6 +11,7 @@ use super::{
     references::{Targets, rewrite},
     schemas::{DEFINITIONS, INPUT_DEFINITIONS},
 };
+use crate::lean::CollectInserting as _;
 
 /// Chooses the name of each type that is read: the name of the written type if both are equal,
 /// otherwise a name of its own.
@@ -19,7 +20,8 @@ pub(super) fn input_names(
     outputs: &Map<String, Value>,
 ) -> BTreeMap<String, String> {
     let differing = differing(inputs, outputs);
-    let mut taken: BTreeSet<String> = inputs.keys().chain(outputs.keys()).cloned().collect();
+    let mut taken: BTreeSet<String> =
+        inputs.keys().chain(outputs.keys()).cloned().collect_inserting();
     let mut names = BTreeMap::new();
     for name in inputs.keys() {
         let in_document = if differing.contains(name) {
@@ -54,7 +56,7 @@ fn differing(inputs: &Map<String, Value>, outputs: &Map<String, Value>) -> BTree
     let mut differing: BTreeSet<String> = BTreeSet::new();
     loop {
         let as_written = inputs.keys().filter(|name| !differing.contains(*name));
-        let names = as_written.map(|name| (name.clone(), name.clone())).collect();
+        let names = as_written.map(|name| (name.clone(), name.clone())).collect_inserting();
         let targets = Targets { from: INPUT_DEFINITIONS, to: DEFINITIONS, names: &names };
         let differs = |name: &String, input: &Value| {
             let mut input = input.clone();
@@ -65,7 +67,7 @@ fn differing(inputs: &Map<String, Value>, outputs: &Map<String, Value>) -> BTree
             .iter()
             .filter(|(name, input)| differs(name, input))
             .map(|(name, _)| name.clone())
-            .collect();
+            .collect_inserting();
         if found == differing {
             return differing;
         }

@@ -9,6 +9,8 @@ use std::collections::BTreeMap;
 
 use schemars::SchemaGenerator;
 
+use crate::lean::CollectInserting as _;
+
 /// The field of the generator that is parsed, and the field after it.
 const FIELD: (&str, &str) = ("schema_id_to_name: {", "}, used_schema_names");
 
@@ -25,7 +27,7 @@ pub(super) fn behind_names(generator: &SchemaGenerator) -> BTreeMap<String, Stri
 fn read(shown: &str) -> Option<BTreeMap<String, String>> {
     let (_, field) = shown.split_once(FIELD.0)?;
     let (field, _) = field.rsplit_once(FIELD.1)?;
-    Some(field.split(TYPE).filter_map(entry).collect())
+    Some(field.split(TYPE).filter_map(entry).collect_inserting())
 }
 
 /// Parses an entry such as `"shop::Item", Deserialize): "Item", ` into the name and the type.

@@ -23,6 +23,7 @@ pub use versions::TooNew;
 use crate::{
     answer::RUNS_PATH,
     context::Services,
+    lean::SharedSort as _,
     nearest,
     spec::{OperationSpec, Registration, Target, Version},
 };
@@ -78,7 +79,7 @@ impl Registry {
             operations.extend(registered().filter(|spec| is_for_runs(spec)));
             precedence::give_way(&mut operations);
         }
-        operations.sort_by_key(|spec| (spec.name, spec.source.file, spec.source.line));
+        operations.shared_sort_by_key(|spec| (spec.name, spec.source.file, spec.source.line));
         let problems = checks::problems(&operations);
         let api_version = versions::newest(&operations);
         RegistryError::unless_empty(problems)?;

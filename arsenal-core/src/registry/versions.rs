@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use super::Registry;
 use crate::{
     error::{Code, InvalidInput, OperationError, Violation, ViolationPlace},
+    lean::CollectInserting as _,
     spec::{OperationSpec, Version},
 };
 
@@ -61,7 +62,7 @@ impl Registry {
     /// removed.
     pub(crate) fn boundaries(&self) -> Vec<Version> {
         let of = |spec: &&'static OperationSpec| [spec.versions.since, spec.versions.until];
-        let all: BTreeSet<_> = self.operations.iter().flat_map(of).flatten().collect();
+        let all: BTreeSet<_> = self.operations.iter().flat_map(of).flatten().collect_inserting();
         all.into_iter().collect()
     }
 

@@ -13,6 +13,7 @@ use crate::{
     context::NodeContext,
     error::OperationError,
     fan_out::{NodeCall, fan_out},
+    lean::SharedSort as _,
     limits::{INVOKE_MARGIN_MAX, RUNS_KEPT_MAX},
     operation,
 };
@@ -60,7 +61,7 @@ async fn list_runs(
         let arguments = json!({ "operation": operation, "state": state, "limit": limit });
         add_others(&context, &mut runs, OwnedArguments::Json(arguments.to_string().into())).await?;
     }
-    runs.items.sort_by(|one, other| other.started_at.cmp(&one.started_at));
+    runs.items.shared_sort_by(|one, other| other.started_at.cmp(&one.started_at));
     runs.items.truncate(limit);
     Ok(runs)
 }

@@ -12,6 +12,7 @@ use crate::{
     arguments::Arguments,
     context::NodeParts,
     hiding::Secrets,
+    lean::CollectInserting as _,
     openapi::input_schema,
     spec::{Location, OperationSpec, Parameter},
 };
@@ -63,7 +64,7 @@ fn given(spec: &OperationSpec, arguments: Arguments<'_>) -> Map<String, Value> {
         };
         Some((parameter.name.to_owned(), value?))
     });
-    each.collect()
+    each.collect_inserting()
 }
 
 /// Keeps one entry for each operation of the program, because a schema costs more than many requests.

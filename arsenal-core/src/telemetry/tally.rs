@@ -13,6 +13,7 @@ use std::{
 use crate::{
     error::{Code, FRAMEWORK_CODES},
     hooks::Outcome,
+    lean::CollectInserting as _,
     locks::IgnorePoison as _,
     spec::OperationSpec,
 };
@@ -86,7 +87,7 @@ impl Tally {
             answered: AtomicU64::new(0),
             cancelled: AtomicU64::new(0),
             framework: array::from_fn(|_| AtomicU64::new(0)),
-            own: Mutex::new(named.collect()),
+            own: Mutex::new(named.collect_inserting()),
         }
     }
 

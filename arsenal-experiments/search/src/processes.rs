@@ -13,7 +13,7 @@ use std::{
     thread,
 };
 
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{lean::from_json, locks::IgnorePoison as _};
 use serde::{Serialize, de::DeserializeOwned};
 
 /// The variable that marks such a process.
@@ -80,7 +80,7 @@ impl SeedProcess {
         });
         let status = child.wait()?;
         match printed {
-            Some(json) => Ok(Ok(serde_json::from_str(&json)?)),
+            Some(json) => Ok(Ok(from_json(&json)?)),
             None => Ok(Err(format!("its process ended with {status}. {errors}").trim().to_owned())),
         }
     }
@@ -115,7 +115,7 @@ pub fn is_for_seed() -> bool {
 #[expect(clippy::exit, reason = "a thread may hang, and a test must not go on")]
 pub fn serve<J: DeserializeOwned, R: Serialize>(work: impl FnOnce(J) -> R) -> ! {
     let done = io::read_to_string(io::stdin()).and_then(|job| {
-        let result = serde_json::to_string(&work(serde_json::from_str(&job)?))?;
+        let result = serde_json::to_string(&work(from_json(&job)?))?;
         writeln!(io::stdout().lock(), "\n{RESULT}{result}")
     });
     if let Err(error) = &done {

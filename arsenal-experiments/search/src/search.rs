@@ -9,6 +9,7 @@ use std::{
     time::Duration,
 };
 
+use arsenal_core::lean::SharedSort as _;
 use arsenal_experiments::{
     file::{Experiment, SEED_MAX, Span},
     report::{ExperimentReplay, ExperimentSummary, ExperimentVerdict as Verdict, brief},
@@ -199,7 +200,7 @@ impl Search {
     ) -> (Experiment, usize) {
         let experiment = Experiment { seed: replay.report.seed, ..self.job.experiment.clone() };
         let mut faults = Job { experiment: experiment.clone(), ..self.job.clone() }.faults();
-        faults.sort_by_key(|fault| fault.at);
+        faults.shared_sort_by_key(|fault| fault.at);
         let (count, listed) = (faults.len(), Experiment { faults, random: None, ..experiment });
         // Nothing after the failure has had a part in it.
         let mut until = listed.clone();

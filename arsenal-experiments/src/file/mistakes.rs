@@ -10,6 +10,7 @@ use arsenal_core::{
     decode::{Field, Parameters, Subject as Decoded, UnknownNames, decode_for},
     effect::Effect,
     error::{InvalidInput, OperationError, Violation, ViolationPlace},
+    lean::{CollectInserting as _, from_json},
     name::NodeName,
     registry::Registry,
     spec::Access,
@@ -127,7 +128,7 @@ fn each<T: DeserializeOwned>(file: &Value, list: &str) -> Vec<(String, T)> {
 }
 
 fn part<T: DeserializeOwned>(value: &Value) -> Option<T> {
-    serde_json::from_str(&value.to_string()).ok()
+    from_json(&value.to_string()).ok()
 }
 
 struct Reader<'a> {
@@ -305,7 +306,7 @@ impl Reader<'_> {
         if let Some(unknown) = named.iter().find(|node| !self.nodes.contains(node)) {
             let all = NodeName::listed(self.nodes);
             self.add(at.to_owned(), format!("there is no node `{unknown}`; there are {all}"));
-        } else if named.iter().collect::<BTreeSet<_>>().len() < named.len() {
+        } else if named.iter().collect_inserting::<BTreeSet<_>>().len() < named.len() {
             self.add(at.to_owned(), "names a node twice");
         }
     }

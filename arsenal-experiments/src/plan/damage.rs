@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 use arsenal_node::outage::Outage;
 
 use crate::file::{ExperimentFault, ExperimentFaultKind as Kind};
@@ -120,7 +120,7 @@ impl Damage {
 
     /// Returns the ends of all links with a fault.
     pub(crate) fn ends(&self) -> BTreeSet<usize> {
-        self.links.keys().flat_map(|ends| <[usize; 2]>::from(*ends)).collect()
+        self.links.keys().flat_map(|ends| <[usize; 2]>::from(*ends)).collect_inserting()
     }
 
     /// Returns true if both nodes run, and can work together.
@@ -148,7 +148,9 @@ impl Damage {
     /// Returns the actions that lead to another state.
     pub fn changes_to(&self, next: &Self) -> Vec<Change> {
         let mut changes = Vec::new();
-        for &(from, to) in self.links.keys().chain(next.links.keys()).collect::<BTreeSet<_>>() {
+        for &(from, to) in
+            self.links.keys().chain(next.links.keys()).collect_inserting::<BTreeSet<_>>()
+        {
             let (was, is) = (self.link(from, to), next.link(from, to));
             // A stall cannot follow a cut without a moment in which held frames pass.
             let is_healed = !is.is_cut && (was.is_cut || (was.is_stalled && !is.is_stalled));
@@ -166,7 +168,9 @@ impl Damage {
         }
         let disks = self.full_disks.symmetric_difference(&next.full_disks);
         changes.extend(disks.map(|node| Change::FullDisk(*node, next.full_disks.contains(node))));
-        for node in self.outages.keys().chain(next.outages.keys()).collect::<BTreeSet<_>>() {
+        for node in
+            self.outages.keys().chain(next.outages.keys()).collect_inserting::<BTreeSet<_>>()
+        {
             let (was, is) = (self.outages.get(node).copied(), next.outages.get(node).copied());
             changes.extend(steps(was, is).iter().map(|change| change(*node)));
         }

@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use arsenal_core::{
     error::{OperationError, Violation},
+    lean::CollectInserting as _,
     name::NodeName,
 };
 
@@ -73,7 +74,7 @@ impl Plan {
     /// Returns the actions on nodes, links and disks, with their times in ms.
     pub fn changes(&self) -> Vec<(u64, Change)> {
         let times: BTreeSet<u64> =
-            self.faults.iter().flat_map(|it| [it.at.0, it.end_ms()]).collect();
+            self.faults.iter().flat_map(|it| [it.at.0, it.end_ms()]).collect_inserting();
         let (mut before, mut changes) = (Damage::default(), Vec::new());
         for at in times {
             let now =
@@ -99,7 +100,7 @@ impl Plan {
 
     /// Returns the types and names of actors that faults are aimed at.
     pub(crate) fn actors(&self) -> BTreeSet<String> {
-        self.faults.iter().filter_map(|fault| fault.actors.clone()).collect()
+        self.faults.iter().filter_map(|fault| fault.actors.clone()).collect_inserting()
     }
 
     /// Returns the reason why a fault, with those at the same time, takes too many of the actors that exist.
@@ -117,7 +118,7 @@ impl Plan {
     fn radius_of(&self, damage: &Damage) -> (usize, usize) {
         let count = self.stage.nodes.len();
         (
-            count - damage.intact((0..count).collect()).len(),
+            count - damage.intact((0..count).collect_inserting()).len(),
             damage.intact(self.stage.voters.clone()).len(),
         )
     }
@@ -182,7 +183,7 @@ impl Plan {
         let moments: Vec<Damage> = self.moments(0..u64::MAX).collect();
         let random = self.experiment.random.iter().flat_map(|it| it.nodes.iter().flatten());
         let aimed: BTreeSet<usize> =
-            random.filter_map(|node: &NodeName| self.stage.place(node)).collect();
+            random.filter_map(|node: &NodeName| self.stage.place(node)).collect_inserting();
         let spared =
             real.allowing.iter().filter(|node| moments.iter().all(|it| self.spares(**node, it)));
         spared.copied().min_by_key(|node| (aimed.contains(node), *node != real.asked))
@@ -199,7 +200,7 @@ impl Plan {
             let reasons: Option<Vec<String>> = draws.map(|fault| trial.add(fault).err()).collect();
             reasons?.pop()
         });
-        let unfit: BTreeSet<String> = unfit.collect();
+        let unfit: BTreeSet<String> = unfit.collect_inserting();
         if !unfit.is_empty() {
             return unfit.into_iter().map(|why| mistake("/random/kinds", why)).collect();
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 
 use super::Damage;
 use crate::file::{ExperimentFault, ExperimentFaultKind as Kind, Subject, word};
@@ -29,7 +29,7 @@ pub(crate) struct RealNodes {
 impl Stage {
     /// Returns simulated nodes, which all vote and can have every fault.
     pub fn simulated(nodes: Vec<NodeName>) -> Self {
-        Self { voters: (0..nodes.len()).collect(), nodes, real: None }
+        Self { voters: (0..nodes.len()).collect_inserting(), nodes, real: None }
     }
 
     pub(crate) fn place(&self, node: &NodeName) -> Option<usize> {

@@ -1,8 +1,7 @@
 //! One check, over the readings of all nodes.
 
-use std::collections::BTreeMap;
-
 use arsenal_core::name::NodeName;
+use litemap::LiteMap;
 
 use crate::{
     file::{CheckHolds, DETECTORS, Experiment, FINDINGS, Span},
@@ -21,9 +20,9 @@ pub(super) struct Check {
     /// The load that it counts.
     pub(super) counts: Option<usize>,
     /// The number that each node read before the load.
-    pub(super) before: BTreeMap<NodeName, f64>,
+    pub(super) before: LiteMap<NodeName, f64>,
     /// The latest reading of each node in this phase.
-    pub(super) latest: BTreeMap<NodeName, (CheckState, String)>,
+    pub(super) latest: LiteMap<NodeName, (CheckState, String)>,
 }
 
 impl Check {
@@ -42,8 +41,8 @@ impl Check {
                 },
                 within: within.unwrap_or(experiment.limits.recovery),
                 counts,
-                before: BTreeMap::new(),
-                latest: BTreeMap::new(),
+                before: LiteMap::new_vec(),
+                latest: LiteMap::new_vec(),
             }
         };
         let built_in = [(DETECTORS, CheckHolds::Always), (FINDINGS, CheckHolds::Finally)];

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 use arsenal_node::outage::Outage;
 
 use super::{Runner, Verdict};
@@ -72,7 +72,7 @@ impl Runner {
         let named: Vec<usize> =
             fault.named().filter_map(|node| self.plan.stage.place(node)).collect();
         let Some(actors) = &fault.actors else {
-            return Ok(named.into_iter().map(|it| (it, 0)).collect());
+            return Ok(named.into_iter().map(|it| (it, 0)).collect_inserting());
         };
         let counts = self.peers.iter().map(|peer| peer.census.as_ref()?.get(actors).copied());
         let mut left: Vec<(usize, usize)> =

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::SharedSort as _, name::NodeName};
 
 use crate::report::{CallCounts, FaultReport, ReplayEvent, ReplayEventKind as Kind};
 
@@ -60,7 +60,7 @@ impl Journal {
     /// Returns the events in the order of time. Those from behind a cut arrive late.
     pub(super) fn events(&self) -> Vec<ReplayEvent> {
         let mut events = self.events.clone();
-        events.sort_by_key(|event| event.at_ms);
+        events.shared_sort_by_key(|event| event.at_ms);
         events
     }
 
@@ -76,7 +76,7 @@ impl Journal {
         let failing = (0..).zip(slices).filter(|(_, calls)| calls.failed + calls.unknown > 0);
         troubles.extend(failing.map(|(place, _)| (place * slice_ms, (place + 1) * slice_ms)));
         troubles.extend(self.full_from.into_iter().chain(known_until).map(|from| (from, u64::MAX)));
-        troubles.sort_unstable();
+        troubles.shared_sort();
         for fault in faults {
             let end = fault.at_ms + fault.for_ms;
             let mut during =

@@ -1,5 +1,7 @@
 //! The verdict of a run, and its report.
 
+use arsenal_core::lean::SharedSort as _;
+
 use super::{Phase, Runner, Verdict, faults::Begun};
 use crate::{
     file::{ExperimentFault, Span},
@@ -113,7 +115,7 @@ impl Runner {
         let before =
             self.begun.values().map(|begun| &begun.fault).filter(|fault| fault.at.0 <= at_ms);
         let mut before: Vec<&ExperimentFault> = before.collect();
-        before.sort_by_key(|fault| fault.at);
+        before.shared_sort_by_key(|fault| fault.at);
         let earlier = before.len().saturating_sub(NAMED_MAX);
         let named: Vec<String> =
             before.iter().skip(earlier).map(|it| format!("`{}`", it.timed())).collect();
@@ -190,7 +192,7 @@ impl Runner {
                 load: *load,
             });
         let mut faults: Vec<FaultReport> = faults.collect();
-        faults.sort_by_key(|fault| fault.at_ms);
+        faults.shared_sort_by_key(|fault| fault.at_ms);
         let known_until = ending.is_none_or(|ending| !ending.is_at_rest).then_some(duration_ms);
         self.journal.measure(&mut faults, (&self.slices, self.slice_ms()), known_until);
         let (failed_check, failed_at_ms) = ending.and_then(|ending| ending.failure.clone()).unzip();

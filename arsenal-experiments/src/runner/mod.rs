@@ -14,7 +14,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::duration::milliseconds;
+use arsenal_core::{duration::milliseconds, lean::CollectInserting as _};
 
 use self::{
     calls::Pending, checks::Check, faults::Begun, journal::Journal, judge::Ending, loads::Load,
@@ -298,7 +298,11 @@ impl Runner {
         let common = Lease {
             id: self.summary.id.clone(),
             sequence: self.sequence,
-            targets: self.begun.values().flat_map(|it| it.targets.keys().copied()).collect(),
+            targets: self
+                .begun
+                .values()
+                .flat_map(|it| it.targets.keys().copied())
+                .collect_inserting(),
             acknowledged: self.loads.iter().map(|load| load.report.counts.acknowledged).collect(),
             is_settling: self.phase == Phase::Settling,
             end: self.has_verdict().then(|| String::from("The run has ended.")),

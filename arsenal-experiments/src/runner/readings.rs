@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use arsenal_core::{
+    lean::CollectInserting as _,
     membership::{NodeStatus, Verdict as Quorum},
     name::NodeName,
 };
@@ -159,7 +160,8 @@ impl Runner {
         if source.guards {
             let down =
                 others.iter().filter(|it| matches!(it.1, NodeStatus::Down | NodeStatus::Left));
-            self.down = down.filter_map(|(node, _)| self.plan.stage.place(node)).collect();
+            self.down =
+                down.filter_map(|(node, _)| self.plan.stage.place(node)).collect_inserting();
         }
         for (other, status) in others {
             let event = source.event(

@@ -9,7 +9,10 @@ use std::{
 };
 
 use arsenal_actors::process::ProcessTable;
-use arsenal_core::{context::NodeContext, duration::milliseconds, locks::IgnorePoison as _};
+use arsenal_core::{
+    context::NodeContext, duration::milliseconds, lean::CollectInserting as _,
+    locks::IgnorePoison as _,
+};
 use arsenal_node::outage::LEASE;
 use tokio::{
     sync::watch,
@@ -145,7 +148,7 @@ impl Share {
         let (is_calm, mut state) = (self.lease.borrow().0.targets.is_empty(), self.state());
         if let Seen::Findings { list, .. } = &seen {
             let ids = if is_calm { &mut state.known } else { &mut state.latest };
-            *ids = list.iter().map(|finding| finding.id.clone()).collect();
+            *ids = list.iter().map(|finding| finding.id.clone()).collect_inserting();
         }
         if state.readings.len() < READINGS_MAX {
             state.last_number += 1;

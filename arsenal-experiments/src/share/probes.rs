@@ -7,6 +7,7 @@ use arsenal_core::{
     context::NodeContext,
     dispatch::dispatch,
     error::{Code, OperationError},
+    lean::{CollectInserting as _, SharedSort as _},
     membership::NodeStatus,
     name::NodeName,
 };
@@ -84,7 +85,7 @@ async fn members(share: &Share, context: &NodeContext) {
         let others = share.briefing.nodes.iter().filter(|node| **node != view.me);
         let seen = Seen::Members {
             quorum: view.quorum.verdict,
-            others: others.filter_map(status).collect(),
+            others: others.filter_map(status).collect_inserting(),
         };
         if last.as_ref() != Some(&seen) {
             share.add(false, last.insert(seen).clone());
@@ -100,8 +101,12 @@ async fn actors(share: &Share, context: &NodeContext) -> Seen {
         return Seen::Actors(Census::new());
     };
     let (table, wanted) = (Arc::clone(table), share.briefing.actors.clone());
-    let count =
-        move || wanted.into_iter().map(|it| (it.clone(), table.fault_targets(&it).len())).collect();
+    let count = move || {
+        wanted
+            .into_iter()
+            .map(|it| (it.clone(), table.fault_targets(&it).len()))
+            .collect_inserting()
+    };
     Seen::Actors(node.run_blocking(count).await.unwrap_or_default())
 }
 
@@ -112,7 +117,8 @@ async fn findings(context: &NodeContext) -> Seen {
         Ok(found) => found,
         Err(error) => return Seen::NoFindings { reason: describe(&error) },
     };
-    findings.sort_by_key(|it| (looks_back(it.code), it.level, it.code != FindingCode::Custom));
+    findings
+        .shared_sort_by_key(|it| (looks_back(it.code), it.level, it.code != FindingCode::Custom));
     let gaps = [
         (!looked_at.missing.is_empty())
             .then(|| format!("no answer from {}", NodeName::listed(&looked_at.missing))),

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use arsenal_core::{error::OperationError, name::NodeName};
+use arsenal_core::{error::OperationError, lean::CollectInserting as _, name::NodeName};
 use arsenal_node::findings::{Detector, Evidence, FindingCode, Findings, Inspector};
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
@@ -49,12 +49,12 @@ impl Inspector for Experiments {
         }
         let Briefing { run, nodes, faults, .. } = &share.briefing;
         let targets: BTreeSet<NodeName> =
-            lease.targets.iter().filter_map(|it| nodes.get(*it).cloned()).collect();
+            lease.targets.iter().filter_map(|it| nodes.get(*it).cloned()).collect_inserting();
         let aimed = faults.iter().filter(|fault| fault.named().all(|it| targets.contains(it)));
         let is_taken = |node: &&NodeName| aimed.clone().any(|it| hides(it, node, self.node.name()));
         let suspect = Suspect {
             name: run.name.clone(),
-            taken: nodes.iter().filter(is_taken).cloned().collect(),
+            taken: nodes.iter().filter(is_taken).cloned().collect_inserting(),
             targets,
             known: share.known_findings(),
             left_behind: share.latest_findings(),

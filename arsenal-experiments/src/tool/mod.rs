@@ -24,6 +24,7 @@ use arsenal_core::{
 };
 use arsenal_node::{Node, outage::Outage, service};
 use async_trait::async_trait;
+use futures_util::FutureExt as _;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::{task::JoinSet, time::Instant};
@@ -135,7 +136,7 @@ impl Experiments {
         let table = self.allows_faults().then(|| Arc::clone(&self.table));
         let share = current.insert(Arc::new(Share::new(*briefing, lease, table)));
         while tasks.try_join_next().is_some() {}
-        tasks.spawn(Arc::clone(self).live(Arc::clone(share), context.clone()));
+        tasks.spawn(Arc::clone(self).live(Arc::clone(share), context.clone()).boxed());
         share.news()
     }
 

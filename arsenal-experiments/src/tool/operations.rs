@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use arsenal_core::prelude::*;
+use arsenal_core::{lean::CollectInserting as _, prelude::*};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -35,7 +35,8 @@ pub(super) async fn survey(
     let own = Experiments::of(&context)?;
     let (table, allows_faults) = (Arc::clone(&own.table), own.allows_faults());
     let wanted = actors.into_iter().filter(move |_| allows_faults);
-    let count = move || wanted.map(|it| (it.clone(), table.fault_targets(&it).len())).collect();
+    let count =
+        move || wanted.map(|it| (it.clone(), table.fault_targets(&it).len())).collect_inserting();
     Ok(ExperimentSurvey {
         allows_faults,
         running: own.status(),

@@ -11,6 +11,7 @@ use arsenal_core::{
     context::NodeContext,
     effect::Effect,
     error::{Code, OperationError},
+    lean::{CollectInserting as _, SharedSort as _},
     membership::NodeStatus,
     name::NodeName,
 };
@@ -83,7 +84,7 @@ impl Experiments {
         let changes = authorized_changes(context, &experiment)?;
         let random = experiment.random.iter().map(|random| &random.actors);
         let actors = experiment.faults.iter().map(|fault| &fault.actors).chain(random);
-        let surveys = survey(context, actors.flatten().cloned().collect(), None).await?;
+        let surveys = survey(context, actors.flatten().cloned().collect_inserting(), None).await?;
         let controlled = match context.service::<Arc<dyn Machines>>() {
             Some(machines) => machines.hold(None).await.unwrap_or_default(),
             None => BTreeSet::new(),
@@ -94,7 +95,7 @@ impl Experiments {
                 .enumerate()
                 .filter(|(_, node)| is_meant(node))
                 .map(|(place, _)| place)
-                .collect()
+                .collect_inserting()
         };
         let real = RealNodes {
             asked: nodes.iter().position(|node| node == context.node()).unwrap_or_default(),
@@ -224,7 +225,7 @@ fn preview(
         }
     });
     let mut faults: Vec<PlannedFault> = faults.collect();
-    faults.sort_by_key(|fault| fault.at_ms);
+    faults.shared_sort_by_key(|fault| fault.at_ms);
     let (nodes, voters) = (plan.stage.nodes.len(), plan.stage.voters.len());
     Ok(ExperimentPlan {
         name: plan.experiment.name.clone(),

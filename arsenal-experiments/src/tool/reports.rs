@@ -6,6 +6,7 @@ use arsenal_core::{
     answer::{FanOut, NodeAnswer},
     context::NodeContext,
     error::{Code, Failure, OperationError},
+    lean::SharedSort as _,
     name::NodeName,
 };
 
@@ -74,7 +75,7 @@ impl Experiments {
                 String::from("It was saved before its end."),
             );
         }
-        replay.events.sort_by_key(|event| event.at_ms);
+        replay.events.shared_sort_by_key(|event| event.at_ms);
         replay.report.summary.id = self.new_id();
         // The import has succeeded, whatever became of the run.
         let summary = ExperimentSummary { problem: None, ..replay.report.summary.clone() };

@@ -10,7 +10,9 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{context::NodeContext, error::OperationError, name::NodeName};
+use arsenal_core::{
+    context::NodeContext, error::OperationError, lean::CollectInserting as _, name::NodeName,
+};
 use arsenal_node::outage::Outage;
 use futures_util::{StreamExt as _, future::join3, stream::FuturesUnordered};
 use tokio::{
@@ -111,8 +113,11 @@ impl Experiments {
                 }
                 (orders, runner.damage().outages.clone(), runner.has_verdict())
             });
-            let out: Outages =
-                stage.names(out.keys().copied()).into_iter().zip(out.into_values()).collect();
+            let out: Outages = stage
+                .names(out.keys().copied())
+                .into_iter()
+                .zip(out.into_values())
+                .collect_inserting();
             outages.send_if_modified(|held| std::mem::replace(held, out) != *held);
             answers.extend(
                 orders.into_iter().map(|order| self.carry_out(context, stage, &allowing, order)),

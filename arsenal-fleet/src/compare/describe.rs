@@ -5,6 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 use arsenal_core::{
     described::{Described, Document},
     error::OperationError,
+    lean::CollectInserting as _,
 };
 use futures_util::{StreamExt as _, TryStreamExt as _, future::join5, stream};
 use serde_json::{Map, Value, json};
@@ -49,7 +50,8 @@ impl Description {
             let nodes =
                 status.get("versions").and_then(Value::as_object).into_iter().flat_map(Map::values);
             let releases =
-                Vec::from_iter(nodes.filter_map(Value::as_str).collect::<BTreeSet<_>>()).join(", ");
+                Vec::from_iter(nodes.filter_map(Value::as_str).collect_inserting::<BTreeSet<_>>())
+                    .join(", ");
             all.parts
                 .entry(String::from("versions"))
                 .or_default()
@@ -196,7 +198,10 @@ fn contracts(operations: &[Arc<Described>]) -> Read {
         texts.push((operation.name.clone(), text));
     }
     Ok(Some(
-        texts.into_iter().map(|(name, text)| (name, text.parse().unwrap_or_default())).collect(),
+        texts
+            .into_iter()
+            .map(|(name, text)| (name, text.parse().unwrap_or_default()))
+            .collect_inserting(),
     ))
 }
 
@@ -259,6 +264,6 @@ fn without(object: Option<&Value>, names: &[&str]) -> Value {
         members
             .filter(|(name, _)| !names.contains(&name.as_str()))
             .map(|(name, it)| (name.clone(), it.clone()))
-            .collect(),
+            .collect_inserting(),
     )
 }

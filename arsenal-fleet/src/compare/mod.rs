@@ -12,7 +12,10 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _},
+    name::NodeName,
+};
 use serde_json::Value;
 use tokio::time::Instant;
 
@@ -49,8 +52,12 @@ impl Comparison {
     /// Compares two descriptions. A part that one of them could not read is never equal.
     pub fn between(from: &Description, to: &Description) -> Self {
         let mut not_compared: Vec<String> = from.unread.iter().chain(&to.unread).cloned().collect();
-        let unread: BTreeSet<_> =
-            from.unread.iter().chain(&to.unread).filter_map(|it| it.split(':').next()).collect();
+        let unread: BTreeSet<_> = from
+            .unread
+            .iter()
+            .chain(&to.unread)
+            .filter_map(|it| it.split(':').next())
+            .collect_inserting();
         let mut differences = Vec::new();
         for (part, from, to) in
             pairs(&from.parts, &to.parts).filter(|(part, ..)| !unread.contains(part.as_str()))
@@ -105,7 +112,7 @@ impl Comparison {
                 Err(why) => all.not_compared.push(format!("node {node}: {why}")),
             }
         }
-        kinds.sort_by_key(|(_, nodes)| std::cmp::Reverse(nodes.len()));
+        kinds.shared_sort_by_key(|(_, nodes)| std::cmp::Reverse(nodes.len()));
         if let Some(((usual, _), others)) = kinds.split_first() {
             for (own, nodes) in others {
                 let found = Self::between(usual, own).differences.into_iter();
@@ -223,7 +230,7 @@ fn pairs<K: Ord, V, M: IntoIterator<Item = (K, V)>>(
     to: M,
 ) -> impl Iterator<Item = (K, Option<V>, Option<V>)> {
     let mut all: BTreeMap<_, _> =
-        from.into_iter().map(|(key, value)| (key, (Some(value), None))).collect();
+        from.into_iter().map(|(key, value)| (key, (Some(value), None))).collect_inserting();
     for (key, value) in to {
         all.entry(key).or_insert((None, None)).1 = Some(value);
     }

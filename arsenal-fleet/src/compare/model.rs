@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use arsenal_core::{
     answer::{Shortfall, columns},
+    lean::SharedSort as _,
     name::NodeName,
 };
 use schemars::JsonSchema;
@@ -88,7 +89,7 @@ impl Comparison {
     /// Orders the differences, and adds the verdict.
     #[must_use]
     pub fn judged(mut self, fail_on: FailOn) -> Self {
-        self.differences.sort_by_key(|it| !it.breaks_clients);
+        self.differences.shared_sort_by_key(|it| !it.breaks_clients);
         let (all, breaking) =
             (self.differences.len(), self.differences.partition_point(|it| it.breaks_clients));
         let fails = match fail_on {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use arsenal_core::lean::CollectInserting as _;
 use serde_json::Value;
 use tokio::time::Instant;
 
@@ -68,7 +69,7 @@ impl<'a> Shape<'a> {
                 (shape.inner, shape.name) = (inner, target.or(shape.name));
             }
         }
-        shape.types = shape.list("type").iter().filter_map(Value::as_str).collect();
+        shape.types = shape.list("type").iter().filter_map(Value::as_str).collect_inserting();
         shape.is_nullable |= shape.types.remove("null");
         // The cases say it.
         if ["enum", "const"].iter().any(|key| shape.get(key).is_some()) {
@@ -117,7 +118,7 @@ impl<'a> Shape<'a> {
             .chain(UPPER)
             .chain(OTHERS)
             .filter_map(|key| Some((key, self.get(key)?)));
-        given.filter(|(_, value)| !value.is_null()).collect()
+        given.filter(|(_, value)| !value.is_null()).collect_inserting()
     }
 
     /// Returns the schemas of its fields and items, each with whether it is required.
@@ -127,7 +128,7 @@ impl<'a> Shape<'a> {
             .filter_map(Value::as_array)
             .flatten()
             .filter_map(Value::as_str)
-            .collect();
+            .collect_inserting();
         let named = ["properties", "patternProperties"]
             .into_iter()
             .flat_map(|key| self.each(key))
@@ -145,12 +146,15 @@ impl<'a> Shape<'a> {
             .iter()
             .chain(self.list("additionalProperties"))
             .filter(|it| **it != false);
-        named.chain(numbered).chain(each.map(|it| (String::from("*"), (it, true)))).collect()
+        named
+            .chain(numbered)
+            .chain(each.map(|it| (String::from("*"), (it, true))))
+            .collect_inserting()
     }
 
     /// Returns its alternatives by name: a constant, or a schema.
     pub(super) fn cases(&self) -> BTreeMap<String, &'a Value> {
-        let mut all: BTreeMap<_, _> = self.constants().collect();
+        let mut all: BTreeMap<_, _> = self.constants().collect_inserting();
         for schema in self.list("oneOf").iter().chain(self.list("anyOf")) {
             let case = Self::of(schema, self.root);
             all.extend(case.constants());

@@ -4,6 +4,7 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use arsenal_core::{
     described::{Described, Document},
+    lean::CollectInserting as _,
     name::NodeName,
     offers::Offers,
     registry::{DASHBOARD_PATH, OWN_PATHS, Registry},
@@ -41,7 +42,10 @@ impl Program {
             .filter_map(|it| Some((it, document.get(&it.name)?)));
         let differences = shared
             .map(|(own, other)| (own.name.clone(), of_contracts(&contract(own), &contract(other))));
-        Self { differences: differences.filter(|(_, all)| !all.is_empty()).collect(), document }
+        Self {
+            differences: differences.filter(|(_, all)| !all.is_empty()).collect_inserting(),
+            document,
+        }
     }
 }
 

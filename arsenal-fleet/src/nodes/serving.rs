@@ -9,6 +9,7 @@ use arsenal_core::{
     error::{Code, OperationError},
     fnv::Fnv,
     http::{problem, router},
+    lean::CollectInserting as _,
     limits::TIMEOUT_DEFAULT,
     offers::Tunnel,
     openapi,
@@ -130,7 +131,11 @@ impl Nodes {
             let digest = names.with(openapi::document(&own).to_string().as_bytes()).get();
             Card {
                 digest,
-                operations: own.operations().iter().map(|it| it.name.to_owned()).collect(),
+                operations: own
+                    .operations()
+                    .iter()
+                    .map(|it| it.name.to_owned())
+                    .collect_inserting(),
                 sandbox,
             }
         };

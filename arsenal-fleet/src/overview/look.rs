@@ -7,7 +7,10 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{duration::milliseconds, error::OperationError, locks::IgnorePoison as _};
+use arsenal_core::{
+    duration::milliseconds, error::OperationError, lean::CollectInserting as _,
+    locks::IgnorePoison as _,
+};
 use arsenal_node::findings::{Finding, HealthVerdict, LookedAt};
 use serde::{Deserialize, de::IgnoredAny};
 use serde_json::{Map, Value, json};
@@ -118,7 +121,8 @@ async fn look(source: &Source) -> Result<Seen, OperationError> {
     match (status, &source.remote) {
         (Ok(Some(Status { quorum, versions })), _) => {
             row.verdict = Some(quorum.verdict);
-            row.versions = versions.into_values().collect::<BTreeSet<_>>().into_iter().collect();
+            row.versions =
+                versions.into_values().collect_inserting::<BTreeSet<_>>().into_iter().collect();
         }
         (Ok(None), None) => row.versions.push(env!("CARGO_PKG_VERSION").to_owned()),
         // A program without a cluster. Its document also tells it from an address with a wrong path.

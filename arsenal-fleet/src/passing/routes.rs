@@ -1,24 +1,23 @@
 //! Finds the operation of a request among those of another program. Pure.
 
-use std::collections::BTreeMap;
-
 use arsenal_core::{
     address::{address, past_fixed_route},
     error::{Code, OperationError},
     spec::Method,
 };
 use http::Uri;
+use litemap::LiteMap;
 use percent_encoding::percent_decode_str;
 
 /// The router panics at 26.
 const CAPTURES_MAX: usize = 16;
 
 /// Values by method and path template. A fixed segment wins over a capture, as in every server of Arsenal.
-pub(crate) struct Routes<T>(BTreeMap<&'static str, matchit::Router<(String, T)>>);
+pub(crate) struct Routes<T>(LiteMap<&'static str, matchit::Router<(String, T)>>);
 
 impl<T> Default for Routes<T> {
     fn default() -> Self {
-        Self(BTreeMap::new())
+        Self(LiteMap::new_vec())
     }
 }
 

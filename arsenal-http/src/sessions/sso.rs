@@ -12,6 +12,7 @@ use arsenal_access::secrets::{
 use arsenal_core::{
     credential::{Credential, Revocation},
     error::OperationError,
+    lean::CollectInserting as _,
     principal::{Grant, Principal},
 };
 use arsenal_sso::{Attempt, Person, Provider};
@@ -166,7 +167,7 @@ async fn returned(
     server: &str,
 ) -> Result<Person, OperationError> {
     let query = request.uri.query().unwrap_or_default().as_bytes();
-    let mut query: BTreeMap<_, _> = form_urlencoded::parse(query).into_owned().collect();
+    let mut query: BTreeMap<_, _> = form_urlencoded::parse(query).into_owned().collect_inserting();
     let attempt = find(&request.headers, ATTEMPT_COOKIE).map(|seed| attempt(seed, server));
     let attempt = attempt.filter(|attempt| query.get("state") == Some(&attempt.state));
     let attempt = attempt.ok_or_else(|| {

@@ -2,7 +2,11 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use arsenal_core::{health::Threshold, name::NodeName};
+use arsenal_core::{
+    health::Threshold,
+    lean::{CollectInserting as _, SharedSort as _},
+    name::NodeName,
+};
 
 use super::{Acknowledgement, Alert, model::named_after};
 use crate::{
@@ -248,7 +252,7 @@ impl Book {
         let all = self.firing.values().chain(&self.ended);
         let mut changed: Vec<Alert> =
             all.filter(|alert| alert.changed_at_ms > since).cloned().collect();
-        changed.sort_by_key(|alert| alert.changed_at_ms);
+        changed.shared_sort_by_key(|alert| alert.changed_at_ms);
         changed
     }
 }
@@ -262,7 +266,7 @@ impl Alert {
             fired_at_ms: now,
             ended_at_ms: None,
             finding: finding.clone(),
-            concerned: finding.nodes.iter().cloned().collect(),
+            concerned: finding.nodes.iter().cloned().collect_inserting(),
             acknowledged: None,
             silenced_by: None,
             raised_by: me.clone(),

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use arsenal_access::settings::Change;
-use arsenal_core::error::OperationError;
+use arsenal_core::{error::OperationError, lean::from_json};
 
 use super::{Alerts, Silence};
 
@@ -23,7 +23,7 @@ impl Alerts {
     /// Returns all silences that this release understands.
     fn all_silences(&self) -> impl Iterator<Item = Silence> {
         self.node.settings().all(SILENCE).into_iter().filter_map(|(id, text)| {
-            let silence: Silence = serde_json::from_str(&text).ok()?;
+            let silence: Silence = from_json(&text).ok()?;
             Some(Silence { id, ..silence })
         })
     }

@@ -1,7 +1,7 @@
 //! The component that turns findings into alerts, on one node at a time.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeSet,
     sync::{Arc, Mutex, MutexGuard},
     time::Duration,
 };
@@ -9,12 +9,14 @@ use std::{
 use arsenal_core::{
     context::{NodeContext, NodeParts},
     error::OperationError,
+    lean::{CollectInserting as _, SharedSort as _, from_json},
     locks::IgnorePoison as _,
     membership::NodeStatus,
     name::NodeName,
     telemetry::{Exposition, Kind, MetricsSource},
 };
 use async_trait::async_trait;
+use litemap::LiteMap;
 use serde_json::Value;
 use tokio::{
     sync::watch,
@@ -65,7 +67,7 @@ pub struct Alerts {
     led_until: Mutex<Option<Instant>>,
     started_at: Instant,
     /// The last change that each run of a node knows.
-    informed: Mutex<BTreeMap<Peer, i64>>,
+    informed: Mutex<LiteMap<Peer, i64>>,
     /// The time of the last change, in ms since 1970.
     changed: watch::Sender<i64>,
     /// The findings at the last look; empty on a node that does not watch.
@@ -76,7 +78,7 @@ pub struct Alerts {
 type Peer = (NodeName, u64);
 
 /// Numbers of findings or alerts.
-type Counts = BTreeMap<(FindingCode, FindingLevel), usize>;
+type Counts = LiteMap<(FindingCode, FindingLevel), usize>;
 
 impl Alerts {
     /// Creates them, empty.
@@ -153,7 +155,7 @@ impl Alerts {
         let view = parts.cluster.view();
         let there = view.members.iter().filter(|member| member.status.is_callable());
         let mut there: BTreeSet<Peer> =
-            there.map(|member| (member.name.clone(), member.generation)).collect();
+            there.map(|member| (member.name.clone(), member.generation)).collect_inserting();
         self.informed.lock().ignore_poison().retain(|peer, _| there.contains(peer));
         loop {
             let known = |peer| self.informed.lock().ignore_poison().get(peer).copied();
@@ -234,7 +236,7 @@ impl Component for Alerts {
 
     async fn start(&self, _parts: &Arc<NodeParts>) -> Result<(), ComponentError> {
         if let Some(text) = self.inspection.monitor.note(NOTE)
-            && let Ok(alerts) = serde_json::from_str(&text)
+            && let Ok(alerts) = from_json(&text)
         {
             self.book().merge(readable(alerts), false);
         }
@@ -279,7 +281,9 @@ impl Alerts {
         let book = self.book();
         let mut firing: Vec<Alert> =
             book.firing().map(|alert| silenced(alert.clone(), &silences, now)).collect();
-        firing.sort_by_key(|alert| (alert.finding.level, alert.finding.code, alert.fired_at_ms));
+        firing.shared_sort_by_key(|alert| {
+            (alert.finding.level, alert.finding.code, alert.fired_at_ms)
+        });
         (firing, book.ended().cloned().collect())
     }
 

@@ -7,7 +7,11 @@ use std::{
 };
 
 use arsenal_core::{
-    context::NodeContext, error::OperationError, locks::IgnorePoison as _, name::NodeName,
+    context::NodeContext,
+    error::OperationError,
+    lean::{CollectInserting as _, SharedSort as _},
+    locks::IgnorePoison as _,
+    name::NodeName,
 };
 use tokio::time::Instant;
 
@@ -62,8 +66,9 @@ impl ClusterClock {
         let reports = call_share_findings(context, None).await.ok()?;
         // The process of a sandbox has the clock of its node.
         let nodes = reports.data.iter().filter(|(node, _)| node.sandbox_host().is_none());
-        let read: BTreeMap<&NodeName, i64> =
-            nodes.filter_map(|(node, report)| Some((node, report.get("clock_ms")?))).collect();
+        let read: BTreeMap<&NodeName, i64> = nodes
+            .filter_map(|(node, report)| Some((node, report.get("clock_ms")?)))
+            .collect_inserting();
         let voters = &context.membership().quorum.expected;
         if 2 * voters.iter().filter(|voter| read.contains_key(voter)).count() <= voters.len() {
             return None;
@@ -86,7 +91,7 @@ impl ClusterClock {
 }
 
 fn medians(mut clocks: Vec<i64>) -> Option<ClusterTime> {
-    clocks.sort_unstable();
+    clocks.shared_sort();
     let reached_ms = *clocks.get(clocks.len().checked_sub(1)? / 2)?;
     Some(ClusterTime { reached_ms, not_passed_ms: *clocks.get(clocks.len() / 2)? })
 }

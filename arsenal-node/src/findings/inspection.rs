@@ -11,6 +11,7 @@ use arsenal_core::{
     context::{NodeContext, NodeParts},
     error::{Code, OperationError, Violation, ViolationPlace},
     health::Health,
+    lean::{CollectInserting as _, SharedSort as _},
     limits::FAILURES_LISTED_MAX,
     locks::IgnorePoison as _,
     membership::NodeStatus,
@@ -92,7 +93,7 @@ pub fn detect(
         detect(evidence, &mut found)?;
     }
     causes::remove_symptoms(&mut found.findings);
-    found.findings.sort_by(|one, other| {
+    found.findings.shared_sort_by(|one, other| {
         (one.level, one.code, &one.id).cmp(&(other.level, other.code, &other.id))
     });
     Ok(found)
@@ -160,7 +161,7 @@ impl Inspection {
         // The process of a sandbox is a member, but no node to operators.
         let is_node = |name: &&NodeName| name.sandbox_host().is_none();
         let mut missing: BTreeSet<NodeName> =
-            reports.failures.into_iter().map(|failure| failure.node).collect();
+            reports.failures.into_iter().map(|failure| failure.node).collect_inserting();
         if missing.len() >= FAILURES_LISTED_MAX {
             // The others are only counted there.
             let view = context.membership();

@@ -1,9 +1,10 @@
 //! Detects what is wrong in the measurements of nodes: resources that run out, operations that fail or take long,
 //! and series that suddenly differ from their past.
 
-use std::{cmp::Ordering, collections::BTreeMap};
+use std::cmp::Ordering;
 
 use arsenal_core::{health::HealthStatus, name::NodeName};
+use litemap::LiteMap;
 
 use super::{
     Facts, Finding, FindingCode, FindingLevel, next,
@@ -14,10 +15,10 @@ use crate::health::{OperationTrouble, Resource, SeriesDeviation, ShortResource, 
 
 pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
     let mut found = Vec::new();
-    let mut resources: BTreeMap<(Resource, bool), Vec<(&NodeName, &ShortResource)>> =
-        BTreeMap::new();
-    let mut operations: BTreeMap<(&str, bool), Vec<(&NodeName, &OperationTrouble)>> =
-        BTreeMap::new();
+    let mut resources: LiteMap<(Resource, bool), Vec<(&NodeName, &ShortResource)>> =
+        LiteMap::new_vec();
+    let mut operations: LiteMap<(&str, bool), Vec<(&NodeName, &OperationTrouble)>> =
+        LiteMap::new_vec();
     for (node, share) in &facts.shares {
         let measured = &share.measured;
         for one in &measured.resources {

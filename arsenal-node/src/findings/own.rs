@@ -1,16 +1,14 @@
 //! The problems that detectors of the program have found: the same one of several nodes is one finding.
 
-use std::{
-    cmp::Reverse,
-    collections::{BTreeMap, BTreeSet},
-};
+use std::{cmp::Reverse, collections::BTreeSet};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
+use litemap::LiteMap;
 
 use super::{Facts, Finding, FindingCode, FindingLevel, NotJudged, Problem};
 
 pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
-    let mut groups: BTreeMap<(&str, &str), Vec<(&NodeName, &Problem)>> = BTreeMap::new();
+    let mut groups: LiteMap<(&str, &str), Vec<(&NodeName, &Problem)>> = LiteMap::new_vec();
     for (node, share) in &facts.shares {
         for problem in &share.own {
             let key = (problem.detector.as_str(), problem.subject.as_str());
@@ -22,7 +20,7 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
 
 pub(super) fn not_judged(facts: &Facts) -> Option<NotJudged> {
     let failed = facts.shares.values().flat_map(|share| &share.failed_detectors);
-    let names: BTreeSet<&str> = failed.map(String::as_str).collect();
+    let names: BTreeSet<&str> = failed.map(String::as_str).collect_inserting();
     (!names.is_empty()).then(|| NotJudged {
         what: String::from("detectors"),
         count: names.len(),

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use arsenal_core::{
     answer::{Unit, columns},
+    lean::CollectInserting as _,
     name::NodeName,
 };
 use schemars::JsonSchema;
@@ -126,7 +127,8 @@ impl Findings {
             let is_known = !missing(&node);
             (node, if is_known { HealthVerdict::Healthy } else { HealthVerdict::Unknown })
         };
-        let mut nodes: BTreeMap<NodeName, HealthVerdict> = nodes.into_iter().map(start).collect();
+        let mut nodes: BTreeMap<NodeName, HealthVerdict> =
+            nodes.into_iter().map(start).collect_inserting();
         for finding in &self.findings {
             for node in &finding.nodes {
                 if let Some(verdict) = nodes.get_mut(node) {

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_core::answer::{Unit, columns};
+use arsenal_core::{
+    answer::{Unit, columns},
+    lean::CollectInserting as _,
+};
 use arsenal_health::{
     history::{Aggregate, Line, Range, Sample},
     series::open::Series,
@@ -59,7 +62,7 @@ impl Monitor {
         });
         NodeMeasurements {
             sampling: self.rate(),
-            values: values.collect(),
+            values: values.collect_inserting(),
             at: last.map(|last| super::time_of(last.at)),
         }
     }

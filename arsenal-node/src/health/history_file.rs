@@ -1,12 +1,12 @@
 //! The file of the history, through failures of its disk. All functions block.
 
 use std::{
-    collections::BTreeMap,
     fs, io,
     path::{Path, PathBuf},
 };
 
 use arsenal_health::{history::Summary, store::Store};
+use litemap::LiteMap;
 
 /// The file in the folder of the node, and its name after it was found damaged.
 const FILE: &str = "history.redb";
@@ -23,7 +23,7 @@ pub(super) struct HistoryFile {
     store: Option<Store>,
     tens: Vec<Summary>,
     minutes: Vec<Summary>,
-    notes: BTreeMap<&'static str, String>,
+    notes: LiteMap<&'static str, String>,
     /// The description of damage that was found, until the caller takes it.
     pub(super) damage: Option<String>,
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use arsenal_core::{
     answer::{self, Shortfall, columns},
+    lean::CollectInserting as _,
     name::NodeName,
 };
 use schemars::JsonSchema;
@@ -75,7 +76,7 @@ fn merge(
 ) -> SeriesHistory {
     let line = |history: &NodeHistory| history.lines.get(index).cloned().unwrap_or_default();
     let nodes: BTreeMap<NodeName, Line> =
-        told.iter().map(|(node, history)| (node.clone(), line(history))).collect();
+        told.iter().map(|(node, history)| (node.clone(), line(history))).collect_inserting();
     let steps = 0..range.steps as usize;
     let all: Line = if series == Series::OperationP99Ms {
         steps.map(|step| p99(told, step, |one| &one.operations)).collect()

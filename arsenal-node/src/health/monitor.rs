@@ -13,6 +13,7 @@ use arsenal_core::{
     context::{NodeContext, NodeParts},
     error::OperationError,
     health::Health,
+    lean::CollectInserting as _,
     locks::IgnorePoison as _,
     telemetry::{Exposition, Kind, MetricsSource, readings},
 };
@@ -285,7 +286,7 @@ fn levels(history: &History) -> BTreeMap<String, f64> {
         let level = durations.map_or_else(|| mean(series), p99);
         Some((series.as_str().to_owned(), level?))
     };
-    COMPARED.into_iter().filter_map(level).collect()
+    COMPARED.into_iter().filter_map(level).collect_inserting()
 }
 
 impl MetricsSource for Monitor {

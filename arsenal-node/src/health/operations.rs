@@ -1,11 +1,11 @@
 //! Operations that fail or take long, over the last minute. Pure.
 
-use std::{
-    collections::{BTreeMap, VecDeque},
-    time::Duration,
-};
+use std::{collections::VecDeque, time::Duration};
 
-use arsenal_core::{health::HealthStatus, telemetry::OperationReading};
+use arsenal_core::{
+    health::HealthStatus, lean::CollectInserting as _, telemetry::OperationReading,
+};
+use litemap::LiteMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
@@ -55,8 +55,8 @@ struct Counts {
 /// The counters of all operations in the last minute.
 #[derive(Debug, Default)]
 pub(super) struct OperationWatch {
-    notes: VecDeque<(Instant, BTreeMap<&'static str, Counts>)>,
-    since: BTreeMap<&'static str, Instant>,
+    notes: VecDeque<(Instant, LiteMap<&'static str, Counts>)>,
+    since: LiteMap<&'static str, Instant>,
 }
 
 impl OperationWatch {
@@ -70,7 +70,7 @@ impl OperationWatch {
             self.notes.pop_front();
         }
         let counts = readings.iter().map(|reading| (reading.spec.name, Counts::of(reading)));
-        self.notes.push_back((now, counts.collect()));
+        self.notes.push_back((now, counts.collect_inserting()));
     }
 
     /// Returns the operations that fail or take long.
@@ -85,7 +85,7 @@ impl OperationWatch {
         let errors = thresholds.get(ThresholdName::OperationErrorsPercent);
         let slowness = thresholds.get(ThresholdName::OperationSlowPercent);
         let mut troubles = Vec::new();
-        let mut since = BTreeMap::new();
+        let mut since = LiteMap::new_vec();
         for (name, counts) in last {
             let before = before.get(name).copied().unwrap_or_default();
             let Counts { runs, faults, slow, limit_ms } = counts.since(before);

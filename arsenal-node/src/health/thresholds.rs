@@ -1,14 +1,16 @@
 //! The values from which on something counts as a problem. The voters keep those that an operator has changed, so
 //! they are the same on all nodes.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::time::Duration;
 
 use arsenal_access::settings::Change;
 use arsenal_core::{
     answer::columns,
     error::{OperationError, Violation},
     health::Threshold,
+    lean::{CollectInserting as _, from_json},
 };
+use litemap::LiteMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -146,7 +148,7 @@ struct Changed {
 
 /// All thresholds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Thresholds(BTreeMap<ThresholdName, Threshold>);
+pub struct Thresholds(LiteMap<ThresholdName, Threshold>);
 
 impl Thresholds {
     /// Returns the values of a threshold.
@@ -167,10 +169,12 @@ impl Monitor {
         let known = |(name, value): (String, Box<str>)| {
             let name = ThresholdName::ALL.iter().find(|known| known.as_str() == name)?;
             // Another release may write it in another way.
-            let Changed { warning, critical } = serde_json::from_str(&value).ok()?;
+            let Changed { warning, critical } = from_json(&value).ok()?;
             Some((*name, Threshold { warning, critical }))
         };
-        Thresholds(self.node.settings().all(THRESHOLD).into_iter().filter_map(known).collect())
+        Thresholds(
+            self.node.settings().all(THRESHOLD).into_iter().filter_map(known).collect_inserting(),
+        )
     }
 
     /// Sets a threshold on all nodes; `None` restores its default.

@@ -1,5 +1,6 @@
 //! The messages of a load: a template, in which two texts are replaced. Pure.
 
+use arsenal_core::lean::from_json;
 use serde_json::Value;
 
 const NUMBER: &str = "$number";
@@ -16,7 +17,7 @@ pub struct Template {
 impl Template {
     /// Reads JSON with `$number` and `$process` in its texts.
     pub fn new(json: &str) -> Self {
-        let value: Value = serde_json::from_str(json).unwrap_or_default();
+        let value: Value = from_json(json).unwrap_or_default();
         let is_fixed = !json.contains(NUMBER) && !json.contains(PROCESS);
         Self { value, fixed: is_fixed.then(|| json.as_bytes().to_vec()) }
     }

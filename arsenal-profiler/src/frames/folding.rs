@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use arsenal_core::lean::CollectInserting as _;
 use arsenal_stacks::{Program, Stack, Symbol};
 
 use super::{
@@ -79,7 +80,7 @@ impl Symbols {
     pub(crate) fn missing<'a, I: IntoIterator<Item = &'a Stack>>(&self, stacks: I) -> Vec<usize> {
         let all = stacks.into_iter().flat_map(|stack| stack.addresses.iter().copied());
         let missing = all.filter(|address| !self.calls.contains_key(address));
-        missing.collect::<std::collections::BTreeSet<_>>().into_iter().collect()
+        missing.collect_inserting::<std::collections::BTreeSet<_>>().into_iter().collect()
     }
 
     /// Returns all calls of a stack below the wrapper of its handler and above the profiler, the outermost first.

@@ -2,6 +2,8 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
+use arsenal_core::lean::SharedSort as _;
+
 use super::{Frame, FrameKind, Profile, ProfileStack, ProfileSummary};
 
 /// The name of the frame that stands for the functions of stacks that are left out.
@@ -50,7 +52,7 @@ impl Profile {
     /// Keeps this many of the largest stacks. The others lose their functions, so all sums above those stay.
     pub(super) fn shortened(&self, most: usize) -> Self {
         let mut stacks: Vec<_> = self.each().collect();
-        stacks.sort_by_key(|(_, value)| Reverse(*value));
+        stacks.shared_sort_by_key(|(_, value)| Reverse(*value));
         let (mut builder, small) = (Builder::default(), small_stacks());
         for (rank, (frames, value)) in stacks.into_iter().enumerate() {
             builder

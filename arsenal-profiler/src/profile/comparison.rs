@@ -5,7 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::{answer::columns, error::OperationError, name::NodeName};
+use arsenal_core::{
+    answer::columns,
+    error::OperationError,
+    lean::{CollectInserting as _, SharedSort as _},
+    name::NodeName,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -78,9 +83,10 @@ pub fn compare(
             is_significant: (new - old).abs() >= SHARE_MIN.max(ERRORS_MIN * error),
         }
     };
-    let keys: BTreeSet<_> = after.keys().chain(before.keys()).collect();
+    let keys: BTreeSet<_> = after.keys().chain(before.keys()).collect_inserting();
     let mut changes: Vec<ProfileChange> = keys.into_iter().map(change).collect();
-    changes.sort_by(|one, other| other.change_points.abs().total_cmp(&one.change_points.abs()));
+    changes
+        .shared_sort_by(|one, other| other.change_points.abs().total_cmp(&one.change_points.abs()));
     let summary = sentences(profile, baseline, &changes);
     changes.truncate(view.limit as usize);
     Ok(ProfileComparison { summary, changes })

@@ -5,7 +5,7 @@
 
 use std::{cmp::Reverse, collections::BTreeMap, ops::Range};
 
-use arsenal_core::process::ProcessId;
+use arsenal_core::{lean::SharedSort as _, process::ProcessId};
 use arsenal_node::health::time_of;
 use serde::{Deserialize, Serialize};
 
@@ -78,7 +78,7 @@ pub(crate) fn merge(mut summary: ProfileSummary, shares: &[Share]) -> Profile {
     }
     summary.nodes = shares.iter().map(|share| share.about.clone()).collect();
     summary.notes = shares.iter().flat_map(|share| share.notes.clone()).collect();
-    summary.notes.sort();
+    summary.notes.shared_sort();
     summary.notes.dedup();
     set_covered_time(&mut summary, shares);
     let mut profile = joining.builder.finish(summary);
@@ -159,7 +159,7 @@ impl Share {
     /// Keeps this many of the largest rows, like [`Profile::shortened`].
     pub(super) fn shortened(&self, most: usize) -> Self {
         let mut all: Vec<&Row> = self.rows.iter().collect();
-        all.sort_by_key(|row| Reverse(row.value));
+        all.shared_sort_by_key(|row| Reverse(row.value));
         let (mut builder, small) = (Builder::default(), small_stacks());
         let (mut rows, mut cut) = (Vec::new(), BTreeMap::<Vec<usize>, u64>::new());
         for row in all {

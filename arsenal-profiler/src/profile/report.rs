@@ -7,6 +7,7 @@ use std::{
 
 use arsenal_core::{
     answer::{Shortfall, columns},
+    lean::{CollectInserting as _, SharedSort as _},
     prelude::*,
 };
 use schemars::{JsonSchema, Schema, transform::Transform as _};
@@ -142,7 +143,7 @@ impl Profile {
         for stack in &self.stacks {
             // A recursive function counts once.
             let once: BTreeSet<&String> =
-                stack.frames.iter().filter_map(|it| titles.get(*it)).collect();
+                stack.frames.iter().filter_map(|it| titles.get(*it)).collect_inserting();
             for title in once {
                 *totals.entry(title.clone()).or_default() += stack.value;
             }
@@ -176,7 +177,7 @@ fn mark_failures(report: &mut Schema) {
 
 fn largest<K>(values: BTreeMap<K, u64>, most: usize) -> Vec<(K, u64)> {
     let mut values: Vec<(K, u64)> = values.into_iter().collect();
-    values.sort_by_key(|(_, value)| Reverse(*value));
+    values.shared_sort_by_key(|(_, value)| Reverse(*value));
     values.truncate(most);
     values
 }

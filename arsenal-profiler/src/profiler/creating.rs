@@ -6,6 +6,7 @@ use arsenal_core::{
     context::NodeContext,
     duration::milliseconds,
     error::{Failure, OperationError, Violation},
+    lean::CollectInserting as _,
     locks::IgnorePoison as _,
     membership::NodeStatus,
     name::NodeName,
@@ -131,7 +132,7 @@ fn chosen(
 ) -> Result<BTreeSet<NodeName>, OperationError> {
     let view = context.membership();
     let members = view.members.iter().filter(|member| member.status != NodeStatus::Left);
-    let members: BTreeSet<NodeName> = members.map(|member| member.name.clone()).collect();
+    let members: BTreeSet<NodeName> = members.map(|member| member.name.clone()).collect_inserting();
     let Some(named) = named.map(BTreeSet::from_iter) else { return Ok(members) };
     if named.is_subset(&members) {
         return Ok(named);

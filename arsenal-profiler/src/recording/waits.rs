@@ -7,6 +7,7 @@ use arsenal_core::{
     context::NodeParts,
     error::OperationError,
     execution::PendingOperation,
+    lean::SharedSort as _,
     own_crates::is_own_crate,
     profiling::{Label, Subject},
 };
@@ -140,7 +141,7 @@ async fn ask(Found { chosen, blocked }: Found, nanos: u64, tally: &mut Tally) {
         let mut entry = tally.entry(stacks.next().unwrap_or_else(nothing));
         entry.beside = stacks.collect();
         // `select!` polls its branches in any order.
-        entry.beside.sort();
+        entry.beside.shared_sort();
         entry.wait = Some((Seen::Awaiting, pid, callee));
         tally.add(entry, nanos.saturating_mul(weight) / 1000);
     }

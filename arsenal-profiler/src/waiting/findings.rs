@@ -11,8 +11,8 @@ use arsenal_actors::{
     recording::records,
 };
 use arsenal_core::{
-    context::NodeParts, error::OperationError, locks::IgnorePoison as _, name::NodeName,
-    profiling::Label, spec::OperationSpec,
+    context::NodeParts, error::OperationError, lean::CollectInserting as _,
+    locks::IgnorePoison as _, name::NodeName, profiling::Label, spec::OperationSpec,
 };
 use arsenal_node::findings::{
     Detector, Evidence, Finding, FindingCode, Findings, Inspector, Wait, WaitStack,
@@ -130,12 +130,12 @@ impl Inspector for WaitInspector {
             *self.last.lock().ignore_poison() = None;
             return Ok(false);
         }
-        let of: BTreeSet<(Label, u64)> = wanted.iter().map(Pending::identity).collect();
+        let of: BTreeSet<(Label, u64)> = wanted.iter().map(Pending::identity).collect_inserting();
         self.refresh(wanted, of.clone()).await;
         if let Some(last) = &*self.last.lock().ignore_poison() {
             // An actor may have gone on to another handler since.
             let same: BTreeSet<u64> =
-                last.of.intersection(&of).map(|(label, _)| label.instance()).collect();
+                last.of.intersection(&of).map(|(label, _)| label.instance()).collect_inserting();
             let is_same = |local| same.contains(&Label::NONE.with_instance(local).instance());
             let mut waits = last.waits.clone();
             waits.waits.retain(|wait| wait.pid.as_ref().is_none_or(|pid| is_same(pid.local)));

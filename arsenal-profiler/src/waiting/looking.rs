@@ -6,7 +6,9 @@ use std::{
 };
 
 use arsenal_actors::process::ProcessTable;
-use arsenal_core::{context::NodeParts, error::OperationError, profiling::Label};
+use arsenal_core::{
+    context::NodeParts, error::OperationError, lean::SharedSort as _, profiling::Label,
+};
 use arsenal_node::{
     Node,
     findings::{StackFrame, Wait, WaitKind},
@@ -183,7 +185,7 @@ fn waits_of(
         record.forget_callee();
     }
     // A timer beside something else is its time limit.
-    waits.sort_by_key(|wait| wait.kind == WaitKind::Timer);
+    waits.shared_sort_by_key(|wait| wait.kind == WaitKind::Timer);
     waits.dedup_by(|one, other| one.kind == other.kind && own_frames(one).eq(own_frames(other)));
     if waits.is_empty() { vec![unknown] } else { waits }
 }

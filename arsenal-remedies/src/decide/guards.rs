@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::{membership::NodeStatus, name::NodeName};
+use arsenal_core::{lean::CollectInserting as _, membership::NodeStatus, name::NodeName};
 use arsenal_node::{
     alerts::Silence,
     findings::{FindingCode, wording::span},
@@ -71,7 +71,8 @@ fn on_purpose(case: &Case<'_>) -> Option<String> {
 fn upgrade(view: &View) -> Option<String> {
     view.machines().nth(1)?;
     let up = view.machines().filter(|(_, it)| it.status == NodeStatus::Up);
-    let versions: BTreeSet<&str> = up.clone().filter_map(|(_, it)| it.version.as_deref()).collect();
+    let versions: BTreeSet<&str> =
+        up.clone().filter_map(|(_, it)| it.version.as_deref()).collect_inserting();
     if versions.len() > 1 {
         return Some(format!(
             "the nodes run different versions: {}",
@@ -119,7 +120,7 @@ fn common_cause(case: &Case<'_>, view: &View) -> Option<String> {
         })
     };
     let nodes: BTreeSet<_> =
-        like.flat_map(|it| &it.nodes).filter(|it| !is_earlier_loss(it)).collect();
+        like.flat_map(|it| &it.nodes).filter(|it| !is_earlier_loss(it)).collect_inserting();
     let members = view.machines().filter(|(_, it)| it.status != NodeStatus::Left);
     let nodes = (nodes.len() as u64, members.count() as u64, String::from("nodes"));
     let mut parts = actors.filter(|(_, all, _)| *all > 3).into_iter().chain([nodes]);

@@ -2,12 +2,13 @@
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
+use arsenal_core::lean::{CollectInserting as _, from_json};
 use serde_json::json;
 
 use super::{DRAIN, RESTART, RemedyRule};
 
 pub(crate) static BUILT_IN: LazyLock<BTreeMap<&str, RemedyRule>> =
-    LazyLock::new(|| rules().collect());
+    LazyLock::new(|| rules().collect_inserting());
 
 fn rules() -> impl Iterator<Item = (&'static str, RemedyRule)> {
     let offered = |code, call, after_s| json!({ "when": { "code": code }, "steps": [{ "call": call }], "after_s": after_s });
@@ -36,5 +37,5 @@ fn rules() -> impl Iterator<Item = (&'static str, RemedyRule)> {
     ];
     rules
         .into_iter()
-        .map(|(name, rule)| (name, serde_json::from_str(&rule.to_string()).expect("it is a rule")))
+        .map(|(name, rule)| (name, from_json(&rule.to_string()).expect("it is a rule")))
 }

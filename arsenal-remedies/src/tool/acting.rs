@@ -9,6 +9,7 @@ use arsenal_core::{
     defect::Defect,
     duration::milliseconds,
     error::{Code, OperationError},
+    lean::CollectInserting as _,
     membership::Ran,
     principal::Principal,
     request_id::RequestId,
@@ -236,7 +237,8 @@ fn shorten(finding: &mut Finding) {
     }
     finding.next.clear();
     finding.nodes.truncate(ITEMS_MAX);
-    finding.numbers = std::mem::take(&mut finding.numbers).into_iter().take(ITEMS_MAX).collect();
+    finding.numbers =
+        std::mem::take(&mut finding.numbers).into_iter().take(ITEMS_MAX).collect_inserting();
     finding.stack.iter_mut().for_each(|stack| stack.waits.truncate(WAITS_MAX));
     for wait in finding.stack.iter_mut().flat_map(|stack| &mut stack.waits) {
         wait.frames.truncate(ITEMS_MAX);

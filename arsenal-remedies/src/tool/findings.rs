@@ -1,6 +1,6 @@
 //! Shows the ledger among the findings: `remedy_exhausted`, and proposals as the first offer of their findings.
 
-use arsenal_core::{address::address, error::OperationError};
+use arsenal_core::{address::address, error::OperationError, lean::inserted};
 use arsenal_node::findings::{
     Detector, Evidence, Finding, FindingCode, FindingLevel, Inspector, NextOperation,
     next::APPROVE, wording::sentence,
@@ -77,7 +77,7 @@ fn exhausted(attempt: &RemedyAttempt) -> Option<Finding> {
         address("/health/remedy-attempts?rule={}", &[rule]),
         address("/health/remedies/{}/reset", &[rule]),
     );
-    let body = Map::from_iter([(String::from("target"), json!(target))]);
+    let body = inserted::<_, Map<_, _>>([(String::from("target"), json!(target))]);
     let subject = format!("{rule}:{target}{}", if attempt.step == 0 { ":undo" } else { "" });
     let mut found = Finding::new(FindingCode::RemedyExhausted, FindingLevel::Critical, &subject);
     found.summary = format!("The remedy {rule} has given up on {target}");

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use arsenal_access::Access;
 use arsenal_actors::process::{ProcessFacts, ProcessTable, TypeFacts};
-use arsenal_core::{prelude::*, process::ProcessId};
+use arsenal_core::{lean::CollectInserting as _, prelude::*, process::ProcessId};
 use arsenal_node::{
     alerts::{Alert, Alerts},
     findings::{Finding, FindingCode, FindingLevel, Inspection},
@@ -82,7 +82,7 @@ impl Remedies {
         let pids: BTreeSet<_> = named
             .chain(ledger.open().filter_map(|it| it.attempt.process.as_ref()))
             .cloned()
-            .collect();
+            .collect_inserting();
         if pids.is_empty() {
             return Ok(());
         }

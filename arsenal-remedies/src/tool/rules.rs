@@ -7,6 +7,7 @@ use arsenal_core::{
     authorize::{Action, authorize, permit},
     context::NodeContext,
     error::OperationError,
+    lean::{SharedSort as _, from_json},
     nearest::meant,
     principal::Principal,
     secret::arguments_without_secrets,
@@ -80,12 +81,10 @@ pub struct RemedyRow {
 /// Checks a record of a backup; the error is the reason. A rule that does not fit the program is `blocked` later.
 pub fn check_record(name: &str, value: &str) -> Result<(), String> {
     if name == PAUSE {
-        return serde_json::from_str::<RemedyPause>(value)
-            .map(drop)
-            .map_err(|error| error.to_string());
+        return from_json::<RemedyPause>(value).map(drop).map_err(|error| error.to_string());
     }
     check_name(name).map_err(|why| format!("the name {why}"))?;
-    let signed: Signed = serde_json::from_str(value).map_err(|error| error.to_string())?;
+    let signed: Signed = from_json(value).map_err(|error| error.to_string())?;
     signed.author.map(drop).ok_or_else(|| String::from("has no `author`"))
 }
 
@@ -215,7 +214,7 @@ impl Remedies {
                     .await?;
             }
         }
-        targets.sort();
+        targets.shared_sort();
         targets.dedup();
         Ok(targets)
     }

@@ -7,7 +7,12 @@ use std::{
 };
 
 use arsenal_access::settings::{Change, Settings};
-use arsenal_core::{error::OperationError, locks::IgnorePoison as _, registry::Registry};
+use arsenal_core::{
+    error::OperationError,
+    lean::{CollectInserting as _, from_json},
+    locks::IgnorePoison as _,
+    registry::Registry,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -66,19 +71,19 @@ impl Store {
             .filter(|(_, rule)| rule.calls().all(|step| step.spec(registry).is_some()));
         let mut rules: BTreeMap<_, _> = own
             .map(|(name, rule)| ((*name).to_owned(), Signed { rule: rule.clone(), author: None }))
-            .collect();
+            .collect_inserting();
         rules.extend(
             self.settings
                 .all(RULE)
                 .into_iter()
-                .filter_map(|(name, it)| Some((name, serde_json::from_str(&it).ok()?))),
+                .filter_map(|(name, it)| Some((name, from_json(&it).ok()?))),
         );
         rules
     }
 
     /// Returns the pause. One that cannot be read holds, too.
     pub(super) fn pause(&self) -> Option<RemedyPause> {
-        Some(serde_json::from_str(&self.record(PAUSE)?).unwrap_or_default())
+        Some(from_json(&self.record(PAUSE)?).unwrap_or_default())
     }
 
     pub(super) async fn set_pause(
@@ -108,8 +113,7 @@ impl Store {
         let mut known = std::mem::take(&mut *parsed);
         for (name, text) in self.settings.all(ENTRY) {
             ledger.last_id = ledger.last_id.max(name.parse().unwrap_or_default());
-            if let Some(entry) =
-                known.remove(&text).or_else(|| serde_json::from_str(&text).ok().map(Arc::new))
+            if let Some(entry) = known.remove(&text).or_else(|| from_json(&text).ok().map(Arc::new))
             {
                 ledger.insert(Arc::clone(&entry));
                 parsed.insert(text, entry);
@@ -134,7 +138,7 @@ impl Store {
         amend: impl FnOnce(&mut Entry),
     ) -> Result<Entry, OperationError> {
         let before = self.settings.get(ENTRY, &id.to_string()).unwrap_or_default();
-        let mut entry = serde_json::from_str(&before).map_err(|_absent| unknown(id))?;
+        let mut entry = from_json(&before).map_err(|_absent| unknown(id))?;
         amend(&mut entry);
         if *text(&entry) != *before {
             self.change(

@@ -6,6 +6,7 @@ use arsenal_core::{
     answer::Shortfall,
     context::NodeContext,
     error::OperationError,
+    lean::CollectInserting as _,
     membership::{Member, NodeStatus},
     name::NodeName,
 };
@@ -49,9 +50,10 @@ pub async fn end_faults(
     between: Option<[&NodeName; 2]>,
 ) -> Result<HealedLinks, OperationError> {
     let listed = call_list_faults(context).await?;
-    let failed: BTreeSet<NodeName> = listed.failures.into_iter().map(|one| one.node).collect();
+    let failed: BTreeSet<NodeName> =
+        listed.failures.into_iter().map(|one| one.node).collect_inserting();
     let ends: BTreeSet<NodeName> =
-        listed.data.faults.into_iter().flat_map(|fault| fault.between).collect();
+        listed.data.faults.into_iter().flat_map(|fault| fault.between).collect_inserting();
     let view = context.membership();
     let others = view.members.iter().filter(|member| member.name != *context.node());
     let (silent, answered): (Vec<_>, Vec<_>) =

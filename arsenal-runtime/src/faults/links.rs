@@ -2,7 +2,9 @@
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_core::{duration::milliseconds, error::OperationError, name::NodeName};
+use arsenal_core::{
+    duration::milliseconds, error::OperationError, lean::SharedSort as _, name::NodeName,
+};
 use arsenal_network::{CutLink, FaultyNetwork, Peer, PeerId};
 use tokio::time::Instant;
 
@@ -90,7 +92,7 @@ fn reached(node: &ClusterNode, other: &NodeName) -> Result<Peer, OperationError>
 
 fn fault(node: &ClusterNode, link: &CutLink) -> Fault {
     let mut between = vec![node.me.id.name.clone(), link.peer.id.name.clone()];
-    between.sort();
+    between.shared_sort();
     let left = link.ends_at.saturating_duration_since(Instant::now());
     Fault {
         kind: FaultKind::Cut,

@@ -1,11 +1,11 @@
 //! The data model of faults.
 
-use std::collections::BTreeMap;
-
 use arsenal_core::{
     answer::{NodeAnswer, columns},
+    lean::SharedSort as _,
     name::NodeName,
 };
+use litemap::LiteMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -76,7 +76,7 @@ pub fn merge_faults(answers: Vec<NodeAnswer<NodeFaults>>) -> Faults {
 
 /// Merges the reports of both ends of a link into one fault, with the longer remaining time.
 pub(super) fn merged(faults: impl IntoIterator<Item = Fault>) -> Vec<Fault> {
-    let mut by_link: BTreeMap<(FaultKind, Vec<NodeName>), Fault> = BTreeMap::new();
+    let mut by_link: LiteMap<(FaultKind, Vec<NodeName>), Fault> = LiteMap::new_vec();
     for mut fault in faults {
         let link = (fault.kind, fault.between.clone());
         if let Some(mut other) = by_link.remove(&link) {
@@ -84,11 +84,11 @@ pub(super) fn merged(faults: impl IntoIterator<Item = Fault>) -> Vec<Fault> {
                 std::mem::swap(&mut fault, &mut other);
             }
             fault.said_by.append(&mut other.said_by);
-            fault.said_by.sort();
+            fault.said_by.shared_sort();
         }
         by_link.insert(link, fault);
     }
-    by_link.into_values().collect()
+    by_link.into_iter().map(|(_, fault)| fault).collect()
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 use arsenal_membership::partitions::{Look, Pair, Reachability};
 use arsenal_node::findings::wording::list;
 
@@ -24,7 +24,7 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
         }
     }
     let mut untold: BTreeMap<&NodeName, usize> =
-        links.iter().map(|(node, own)| (*node, own.len())).collect();
+        links.iter().map(|(node, own)| (*node, own.len())).collect_inserting();
     let mut found = Vec::new();
     // A node at one end of many cut links is one problem.
     while let Some(center) = most_frequent(&untold).filter(|_| found.len() < FOUND_MAX) {
@@ -54,7 +54,8 @@ pub(super) fn most_frequent<'a>(links: &BTreeMap<&'a NodeName, usize>) -> Option
 
 fn describe(center: &NodeName, pairs: &[&Pair]) -> Finding {
     let ends = pairs.iter().flat_map(|pair| [&pair.one, &pair.other]);
-    let others: BTreeSet<NodeName> = ends.filter(|name| *name != center).cloned().collect();
+    let others: BTreeSet<NodeName> =
+        ends.filter(|name| *name != center).cloned().collect_inserting();
     let others: Vec<NodeName> = others.into_iter().collect();
     let is_mutual = |pair: &Pair| {
         pair.one_sees_other.sight == Reachability::Cut

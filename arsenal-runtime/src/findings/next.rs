@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 pub(super) use arsenal_actors::findings::{kill_process, show_process};
-use arsenal_core::{address::address, name::NodeName};
+use arsenal_core::{address::address, lean::inserted, name::NodeName};
 use arsenal_node::findings::NextOperation;
 pub(super) use arsenal_node::findings::next::{show_history, show_node, show_tool};
 use serde_json::{Map, json};
@@ -41,7 +41,7 @@ pub(super) fn end_cuts(faults: &[&Fault]) -> NextOperation {
 /// would apply the choice.
 pub(super) fn plan_voters(voters: &BTreeSet<NodeName>) -> NextOperation {
     let path = "/cluster/partitions/resolve";
-    let body = Map::from_iter([(String::from("voters"), json!(voters))]);
+    let body = inserted::<_, Map<_, _>>([(String::from("voters"), json!(voters))]);
     let label = "Preview the choice of these voters";
     NextOperation::new(label, "cluster.resolve_partition", "POST", path, Some(body))
 }

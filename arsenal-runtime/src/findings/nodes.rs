@@ -1,6 +1,6 @@
 //! Detects nodes that do not answer.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::time::Duration;
 
 use arsenal_core::{
     membership::{NodeStatus, Quorum},
@@ -8,6 +8,7 @@ use arsenal_core::{
 };
 use arsenal_membership::{REASON_CLOSED, topology::NodeInfo};
 use arsenal_node::findings::wording::{list, many, sentence};
+use litemap::LiteMap;
 
 use super::{Facts, Finding, FindingCode, FindingLevel, links::cut_since, next};
 
@@ -20,7 +21,7 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
     // Nodes that are cut off are reported with the cut, whichever node makes the findings.
     let is_cut_known = facts.partitions.sides.len() > 1
         || facts.partitions.pairs.iter().any(|pair| cut_since(pair).is_some());
-    let mut groups: BTreeMap<(FindingCode, &str), Vec<&NodeInfo>> = BTreeMap::new();
+    let mut groups: LiteMap<(FindingCode, &str), Vec<&NodeInfo>> = LiteMap::new_vec();
     for node in &facts.nodes {
         let code = match node.status {
             NodeStatus::Up | NodeStatus::Left => continue,
@@ -70,8 +71,8 @@ fn describe(code: FindingCode, reason: &str, nodes: &[&NodeInfo]) -> Option<Find
     found.summary = format!("{noun} {} {verb} {state}", list(&names));
     found.since = Some(first.since.clone());
     found.evidence = format!("{}{ended}", sentence(reason));
-    found.meaning = meaning.to_owned();
-    found.advice = advice.to_owned();
+    found.meaning = String::from(meaning);
+    found.advice = String::from(advice);
     found.next = vec![next::show_node(&first.name), next::show_connections()];
     found.number("nodes", names.len());
     found.number("processes", ran);

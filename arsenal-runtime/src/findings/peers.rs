@@ -5,7 +5,11 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{membership::NodeStatus, name::NodeName};
+use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _},
+    membership::NodeStatus,
+    name::NodeName,
+};
 use arsenal_membership::topology::NodeInfo;
 use arsenal_network::seal::CLOCK_SKEW_MAX_SECONDS;
 use arsenal_node::{
@@ -90,7 +94,7 @@ fn clocks(facts: &Facts) -> Vec<Finding> {
     let Some((begin, end)) = facts.asked_between_ms else { return Vec::new() };
     let read = facts.shares.iter().filter_map(|(node, share)| Some((node, share.clock_ms?)));
     let mut clocks: Vec<(&NodeName, i64)> = read.collect();
-    clocks.sort_by_key(|(_, clock)| *clock);
+    clocks.shared_sort_by_key(|(_, clock)| *clock);
     let Some((_, usual)) = clocks.get(clocks.len() / 2).copied() else { return Vec::new() };
     let uncertain = end.saturating_sub(begin).max(0).unsigned_abs();
     let threshold = facts.clock_skew_ms;
@@ -137,7 +141,7 @@ fn versions(facts: &Facts) -> Option<Finding> {
     let up = || facts.nodes.iter().filter(|node| node.status == NodeStatus::Up);
     // The version of the program counts. That of Arsenal differs only if the program was built anew.
     let version = |node: &NodeInfo| node.program.clone().or_else(|| node.version.clone());
-    let versions: BTreeSet<String> = up().filter_map(version).collect();
+    let versions: BTreeSet<String> = up().filter_map(version).collect_inserting();
     let youngest = up().filter_map(|node| age(&facts.at, node.started_at.as_deref()?)).min()?;
     if versions.len() < 2 || youngest < UPGRADE {
         return None;
@@ -152,7 +156,7 @@ fn versions(facts: &Facts) -> Option<Finding> {
     let texts: Vec<&str> = groups.iter().map(|(_, text, _)| text.as_str()).collect();
     let mut found = Finding::new(FindingCode::VersionSkew, FindingLevel::Warning, "");
     found.summary = String::from("The nodes run different versions");
-    found.nodes = few.2.clone();
+    found.nodes.clone_from(&few.2);
     found.evidence = texts.join(", ");
     found.meaning = String::from("The same request can have different results on different nodes.");
     found.advice = String::from("Finish the upgrade, or go back to one version.");
@@ -200,7 +204,7 @@ fn unheard(facts: &Facts, clocks: &[Finding]) -> Option<Finding> {
         left.retain(|(deaf, silent)| *deaf != center && *silent != center);
         names.push(center.clone());
     }
-    names.sort();
+    names.shared_sort();
     let first = names.first()?;
     let mut found =
         Finding::new(FindingCode::GossipFailing, FindingLevel::Critical, first.as_str());

@@ -27,7 +27,7 @@ fn describe(UnreadableRecord { kind, name, why }: &UnreadableRecord) -> Finding 
         &format!("{kind}/{name}"),
     );
     found.summary = format!("The record of the {kind} `{name}` cannot be read");
-    found.evidence = why.clone();
+    found.evidence.clone_from(why);
     found.meaning = String::from("It has no effect, and its name is not free.");
     found.advice = String::from(
         "If a later release wrote it, upgrade these nodes. Otherwise delete it, and create it again.",

@@ -1,10 +1,9 @@
 //! Detects voters that do not decide: no leader, a leader that cannot commit, a node that stays behind or cannot store.
 
-use std::collections::BTreeMap;
-
-use arsenal_core::{membership::Verdict, name::NodeName};
+use arsenal_core::{lean::CollectInserting as _, membership::Verdict, name::NodeName};
 use arsenal_directory::agreement::{CopyCondition, CopyRole, CopyTrouble, ROUND_TRIP_MAX};
 use arsenal_node::findings::wording::list;
+use litemap::LiteMap;
 
 use super::{Facts, Finding, FindingCode, FindingLevel, next};
 use crate::voters::CopyReport;
@@ -140,7 +139,7 @@ fn too_far(facts: &Facts) -> Option<Finding> {
     let far = reports(facts).flat_map(|(node, report)| {
         report.far_voters.iter().map(move |(other, ms)| ((node.min(other), node.max(other)), *ms))
     });
-    let far: BTreeMap<(&NodeName, &NodeName), u64> = far.collect();
+    let far: LiteMap<(&NodeName, &NodeName), u64> = far.collect_inserting();
     let (longest, limit) = (*far.values().max()?, ROUND_TRIP_MAX.as_millis());
     let trips = far
         .iter()

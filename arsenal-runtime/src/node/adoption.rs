@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 use arsenal_membership::{Electorate, MemberState};
 use tokio::time::{Instant, sleep};
 
@@ -46,5 +46,5 @@ fn now_adopted(
             members.others().get(name).is_some_and(tells)
         }
     };
-    asked.iter().filter(|name| has_adopted(name)).cloned().collect()
+    asked.iter().filter(|name| has_adopted(name)).cloned().collect_inserting()
 }

@@ -1,6 +1,8 @@
 //! How far this node knows the names of the others.
 
-use arsenal_core::{answer::columns, membership::NodeStatus, name::NodeName};
+use arsenal_core::{
+    answer::columns, lean::SharedSort as _, membership::NodeStatus, name::NodeName,
+};
 use arsenal_directory::{Scope, Told};
 use arsenal_network::PeerId;
 use schemars::JsonSchema;
@@ -67,7 +69,7 @@ impl ClusterNode {
             }
         });
         let mut all: Vec<RegistryMember> = others.chain([me]).collect();
-        all.sort_by(|a, b| a.node.cmp(&b.node));
+        all.shared_sort_by(|a, b| a.node.cmp(&b.node));
         all
     }
 }

@@ -1,17 +1,15 @@
 //! The node that code belongs to, for handles of processes, which travel between nodes and cannot hold one.
 
-use std::{
-    collections::BTreeMap,
-    sync::{Arc, RwLock, Weak},
-};
+use std::sync::{Arc, RwLock, Weak};
 
 use arsenal_actors::instrument::NodeScope;
 use arsenal_core::locks::IgnorePoison as _;
+use litemap::LiteMap;
 
 use super::ClusterNode;
 
 /// The nodes of this process: at most one real one, and simulated ones.
-static NODES: RwLock<BTreeMap<NodeScope, Weak<ClusterNode>>> = RwLock::new(BTreeMap::new());
+static NODES: RwLock<LiteMap<NodeScope, Weak<ClusterNode>>> = RwLock::new(LiteMap::new_vec());
 
 impl ClusterNode {
     /// Returns the node that runs the current code: an actor of a simulated node gets that node, all other

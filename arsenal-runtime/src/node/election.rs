@@ -6,7 +6,7 @@ mod tests;
 
 use std::{collections::BTreeSet, time::Duration};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 use arsenal_membership::{
     Electorate, Members,
     resolution::{Plan, Resolution, VotersRefused, plan, refused},
@@ -76,7 +76,7 @@ impl ClusterNode {
         let adopted = adopted(self, &chosen, &done.asked, end).await;
         done.is_done = true;
         done.after = chosen.into();
-        done.pending = Some(done.asked.difference(&adopted).cloned().collect());
+        done.pending = Some(done.asked.difference(&adopted).cloned().collect_inserting());
         done.adopted = Some(adopted);
         done.is_kept = Some(self.voter_store.is_kept());
         Ok(done)

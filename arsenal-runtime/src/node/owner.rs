@@ -16,6 +16,7 @@ use arsenal_core::{
     answer::FanOut,
     context::NodeContext,
     error::{Code, Failure, OperationError},
+    lean::CollectInserting as _,
     membership::{Named, Ran},
     name::NodeName,
     process::{ProcessAddress, ProcessName},
@@ -106,7 +107,7 @@ fn only_node(
     found: FanOut<Vec<NamedProcess>>,
     is_for_change: bool,
 ) -> Result<NodeName, OperationError> {
-    let nodes: BTreeSet<NodeName> = found.data.into_iter().map(|row| row.node).collect();
+    let nodes: BTreeSet<NodeName> = found.data.into_iter().map(|row| row.node).collect_inserting();
     match (nodes.first(), nodes.len()) {
         (Some(node), 1) if is_for_change && !found.failures.is_empty() => {
             Err(perhaps_on_more(name, node, found.failures))

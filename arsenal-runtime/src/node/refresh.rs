@@ -15,7 +15,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{context::NodeParts, membership::NodeStatus};
+use arsenal_core::{context::NodeParts, lean::CollectInserting as _, membership::NodeStatus};
 use arsenal_membership::{Change, Gossip};
 use arsenal_network::{PeerId, WantedPeer, uptime::machine_time};
 use arsenal_node::component::{Component, ComponentError};
@@ -133,13 +133,19 @@ impl RefreshLoop {
         let members = self.runtime.members();
         let silent = members.others().values().filter(|state| state.status != NodeStatus::Left);
         let silent = silent.filter_map(|state| state.address);
-        silent.chain(seeds.keys().copied()).filter(|address| !heard.contains(address)).collect()
+        silent
+            .chain(seeds.keys().copied())
+            .filter(|address| !heard.contains(address))
+            .collect_inserting()
     }
 
     fn heard_addresses(&self) -> BTreeSet<SocketAddr> {
         let members = self.runtime.members();
         let heard = members.others().values().filter(|state| state.is_heard());
-        heard.filter_map(|state| state.address).chain([self.runtime.me().address]).collect()
+        heard
+            .filter_map(|state| state.address)
+            .chain([self.runtime.me().address])
+            .collect_inserting()
     }
 
     /// Returns the peers to dial: members that gossip counts as alive, that have a path, or that
@@ -162,7 +168,8 @@ impl RefreshLoop {
             }
         }
         drop(members);
-        let known: BTreeSet<SocketAddr> = wanted.iter().map(|peer| peer.address).collect();
+        let known: BTreeSet<SocketAddr> =
+            wanted.iter().map(|peer| peer.address).collect_inserting();
         let is_due = |since: &Instant| since.elapsed() >= DIAL_UNKNOWN_AFTER;
         let unknown = seeds.iter().filter(|(seed, since)| is_due(since) && !known.contains(seed));
         wanted.extend(unknown.map(|(address, _)| WantedPeer { address: *address, id: None }));

@@ -19,6 +19,7 @@ use arsenal_core::{
     clock::WallClock,
     context::{NodeContext, NodeParts},
     error::OperationError,
+    lean::CollectInserting as _,
     locks::IgnorePoison as _,
     name::NodeName,
 };
@@ -201,7 +202,7 @@ impl ClusterNode {
     pub fn peers(&self) -> BTreeMap<NodeName, SocketAddr> {
         let members = self.members();
         let reached = members.others().iter().filter(|(_, state)| state.path.is_some());
-        reached.filter_map(|(name, state)| Some((name.clone(), state.address?))).collect()
+        reached.filter_map(|(name, state)| Some((name.clone(), state.address?))).collect_inserting()
     }
 
     /// Returns the state of each source of addresses: first the addresses that the node was given

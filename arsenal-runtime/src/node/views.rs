@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use arsenal_core::{
+    lean::CollectInserting as _,
     membership::{Cluster as _, Quorum},
     name::NodeName,
     process::SandboxId,
@@ -53,7 +54,7 @@ impl ClusterNode {
             let (facts, _) = state.facts.as_ref()?;
             Some((name.clone(), facts.node.version.clone()))
         });
-        told.chain([(self.me.id.name.clone(), self.card.version.clone())]).collect()
+        told.chain([(self.me.id.name.clone(), self.card.version.clone())]).collect_inserting()
     }
 
     /// Returns the distribution of the processes over the nodes.
@@ -95,7 +96,7 @@ impl ClusterNode {
     pub fn round_trips(&self) -> BTreeMap<NodeName, f64> {
         let peers = self.endpoint().map(|endpoint| endpoint.peers()).unwrap_or_default();
         let measured = peers.into_iter().filter_map(|peer| Some((peer.peer.id.name, peer.rtt?)));
-        measured.map(|(node, time)| (node, time.as_secs_f64() * 1_000.0)).collect()
+        measured.map(|(node, time)| (node, time.as_secs_f64() * 1_000.0)).collect_inserting()
     }
 
     /// Returns the next step for the operator of this node; `None` if nothing needs to be done.

@@ -11,6 +11,7 @@ use arsenal_actors::{
 use arsenal_core::{
     context::NodeContext,
     error::{Code, OperationError, Violation, ViolationPlace},
+    lean::from_json,
     process::{ProcessAddress, ProcessId},
 };
 use arsenal_directory::Scope;
@@ -136,7 +137,7 @@ pub fn wants_reply_of(cell: &ActorCell, json: &[u8]) -> bool {
 /// when it is sent.
 fn wants_reply(spec: &MessageSpec, json: &str) -> bool {
     let is_tagged = spec.json.is_some_and(|json| json.is_tagged);
-    let variant = match serde_json::from_str(json) {
+    let variant = match from_json(json) {
         _ if !is_tagged => return spec.variants.iter().any(|variant| variant.is_call),
         Ok(Variant::Name(name)) => name,
         Ok(Variant::Holding(fields)) => fields.into_keys().next().unwrap_or_default(),

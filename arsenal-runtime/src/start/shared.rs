@@ -11,7 +11,7 @@ use arsenal_actors::{
     process::ProcessTable,
     trace::{SessionNode, Sessions},
 };
-use arsenal_core::{clock::WallClock, membership::Mode};
+use arsenal_core::{clock::WallClock, lean::CollectInserting as _, membership::Mode};
 use arsenal_membership::{
     EventLog, Members, NodeCard, VALUE_BYTES_MAX, VoterConfig, discovery::Discoveries,
 };
@@ -142,7 +142,7 @@ impl Config {
 
 /// Adds the blueprints of a node to its card, unless gossip could then not carry the card.
 fn with_blueprints(card: NodeCard, blueprints: &BlueprintCatalogue) -> NodeCard {
-    let names = blueprints.iter().map(|spec| spec.name.to_owned()).collect();
+    let names = blueprints.iter().map(|spec| spec.name.to_owned()).collect_inserting();
     let longer = NodeCard { blueprints: Some(Arc::new(names)), ..card.clone() };
     let fits = serde_json::to_vec(&longer).is_ok_and(|json| json.len() <= VALUE_BYTES_MAX);
     if fits { longer } else { card }

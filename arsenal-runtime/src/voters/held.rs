@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use arsenal_actors::{process::AnyJson, secrets::shown_record};
-use arsenal_core::{answer::columns, error::OperationError};
+use arsenal_core::{answer::columns, error::OperationError, lean::from_json};
 use arsenal_directory::agreement::{Agreed, HeldRecord};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use schemars::JsonSchema;
@@ -88,7 +88,7 @@ impl Voters {
         let records = self.check_backup(Backup { records }).await?.records;
         self.write_records(records, replaces, until).await?;
         // They were written in another spelling of the same JSON.
-        let read = |text: &str| serde_json::from_str::<Value>(text).ok();
+        let read = |text: &str| from_json::<Value>(text).ok();
         chosen.retain(|held| {
             let known =
                 self.node.directory().agreement().look(|agreed| agreed.record(&held.key).cloned());

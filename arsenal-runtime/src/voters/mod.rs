@@ -12,7 +12,9 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{error::OperationError, locks::IgnorePoison as _, name::NodeName};
+use arsenal_core::{
+    error::OperationError, lean::CollectInserting as _, locks::IgnorePoison as _, name::NodeName,
+};
 use arsenal_directory::agreement::{Agreed, CopyCondition, ROUND_TRIP_MAX};
 pub use arsenal_directory::agreement::{DifferingRecord, Repair};
 use schemars::JsonSchema;
@@ -107,7 +109,7 @@ impl Voters {
             let ms = u64::try_from(round_trip.as_millis()).ok()?;
             (round_trip > ROUND_TRIP_MAX).then(|| (voter.clone(), ms))
         });
-        far.collect()
+        far.collect_inserting()
     }
 
     /// Returns true if the voters should have a leader, and have had none for a while.

@@ -1,17 +1,16 @@
 //! Detects sandboxes that lost processes with their node, or whose processes do not start or do not end.
 
-use std::collections::BTreeMap;
-
 use arsenal_core::{membership::NodeStatus, name::NodeName};
 use arsenal_node::findings::{
     Finding, FindingCode, FindingLevel,
     wording::{count, many},
 };
+use litemap::LiteMap;
 
 use super::{Facts, LostShare, StoppedShare, next};
 
 pub(super) fn findings(facts: &Facts) -> Vec<Finding> {
-    let mut by_node: BTreeMap<&NodeName, Vec<&LostShare>> = BTreeMap::new();
+    let mut by_node: LiteMap<&NodeName, Vec<&LostShare>> = LiteMap::new_vec();
     for lost in facts.shares.values().flat_map(|share| &share.lost) {
         by_node.entry(&lost.node).or_default().push(lost);
     }
@@ -21,7 +20,7 @@ pub(super) fn findings(facts: &Facts) -> Vec<Finding> {
 
 /// Describes the processes that do not start by themselves, by sandbox.
 fn stopped(facts: &Facts) -> impl Iterator<Item = Finding> {
-    let mut by_sandbox: BTreeMap<_, Vec<&StoppedShare>> = BTreeMap::new();
+    let mut by_sandbox: LiteMap<_, Vec<&StoppedShare>> = LiteMap::new_vec();
     for stopped in facts.shares.values().flat_map(|share| &share.stopped) {
         by_sandbox.entry(&stopped.sandbox).or_default().push(stopped);
     }

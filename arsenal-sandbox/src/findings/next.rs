@@ -1,6 +1,8 @@
 //! Operations that show more or help, with their arguments filled in.
 
-use arsenal_core::{address::address, name::NodeName, process::SandboxId};
+use arsenal_core::{
+    address::address, lean::CollectInserting as _, name::NodeName, process::SandboxId,
+};
 use arsenal_node::findings::NextOperation;
 pub(super) use arsenal_node::findings::next::{list_processes_by, show_node};
 use serde_json::json;
@@ -13,7 +15,7 @@ pub(super) fn show_sandbox(sandbox: &SandboxId) -> NextOperation {
 /// Returns the operation that restarts the processes of a sandbox on one node, or on all.
 pub(super) fn restart_sandbox(sandbox: &SandboxId, node: Option<&NodeName>) -> NextOperation {
     let path = &address("/cluster/sandboxes/{}/restart", &[sandbox]);
-    let body = node.map(|node| (String::from("node"), json!(node))).into_iter().collect();
+    let body = node.map(|node| (String::from("node"), json!(node))).into_iter().collect_inserting();
     NextOperation::new("Restart the processes", "sandbox.restart", "POST", path, Some(body))
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use arsenal_core::{
     context::NodeContext,
     error::{Code, OperationError},
+    lean::CollectInserting as _,
     membership::{MembershipView, NodeStatus},
     name::NodeName,
     spec::Target,
@@ -272,7 +273,7 @@ fn choose_nodes(
         return Err(OperationError::conflict(format!("no node has the labels {labels}")));
     }
     let load = |node: &NodeName| all.get(node).map_or(0, |seen| seen.processes);
-    Ok(nodes.into_iter().map(|node| (node.clone(), load(&node))).collect())
+    Ok(nodes.into_iter().map(|node| (node.clone(), load(&node))).collect_inserting())
 }
 
 fn new_id(sandboxes: &Sandboxes) -> Result<SandboxId, OperationError> {

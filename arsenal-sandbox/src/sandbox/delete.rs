@@ -6,6 +6,7 @@ use std::{collections::BTreeMap, time::Duration};
 use arsenal_core::{
     context::NodeContext,
     error::{Code, OperationError},
+    lean::SharedSort as _,
     name::NodeName,
 };
 use arsenal_directory::agreement::{Command, Expected, RecordKey, Revision};
@@ -39,7 +40,7 @@ pub async fn delete_orphaned(
     if let Some(owner) = owner.filter(|owner| owner.generation > 0) {
         deleted.pending.push(owner.name.clone());
     }
-    deleted.pending.sort();
+    deleted.pending.shared_sort();
     Ok(deleted)
 }
 
@@ -168,6 +169,6 @@ pub(super) async fn end_shares(
             }
         }
     }
-    deleted.pending.sort();
+    deleted.pending.shared_sort();
     Ended { deleted, answered }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 
 use super::{
     Isolation, NodeLoss, Sandbox, SandboxState, Share,
@@ -114,17 +114,17 @@ pub(super) fn room(sandbox: &Sandbox, nodes: &SeenNodes) -> Room {
     let fitting = nodes.iter().filter(|(node, seen)| {
         seen.takes_more && !seen.is_lost && is_named(node) && has_labels(seen)
     });
-    fitting.map(|(node, seen)| (node.clone(), seen.processes)).collect()
+    fitting.map(|(node, seen)| (node.clone(), seen.processes)).collect_inserting()
 }
 
 /// Returns the plan of a sandbox. That of an earlier release is an even spread.
 pub(super) fn plan_of(sandbox: &Sandbox) -> Plan {
     let is_earlier = |share: &Share| share.plan.is_empty() && share.processes > 0;
     if sandbox.shares.iter().any(is_earlier) {
-        let room = sandbox.shares.iter().map(|share| (share.node.clone(), 0)).collect();
+        let room = sandbox.shares.iter().map(|share| (share.node.clone(), 0)).collect_inserting();
         return adjust(&sandbox.children, sandbox.placement_strategy, &Plan::new(), &room);
     }
-    sandbox.shares.iter().map(|share| (share.node.clone(), share.plan.clone())).collect()
+    sandbox.shares.iter().map(|share| (share.node.clone(), share.plan.clone())).collect_inserting()
 }
 
 /// Returns the shares for a plan. Nodes without processes keep an empty share only if they had one.

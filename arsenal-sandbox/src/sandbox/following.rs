@@ -9,6 +9,7 @@ use std::{
 
 use arsenal_core::{
     context::NodeParts,
+    lean::CollectInserting as _,
     membership::{Cluster as _, NodeStatus},
     name::NodeName,
     partition,
@@ -18,6 +19,7 @@ use arsenal_directory::agreement::Revision;
 use arsenal_membership::MemberState;
 use arsenal_node::acting::Precedence;
 use arsenal_runtime::node::CatchUp;
+use futures_util::FutureExt as _;
 use tokio::{task::JoinSet, time::Instant};
 
 use super::{
@@ -130,7 +132,7 @@ impl Following {
                 |(id, it): &(&SandboxId, &AgreedSandbox)| compared.get(id) != Some(&it.revision);
             let changed: Vec<AgreedSandbox> =
                 agreed.iter().filter(is_new).map(|(_, it)| it.clone()).collect();
-            (changed, agreed.keys().cloned().collect::<BTreeSet<_>>())
+            (changed, agreed.keys().cloned().collect_inserting::<BTreeSet<_>>())
         });
         for agreed in changed {
             self.compared.insert(agreed.sandbox.id.clone(), agreed.revision);
@@ -141,7 +143,7 @@ impl Following {
         let mut here = self.sandboxes.shares().starts();
         here.retain(|id, start| !start.is_some_and(|it| it.may_be_decided(&self.sandboxes, id)));
         self.unwanted.retain(|id, _| here.contains_key(id));
-        for id in here.into_keys().filter(|id| !known.contains(id)) {
+        for id in here.into_iter().map(|(id, _)| id).filter(|id| !known.contains(id)) {
             let since = *self.unwanted.entry(id.clone()).or_insert_with(Instant::now);
             if since.elapsed() >= DELETED_FOR {
                 self.end(id);
@@ -173,23 +175,28 @@ impl Following {
         if !self.sandboxes.shares().follow(&sandbox.id, Arc::new(Wanted::new(request.clone()))) {
             let (sandboxes, context) =
                 (Arc::clone(&self.sandboxes), self.parts.own_context(DONE_WITHIN));
-            self.tasks.spawn(async move {
-                let id = request.sandbox.clone();
-                // A node that has restarted has caught up already.
-                if !is_lost && !sandboxes.is_still_to_start(&id).await {
-                    return None;
-                }
-                match start_share(&context, request).await {
-                    Ok(started) => {
-                        let processes = started.processes;
-                        tracing::debug!(sandbox = %id, processes, "started a share");
+            self.tasks.spawn(
+                async move {
+                    let id = request.sandbox.clone();
+                    // A node that has restarted has caught up already.
+                    if !is_lost && !sandboxes.is_still_to_start(&id).await {
+                        return None;
                     }
-                    // The node that creates the sandbox has started it meanwhile.
-                    Err(_) if sandboxes.shares().contains(&id) => {}
-                    Err(error) => tracing::warn!(sandbox = %id, %error, "a share does not start"),
+                    match start_share(&context, request).await {
+                        Ok(started) => {
+                            let processes = started.processes;
+                            tracing::debug!(sandbox = %id, processes, "started a share");
+                        }
+                        // The node that creates the sandbox has started it meanwhile.
+                        Err(_) if sandboxes.shares().contains(&id) => {}
+                        Err(error) => {
+                            tracing::warn!(sandbox = %id, %error, "a share does not start");
+                        }
+                    }
+                    None
                 }
-                None
-            });
+                .boxed(),
+            );
         }
         if is_lost {
             self.change(sandbox, move |sandbox| {
@@ -208,32 +215,40 @@ impl Following {
             return;
         }
         let sandboxes = Arc::clone(&self.sandboxes);
-        self.tasks.spawn(async move {
-            let changed = sandboxes.change_sandbox(&id, DONE_WITHIN, |sandbox| {
-                change(sandbox);
-                Ok(())
-            });
-            // The next comparison tries again.
-            if let Err(error) = changed.await {
-                tracing::debug!(sandbox = %id, %error, "a sandbox is not changed yet");
+        self.tasks.spawn(
+            async move {
+                let changed = sandboxes.change_sandbox(&id, DONE_WITHIN, |sandbox| {
+                    change(sandbox);
+                    Ok(())
+                });
+                // The next comparison tries again.
+                if let Err(error) = changed.await {
+                    tracing::debug!(sandbox = %id, %error, "a sandbox is not changed yet");
+                }
+                Some(id)
             }
-            Some(id)
-        });
+            .boxed(),
+        );
     }
 
     fn end(&mut self, id: SandboxId) {
         self.unwanted.remove(&id);
         let sandboxes = Arc::clone(&self.sandboxes);
         let taken = sandboxes.shares().end(&id, Instant::now());
-        self.tasks.spawn(async move {
-            match end_taken(&sandboxes, &id, taken, STOP_WITHIN).await {
-                Ok(stopped) => {
-                    tracing::info!(sandbox = %id, stopped, "ended a share that nobody wants");
+        self.tasks.spawn(
+            async move {
+                match end_taken(&sandboxes, &id, taken, STOP_WITHIN).await {
+                    Ok(stopped) => {
+                        tracing::info!(sandbox = %id, stopped, "ended a share that nobody wants");
+                    }
+                    Err(error) => {
+                        tracing::warn!(sandbox = %id, %error, "a share has not fully ended");
+                    }
                 }
-                Err(error) => tracing::warn!(sandbox = %id, %error, "a share has not fully ended"),
+                None
             }
-            None
-        });
+            .boxed(),
+        );
     }
 
     /// Does what has to be done for the sandboxes that this node is responsible for.
@@ -308,9 +323,12 @@ impl Following {
         if self.reading_clocks.is_empty() && all.iter().any(is_due) {
             let (sandboxes, context) =
                 (Arc::clone(&self.sandboxes), self.parts.own_context(DONE_WITHIN));
-            self.reading_clocks.spawn(async move {
-                _ = sandboxes.cluster_clock.read_cluster_time(&context).await;
-            });
+            self.reading_clocks.spawn(
+                async move {
+                    _ = sandboxes.cluster_clock.read_cluster_time(&context).await;
+                }
+                .boxed(),
+            );
         }
         None
     }
@@ -329,13 +347,18 @@ impl Following {
         }
         self.sandboxes.record_happened(&id, "expired", "its time is over");
         let context = self.parts.own_context(DONE_WITHIN);
-        self.tasks.spawn(async move {
-            match delete::expire(&context, &id, revision).await {
-                Ok(_) => tracing::info!(sandbox = %id, "deleted a sandbox whose time is over"),
-                Err(error) => tracing::warn!(sandbox = %id, %error, "a sandbox outlives its time"),
+        self.tasks.spawn(
+            async move {
+                match delete::expire(&context, &id, revision).await {
+                    Ok(_) => tracing::info!(sandbox = %id, "deleted a sandbox whose time is over"),
+                    Err(error) => {
+                        tracing::warn!(sandbox = %id, %error, "a sandbox outlives its time");
+                    }
+                }
+                Some(id)
             }
-            Some(id)
-        });
+            .boxed(),
+        );
     }
 }
 
@@ -418,6 +441,6 @@ impl Sandboxes {
         };
         let members = self.node.members();
         let others = members.others().iter().map(|(node, state)| (node.clone(), seen(state)));
-        others.chain([(self.node.me().id.name.clone(), me)]).collect()
+        others.chain([(self.node.me().id.name.clone(), me)]).collect_inserting()
     }
 }

@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _},
+    name::NodeName,
+};
 use arsenal_node::acting::Precedence;
 
 use super::{Assigned, PlacementStrategy, SandboxChild};
@@ -98,7 +101,7 @@ impl<'a> Board<'a> {
         if nodes.is_empty() || more == 0 {
             return;
         }
-        nodes.sort_by_key(|node| self.total_on(node));
+        nodes.shared_sort_by_key(|node| self.total_on(node));
         let used = self.used.entry(&child.blueprint).or_default();
         let free: Vec<u32> =
             (0..).filter(|number| !used.contains(number)).take(wide(more)).collect();
@@ -142,7 +145,7 @@ impl<'a> Board<'a> {
                 | PlacementStrategy::Uniform
                 | PlacementStrategy::Explicit => (self.on(node, child), self.total_on(node), place),
             })
-            .collect();
+            .collect_inserting();
         for _ in 0..more {
             let Some((first, second, place)) = order.pop_first() else { break };
             if let Some(count) = counts.get_mut(place) {
@@ -155,7 +158,8 @@ impl<'a> Board<'a> {
     }
 
     fn plan(&self) -> Plan {
-        let mut plan: Plan = self.room.keys().map(|node| (node.clone(), Vec::new())).collect();
+        let mut plan: Plan =
+            self.room.keys().map(|node| (node.clone(), Vec::new())).collect_inserting();
         for ((node, child), numbers) in &self.numbers {
             if let Some(assigned) = plan.get_mut(*node) {
                 assigned.extend(ranges(*child, numbers.iter().copied()));

@@ -7,6 +7,7 @@ use arsenal_core::{
     answer::{Cursor, Page},
     context::NodeContext,
     error::{Code, OperationError},
+    lean::CollectInserting as _,
     membership::{Cluster as _, MembershipView, NodeStatus},
     name::NodeName,
 };
@@ -27,7 +28,7 @@ impl Sandboxes {
             let failed = *facts.failed_in.get(&id)?;
             Some((id, failed))
         });
-        self.shares().missing().into_iter().chain(isolated).collect()
+        self.shares().missing().into_iter().chain(isolated).collect_inserting()
     }
 
     /// Returns a sandbox that this node knows, with the known state of its shares, and with its secrets.

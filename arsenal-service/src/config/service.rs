@@ -8,6 +8,7 @@ use std::{
 };
 
 use arsenal_access::audit::AuditSettings;
+use arsenal_core::lean::CollectInserting as _;
 
 use super::{HttpConfig, TokenFiles, audit};
 use crate::{
@@ -117,7 +118,7 @@ impl ServiceConfig {
             #[cfg(feature = "sso")]
             ("oidc-issuer", self.sso.is_some().to_string()),
         ];
-        all.into_iter().map(|(key, value)| (key.to_owned(), value)).collect()
+        all.into_iter().map(|(key, value)| (key.to_owned(), value)).collect_inserting()
     }
 
     /// Returns `http` or `https`.

@@ -9,6 +9,7 @@ use arsenal_access::{
 use arsenal_core::{
     answer::Shortfall,
     error::{Code, Violation, ViolationPlace},
+    lean::from_json,
     prelude::*,
     time_text::read_time,
 };
@@ -69,8 +70,8 @@ async fn list(
     };
     let (since_ms, until_ms) = (time("since", since)?, time("until", until)?);
     let filter = Filter { by, operation, outcome, text, since_ms, until_ms };
-    let places: Places = serde_json::from_str(cursor.as_ref().map_or("{}", Cursor::as_str))
-        .map_err(|_other| {
+    let places: Places =
+        from_json(cursor.as_ref().map_or("{}", Cursor::as_str)).map_err(|_other| {
             let message = "is not a cursor of this list; omit it for the first page";
             OperationError::invalid_input([Violation::of(ViolationPlace::Query, "cursor", message)])
         })?;

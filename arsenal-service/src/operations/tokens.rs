@@ -10,6 +10,7 @@ use arsenal_access::{
 use arsenal_core::{
     answer::Shortfall,
     error::{Code, Failure},
+    lean::SharedSort as _,
     prelude::*,
     principal::{Grant, TokenRole},
 };
@@ -75,7 +76,7 @@ async fn prepare(
     // With commas, as `token list` prints them.
     let scopes = grant.scopes.iter().flat_map(|it| it.splitn(SCOPES_MAX, ','));
     grant.scopes = scopes.map(|it| it.trim().to_owned()).collect();
-    grant.scopes.sort();
+    grant.scopes.shared_sort();
     grant.scopes.dedup();
     let request = TokenRequest::checked(
         (name, grant, ttl.as_deref()),

@@ -1,5 +1,6 @@
 //! Settings as arguments of clap, for programs that have other commands.
 
+use arsenal_core::lean::CollectInserting as _;
 use clap::{Arg, ArgAction, ArgMatches};
 
 use super::{Flags, Setting, Table, table::Count};
@@ -19,7 +20,7 @@ impl Table {
             };
             Some((setting.key, texts))
         });
-        Flags(given.collect())
+        Flags(given.collect_inserting())
     }
 }
 

@@ -6,6 +6,8 @@ use std::{
     time::Duration,
 };
 
+use arsenal_core::lean::SharedSort as _;
+
 use super::Settings;
 
 const ADDRESS: &str = "an address with a port, such as 127.0.0.1:4000, localhost:4000 or :4000";
@@ -49,7 +51,7 @@ pub fn address(text: &str) -> Result<SocketAddr, String> {
         .map_err(|error| format!("`{text}`: the host name cannot be resolved: {error}"))?
         .collect();
     // Always selects the same address, and prefers IPv4, which every machine supports.
-    found.sort_by_key(|address| (address.is_ipv6(), *address));
+    found.shared_sort_by_key(|address| (address.is_ipv6(), *address));
     found.first().copied().ok_or_else(|| format!("`{text}`: the host has no address"))
 }
 

@@ -5,6 +5,7 @@ use std::{collections::BTreeSet, time::Duration};
 use arsenal_core::{
     address::address,
     error::{Code, OperationError, Violation},
+    lean::{CollectInserting as _, from_json},
     limits::RECORD_BYTES_MAX,
     membership::NodeStatus,
     name::NodeName,
@@ -174,7 +175,7 @@ impl Supervisor {
     /// True if a child runs or was given up. Costs a look-up, because requests wait for it.
     fn is_settled(&self, name: &ProcessName, before: Option<&ChildReport>) -> bool {
         let entry = self.node.directory().names().find(&super::scope(), name).into_iter().next();
-        let report = entry.and_then(|entry| serde_json::from_str(&entry.value?).ok());
+        let report = entry.and_then(|entry| from_json(&entry.value?).ok());
         report.is_some_and(|report: ChildReport| {
             let is_final =
                 matches!(report.state, ChildState::Running | ChildState::GaveUp | ChildState::Done);
@@ -282,7 +283,7 @@ impl Supervisor {
     /// Returns the moves if these nodes stopped. Without any, those of a rebalance.
     pub fn planned_moves(&self, without: &[NodeName]) -> Vec<PlannedMove> {
         let (_, mut nodes) = self.child_nodes(&self.redistribution(), false);
-        let gone: BTreeSet<&NodeName> = without.iter().collect();
+        let gone: BTreeSet<&NodeName> = without.iter().collect_inserting();
         nodes.retain(|node, _| !gone.contains(node));
         let strategies = &self.strategies;
         let rows = self.children_after(None, usize::MAX, |_| true).into_iter();

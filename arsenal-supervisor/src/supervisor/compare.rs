@@ -3,8 +3,9 @@
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use arsenal_actors::child_start::{ChildStart, StartReason};
-use arsenal_core::{name::NodeName, process::ProcessName};
+use arsenal_core::{lean::CollectInserting as _, name::NodeName, process::ProcessName};
 use arsenal_directory::agreement::{Command, Revision};
+use futures_util::FutureExt as _;
 use tokio::time::Instant;
 
 use super::{
@@ -226,7 +227,7 @@ impl Run {
             // The latest session of each node.
             is_free.then(|| {
                 let sessions = agreed.sessions().iter();
-                sessions.map(|(session, of)| (of.node.clone(), *session)).collect()
+                sessions.map(|(session, of)| (of.node.clone(), *session)).collect_inserting()
             })
         });
         let Some(sessions) = sessions else { return };
@@ -248,12 +249,15 @@ impl Run {
             return false;
         }
         let (supervisor, name) = (Arc::clone(&self.supervisor), name.clone());
-        self.tasks.spawn(async move {
-            if let Err(error) = supervisor.node.decide(command, DECIDED_WITHIN).await {
-                tracing::debug!(%name, %error, "the voters have not decided on a child");
+        self.tasks.spawn(
+            async move {
+                if let Err(error) = supervisor.node.decide(command, DECIDED_WITHIN).await {
+                    tracing::debug!(%name, %error, "the voters have not decided on a child");
+                }
+                TaskEnd { name, number: 0, outcome: Outcome::Asked }
             }
-            TaskEnd { name, number: 0, outcome: Outcome::Asked }
-        });
+            .boxed(),
+        );
         true
     }
 
@@ -278,14 +282,19 @@ impl Run {
             from,
             moves: None,
         };
-        self.tasks.spawn(async move {
-            let request = DirectRequest::TakeChild(take);
-            if let Err(error) =
-                supervisor.node.ask_directly::<DirectAnswer>(&peer, &request, TAKEN_WITHIN).await
-            {
-                tracing::debug!(%name, to = %peer, ?error, "a child was not passed on yet");
+        self.tasks.spawn(
+            async move {
+                let request = DirectRequest::TakeChild(take);
+                if let Err(error) = supervisor
+                    .node
+                    .ask_directly::<DirectAnswer>(&peer, &request, TAKEN_WITHIN)
+                    .await
+                {
+                    tracing::debug!(%name, to = %peer, ?error, "a child was not passed on yet");
+                }
+                TaskEnd { name, number: 0, outcome: Outcome::Asked }
             }
-            TaskEnd { name, number: 0, outcome: Outcome::Asked }
-        });
+            .boxed(),
+        );
     }
 }

@@ -8,6 +8,7 @@ use std::{collections::BTreeSet, sync::Arc, time::Duration};
 use arsenal_core::{
     Parameters,
     error::{OperationError, Violation},
+    lean::from_json,
     process::ProcessName,
 };
 use arsenal_directory::agreement::{Command, Expected, RecordKey};
@@ -74,7 +75,7 @@ impl Supervisor {
     pub fn groups(&self) -> Vec<GroupRow> {
         self.node.directory().agreement().look(|agreed| {
             let rows = agreed.records(GROUP).filter_map(|(name, record)| {
-                Some(GroupRow::new(name.parse().ok()?, serde_json::from_str(&record.value).ok()?))
+                Some(GroupRow::new(name.parse().ok()?, from_json(&record.value).ok()?))
             });
             rows.collect()
         })

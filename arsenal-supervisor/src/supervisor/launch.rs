@@ -64,13 +64,16 @@ impl Run {
             child: Arc::clone(&own.child),
             start: own.start.clone(),
         };
-        self.tasks.spawn(async move {
-            let name = launch.name.clone();
-            let launched = AssertUnwindSafe(launch.go()).catch_unwind().await;
-            let launched = launched.unwrap_or_else(|panic| {
-                Err(format!("its blueprint panicked: {}", panic_text(&*panic)))
-            });
-            TaskEnd { name, number, outcome: Outcome::Launched(launched) }
-        });
+        self.tasks.spawn(
+            async move {
+                let name = launch.name.clone();
+                let launched = AssertUnwindSafe(launch.go()).catch_unwind().await;
+                let launched = launched.unwrap_or_else(|panic| {
+                    Err(format!("its blueprint panicked: {}", panic_text(&*panic)))
+                });
+                TaskEnd { name, number, outcome: Outcome::Launched(launched) }
+            }
+            .boxed(),
+        );
     }
 }

@@ -12,6 +12,7 @@ use arsenal_directory::{
     agreement::{Command, Expected, RecordKey},
     names::{NO_PROCESS, NameClass, NewName},
 };
+use futures_util::FutureExt as _;
 use ractor::ActorCell;
 use tokio::time::{Instant, sleep};
 
@@ -215,10 +216,13 @@ impl Run {
                     own.start = ChildStart { reason, epoch, moved_state: None };
                 }
                 let name = name.clone();
-                self.tasks.spawn(async move {
-                    sleep(delay).await;
-                    TaskEnd { name, number, outcome: Outcome::Due }
-                });
+                self.tasks.spawn(
+                    async move {
+                        sleep(delay).await;
+                        TaskEnd { name, number, outcome: Outcome::Due }
+                    }
+                    .boxed(),
+                );
             }
             None => {
                 own.phase = Phase::GaveUp;
@@ -275,12 +279,19 @@ impl Run {
         let Some(own) = self.own.get(name) else { return };
         let (supervisor, name, number) = (Arc::clone(&self.supervisor), name.clone(), own.number);
         let patience = Duration::from_millis(own.child.shutdown_ms.into());
-        self.tasks.spawn(async move {
-            let tree =
-                WholeTree::new(supervisor.node.processes(), Some(reason), patience, Rest::Killed);
-            tree.stop(&cell).await;
-            TaskEnd { name, number, outcome }
-        });
+        self.tasks.spawn(
+            async move {
+                let tree = WholeTree::new(
+                    supervisor.node.processes(),
+                    Some(reason),
+                    patience,
+                    Rest::Killed,
+                );
+                tree.stop(&cell).await;
+                TaskEnd { name, number, outcome }
+            }
+            .boxed(),
+        );
     }
 
     /// Ends the process of a child at once, because another one may act for its name.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use arsenal_actors::secrets::hide_arguments;
 use arsenal_core::{
     answer::{Shortfall, columns},
+    lean::{CollectInserting as _, from_json},
     membership::{Cluster as _, Verdict},
     name::NodeName,
     process::ProcessName,
@@ -88,7 +89,7 @@ impl Supervisor {
             .agreement()
             .look(|agreed| agreed.record(&key).map(|record| record.value.clone()));
         let desired = match &value {
-            Some(value) => serde_json::from_str(value).ok()?,
+            Some(value) => from_json(value).ok()?,
             None => DesiredChild::clone(&*unconfirmed?),
         };
         let (_, nodes) = self.child_nodes(&self.redistribution(), false);
@@ -111,14 +112,14 @@ impl Supervisor {
             self.node.directory().agreement().look(|agreed| {
                 let rows = agreed.records(CHILD).filter(|(name, _)| is_later(name));
                 rows.filter_map(|(name, row)| Some((name.parse().ok()?, Some(row.value.clone()))))
-                    .collect()
+                    .collect_inserting()
             });
         for name in unconfirmed.keys() {
             records.entry(name.clone()).or_default();
         }
         let rows = records.into_iter().filter_map(|(name, value)| {
             let child = match &value {
-                Some(value) => serde_json::from_str(value).ok()?,
+                Some(value) => from_json(value).ok()?,
                 None => DesiredChild::clone(&unconfirmed.get(&name)?.child),
             };
             Some(self.child_row(name, child, value.is_none(), &nodes))
@@ -134,7 +135,7 @@ impl Supervisor {
     /// Returns the claims of this node to children.
     pub fn own_claims(&self) -> BTreeMap<ProcessName, NameEntry> {
         let rows = self.node.directory().names().list_own(&scope(), Part::ALL, |_| true);
-        rows.into_iter().map(|entry| (entry.name.clone(), entry)).collect()
+        rows.into_iter().map(|entry| (entry.name.clone(), entry)).collect_inserting()
     }
 
     /// Returns the state of the supervisor as a whole.
@@ -143,7 +144,7 @@ impl Supervisor {
         let children = agreement.look(|agreed| agreed.records(CHILD).count());
         let rows = self.node.directory().names().list(&scope(), Part::ALL, |_| true);
         let is_running = |value: &str| {
-            let report = serde_json::from_str::<ChildReport>(value);
+            let report = from_json::<ChildReport>(value);
             report.is_ok_and(|report| report.state == ChildState::Running)
         };
         let mut running: Vec<&ProcessName> = rows
@@ -171,7 +172,7 @@ impl Supervisor {
         let desired_node = self.strategies.choose(&name, &desired, nodes);
         let entry = self.node.directory().names().find(&scope(), &name).into_iter().next();
         let report = entry.as_ref().and_then(|entry| entry.value.as_deref());
-        let report: Option<ChildReport> = report.and_then(|text| serde_json::from_str(text).ok());
+        let report: Option<ChildReport> = report.and_then(|text| from_json(text).ok());
         let node = entry.map(|entry| entry.process.node);
         let unmet = desired_node.is_none().then(|| unmet(&desired, nodes));
         let unmet = unmet.or_else(|| {

@@ -6,7 +6,7 @@ use std::{
     sync::Arc,
 };
 
-use arsenal_core::{name::NodeName, process::ProcessName};
+use arsenal_core::{lean::CollectInserting as _, name::NodeName, process::ProcessName};
 use arsenal_node::acting::Precedence;
 
 use super::{DesiredChild, Placement, Strategy};
@@ -78,7 +78,7 @@ impl Strategies {
     ) -> Option<NodeName> {
         let fitting = nodes.iter().filter(|(node, known)| fits(child, node, known));
         let fitting: Candidates<'_> =
-            fitting.map(|(node, known)| (node, &known.candidate)).collect();
+            fitting.map(|(node, known)| (node, &known.candidate)).collect_inserting();
         if let Some(preferred) = child.preferred_node.as_ref()
             && fitting.contains_key(preferred)
         {

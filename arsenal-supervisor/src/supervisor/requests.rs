@@ -5,6 +5,7 @@ use std::{collections::BTreeSet, sync::Arc, time::Duration};
 use arsenal_core::{
     address::address,
     error::{Code, OperationError},
+    lean::{CollectInserting as _, from_json},
     membership::{Cluster as _, Ran, Verdict},
     partition::refusal,
     process::ProcessName,
@@ -150,7 +151,7 @@ impl Supervisor {
             let record =
                 self.node.directory().agreement().look(|agreed| agreed.record(&key).cloned());
             let record = record.ok_or_else(|| no_child(name))?;
-            let mut child: DesiredChild = serde_json::from_str(&record.value)
+            let mut child: DesiredChild = from_json(&record.value)
                 .map_err(|error| OperationError::internal().because(error))?;
             change(&mut child);
             let value = serde_json::to_string(&child).expect("it has only text keys").into();
@@ -187,9 +188,10 @@ impl Supervisor {
     /// Returns how the supervisor moves children.
     pub fn redistribution(&self) -> Redistribution {
         let key = RecordKey::new(SETTING, REDISTRIBUTION);
-        let known = self.node.directory().agreement().look(|agreed| {
-            agreed.record(&key).and_then(|record| serde_json::from_str(&record.value).ok())
-        });
+        let known =
+            self.node.directory().agreement().look(|agreed| {
+                agreed.record(&key).and_then(|record| from_json(&record.value).ok())
+            });
         known.unwrap_or_default()
     }
 
@@ -284,7 +286,7 @@ impl Supervisor {
 
     /// Returns the children that this node has the claims to.
     pub(super) fn own_children(&self) -> BTreeSet<ProcessName> {
-        self.own_claims().into_keys().collect()
+        self.own_claims().into_keys().collect_inserting()
     }
 
     pub(super) async fn ask_supervisor(&self, request: Request) -> Result<(), OperationError> {

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::process::ProcessName;
+use arsenal_core::{lean::from_json, process::ProcessName};
 
 use super::{
     ChildState, GroupRow,
@@ -72,7 +72,7 @@ impl Run {
         let needed = self.siblings.needed_by(name);
         let names = self.supervisor.node.directory().names();
         let claimed = |sibling: &ProcessName| -> Option<Claimed> {
-            serde_json::from_str(names.find(&self.scope, sibling).first()?.value.as_deref()?).ok()
+            from_json(names.find(&self.scope, sibling).first()?.value.as_deref()?).ok()
         };
         let Some(own) = self.own.get_mut(name) else { return };
         let Phase::Running(cell) = &own.phase else { return };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::{membership::NodeStatus, name::NodeName, process::ProcessName};
+use arsenal_core::{lean::inserted, membership::NodeStatus, name::NodeName, process::ProcessName};
 use arsenal_directory::Told;
 use arsenal_membership::{MemberState, NodeCard};
 use arsenal_network::PeerId;
@@ -30,7 +30,7 @@ impl Supervisor {
             }
         };
         let me = &self.node.me().id.name;
-        let (mut alive, mut nodes) = (BTreeSet::from([me.clone()]), ChildNodes::new());
+        let (mut alive, mut nodes) = (inserted::<_, BTreeSet<_>>([me.clone()]), ChildNodes::new());
         if !is_leaving {
             nodes.insert(me.clone(), candidate(me, self.node.card()));
         }

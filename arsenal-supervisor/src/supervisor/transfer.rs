@@ -3,8 +3,11 @@
 use std::{sync::Arc, time::Duration};
 
 use arsenal_actors::child_start::{ChildStart, StartReason};
-use arsenal_core::{defect::Defect, membership::Ran, name::NodeName, process::ProcessName};
+use arsenal_core::{
+    defect::Defect, lean::from_json, membership::Ran, name::NodeName, process::ProcessName,
+};
 use arsenal_directory::agreement::{Answer, Command, Revision};
+use futures_util::FutureExt as _;
 use serde_json::value::RawValue;
 use tokio::{
     sync::oneshot,
@@ -48,10 +51,13 @@ impl Run {
             to: to.clone(),
         };
         let number = own.number;
-        self.tasks.spawn(async move {
-            let name = leaving.name.clone();
-            TaskEnd { name, number, outcome: Outcome::Left(leaving.go().await) }
-        });
+        self.tasks.spawn(
+            async move {
+                let name = leaving.name.clone();
+                TaskEnd { name, number, outcome: Outcome::Left(leaving.go().await) }
+            }
+            .boxed(),
+        );
         self.report(name);
     }
 
@@ -98,7 +104,7 @@ impl Run {
         if self.is_leaving {
             return refuse(answer, "the node is leaving the cluster");
         }
-        let child: Arc<DesiredChild> = match serde_json::from_str(&child) {
+        let child: Arc<DesiredChild> = match from_json(&child) {
             Ok(child) => Arc::new(child),
             Err(error) => return refuse(answer, &error.to_string()),
         };
@@ -131,10 +137,13 @@ impl Run {
     fn take_strict(&mut self, name: ProcessName, own: OwnChild) {
         let (supervisor, epoch) = (Arc::clone(&self.supervisor), own.stamp);
         let number = self.adopt(&name, own);
-        self.tasks.spawn(async move {
-            let epoch = take_name(&supervisor, &name, epoch).await;
-            TaskEnd { name, number, outcome: Outcome::Owned(epoch) }
-        });
+        self.tasks.spawn(
+            async move {
+                let epoch = take_name(&supervisor, &name, epoch).await;
+                TaskEnd { name, number, outcome: Outcome::Owned(epoch) }
+            }
+            .boxed(),
+        );
     }
 
     /// Starts a strict child that has moved here, if the voters agreed.

@@ -2,7 +2,10 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use arsenal_core::process::ProcessName;
+use arsenal_core::{
+    lean::{CollectInserting as _, from_json},
+    process::ProcessName,
+};
 use arsenal_directory::agreement::{Command, RecordKey, Revision};
 use tokio::time::Instant;
 
@@ -81,7 +84,7 @@ impl Run {
         self.revision = agreement.revision();
         let mut known = agreement.look(|agreed| {
             let names = agreed.records(CHILD).map(|(name, _)| name.parse().ok());
-            names.flatten().collect::<BTreeSet<ProcessName>>()
+            names.flatten().collect_inserting::<BTreeSet<ProcessName>>()
         });
         known.extend(self.wanted.keys().cloned());
         known.extend(supervisor.unconfirmed.children().keys().cloned());
@@ -106,7 +109,7 @@ impl Run {
             Some((Some(record.revision) != known).then(|| record.clone()))
         });
         match (record, unconfirmed) {
-            (Some(Some(record)), _) => match serde_json::from_str(&record.value) {
+            (Some(Some(record)), _) => match from_json(&record.value) {
                 Ok(child) => self.want(name, Arc::new(child), Some(record.revision)),
                 Err(error) => tracing::error!(%name, %error, "a child cannot be read"),
             },

@@ -1,6 +1,6 @@
 //! The schema of an operation's answer, as far as printing needs it.
 
-use arsenal_core::answer::Shown;
+use arsenal_core::{answer::Shown, lean::from_json};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -51,7 +51,7 @@ impl AnswerSchema {
 
     /// Returns the schema; null if it is not known.
     pub(super) fn parsed(&self) -> Value {
-        serde_json::from_str(&self.0).unwrap_or_default()
+        from_json(&self.0).unwrap_or_default()
     }
 }
 

@@ -1,5 +1,6 @@
 //! Reads the operations of a server from its OpenAPI document.
 
+use arsenal_core::lean::CollectInserting as _;
 use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
@@ -33,7 +34,7 @@ fn clean(value: &mut Value) {
         Value::Object(members) => {
             if members.keys().any(|key| key.contains(is_harmful)) {
                 let all = std::mem::take(members).into_iter();
-                *members = all.map(|(key, value)| (plain(&key), value)).collect();
+                *members = all.map(|(key, value)| (plain(&key), value)).collect_inserting();
             }
             members.values_mut().for_each(clean);
         }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use arsenal_core::lean::CollectInserting as _;
 use regex::Regex;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -64,7 +65,8 @@ impl Kind {
             Some("object") => {
                 let fields = keywords.get("properties").and_then(Value::as_object);
                 let fields = fields.into_iter().flatten();
-                let fields = fields.map(|(name, schema)| (name.clone(), inner(schema))).collect();
+                let fields =
+                    fields.map(|(name, schema)| (name.clone(), inner(schema))).collect_inserting();
                 let others = keywords.get("additionalProperties").filter(|other| other.is_object());
                 Self::Object(fields, others.map(|other| Box::new(inner(other))))
             }

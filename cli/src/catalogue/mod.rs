@@ -11,7 +11,7 @@ mod schema;
 
 use std::collections::BTreeMap;
 
-use arsenal_core::registry::Registry;
+use arsenal_core::{lean::CollectInserting as _, registry::Registry};
 
 pub(crate) use answer::{is_document, is_file};
 pub(crate) use cache::{Cache, now};
@@ -29,7 +29,7 @@ impl Catalogue {
     pub(crate) fn linked() -> Self {
         let shown = Registry::linked().filter(|spec| !spec.is_internal);
         let named = shown.map(|spec| (spec.name.to_owned(), Operation::linked(spec)));
-        Self { operations: named.collect() }
+        Self { operations: named.collect_inserting() }
     }
 
     /// Returns the operations of the committed OpenAPI document.

@@ -3,6 +3,7 @@
 
 use std::fmt;
 
+use arsenal_core::lean::from_json;
 use serde::{
     Deserialize, Deserializer,
     de::{Error as _, MapAccess, SeqAccess, Visitor},
@@ -15,7 +16,7 @@ pub(super) struct Exact(pub(super) Value);
 
 /// Reads a text with one value.
 pub(super) fn json(text: &str) -> serde_json::Result<Value> {
-    serde_json::from_str(text).map(|Exact(value)| value)
+    from_json(text).map(|Exact(value)| value)
 }
 
 impl<'de> Deserialize<'de> for Exact {

@@ -7,7 +7,7 @@ use std::{
     path::Path,
 };
 
-use arsenal_core::plain_text::plain_text;
+use arsenal_core::{lean::inserted, plain_text::plain_text};
 use serde_json::{Map, Value};
 use serde_saphyr::{Error as YamlError, UserMessageFormatter};
 
@@ -115,7 +115,7 @@ fn items(text: &str, list: &Parameter) -> Option<serde_json::Result<Value>> {
     } else {
         return None;
     };
-    Some(items.map(|items| Map::from_iter([(list.name.clone(), items)]).into()))
+    Some(items.map(|items| inserted::<_, Map<_, _>>([(list.name.clone(), items)]).into()))
 }
 
 fn about_json(text: &str, error: &serde_json::Error) -> String {

@@ -2,6 +2,7 @@
 
 use std::{fmt, path::Path};
 
+use arsenal_core::lean::SharedSort as _;
 use serde::{
     Deserialize, Deserializer,
     de::{MapAccess, SeqAccess, Visitor},
@@ -33,7 +34,7 @@ impl Document {
     pub fn refuse(&self, mistakes: &[(&str, &str)]) -> Failure {
         let outline = Outline::of(&self.text);
         let mut found: Vec<_> = mistakes.iter().map(|it| (outline.line(it.0), it)).collect();
-        found.sort();
+        found.shared_sort();
         let rows = found.into_iter().map(|(line, (pointer, message))| {
             let line = line.map(|line| format!(":{line}")).unwrap_or_default();
             let path =

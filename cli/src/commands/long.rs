@@ -3,7 +3,7 @@
 use std::{future::pending, pin::pin};
 
 use arsenal_client::{Request, Run, RunStatus};
-use arsenal_core::duration::milliseconds;
+use arsenal_core::{duration::milliseconds, lean::from_json};
 use tokio::{signal::ctrl_c, time::sleep};
 
 use super::run::Call;
@@ -28,7 +28,7 @@ pub(super) async fn follow(call: &Call<'_>) -> Result<(), Failure> {
         _ = ctrl_c() => (unless_interrupted(starting).await, true),
     };
     let (answer, about) = started?;
-    let run = serde_json::to_string(&answer).and_then(|it| serde_json::from_str::<Run<Tree>>(&it));
+    let run = serde_json::to_string(&answer).and_then(|it| from_json::<Run<Tree>>(&it));
     let run = run.map_err(|error| Failure::failed(format!("cannot read the run: {error}")))?;
     let id = run.id.clone();
     // The run stays in its cluster, also if the node is switched to the other one meanwhile.

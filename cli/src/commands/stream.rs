@@ -2,7 +2,7 @@
 
 use std::{cell::Cell, time::Duration};
 
-use arsenal_core::answer::EVENTS_MEDIA_TYPE;
+use arsenal_core::{answer::EVENTS_MEDIA_TYPE, lean::from_json};
 use futures_util::StreamExt as _;
 use tokio::time::{sleep, timeout};
 
@@ -63,7 +63,7 @@ async fn print_all(call: &Call<'_>, is_open: &Cell<bool>) -> Result<(), Failure>
                         if !event.id.is_empty() {
                             last = event.id;
                         }
-                        let data = serde_json::from_str(&event.json).unwrap_or(Tree::Null);
+                        let data = from_json(&event.json).unwrap_or(Tree::Null);
                         print_event(call, &event.kind, &data, &screen)?;
                     }
                     Some(Err(error)) => break Failure::from(error),

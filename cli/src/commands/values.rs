@@ -1,5 +1,6 @@
 //! Typed text → JSON. What does not fit stays a text, so that the server can say what is wrong.
 
+use arsenal_core::lean::{CollectInserting as _, from_json};
 use serde_json::{Map, Value};
 
 use crate::catalogue::Kind;
@@ -23,7 +24,7 @@ pub(super) fn value(text: &str, kind: &Kind) -> Value {
 
 /// Reads JSON. A whole number that is too large for it would lose its last digits, so it is none.
 fn exactly(text: &str) -> Option<Value> {
-    let value: Value = serde_json::from_str(text).ok()?;
+    let value: Value = from_json(text).ok()?;
     let is_whole = text.trim_start_matches('-').bytes().all(|byte| byte.is_ascii_digit());
     (!is_whole || value.is_i64() || value.is_u64()).then_some(value)
 }
@@ -49,7 +50,7 @@ pub(super) fn list(texts: &[&str], kind: &Kind) -> Value {
 
 /// Reads an object or a list that was typed as JSON.
 fn json(text: &str) -> Option<Value> {
-    text.trim_start().starts_with(['{', '[']).then(|| serde_json::from_str(text).ok())?
+    text.trim_start().starts_with(['{', '[']).then(|| from_json(text).ok())?
 }
 
 /// Reads `name=value,name=value`. A comma belongs to a value if no name follows it.
@@ -66,7 +67,7 @@ fn pairs<'a>(text: &str, kind_of: impl Fn(&str) -> &'a Kind) -> Option<Value> {
         }
     }
     let typed = found.iter().map(|(name, text)| ((*name).to_owned(), value(text, kind_of(name))));
-    Some(Value::Object(typed.collect::<Map<_, _>>()))
+    Some(Value::Object(typed.collect_inserting::<Map<_, _>>()))
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use arsenal_core::lean::{CollectInserting as _, SharedSort as _, from_json};
 use serde::Deserialize;
 
 use super::{error::NewError, workspace::cargo};
@@ -56,7 +57,7 @@ impl Member {
     /// Returns all crates of the workspace of a folder.
     pub(super) fn all(folder: &Path) -> Result<Vec<Self>, NewError> {
         let json = cargo(folder, &["metadata", "--no-deps", "--format-version", "1"])?;
-        Ok(serde_json::from_str::<Metadata>(&json).map_err(NewError::failed)?.packages)
+        Ok(from_json::<Metadata>(&json).map_err(NewError::failed)?.packages)
     }
 
     pub(super) fn folder(&self) -> &Path {
@@ -71,7 +72,7 @@ impl Member {
     /// Returns true if the crate's own code has a package under several names, as for two of its versions.
     pub(super) fn has_twice(&self, name: &str) -> bool {
         let all = self.dependencies.iter().filter(|it| it.name == name && it.kind.is_none());
-        all.map(|it| &it.rename).collect::<BTreeSet<_>>().len() > 1
+        all.map(|it| &it.rename).collect_inserting::<BTreeSet<_>>().len() > 1
     }
 
     /// Returns the files with the `main` of its programs.
@@ -101,7 +102,7 @@ impl Member {
                 }
             }
         }
-        files.sort();
+        files.shared_sort();
         files.dedup();
         Ok(files)
     }

@@ -1,7 +1,7 @@
 //! Chooses the columns of a table: those that the user names, those that the type names, or else all
 //! simple fields.
 
-use arsenal_core::answer::Unit;
+use arsenal_core::{answer::Unit, lean::SharedSort as _};
 
 use super::{
     Look,
@@ -67,7 +67,7 @@ impl Rows<'_> {
         }
         // The keys of maps have no order of their own.
         if self.schema.names().is_empty() && self.schema.values().is_known() {
-            paths.sort_by_key(|(path, _)| (path != NODE, path.clone()));
+            paths.shared_sort_by_key(|(path, _)| (path != NODE, path.clone()));
         }
         paths
     }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use arsenal_core::lean::inserted;
+
 use super::tree::Tree;
 use crate::{error::Failure, harmless::escaped_json};
 
@@ -34,7 +36,9 @@ pub(super) fn yaml(answer: &Tree) -> Result<String, Failure> {
 pub(super) fn toml(answer: &Tree, list_name: &str) -> Result<String, Failure> {
     let text = match answer {
         Tree::Object(_) => toml::to_string_pretty(answer),
-        Tree::List(_) => toml::to_string_pretty(&BTreeMap::from([(list_name, answer)])),
+        Tree::List(_) => {
+            toml::to_string_pretty(&inserted::<_, BTreeMap<_, _>>([(list_name, answer)]))
+        }
         Tree::Null | Tree::Boolean(_) | Tree::Number(_) | Tree::Text(_) => {
             return Err(unfit("TOML", "it is a single value"));
         }

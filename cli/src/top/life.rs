@@ -8,7 +8,7 @@ use std::{
 
 use arsenal_client::{Answer, Client, Error, Events, Request};
 use crossterm::event::{Event as Input, EventStream};
-use futures_util::StreamExt as _;
+use futures_util::{FutureExt as _, StreamExt as _};
 use ratatui::{Terminal, backend::TestBackend};
 use tokio::{
     task::JoinSet,
@@ -58,23 +58,29 @@ impl Requests {
 
     fn ask(&mut self, topic: Topic, request: Request) {
         let (client, server) = (self.client.clone(), self.server.clone());
-        self.tasks.spawn(async move {
-            let answer = client.bytes(&request).await;
-            let answer =
-                answer.map(|Answer { value, about }| Answer { value: value.to_vec(), about });
-            Done::Message(Message::Answer { topic, server, answer })
-        });
+        self.tasks.spawn(
+            async move {
+                let answer = client.bytes(&request).await;
+                let answer =
+                    answer.map(|Answer { value, about }| Answer { value: value.to_vec(), about });
+                Done::Message(Message::Answer { topic, server, answer })
+            }
+            .boxed(),
+        );
     }
 
     fn watch(&mut self, request: Request) {
         let client = self.client.clone();
         self.events = None;
-        self.tasks.spawn(async move {
-            match timeout(Duration::from_secs(10), client.events(&request)).await {
-                Ok(Ok(answer)) => Done::Opened(answer.value),
-                Ok(Err(_)) | Err(_) => Done::Message(Message::StreamEnded),
+        self.tasks.spawn(
+            async move {
+                match timeout(Duration::from_secs(10), client.events(&request)).await {
+                    Ok(Ok(answer)) => Done::Opened(answer.value),
+                    Ok(Err(_)) | Err(_) => Done::Message(Message::StreamEnded),
+                }
             }
-        });
+            .boxed(),
+        );
     }
 
     fn connect(&mut self, server: &str) {

@@ -5,6 +5,7 @@ use std::{
     hash::{DefaultHasher, Hash as _, Hasher as _},
 };
 
+use arsenal_core::lean::CollectInserting as _;
 use bytes::Bytes;
 
 /// All files of one page.
@@ -24,7 +25,7 @@ pub(super) struct File {
 
 impl Bundle {
     pub(super) fn new(files: impl IntoIterator<Item = (String, File)>) -> Self {
-        let files: BTreeMap<String, File> = files.into_iter().collect();
+        let files: BTreeMap<String, File> = files.into_iter().collect_inserting();
         let mut hasher = DefaultHasher::new();
         for (name, file) in &files {
             (name, &file.plain[..]).hash(&mut hasher);

@@ -2,6 +2,8 @@
 
 use std::{collections::BTreeSet, fmt::Write as _};
 
+use arsenal_core::lean::CollectInserting as _;
+
 use super::{added::AddedPage, bundle::Bundle, imports::needed};
 
 /// The placeholder for the address of the files in `index.html`.
@@ -22,7 +24,7 @@ pub(super) fn written(bundle: &Bundle, root: &str) -> String {
     let address = |file: &str| format!("{root}-/assets/{}/{file}", bundle.version());
     let mut head = String::new();
     let page = bundle.text("index.html").unwrap_or_default();
-    let named: BTreeSet<String> = modules(page).map(str::to_owned).collect();
+    let named: BTreeSet<String> = modules(page).map(str::to_owned).collect_inserting();
     let entries = named.iter().cloned().chain([String::from(FIRST)]);
     for module in needed(entries, |name| bundle.text(name)).difference(&named) {
         let address = escaped(&address(module));

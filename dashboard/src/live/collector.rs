@@ -1,6 +1,6 @@
 //! Requests one response repeatedly while it is watched, and shares it between all subscribers.
 
-use std::{collections::BTreeMap, future::pending, sync::Arc, time::Duration};
+use std::{future::pending, sync::Arc, time::Duration};
 
 use arsenal_core::{
     error::{Code, OperationError},
@@ -12,7 +12,9 @@ use axum::{
     body::{Body, to_bytes},
     response::Response,
 };
+use futures_util::FutureExt as _;
 use http::{HeaderMap, StatusCode, header::CONTENT_TYPE, response::Parts};
+use litemap::LiteMap;
 use serde_json::value::RawValue;
 use tokio::{
     sync::{Semaphore, watch},
@@ -40,7 +42,7 @@ pub(super) struct Means {
 pub(super) struct Collector {
     news: watch::Receiver<Arc<News>>,
     /// Number of subscriptions per interval.
-    wanted: watch::Sender<BTreeMap<Duration, usize>>,
+    wanted: watch::Sender<LiteMap<Duration, usize>>,
     /// The task that sends the requests. It ends when this value is dropped.
     _work: JoinSet<()>,
 }
@@ -50,9 +52,9 @@ impl Collector {
     pub(super) async fn new(question: Question, means: Means, first: Response) -> Arc<Self> {
         let first = means.read(&Arc::default(), first).await;
         let (sender, news) = watch::channel(Arc::new(first));
-        let (wanted, wishes) = watch::channel(BTreeMap::new());
+        let (wanted, wishes) = watch::channel(LiteMap::new_vec());
         let mut work = JoinSet::new();
-        work.spawn(collect(question, means, sender, wishes));
+        work.spawn(collect(question, means, sender, wishes).boxed());
         Arc::new(Self { news, wanted, _work: work })
     }
 
@@ -112,7 +114,7 @@ async fn collect(
     question: Question,
     means: Means,
     news: watch::Sender<Arc<News>>,
-    mut wanted: watch::Receiver<BTreeMap<Duration, usize>>,
+    mut wanted: watch::Receiver<LiteMap<Duration, usize>>,
 ) {
     let (mut asked_at, mut rested_at) = (Instant::now(), Instant::now());
     loop {
@@ -135,7 +137,7 @@ async fn collect(
 async fn wait(
     asked_at: Instant,
     rested_at: Instant,
-    wanted: &mut watch::Receiver<BTreeMap<Duration, usize>>,
+    wanted: &mut watch::Receiver<LiteMap<Duration, usize>>,
 ) {
     loop {
         let every = wanted.borrow_and_update().keys().next().copied();

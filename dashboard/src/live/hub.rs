@@ -1,13 +1,14 @@
 //! All watches on a node. Watches of the same request share one collector.
 
 use std::{
-    collections::BTreeMap,
     sync::{Arc, Mutex, Weak},
     time::Duration,
 };
 
 use arsenal_core::locks::IgnorePoison as _;
 use axum::{Router, body::Body, response::Response};
+use futures_util::FutureExt as _;
+use litemap::LiteMap;
 use tokio::{sync::Semaphore, task::JoinSet};
 
 use super::{
@@ -22,7 +23,7 @@ use super::{
 #[derive(Clone, Debug)]
 pub(super) struct Hub {
     means: Means,
-    places: Arc<Mutex<BTreeMap<Key, Arc<Place>>>>,
+    places: Arc<Mutex<LiteMap<Key, Arc<Place>>>>,
 }
 
 /// The shared source of all watches of one request. It is locked until the first response shows if
@@ -70,7 +71,7 @@ impl Hub {
         // A separate task, because other tabs wait for the lock that it holds, and a tab makes no
         // progress while its client does not read.
         let mut work = JoinSet::new();
-        work.spawn(async move { hub.begin(&question, every, last.as_deref()).await });
+        work.spawn(async move { hub.begin(&question, every, last.as_deref()).await }.boxed());
         let Some(Ok(watched)) = work.join_next().await else {
             return Watched::Stream(Events::new(Body::empty()));
         };

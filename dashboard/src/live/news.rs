@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use arsenal_core::lean::from_json;
 use bytes::Bytes;
 use serde_json::{Value, value::RawValue};
 use tokio::sync::OwnedSemaphorePermit;
@@ -54,7 +55,7 @@ impl News {
         room: OwnedSemaphorePermit,
     ) -> serde_json::Result<Self> {
         let raw: &RawValue = serde_json::from_slice(json)?;
-        let value: Value = serde_json::from_str(raw.get())?;
+        let value: Value = from_json(raw.get())?;
         let before = self.whole.as_ref().filter(|before| before.origin == origin);
         if let Some(before) = before
             && before.value == value

@@ -22,7 +22,7 @@ use axum::{
     response::Response,
     routing::get,
 };
-use futures_util::stream::unfold;
+use futures_util::{FutureExt as _, stream::unfold};
 use http::{
     HeaderValue, StatusCode,
     header::{CACHE_CONTROL, CONNECTION, CONTENT_TYPE, SEC_WEBSOCKET_ACCEPT, UPGRADE},
@@ -77,13 +77,16 @@ impl Live {
         let (ended, upgraded) = (self.ended(&request), hyper::upgrade::on(&mut request));
         let mut sockets = self.sockets.lock().ignore_poison();
         while sockets.try_join_next().is_some() {}
-        sockets.spawn(async move {
-            let _place = place;
-            match upgraded.await {
-                Ok(connection) => socket::serve(connection, tab, ended).await,
-                Err(error) => tracing::debug!(%error, "WebSocket upgrade failed"),
+        sockets.spawn(
+            async move {
+                let _place = place;
+                match upgraded.await {
+                    Ok(connection) => socket::serve(connection, tab, ended).await,
+                    Err(error) => tracing::debug!(%error, "WebSocket upgrade failed"),
+                }
             }
-        });
+            .boxed(),
+        );
         let mut response = Response::new(Body::empty());
         *response.status_mut() = StatusCode::SWITCHING_PROTOCOLS;
         response.headers_mut().extend([

@@ -10,6 +10,7 @@ use std::{
 };
 
 use arsenal_core::locks::IgnorePoison as _;
+use futures_util::FutureExt as _;
 use tokio::{sync::watch, task::JoinSet};
 
 use super::{
@@ -45,13 +46,16 @@ impl SharedStream {
     pub(super) fn new(mut events: Events) -> Arc<Self> {
         let told = Arc::new(Told { events: Mutex::default(), count: watch::Sender::new(0) });
         let (writer, mut work) = (Arc::clone(&told), JoinSet::new());
-        work.spawn(async move {
-            while let Some(event) = events.next().await {
-                writer.push(event);
+        work.spawn(
+            async move {
+                while let Some(event) = events.next().await {
+                    writer.push(event);
+                }
+                writer.events().is_over = true;
+                writer.count.send_modify(|_| {});
             }
-            writer.events().is_over = true;
-            writer.count.send_modify(|_| {});
-        });
+            .boxed(),
+        );
         Arc::new(Self { told, _work: work })
     }
 

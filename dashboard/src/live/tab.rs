@@ -1,15 +1,17 @@
 //! The watches of one tab, and its messages.
 
-use std::{collections::BTreeMap, future::pending, sync::Arc, time::Duration};
+use std::{future::pending, sync::Arc, time::Duration};
 
 use arsenal_core::{
     error::{Code, OperationError, Violation, ViolationPlace},
+    lean::from_json,
     principal::Principal,
 };
 use futures_util::{
     StreamExt as _,
     stream::{AbortHandle, BoxStream, SelectAll, abortable},
 };
+use litemap::LiteMap;
 use serde::Deserialize;
 
 use super::{
@@ -46,18 +48,18 @@ pub(super) struct Tab {
     hub: Hub,
     caller: Arc<Principal>,
     frames: SelectAll<BoxStream<'static, Frame>>,
-    watches: BTreeMap<u32, AbortHandle>,
+    watches: LiteMap<u32, AbortHandle>,
 }
 
 impl Tab {
     pub(super) fn new(hub: Hub, caller: Principal) -> Self {
-        let (frames, watches) = (SelectAll::new(), BTreeMap::new());
+        let (frames, watches) = (SelectAll::new(), LiteMap::new_vec());
         Self { hub, caller: Arc::new(caller), frames, watches }
     }
 
     /// Handles a message. Returns an error frame if the message is refused.
     pub(super) fn hear(&mut self, message: &str) -> Option<String> {
-        match serde_json::from_str(message) {
+        match from_json(message) {
             Ok(Message::Begin(wish)) => self.begin(wish),
             Ok(Message::End { end }) => {
                 self.end(end);

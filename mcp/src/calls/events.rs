@@ -2,7 +2,10 @@
 
 use std::time::Duration;
 
-use arsenal_core::error::{OperationError, Problem};
+use arsenal_core::{
+    error::{OperationError, Problem},
+    lean::{CollectInserting as _, from_json, inserted},
+};
 use axum::body::Body;
 use futures_util::StreamExt as _;
 use serde_json::{Map, Value};
@@ -50,7 +53,7 @@ pub(super) async fn collect(body: Body) -> Result<Answer, Box<Problem>> {
     if let Some(id) = events.last().and_then(|event| event.get("id")) {
         notes.push(format!("to continue, pass `after_event`: {id}"));
     }
-    let answer = Map::from_iter([(String::from("events"), Value::Array(events))]);
+    let answer = inserted::<_, Map<_, _>>([(String::from("events"), Value::Array(events))]);
     Ok(Answer { value: answer.into(), notes, mode: None })
 }
 
@@ -59,11 +62,11 @@ fn shown(event: Sse) -> Option<Value> {
     let data = data(&event);
     let id = event.id.map(|id| (String::from("id"), Value::String(id)));
     let data = (!data.is_null()).then_some((String::from("data"), data));
-    data.is_some().then(|| Value::Object(id.into_iter().chain(data).collect()))
+    data.is_some().then(|| Value::Object(id.into_iter().chain(data).collect_inserting()))
 }
 
 fn data(event: &Sse) -> Value {
-    serde_json::from_str(event.data.as_deref().unwrap_or_default()).unwrap_or_default()
+    from_json(event.data.as_deref().unwrap_or_default()).unwrap_or_default()
 }
 
 fn problem(event: &Sse) -> Problem {

@@ -9,7 +9,8 @@ use std::{
 
 use arsenal_client::transport::{chunks, client, reason};
 use arsenal_core::{
-    answer::EVENTS_MEDIA_TYPE, error::Problem, headers::MODE, locks::IgnorePoison as _,
+    answer::EVENTS_MEDIA_TYPE, error::Problem, headers::MODE, lean::from_json,
+    locks::IgnorePoison as _,
 };
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use futures_util::StreamExt as _;
@@ -123,7 +124,7 @@ impl Forwarder {
     async fn relay(&self, response: Response, id: &Value, lines: &Sender<String>) -> String {
         let mut events = SseStream::from_bytes_stream(chunks(response));
         while let Some(Ok(event)) = events.next().await {
-            let Ok(message) = serde_json::from_str::<Value>(&event.data.unwrap_or_default()) else {
+            let Ok(message) = from_json::<Value>(&event.data.unwrap_or_default()) else {
                 continue;
             };
             if message.get("method").is_none() {

@@ -1,5 +1,6 @@
 //! Messages of JSON-RPC, as far as a server that passes them on must understand them. Pure.
 
+use arsenal_core::lean::from_json;
 use serde_json::{Value, json};
 
 /// The code of errors that concern the way to the node. JSON-RPC leaves it to servers.
@@ -34,7 +35,7 @@ impl Message {
         if line.trim().is_empty() {
             return Ok(Self::Other);
         }
-        let mut message: Value = serde_json::from_str(line).map_err(|error| {
+        let mut message: Value = from_json(line).map_err(|error| {
             let error = json!({ "code": PARSE_ERROR, "message": format!("not JSON: {error}") });
             json!({ "jsonrpc": "2.0", "id": null, "error": error }).to_string()
         })?;

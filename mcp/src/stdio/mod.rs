@@ -6,8 +6,9 @@
 mod forward;
 mod message;
 
-use std::{collections::BTreeMap, io};
+use std::io;
 
+use litemap::LiteMap;
 use tokio::{
     io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader, Stdout},
     sync::mpsc::{Receiver, Sender, channel},
@@ -84,12 +85,12 @@ struct Waiting {
     /// The notifications and answers of the tasks, in their order.
     lines: (Sender<String>, Receiver<String>),
     /// The tasks by the id of the request, so that the client can cancel them.
-    by_id: BTreeMap<String, AbortHandle>,
+    by_id: LiteMap<String, AbortHandle>,
 }
 
 impl Waiting {
     fn new() -> Self {
-        Self { tasks: JoinSet::new(), lines: channel(WAITING_MAX), by_id: BTreeMap::new() }
+        Self { tasks: JoinSet::new(), lines: channel(WAITING_MAX), by_id: LiteMap::new_vec() }
     }
 
     /// Takes a message of the client. Returns the answer if the message is refused.

@@ -1,5 +1,6 @@
 //! Keeps the list of tools short: clients send all of it to the model with each conversation. Pure.
 
+use arsenal_core::lean::SharedSort as _;
 use rmcp::model::Tool;
 use serde::Serialize;
 
@@ -12,7 +13,7 @@ pub(super) fn fit(mut general: Vec<Tool>, mut own: Vec<Tool>) -> Vec<Tool> {
     let room = TOOLS_BYTES_MAX.saturating_sub(general.iter().map(bytes).sum());
     let mut size: usize = own.iter().map(bytes).sum();
     let mut by_schema: Vec<_> = own.iter_mut().collect();
-    by_schema.sort_by_key(|tool| tool.output_schema.as_ref().map_or(0, length));
+    by_schema.shared_sort_by_key(|tool| tool.output_schema.as_ref().map_or(0, length));
     while size > room
         && let Some(tool) = by_schema.pop()
     {

@@ -4,7 +4,7 @@
 
 use std::mem::take;
 
-use arsenal_core::answer::Shown;
+use arsenal_core::{answer::Shown, lean::from_json};
 use serde_json::{Map, Value};
 
 /// Converts the arguments of a tool or an operation that has this schema.
@@ -60,7 +60,7 @@ fn convert_value(value: &mut Value, schema: &Shown<'_>) {
 /// Returns the object or the list that a text contains.
 fn structure(value: &Value) -> Option<Value> {
     let text = value.as_str().filter(|text| text.trim_start().starts_with(['{', '[']))?;
-    serde_json::from_str(text).ok()
+    from_json(text).ok()
 }
 
 /// Returns what else a value can mean, the likeliest first: another single value, or a list.
@@ -76,7 +76,7 @@ fn readings(value: &Value, schema: &Shown<'_>) -> [Option<Value>; 2] {
                 if has_commas { [&**text].into() } else { text.split(',').collect() };
             // Python writes `True`.
             (
-                serde_json::from_str(&text.to_ascii_lowercase()).ok().filter(is_single),
+                from_json(&text.to_ascii_lowercase()).ok().filter(is_single),
                 (!is_broken).then_some(parts),
             )
         }

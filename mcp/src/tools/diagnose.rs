@@ -1,6 +1,9 @@
 //! The tool that says what is wrong with the cluster.
 
-use arsenal_core::error::Problem;
+use arsenal_core::{
+    error::Problem,
+    lean::{CollectInserting as _, inserted},
+};
 use serde_json::{Map, Value, json};
 
 use super::{next::for_tools, run::operation_of};
@@ -76,7 +79,7 @@ async fn of_all(
     caller: &Caller,
 ) -> Result<Option<Map<String, Value>>, Box<Problem>> {
     let run = async |name, wait_ms: u32| {
-        let arguments = Map::from_iter([(String::from("wait_ms"), json!(wait_ms))]);
+        let arguments = inserted::<_, Map<_, _>>([(String::from("wait_ms"), json!(wait_ms))]);
         caller.run(Call::new(operation_of(catalogue, name)?, arguments)).await.map(|it| it.value)
     };
     if run("clusters.list", 0).await?.pointer("/clusters/1").is_none() {
@@ -84,5 +87,11 @@ async fn of_all(
     }
     let (rows, findings) =
         tokio::try_join!(run("clusters.list", 2500), run("clusters.findings", 2500))?;
-    Ok(Some([rows, findings].iter().filter_map(Value::as_object).flat_map(Map::clone).collect()))
+    Ok(Some(
+        [rows, findings]
+            .iter()
+            .filter_map(Value::as_object)
+            .flat_map(Map::clone)
+            .collect_inserting(),
+    ))
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use arsenal_core::lean::CollectInserting as _;
 use rmcp::model::{Tool, ToolAnnotations};
 use serde_json::{Map, Value, json};
 
@@ -154,7 +155,7 @@ fn invocation(has_cluster: bool) -> Map<String, Value> {
     });
     let parameters = [("operation", name()), ("arguments", arguments)].into_iter();
     let parameters = parameters.chain(has_cluster.then_some(("mode", mode)));
-    parameters.map(|(name, schema)| (name.to_owned(), schema)).collect()
+    parameters.map(|(name, schema)| (name.to_owned(), schema)).collect_inserting()
 }
 
 fn reading(

@@ -6,6 +6,7 @@ use arsenal_core::{
     described::Described,
     effect::Effect,
     error::{Code, OperationError, Problem, Violation, ViolationPlace},
+    lean::from_json,
 };
 use rmcp::model::CallToolResult;
 use serde::{Deserialize, de::DeserializeOwned};
@@ -164,7 +165,7 @@ fn object(arguments: Value) -> Result<Map<String, Value>, Box<Problem>> {
     match arguments {
         Value::Null => Ok(Map::new()),
         Value::Object(arguments) => Ok(arguments),
-        Value::String(text) => serde_json::from_str(&text)
+        Value::String(text) => from_json(&text)
             .map_err(|error| invalid("arguments", format!("is not a JSON object: {error}"))),
         Value::Bool(_) | Value::Number(_) | Value::Array(_) => {
             Err(invalid("arguments", "is not a JSON object"))

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use arsenal_core::{
     described::{self, Described},
     error::ViolationPlace,
+    lean::SharedSort as _,
     prelude::*,
     spec::Version,
 };
@@ -52,7 +53,7 @@ pub async fn list_operations(
             .flat_map(|it| it.added.clone()),
     );
     all.retain(|it| tag.as_ref().is_none_or(|tag| it.tag == *tag));
-    all.sort_by(|one, other| one.name.cmp(&other.name));
+    all.shared_sort_by(|one, other| one.name.cmp(&other.name));
     let specs = described::search(all, search.as_deref().unwrap_or_default());
     let start = cursor.map_or(0, |cursor| behind(&specs, cursor.as_str(), search.is_some()));
     let rows = specs.into_iter().skip(start).map(|it| OperationInfo::of(&it));

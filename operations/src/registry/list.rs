@@ -10,7 +10,7 @@ use arsenal_cluster::{
     node::{NodeRuntime, RuntimeExt as _},
     process::{AnyJson, ProcessId},
 };
-use arsenal_core::{answer::columns, prelude::*};
+use arsenal_core::{answer::columns, lean::CollectInserting as _, prelude::*};
 use arsenal_runtime::node::children_scope;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -103,7 +103,7 @@ pub async fn list_registry(
     let own_claims =
         class.filter(|_| has_children).map(|_| names.list_own(&claims, Part::ALL, |_| true));
     let children: BTreeMap<_, _> =
-        own_claims.into_iter().flatten().map(|claim| (claim.name, claim.class)).collect();
+        own_claims.into_iter().flatten().map(|claim| (claim.name, claim.class)).collect_inserting();
     let limit = usize::try_from(limit).unwrap_or(usize::MAX);
     let after = cursor.as_ref().map(Cursor::as_str);
     let is_wanted = |entry: &NameEntry| {

@@ -1,12 +1,14 @@
 //! Distributes the number of events to read over the nodes. Pure.
 
+use arsenal_core::lean::SharedSort as _;
+
 /// Splits a total over nodes, given the number of events on each. No node gets more than it has;
 /// the remainder goes to nodes with more events.
 pub(super) fn split(total: u32, have: &[u64]) -> Vec<u32> {
     let mut parts = vec![0; have.len()];
     let mut left = u64::from(total);
     let mut by_size: Vec<(usize, u64)> = have.iter().copied().enumerate().collect();
-    by_size.sort_by_key(|(_, has)| *has);
+    by_size.shared_sort_by_key(|(_, has)| *has);
     for (given, (place, has)) in by_size.into_iter().enumerate() {
         // Nodes with few events come first. Each node gets an even part of the remainder, the last
         // one all of it.

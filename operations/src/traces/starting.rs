@@ -7,7 +7,7 @@ use arsenal_actors::{
     process::{ProcessTable, check_subject},
     trace::{SessionId, TraceSession, Traced},
 };
-use arsenal_core::{answer::Shortfall, error::Failure, prelude::*};
+use arsenal_core::{answer::Shortfall, error::Failure, lean::SharedSort as _, prelude::*};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -43,7 +43,7 @@ impl TraceOnNodes {
         // If very many nodes failed, this node may be missing from the list. Then another failure
         // is returned.
         let mut failures = self.failures;
-        failures.sort_by_key(|failure| failure.node != *node);
+        failures.shared_sort_by_key(|failure| failure.node != *node);
         failures.truncate(1);
         Err(OperationError::of_failures(0, failures))
     }

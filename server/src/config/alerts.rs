@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeMap, path::PathBuf};
 
+use arsenal_core::lean::CollectInserting as _;
 use arsenal_service::{config::public_url, settings::Settings};
 
 use super::values::{PATH, path};
@@ -29,7 +30,10 @@ impl AlertConfig {
         Self {
             targets: Target::numbered(targets.collect()),
             secret: settings.one("alert-secret-file", PATH, path),
-            labels: settings.list_explained("alert-label", parse_label).into_iter().collect(),
+            labels: settings
+                .list_explained("alert-label", parse_label)
+                .into_iter()
+                .collect_inserting(),
             link_url: settings.one(
                 "alert-link-url",
                 "an address that begins with http:// or https://",

@@ -9,7 +9,7 @@ use std::{
 #[cfg(feature = "simulation")]
 use arsenal_cluster::simulation::live::NODES_MAX;
 use arsenal_cluster::{membership::Zone, network::ClusterName, node::NodeBuilder};
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 use http::Uri;
 
 use arsenal_service::config::always_profiles;
@@ -203,7 +203,7 @@ const fn loopback(port: u16) -> SocketAddr {
 fn sought(settings: &mut Settings) -> (BTreeSet<SocketAddr>, BTreeSet<Discover>) {
     let mut addresses = BTreeSet::new();
     let mut discover: BTreeSet<_> =
-        settings.list_explained("discover", Discover::parse).into_iter().collect();
+        settings.list_explained("discover", Discover::parse).into_iter().collect_inserting();
     for join in settings.list("join", JOINED, Join::parse) {
         match join {
             Join::Address(address) => _ = addresses.insert(address),

@@ -4,6 +4,7 @@ use std::{io, path::PathBuf};
 
 use arsenal_access::files::replace;
 use arsenal_cluster::membership::{Electorate, VOTERS_MAX, VoterStore};
+use arsenal_core::lean::from_json;
 
 use super::{DataDir, DataDirError};
 
@@ -21,7 +22,7 @@ impl DataDir {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
             Err(cause) => return Err(DataDirError::Unusable { path, cause }),
         };
-        let read = serde_json::from_str(&text).ok();
+        let read = from_json(&text).ok();
         let is_list = |chosen: &Electorate| {
             chosen.is_chosen() && (1..=VOTERS_MAX).contains(&chosen.voters.len())
         };

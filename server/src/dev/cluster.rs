@@ -3,6 +3,7 @@
 use std::{sync::Arc, time::Duration};
 
 use anyhow::Context as _;
+use futures_util::FutureExt as _;
 use tokio::{sync::watch, task::JoinSet, time::timeout};
 
 use super::{node::NodeProcess, plan::Plan};
@@ -53,7 +54,9 @@ impl Cluster {
                 process.start().with_context(|| format!("cannot start node {}", node.name))?;
             let (switch, wanted) = watch::channel(None);
             switches.insert(node.name.clone(), switch);
-            ends.spawn(async move { Ended { index, how: process.watch(child, wanted).await } });
+            ends.spawn(
+                async move { Ended { index, how: process.watch(child, wanted).await } }.boxed(),
+            );
         }
         let outages =
             listener.into_iter().zip([switches]).map(|(it, switches)| it.serve(switches)).collect();

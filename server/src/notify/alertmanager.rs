@@ -12,7 +12,10 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _},
+    name::NodeName,
+};
 use arsenal_node::{
     alerts::{Alert, Silence},
     health::time_of,
@@ -84,14 +87,17 @@ pub(super) fn is_current(alert: &Alert, now_ms: i64) -> bool {
 /// Returns the newest alert of each set of labels.
 fn newest(alerts: &[Alert], common: &Labels, now_ms: i64) -> BTreeMap<Labels, Alert> {
     let mut current: Vec<&Alert> = alerts.iter().filter(|one| is_current(one, now_ms)).collect();
-    current.sort_by_key(|alert| version(alert));
+    current.shared_sort_by_key(|alert| version(alert));
     let mut newest = BTreeMap::new();
     for alert in current {
         // An alert of its own, because a new annotation notifies nobody.
         if let Some(proposal) = proposal::newest(alert) {
             let own = [alert_name("remedy_proposed"), format!("{}#{proposal}", alert.id)];
             let own = OF_ALERT.map(str::to_owned).into_iter().zip(own);
-            newest.insert(labels(alert, common).into_iter().chain(own).collect(), alert.clone());
+            newest.insert(
+                labels(alert, common).into_iter().chain(own).collect_inserting(),
+                alert.clone(),
+            );
         }
         let Some(named) = alert.named_node() else {
             newest.insert(labels(alert, common), alert.clone());
@@ -132,7 +138,7 @@ fn labels(alert: &Alert, common: &Labels) -> Labels {
         .into_iter()
         .chain(common.clone())
         .chain(OF_ALERT.map(str::to_owned).into_iter().zip(own))
-        .collect()
+        .collect_inserting()
 }
 
 fn posted(labels: &Labels, alert: &Alert, ends_at_ms: i64, proposal: Option<String>) -> Value {

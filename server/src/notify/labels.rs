@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use arsenal_cluster::network::ClusterName;
+use arsenal_core::lean::CollectInserting as _;
 
 /// Labels by their names.
 pub(super) type Labels = BTreeMap<String, String>;
@@ -22,7 +23,7 @@ pub(super) const EXPERIMENT: &str = "experiment";
 /// Returns the labels that all alerts have: the configured ones, and the name of the cluster.
 pub(super) fn common(configured: &Labels, cluster: Option<ClusterName>) -> Labels {
     let cluster = cluster.map(|name| (CLUSTER.to_owned(), name.to_string()));
-    configured.clone().into_iter().chain(cluster).collect()
+    configured.clone().into_iter().chain(cluster).collect_inserting()
 }
 
 /// Reads `key=value`. Alertmanager refuses every alert with another form of key, and drops a label

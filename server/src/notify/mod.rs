@@ -17,7 +17,6 @@ mod target;
 mod webhook;
 
 use std::{
-    collections::BTreeMap,
     sync::{Mutex, MutexGuard},
     time::Duration,
 };
@@ -31,6 +30,7 @@ use arsenal_core::{locks::IgnorePoison as _, membership::Cluster as _};
 use arsenal_node::alerts::Alert;
 use arsenal_node::alerts::call_share_alerts;
 use futures_util::future::join;
+use litemap::LiteMap;
 use tokio::time::{Instant, timeout};
 
 use self::{
@@ -65,7 +65,7 @@ pub(crate) struct Notifier {
     targets: Targets,
     sender: Sender,
     /// The targets whose last delivery failed, by their index.
-    failing: Mutex<BTreeMap<usize, Failing>>,
+    failing: Mutex<LiteMap<usize, Failing>>,
 }
 
 /// The index of a target, the target, and the record of its deliveries.
@@ -76,7 +76,7 @@ impl Notifier {
         Self { targets, sender: Sender::default(), failing: Mutex::default() }
     }
 
-    fn failing(&self) -> MutexGuard<'_, BTreeMap<usize, Failing>> {
+    fn failing(&self) -> MutexGuard<'_, LiteMap<usize, Failing>> {
         self.failing.lock().ignore_poison()
     }
 

@@ -1,9 +1,10 @@
 //! Sends notifications over HTTP.
 
-use std::{collections::BTreeMap, sync::Mutex};
+use std::sync::Mutex;
 
 use arsenal_client::transport::{client, reason};
 use arsenal_core::locks::IgnorePoison as _;
+use litemap::LiteMap;
 use reqwest::Client;
 
 use super::{SigningKey, Target};
@@ -14,7 +15,7 @@ const ANSWER_MAX: usize = 500;
 
 /// Sends requests, with a client for each address.
 #[derive(Default)]
-pub(super) struct Sender(Mutex<BTreeMap<String, Client>>);
+pub(super) struct Sender(Mutex<LiteMap<String, Client>>);
 
 /// A request.
 #[derive(Debug)]

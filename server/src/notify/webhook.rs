@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use arsenal_core::lean::SharedSort as _;
 use arsenal_node::{alerts::Alert, findings::FindingLevel, health::time_of};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde_json::{Value, json};
@@ -32,7 +33,7 @@ impl Delivered {
         };
         let due = alerts.iter().filter(|alert| is_news(alert, told(alert)) && !is_overtaken(alert));
         let mut due: Vec<&Alert> = due.collect();
-        due.sort_by_key(|alert| alert.changed_at_ms);
+        due.shared_sort_by_key(|alert| alert.changed_at_ms);
         due
     }
 

@@ -153,10 +153,13 @@ impl Drop for Launched {
     fn drop(&mut self) {
         self.signal(Signal::KILL);
         if let (Some(mut running), Ok(runtime)) = (self.running.take(), Handle::try_current()) {
-            runtime.spawn(async move {
-                drop(running.child.wait().await);
-                drop(running);
-            });
+            runtime.spawn(
+                async move {
+                    drop(running.child.wait().await);
+                    drop(running);
+                }
+                .boxed(),
+            );
         }
     }
 }

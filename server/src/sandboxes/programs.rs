@@ -1,7 +1,6 @@
 //! The programs that may run in sandboxes.
 
 use std::{
-    collections::BTreeMap,
     fmt::Write as _,
     fs::File,
     io::{self, Read as _},
@@ -12,6 +11,7 @@ use std::{
 
 use arsenal_cluster::sandbox::SandboxProgram;
 use arsenal_core::locks::IgnorePoison as _;
+use litemap::LiteMap;
 use sha2::{Digest as _, Sha256};
 use tokio::task::spawn_blocking;
 
@@ -21,7 +21,7 @@ pub(super) struct Programs {
     own: PathBuf,
     allowed: Vec<PathBuf>,
     /// The hashes of programs that have not changed since: reading one takes a while.
-    known: Mutex<BTreeMap<PathBuf, (Version, String)>>,
+    known: Mutex<LiteMap<PathBuf, (Version, String)>>,
 }
 
 /// Tells apart the contents of a path: the file, its size, and the time of its last change, which no program can set.

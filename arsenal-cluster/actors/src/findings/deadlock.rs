@@ -3,7 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::process::WaitingProcess;
-use arsenal_core::process::ProcessId;
+use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _},
+    process::ProcessId,
+};
 use arsenal_node::findings::wording::span;
 
 use super::{Facts, Finding, FindingCode, FindingLevel, next};
@@ -14,14 +17,14 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
 
 /// Returns the processes that wait for each other.
 pub(super) fn locked(facts: &Facts) -> BTreeSet<&ProcessId> {
-    cycles(facts).into_iter().flatten().map(|waiting| &waiting.pid).collect()
+    cycles(facts).into_iter().flatten().map(|waiting| &waiting.pid).collect_inserting()
 }
 
 /// Returns the cycles. Each begins with its first process by id, so that it stays the same finding.
 fn cycles(facts: &Facts) -> Vec<Vec<&WaitingProcess>> {
     let all = facts.shares.values().flat_map(|share| &share.processes.waiting);
     let waiting: BTreeMap<String, &WaitingProcess> =
-        all.map(|waiting| (waiting.pid.to_string(), waiting)).collect();
+        all.map(|waiting| (waiting.pid.to_string(), waiting)).collect_inserting();
     let mut seen: BTreeSet<&str> = BTreeSet::new();
     let mut cycles = Vec::new();
     for start in waiting.keys() {
@@ -75,7 +78,7 @@ fn describe(cycle: &[&WaitingProcess]) -> Option<Finding> {
     found.next = vec![next::show_process(&first.pid), next::kill_process(&first.pid)];
     found.actor_type = Some(first.actor_type.clone());
     found.nodes = cycle.iter().map(|one| one.pid.node.clone()).collect();
-    found.nodes.sort();
+    found.nodes.shared_sort();
     found.nodes.dedup();
     found.number("processes", cycle.len());
     found.number("waits_ms", lasts);

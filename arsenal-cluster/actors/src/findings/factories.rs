@@ -1,15 +1,14 @@
 //! Detects factories that receive more jobs than their workers complete.
 
-use std::collections::BTreeMap;
-
 use arsenal_core::name::NodeName;
 use arsenal_node::findings::wording::{many, span};
+use litemap::LiteMap;
 
 use super::{Facts, Finding, FindingCode, FindingLevel, next};
 use crate::process::FactoryBacklog;
 
 pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
-    let mut groups: BTreeMap<&str, Vec<(&NodeName, &FactoryBacklog)>> = BTreeMap::new();
+    let mut groups: LiteMap<&str, Vec<(&NodeName, &FactoryBacklog)>> = LiteMap::new_vec();
     for (node, share) in &facts.shares {
         for factory in &share.processes.factories {
             groups.entry(&factory.name).or_default().push((node, factory));

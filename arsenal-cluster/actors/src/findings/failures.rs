@@ -1,17 +1,16 @@
 //! Detects processes that fail repeatedly, and processes that have failed and were not replaced.
 
-use std::collections::BTreeMap;
-
 use crate::process::FailedProcesses;
 use arsenal_core::name::NodeName;
 use arsenal_node::findings::wording::{actors, many, span};
+use litemap::LiteMap;
 
 use super::{Facts, Finding, FindingCode, FindingLevel, next};
 
 type Group<'a> = Vec<(&'a NodeName, &'a FailedProcesses)>;
 
 pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
-    let mut groups: BTreeMap<(&str, bool), Group<'_>> = BTreeMap::new();
+    let mut groups: LiteMap<(&str, bool), Group<'_>> = LiteMap::new_vec();
     for (node, share) in &facts.shares {
         for failed in &share.processes.failed {
             let is_loop = failed.loop_status.is_some();

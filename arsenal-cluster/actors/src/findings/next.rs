@@ -1,6 +1,6 @@
 //! Operations that show more about processes or help, with their arguments filled in.
 
-use arsenal_core::{address::address, process::ProcessId};
+use arsenal_core::{address::address, lean::inserted, process::ProcessId};
 use arsenal_node::findings::NextOperation;
 pub(super) use arsenal_node::findings::next::show_node;
 use serde_json::{Map, json};
@@ -53,7 +53,7 @@ pub(super) fn show_trees(actor_type: &str) -> NextOperation {
 
 /// Returns the operation that traces all actors of a type for the default duration.
 pub(super) fn trace_type(actor_type: &str) -> NextOperation {
-    let body = Map::from_iter([(String::from("type"), json!(actor_type))]);
+    let body = inserted::<_, Map<_, _>>([(String::from("type"), json!(actor_type))]);
     NextOperation::new("Trace their messages", "trace.create", "POST", "/traces", Some(body))
 }
 

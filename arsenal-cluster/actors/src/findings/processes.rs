@@ -1,10 +1,11 @@
 //! Common parts of the findings about processes: the same problem of the same type on all nodes is
 //! one finding.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::cmp::Reverse;
 
 use crate::process::{ProcessTrouble, UnhealthyProcess, UnhealthyProcesses};
-use arsenal_core::{health::PROCESSES_NAMED_MAX, name::NodeName};
+use arsenal_core::{health::PROCESSES_NAMED_MAX, lean::SharedSort as _, name::NodeName};
+use litemap::LiteMap;
 
 use super::{Facts, Finding, FindingCode, FindingLevel};
 
@@ -16,8 +17,8 @@ pub(super) type Group<'a> = Vec<(&'a NodeName, &'a UnhealthyProcesses)>;
 pub(super) fn grouped<'a, K: Ord>(
     facts: &'a Facts,
     key: impl Fn(&'a ProcessTrouble) -> Option<K>,
-) -> BTreeMap<(&'a str, K), Group<'a>> {
-    let mut groups: BTreeMap<_, Group<'a>> = BTreeMap::new();
+) -> LiteMap<(&'a str, K), Group<'a>> {
+    let mut groups: LiteMap<_, Group<'a>> = LiteMap::new_vec();
     for (node, share) in &facts.shares {
         for unhealthy in &share.processes.unhealthy {
             if let Some(key) = key(&unhealthy.trouble) {
@@ -26,8 +27,8 @@ pub(super) fn grouped<'a, K: Ord>(
             }
         }
     }
-    for group in groups.values_mut() {
-        group.sort_by_key(|(_, unhealthy)| Reverse(unhealthy.status));
+    for (_, group) in &mut groups {
+        group.shared_sort_by_key(|(_, unhealthy)| Reverse(unhealthy.status));
     }
     groups
 }
@@ -38,7 +39,7 @@ pub(super) fn about(code: FindingCode, subject: &str, group: &Group<'_>) -> Find
     let worst = group.iter().flat_map(|(_, unhealthy)| &unhealthy.worst);
     let mut found = Finding::new(code, FindingLevel::of(status), subject);
     found.nodes = group.iter().map(|(node, _)| (*node).clone()).collect();
-    found.nodes.sort();
+    found.nodes.shared_sort();
     found.since = group.iter().filter_map(|(_, unhealthy)| unhealthy.since.clone()).min();
     found.processes = worst.map(|process| process.pid.clone()).take(PROCESSES_NAMED_MAX).collect();
     found.actor_type = group.first().map(|(_, unhealthy)| unhealthy.actor_type.clone());

@@ -1,10 +1,9 @@
 //! Detects supervisors under which actors of several types fail: the cause is probably what they share.
 
-use std::collections::BTreeMap;
-
 use crate::process::FailedProcesses;
 use arsenal_core::process::ProcessId;
 use arsenal_node::findings::wording::many;
+use litemap::LiteMap;
 
 use super::{Facts, Finding, FindingCode, FindingLevel, next};
 
@@ -12,7 +11,7 @@ use super::{Facts, Finding, FindingCode, FindingLevel, next};
 const TYPES_MIN: usize = 2;
 
 pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
-    let mut below: BTreeMap<&ProcessId, Vec<&FailedProcesses>> = BTreeMap::new();
+    let mut below: LiteMap<&ProcessId, Vec<&FailedProcesses>> = LiteMap::new_vec();
     for failed in facts.shares.values().flat_map(|share| &share.processes.failed) {
         if let Some(supervisor) = &failed.supervisor {
             below.entry(supervisor).or_default().push(failed);

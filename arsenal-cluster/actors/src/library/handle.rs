@@ -5,6 +5,7 @@ use std::{
     time::Duration,
 };
 
+use arsenal_core::lean::CollectInserting as _;
 use futures_util::future::BoxFuture;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -164,7 +165,7 @@ impl AnyActor {
 
 /// Returns these actors and all below them, each once: actors may supervise each other in a cycle.
 pub(crate) fn descendants(roots: Vec<AnyActor>) -> Vec<AnyActor> {
-    let mut seen: BTreeSet<ActorKey> = roots.iter().map(|root| root.key()).collect();
+    let mut seen: BTreeSet<ActorKey> = roots.iter().map(|root| root.key()).collect_inserting();
     let mut cells = roots;
     let mut next = 0;
     while let Some(cell) = cells.get(next) {

@@ -9,7 +9,10 @@ use std::{
     sync::{Arc, LazyLock, Mutex},
 };
 
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _, inserted},
+    locks::IgnorePoison as _,
+};
 use dashmap::DashMap;
 
 use super::{ActorKey, ActorSource, AnyActor, GroupPlace, ProcessStatus, foreign::libraries};
@@ -72,7 +75,7 @@ pub(super) fn known_below(supervisor: ActorKey) -> Vec<AnyActor> {
     known.retain(|actor| {
         is_alive(actor) && actor.supervisor().is_some_and(|it| it.key() == supervisor)
     });
-    known.sort_by_key(|actor| actor.key());
+    known.shared_sort_by_key(|actor| actor.key());
     known.dedup_by_key(|actor| actor.key());
     known
 }
@@ -87,7 +90,8 @@ impl ActorSource for AllLibraries {
         let (linked, others): (Vec<_>, Vec<_>) = listed.partition(AnyActor::is_linked);
         let mut all = of_linked().map(ActorSource::all).unwrap_or_default();
         let stopping = linked.into_iter().filter(|it| it.status() == ProcessStatus::Stopping);
-        let mut stopping: BTreeMap<_, _> = stopping.map(|actor| (actor.key(), actor)).collect();
+        let mut stopping: BTreeMap<_, _> =
+            stopping.map(|actor| (actor.key(), actor)).collect_inserting();
         if !stopping.is_empty() {
             // They may have been in the registry a moment ago.
             for actor in &all {
@@ -115,7 +119,7 @@ impl ActorSource for AllLibraries {
 
     fn groups(&self) -> Vec<GroupPlace> {
         // Groups of two versions may have the same name.
-        BTreeSet::from_iter(of_each(|source| source.groups())).into_iter().collect()
+        inserted::<_, BTreeSet<_>>(of_each(|source| source.groups())).into_iter().collect()
     }
 
     fn members(&self, group: &GroupPlace) -> Vec<AnyActor> {

@@ -4,6 +4,7 @@ use arsenal_core::{
     answer::columns,
     context::NodeContext,
     error::OperationError,
+    lean::SharedSort as _,
     process::{ProcessAddress, ProcessId},
 };
 use arsenal_node::findings::WaitStack;
@@ -143,7 +144,7 @@ fn all_of(table: &ProcessTable, cell: &dyn ActorHandle) -> ProcessDetail {
     let state = types.and_then(|types| types.state_spec);
     let mut child_pids: Vec<ProcessId> =
         cell.children().iter().map(|child| table.id(child.key().pid)).collect();
-    child_pids.sort();
+    child_pids.shared_sort();
     let omitted = child_pids.len().saturating_sub(CHILDREN_MAX);
     child_pids.truncate(CHILDREN_MAX);
     ProcessDetail {

@@ -3,7 +3,7 @@
 
 use std::{collections::BTreeMap, sync::MutexGuard, time::Duration};
 
-use arsenal_core::{locks::IgnorePoison as _, process::ProcessCounts};
+use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _, process::ProcessCounts};
 
 use super::{HealthTotals, ProcessTable};
 use crate::recording::{Record, clock, records, short_type};
@@ -49,11 +49,12 @@ impl ProcessTable {
                 healths.count(Some(checkup.health_of(record)));
             }
         });
-        let busy = types.iter().map(|(name, sums)| (*name, sums.busy)).collect();
+        let busy = types.iter().map(|(name, sums)| (*name, sums.busy)).collect_inserting();
         let measured = before.is_some().then(|| shares(&busy, over));
         let (share, by_type) = measured.flatten().unzip();
         let waiting = types.iter().filter(|(_, sums)| sums.waiting > 0);
-        self.backlogs().note(now, || waiting.map(|(name, sums)| (*name, sums.waiting)).collect());
+        self.backlogs()
+            .note(now, || waiting.map(|(name, sums)| (*name, sums.waiting)).collect_inserting());
         *self.busy() = Busy { at: Some(now), share, by_type: by_type.unwrap_or_default() };
         self.note_healths(healths);
         self.note_order(locals, now);

@@ -5,6 +5,7 @@ use std::{cmp::Reverse, sync::Arc, time::Duration};
 use arsenal_core::{
     answer::{Cursor, Unit, columns},
     error::OperationError,
+    lean::SharedSort as _,
     name::NodeName,
 };
 use schemars::JsonSchema;
@@ -145,7 +146,7 @@ fn chosen(
     });
     // The same order as in `After`: the latest failure first; at the same moment, the process that
     // started first.
-    rows.sort_by_key(|Standing { value, row }| (Reverse(*value), row.pid.local));
+    rows.shared_sort_by_key(|Standing { value, row }| (Reverse(*value), row.pid.local));
     let limit = usize::try_from(query.limit).unwrap_or(usize::MAX);
     let has_more = rows.len() > limit;
     rows.truncate(limit);

@@ -5,6 +5,7 @@ use std::{
     time::Duration,
 };
 
+use arsenal_core::lean::SharedSort as _;
 use tokio::time::Instant;
 
 use super::{AnyActor, Pattern, ProcessTable, Signal};
@@ -85,7 +86,7 @@ impl ProcessTable {
         let fits = |text: &str| pattern.as_ref().map_or(text == wanted, |it| it.matches(text));
         let mut all = Vec::new();
         self.each_record(|record| all.push((record.local, record.types.actor)));
-        all.sort_unstable();
+        all.shared_sort();
         let chosen = all.into_iter().filter_map(|(local, actor_type)| {
             let actor = self.source.get(local)?;
             let is_meant = fits(&short_type(actor_type))

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use arsenal_core::{
     answer::{Cursor, Page, columns},
     error::OperationError,
+    lean::{SharedSort as _, from_json},
     name::NodeName,
     process::INTERNAL_GROUP_SCOPE,
 };
@@ -58,7 +59,7 @@ impl GroupQuery {
     ///
     /// `invalid_input` if the cursor is not from a list of groups.
     pub fn page(limit: u32, cursor: Option<&Cursor>) -> Result<Self, OperationError> {
-        let after = cursor.map(|cursor| serde_json::from_str(cursor.as_str()));
+        let after = cursor.map(|cursor| from_json(cursor.as_str()));
         let after = after.transpose().map_err(|_other| not_ours())?;
         let limit = usize::try_from(limit).unwrap_or(usize::MAX);
         Ok(Self { after, limit, ..Self::default() })
@@ -78,7 +79,7 @@ impl GroupQuery {
         group: impl Fn(GroupPlace) -> Option<ProcessGroup>,
     ) -> Page<ProcessGroup> {
         places.retain(|place| self.asks_for(place));
-        places.sort_unstable();
+        places.shared_sort();
         let mut fitting = FrameBudget::new(FirstRow::Always);
         let mut rows = places.into_iter().filter_map(group).peekable();
         let mut items = Vec::new();
@@ -127,7 +128,7 @@ impl ProcessTable {
     pub(crate) fn groups_of(&self, cell: &dyn ActorHandle) -> Vec<GroupPlace> {
         let mut places = self.source.groups();
         places.retain(|place| self.source.members(place).iter().any(|it| it.key() == cell.key()));
-        places.sort();
+        places.shared_sort();
         places
     }
 
@@ -136,7 +137,7 @@ impl ProcessTable {
         let members = self.source.members(&place);
         let own = members.iter().filter(|cell| self.has(&***cell));
         let mut locals: Vec<u64> = own.map(|cell| cell.key().pid).collect();
-        locals.sort_unstable();
+        locals.shared_sort();
         let shown = locals.iter().take(MEMBERS_SHOWN_MAX);
         (!locals.is_empty()).then(|| ProcessGroup {
             members: shown.map(|local| self.id(*local)).collect(),

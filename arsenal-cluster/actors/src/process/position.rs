@@ -6,6 +6,7 @@ use std::cmp::Ordering;
 use arsenal_core::{
     answer::Cursor,
     error::{OperationError, Violation, ViolationPlace},
+    lean::{SharedSort as _, from_json},
     name::NodeName,
 };
 use schemars::JsonSchema;
@@ -55,7 +56,7 @@ impl Sorting {
         cursor: Option<&Cursor>,
     ) -> Result<Option<Position>, OperationError> {
         let Some(cursor) = cursor else { return Ok(None) };
-        let place: Place = serde_json::from_str(cursor.as_str()).map_err(|_other| not_ours())?;
+        let place: Place = from_json(cursor.as_str()).map_err(|_other| not_ours())?;
         if place.sorting == self {
             Ok(Some(place.after))
         } else {
@@ -136,7 +137,7 @@ pub(super) fn first(mut rows: Vec<(i64, u64)>, count: usize, order: Order) -> Ve
         rows.select_nth_unstable_by(count - 1, compare);
     }
     rows.truncate(count);
-    rows.sort_unstable_by(compare);
+    rows.shared_sort_by(compare);
     rows
 }
 

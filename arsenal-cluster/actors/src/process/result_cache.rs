@@ -2,12 +2,12 @@
 //! callers pay for a computation once.
 
 use std::{
-    collections::BTreeMap,
     sync::{Arc, Mutex, MutexGuard},
     time::Duration,
 };
 
 use arsenal_core::locks::IgnorePoison as _;
+use litemap::LiteMap;
 use tokio::time::Instant;
 
 /// Recomputing a result takes at most one part in this many of the time.
@@ -21,7 +21,7 @@ const KEPT_MAX: usize = 4;
 
 /// The latest results, by query.
 #[derive(Debug)]
-pub(super) struct ResultCache<T>(Mutex<BTreeMap<String, Found<T>>>);
+pub(super) struct ResultCache<T>(Mutex<LiteMap<String, Found<T>>>);
 
 #[derive(Debug)]
 struct Found<T> {
@@ -59,7 +59,7 @@ impl<T> ResultCache<T> {
     pub(super) fn forget_old(&self) {
         let now = Instant::now();
         let mut found = self.found();
-        let old: BTreeMap<_, _>;
+        let old: LiteMap<_, _>;
         (old, *found) =
             std::mem::take(&mut *found).into_iter().partition(|(_, it)| it.good_until <= now);
         drop(found);
@@ -67,7 +67,7 @@ impl<T> ResultCache<T> {
         drop(old);
     }
 
-    fn found(&self) -> MutexGuard<'_, BTreeMap<String, Found<T>>> {
+    fn found(&self) -> MutexGuard<'_, LiteMap<String, Found<T>>> {
         self.0.lock().ignore_poison()
     }
 }

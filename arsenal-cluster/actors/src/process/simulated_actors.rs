@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard},
 };
 
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _};
 
 use super::{ActorKey, AnyActor, handle::descendants};
 
@@ -48,7 +48,7 @@ impl SimulatedActors {
     #[doc(hidden)]
     pub fn locals(&self) -> BTreeSet<u64> {
         let roots = self.claims().roots.values().flatten().cloned().collect();
-        descendants(roots).iter().map(|cell| cell.key().pid).collect()
+        descendants(roots).iter().map(|cell| cell.key().pid).collect_inserting()
     }
 
     /// True if the predicate holds for the id of any root.

@@ -7,7 +7,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _};
 use dashmap::DashMap;
 
 use super::{clock, node_scope::NodeScope, record::Record};
@@ -294,7 +294,7 @@ impl History {
 
     /// Returns all supervisors with a failed child.
     pub(crate) fn supervisors_of_failed(&self) -> BTreeSet<u64> {
-        self.told().lineages.keys().map(|lineage| lineage.supervisor).collect()
+        self.told().lineages.keys().map(|lineage| lineage.supervisor).collect_inserting()
     }
 
     fn told(&self) -> MutexGuard<'_, StoredHistory> {

@@ -1,12 +1,12 @@
 //! The jobs of ractor's factories, as their stats hooks report them.
 
 use std::{
-    collections::BTreeMap,
     sync::{Mutex, MutexGuard},
     time::{Duration, SystemTime},
 };
 
 use arsenal_core::locks::IgnorePoison as _;
+use litemap::LiteMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -22,7 +22,7 @@ pub(crate) const UNNAMED: &str = "all";
 /// A factory reports its queue ten times a second. One that has not for this long has ended.
 const SILENT_MAX: Duration = Duration::from_secs(5);
 
-static FACTORIES: Mutex<BTreeMap<(NodeScope, String), Jobs>> = Mutex::new(BTreeMap::new());
+static FACTORIES: Mutex<LiteMap<(NodeScope, String), Jobs>> = Mutex::new(LiteMap::new_vec());
 
 /// What the hook of a factory reports.
 #[derive(Clone, Copy, Debug)]
@@ -146,6 +146,6 @@ pub(super) fn forget(home: NodeScope) {
     factories().retain(|(of, _), _| *of != home);
 }
 
-fn factories() -> MutexGuard<'static, BTreeMap<(NodeScope, String), Jobs>> {
+fn factories() -> MutexGuard<'static, LiteMap<(NodeScope, String), Jobs>> {
     FACTORIES.lock().ignore_poison()
 }

@@ -1,23 +1,25 @@
 //! Hides the secrets of messages, replies and states, by the schemas of the types that are linked into this program.
 
-use std::{any::TypeId, collections::BTreeMap, fmt, sync::LazyLock};
+use std::{any::TypeId, fmt, sync::LazyLock};
 
 use arsenal_core::{
     decode::{Misread, without_value},
+    lean::CollectInserting as _,
     secret::{HIDDEN, Secrets},
 };
+use litemap::LiteMap;
 use serde_json::{Value, value::RawValue};
 
 use super::{MessageRegistration, MessageSpec, StateRegistration, StateSpec};
 
-static STATES: LazyLock<BTreeMap<TypeId, Secrets>> = LazyLock::new(|| {
+static STATES: LazyLock<LiteMap<TypeId, Secrets>> = LazyLock::new(|| {
     let all = inventory::iter::<StateRegistration>.into_iter().map(|linked| linked.0);
-    all.filter_map(|spec| Some(((spec.type_id)(), Secrets::of(spec.schema())?))).collect()
+    all.filter_map(|spec| Some(((spec.type_id)(), Secrets::of(spec.schema())?))).collect_inserting()
 });
 
 /// The variants that have secrets, by type and index.
-static VARIANTS: LazyLock<BTreeMap<(TypeId, usize), OfVariant>> = LazyLock::new(|| {
-    let mut found = BTreeMap::new();
+static VARIANTS: LazyLock<LiteMap<(TypeId, usize), OfVariant>> = LazyLock::new(|| {
+    let mut found = LiteMap::new_vec();
     for spec in messages() {
         for (index, variant) in spec.variants.iter().enumerate() {
             let message = spec.variant_schema(variant).and_then(Secrets::of);

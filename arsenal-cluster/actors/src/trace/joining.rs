@@ -8,7 +8,7 @@ use std::{
     time::{Duration, UNIX_EPOCH},
 };
 
-use arsenal_core::{name::NodeName, telemetry::SPAN_FAMILY};
+use arsenal_core::{lean::CollectInserting as _, name::NodeName, telemetry::SPAN_FAMILY};
 
 use super::{
     ChromeTrace, TraceEvent, TraceKind, chrome,
@@ -65,7 +65,7 @@ impl Joined {
         }
         Self {
             events: order(events),
-            lanes: lanes.into_iter().map(|(place, lane)| (lane, place)).collect(),
+            lanes: lanes.into_iter().map(|(place, lane)| (lane, place)).collect_inserting(),
         }
     }
 
@@ -95,14 +95,16 @@ impl Joined {
 
 /// Moves the sending of each message that an operation has sent for a handler elsewhere to that handler.
 fn with_calls(events: Vec<TraceEvent>) -> Vec<TraceEvent> {
-    let known: BTreeSet<u64> = events.iter().filter_map(span).collect();
+    let known: BTreeSet<u64> = events.iter().filter_map(span).collect_inserting();
     let family = |event: &TraceEvent, span: u64| (event.trace_id.clone(), span & SPAN_FAMILY);
-    let handlers: BTreeMap<_, _> =
-        events.iter().filter_map(|it| Some((family(it, received_span(it)?), it.clone()))).collect();
+    let handlers: BTreeMap<_, _> = events
+        .iter()
+        .filter_map(|it| Some((family(it, received_span(it)?), it.clone())))
+        .collect_inserting();
     let ends = events.iter().filter(|it| matches!(it.kind, TraceKind::Handled | TraceKind::Failed));
-    let ends: BTreeMap<_, _> = ends.map(|it| (span(it), it.at_us)).collect();
+    let ends: BTreeMap<_, _> = ends.map(|it| (span(it), it.at_us)).collect_inserting();
     let numbers: BTreeMap<_, _> =
-        events.iter().map(|it| ((it.node.clone(), it.at_us), it.number)).collect();
+        events.iter().map(|it| ((it.node.clone(), it.at_us), it.number)).collect_inserting();
     let (mut others, mut calls) = (Vec::new(), Vec::new());
     for mut event in events {
         let invocation = parent(&event).filter(|it| !known.contains(it));

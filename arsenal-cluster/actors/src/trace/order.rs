@@ -10,7 +10,10 @@ use std::{
     collections::{BTreeMap, BTreeSet, BinaryHeap, VecDeque},
 };
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _},
+    name::NodeName,
+};
 
 use super::{TraceEvent, TraceKind};
 
@@ -40,7 +43,7 @@ fn by_node(events: Vec<TraceEvent>) -> Vec<VecDeque<TraceEvent>> {
         nodes.entry(event.node.clone()).or_default().push_back(event);
     }
     for events in nodes.values_mut() {
-        events.make_contiguous().sort_by_key(|event| event.number);
+        events.make_contiguous().shared_sort_by_key(|event| event.number);
     }
     nodes.into_values().collect()
 }
@@ -57,7 +60,7 @@ struct Heads {
 
 impl Heads {
     pub(crate) fn of(events: &[TraceEvent]) -> Self {
-        let unsent = events.iter().filter_map(sent_span).collect();
+        let unsent = events.iter().filter_map(sent_span).collect_inserting();
         Self { unsent, free: BinaryHeap::new(), waiting: Vec::new() }
     }
 

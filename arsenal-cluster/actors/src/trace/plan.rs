@@ -1,6 +1,6 @@
 //! The plan of a session: what it traces, and for how long.
 
-use arsenal_core::{name::NodeName, process::ProcessId};
+use arsenal_core::{lean::CollectInserting as _, name::NodeName, process::ProcessId};
 use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
@@ -77,7 +77,7 @@ fn as_one_object(schema: &mut Schema) {
     let Some(Value::Array(kinds)) = schema.remove("oneOf") else { return };
     let fields = kinds.iter().filter_map(|kind| kind["properties"].as_object());
     let fields: Map<String, Value> =
-        fields.flatten().map(|(k, v)| (k.clone(), v.clone())).collect();
+        fields.flatten().map(|(k, v)| (k.clone(), v.clone())).collect_inserting();
     schema.insert(String::from("type"), json!("object"));
     schema.insert(String::from("properties"), fields.into());
     schema.insert(String::from("minProperties"), json!(1));

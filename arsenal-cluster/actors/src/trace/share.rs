@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use arsenal_core::{
     answer::{NodeAnswer, Shortfall, columns},
     error::Failure,
+    lean::CollectInserting as _,
     name::NodeName,
 };
 use schemars::JsonSchema;
@@ -125,7 +126,12 @@ impl TraceSession {
             let SessionShare { node, plan: _, started_at, ended, ended_at, events } = share;
             (node, NodeSession { started_at, ended, ended_at, events })
         };
-        Some(Self { plan, is_running, events, nodes: shares.into_iter().map(node).collect() })
+        Some(Self {
+            plan,
+            is_running,
+            events,
+            nodes: shares.into_iter().map(node).collect_inserting(),
+        })
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 
 use super::{
     TraceEvent,
@@ -13,7 +13,7 @@ use super::{
 /// no message is received before it was sent. Nodes that need no correction are absent.
 pub(super) fn shifts(events: &[TraceEvent]) -> BTreeMap<NodeName, u64> {
     let sent: BTreeMap<u64, &TraceEvent> =
-        events.iter().filter_map(|event| Some((sent_span(event)?, event))).collect();
+        events.iter().filter_map(|event| Some((sent_span(event)?, event))).collect_inserting();
     let mut lag = BTreeMap::<(&NodeName, &NodeName), i128>::new();
     for event in events {
         let Some(sent) = received_span(event).and_then(|span| sent.get(&span)) else { continue };
@@ -26,7 +26,7 @@ pub(super) fn shifts(events: &[TraceEvent]) -> BTreeMap<NodeName, u64> {
     let mut shifts = BTreeMap::<&NodeName, i128>::new();
     // A chain of messages passes each node at most once. More rounds would follow contradictory
     // events in circles.
-    let nodes = lag.keys().flat_map(|(from, to)| [*from, *to]).collect::<BTreeSet<_>>();
+    let nodes = lag.keys().flat_map(|(from, to)| [*from, *to]).collect_inserting::<BTreeSet<_>>();
     for _ in &nodes {
         for ((from, to), behind) in &lag {
             let least = shifts.get(from).copied().unwrap_or_default() + behind;
@@ -37,7 +37,7 @@ pub(super) fn shifts(events: &[TraceEvent]) -> BTreeMap<NodeName, u64> {
     let moved = shifts.into_iter().filter_map(|(node, shift)| {
         Some((node.clone(), u64::try_from(shift).ok().filter(|shift| *shift > 0)?))
     });
-    moved.collect()
+    moved.collect_inserting()
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{error::OperationError, name::NodeName};
+use arsenal_core::{error::OperationError, lean::SharedSort as _, name::NodeName};
 
 use super::{ACTIVE, RUNNING, SessionId, session::Session};
 use crate::recording::clock;
@@ -104,7 +104,7 @@ impl Table {
         if !over.is_empty() {
             self.live = live.into();
             self.kept.extend(over);
-            self.kept.make_contiguous().sort_by_key(|session| session.over_at());
+            self.kept.make_contiguous().shared_sort_by_key(|session| session.over_at());
         }
         let is_old = |session: &Arc<Session>| forget_at(session) <= now;
         while self.kept.len() > KEPT_MAX || self.kept.front().is_some_and(is_old) {

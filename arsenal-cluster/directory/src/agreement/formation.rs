@@ -7,7 +7,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 
 use super::{
     VoterId,
@@ -87,7 +87,7 @@ pub(super) fn next_step(situation: &Situation) -> Step {
         let card = cards.get(node).filter(|card| card.era == own.era)?;
         Some(VoterId { node: node.clone(), store: card.store })
     };
-    let logs: BTreeSet<u64> = cards.values().filter_map(|card| card.begun_by).collect();
+    let logs: BTreeSet<u64> = cards.values().filter_map(|card| card.begun_by).collect_inserting();
     // All of them, not only a majority: the others could begin another log.
     let all: Option<BTreeSet<VoterId>> = voters.iter().map(id).collect();
     if let Some(all) = all {
@@ -108,7 +108,7 @@ pub(super) fn next_step(situation: &Situation) -> Step {
     // A voter that does not answer stays as it is.
     let known = |node: &NodeName| members.iter().find(|member| member.node == *node).cloned();
     let wanted: BTreeSet<VoterId> =
-        voters.iter().filter_map(|node| id(node).or_else(|| known(node))).collect();
+        voters.iter().filter_map(|node| id(node).or_else(|| known(node))).collect_inserting();
     let is_known = |id: &VoterId| members.contains(id) || learners.contains(id);
     // The entries of another log would be taken for those of this one.
     let is_foreign = |id: &VoterId| {

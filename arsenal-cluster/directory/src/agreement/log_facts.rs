@@ -1,5 +1,6 @@
 //! What the log of the voters says about itself.
 
+use arsenal_core::lean::from_json;
 use serde::{Deserialize, Serialize};
 
 use super::{command::RecordKey, state::Agreed};
@@ -23,7 +24,7 @@ impl LogFacts {
     }
 
     pub(super) fn read(agreed: &Agreed) -> Option<Self> {
-        serde_json::from_str(&agreed.record(&Self::key())?.value).ok()
+        from_json(&agreed.record(&Self::key())?.value).ok()
     }
 
     pub(super) fn to_text(self) -> Box<str> {

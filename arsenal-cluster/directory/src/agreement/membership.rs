@@ -8,7 +8,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
+use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _, name::NodeName};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use tokio::time::{Instant, timeout};
 
@@ -126,7 +126,7 @@ impl Agreement {
     /// Returns the nodes that vote in the log, as far as this voter knows. They follow the voter list with a delay.
     #[doc(hidden)]
     pub fn voting_nodes(&self) -> BTreeSet<NodeName> {
-        self.voter().iter().flat_map(|voter| voter.members()).map(|id| id.node).collect()
+        self.voter().iter().flat_map(|voter| voter.members()).map(|id| id.node).collect_inserting()
     }
 
     /// Returns true if this node has a disk for the log, and no error from it.

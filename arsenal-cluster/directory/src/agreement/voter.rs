@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
+use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _, name::NodeName};
 use arsenal_network::uptime::Uptime;
 use openraft::{
     EmptyNode,
@@ -161,7 +161,7 @@ impl Voter {
 
     /// Returns the voters of the group, as far as this one knows.
     pub(super) fn members(&self) -> BTreeSet<VoterId> {
-        self.raft.voter_ids().collect()
+        self.raft.voter_ids().collect_inserting()
     }
 
     /// Returns the node that led last, as far as this voter knows.
@@ -237,8 +237,8 @@ impl Voter {
     /// Returns the members of the group, if this voter leads it.
     pub(super) fn leads_group(&self) -> Option<Group> {
         self.leads()?;
-        let voters = self.raft.voter_ids().collect();
-        Some(Group { voters, learners: self.raft.learner_ids().collect() })
+        let voters = self.raft.voter_ids().collect_inserting();
+        Some(Group { voters, learners: self.raft.learner_ids().collect_inserting() })
     }
 
     /// Returns the reason for which the library has given up, usually an error of the disk.

@@ -7,8 +7,9 @@ use std::{
     sync::Arc,
 };
 
-use arsenal_core::clock::WallClock;
+use arsenal_core::{clock::WallClock, lean::CollectInserting as _};
 use arsenal_network::Peer;
+use futures_util::FutureExt as _;
 use tokio::{
     sync::Mutex,
     task::{JoinError, JoinSet},
@@ -62,10 +63,13 @@ impl Discoveries {
         let mut tasks = JoinSet::new();
         for lookup in &self.lookups {
             let (lookup, me) = (Arc::clone(lookup), self.me.clone());
-            tasks.spawn(async move {
-                let mut strategy = lookup.strategy.lock().await;
-                lookup.watch.keep_looking(&mut **strategy, &me).await;
-            });
+            tasks.spawn(
+                async move {
+                    let mut strategy = lookup.strategy.lock().await;
+                    lookup.watch.keep_looking(&mut **strategy, &me).await;
+                }
+                .boxed(),
+            );
         }
         while let Some(ended) = tasks.join_next().await {
             ended?;
@@ -97,7 +101,8 @@ impl Discoveries {
 
 impl fmt::Debug for Discoveries {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let addresses: BTreeSet<SocketAddr> = self.addresses(Instant::now()).into_keys().collect();
+        let addresses: BTreeSet<SocketAddr> =
+            self.addresses(Instant::now()).into_keys().collect_inserting();
         formatter.debug_struct("Discoveries").field("addresses", &addresses).finish_non_exhaustive()
     }
 }

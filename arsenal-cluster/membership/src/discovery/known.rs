@@ -3,12 +3,10 @@
 //! An address is kept for a while after the last answer that had it; for complete answers (seed file, local) until one
 //! lacks it.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    net::SocketAddr,
-    time::Duration,
-};
+use std::{collections::BTreeSet, net::SocketAddr, time::Duration};
 
+use arsenal_core::lean::CollectInserting as _;
+use litemap::LiteMap;
 use tokio::time::Instant;
 
 use super::Answer;
@@ -25,7 +23,7 @@ pub const ADDRESSES_MAX: usize = 256;
 #[derive(Debug)]
 pub(super) struct Known {
     me: SocketAddr,
-    addresses: BTreeMap<SocketAddr, Spell>,
+    addresses: LiteMap<SocketAddr, Spell>,
     left_out: usize,
     answered_at: Option<Instant>,
     failures: u32,
@@ -52,7 +50,7 @@ impl Known {
     pub(super) const fn nothing(me: SocketAddr) -> Self {
         Self {
             me,
-            addresses: BTreeMap::new(),
+            addresses: LiteMap::new_vec(),
             left_out: 0,
             answered_at: None,
             failures: 0,
@@ -74,7 +72,7 @@ impl Known {
     /// Records a successful lookup.
     pub(super) fn answered(&mut self, answer: Answer, now: Instant) {
         let Answer { addresses, is_whole, trouble } = answer;
-        let addresses: BTreeSet<_> = addresses.into_iter().map(canonical).collect();
+        let addresses: BTreeSet<_> = addresses.into_iter().map(canonical).collect_inserting();
         let is_complete = is_whole && trouble.is_none();
         self.addresses.retain(|address, spell| {
             spell.is_known(now) && (!is_complete || addresses.contains(address))

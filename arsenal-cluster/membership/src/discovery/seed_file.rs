@@ -4,7 +4,7 @@
 //! `ConfigMap` changes by switching a symbolic link.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeSet,
     net::SocketAddr,
     path::{Path, PathBuf},
     time::Duration,
@@ -13,6 +13,7 @@ use std::{
 use arsenal_core::plain_text::plain_text;
 use arsenal_network::Peer;
 use futures_util::{StreamExt as _, future::BoxFuture, stream};
+use litemap::LiteMap;
 use tokio::{
     fs::File,
     io::AsyncReadExt as _,
@@ -45,7 +46,7 @@ const LOOKUPS_MAX: usize = 8;
 pub struct SeedFile {
     path: PathBuf,
     servers: NameServers,
-    hosts: BTreeMap<Host, Found>,
+    hosts: LiteMap<Host, Found>,
 }
 
 /// A host and a port.
@@ -62,7 +63,7 @@ struct Found {
 impl SeedFile {
     /// Creates the strategy. The file does not need to exist yet.
     pub fn new(path: impl Into<PathBuf>) -> Self {
-        Self { path: path.into(), servers: NameServers::default(), hosts: BTreeMap::new() }
+        Self { path: path.into(), servers: NameServers::default(), hosts: LiteMap::new_vec() }
     }
 
     /// Sets the name servers for hosts, instead of those of the system.

@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeSet, error::Error, net::SocketAddr, time::Duration};
 
+use arsenal_core::lean::CollectInserting as _;
 use arsenal_network::Peer;
 use futures_util::future::BoxFuture;
 
@@ -43,7 +44,7 @@ pub struct Answer {
 impl Answer {
     /// Creates a complete answer: addresses that are missing no longer exist.
     pub fn whole(addresses: impl IntoIterator<Item = SocketAddr>) -> Self {
-        Self { addresses: addresses.into_iter().collect(), is_whole: true, trouble: None }
+        Self { addresses: addresses.into_iter().collect_inserting(), is_whole: true, trouble: None }
     }
 
     /// Creates an answer that may be incomplete: a DNS answer can be truncated, an announcement can

@@ -21,13 +21,16 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _};
 use arsenal_network::{ClusterName, Network, Peer, PeerId};
 use bytes::Bytes;
 use chitchat::{
     ChitchatConfig, ChitchatHandle, ChitchatId, FailureDetectorConfig, NodeState, spawn_chitchat,
 };
-use futures_util::future::{BoxFuture, Either, select};
+use futures_util::{
+    FutureExt as _,
+    future::{BoxFuture, Either, select},
+};
 use tokio::{
     sync::Notify,
     task::JoinSet,
@@ -113,7 +116,7 @@ impl Chitchat {
             restarts: Arc::clone(&restarts),
             requested: Arc::clone(&requested),
         };
-        supervising.spawn(supervised.keep_running());
+        supervising.spawn(supervised.keep_running().boxed());
         let (network, supervising) = (Arc::clone(network), Mutex::new(supervising));
         Self { me, network, naming, running, restarts, requested, supervising }
     }
@@ -177,7 +180,7 @@ impl Gossip for Chitchat {
                 // chitchat does not send unchanged values again.
                 chitchat.self_node_state().set(key, value);
             }
-            let live: BTreeSet<ChitchatId> = chitchat.live_nodes().cloned().collect();
+            let live: BTreeSet<ChitchatId> = chitchat.live_nodes().cloned().collect_inserting();
             let nodes = chitchat.node_states().iter();
             let all = nodes.filter_map(|(id, state)| {
                 let heard = heard(id, state, live.contains(id))?;
@@ -311,7 +314,8 @@ fn incarnation(id: &PeerId, restarts: u32) -> u64 {
 /// failed ones for a long time, and their heartbeats stand still. `all` must be sorted by
 /// incarnation.
 fn newest(all: impl Iterator<Item = Heard>) -> Vec<Heard> {
-    let newest: BTreeMap<PeerId, Heard> = all.map(|heard| (heard.id.clone(), heard)).collect();
+    let newest: BTreeMap<PeerId, Heard> =
+        all.map(|heard| (heard.id.clone(), heard)).collect_inserting();
     newest.into_values().collect()
 }
 

@@ -4,10 +4,11 @@
 //! alerts like the others, and cannot connect two named clusters. Only configured names are
 //! adopted: otherwise the nodes would hand a name on for ever, and it could never be changed.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 use arsenal_network::{ClusterName, PeerId};
+use litemap::LiteMap;
 
 /// The gossip key of the name that a node was started with.
 pub(super) const CONFIGURED: &str = "cluster";
@@ -61,7 +62,7 @@ impl Naming {
             self.adopt(me, claims);
         }
         let mut foreign: Vec<&Claim> = claims.iter().filter(|claim| self.refuses(claim)).collect();
-        let peers = foreign.iter().map(|claim| claim.peer.clone()).collect();
+        let peers = foreign.iter().map(|claim| claim.peer.clone()).collect_inserting();
         let known = std::mem::replace(&mut self.foreign, peers);
         foreign.retain(|claim| !known.contains(&claim.peer));
         foreign
@@ -70,8 +71,8 @@ impl Naming {
     fn adopt(&mut self, me: &NodeName, claims: &[Claim]) {
         // An earlier run of this node says nothing about the present.
         let own = claims.iter().filter(|claim| claim.peer.name != *me && !self.refuses(claim));
-        let newest: BTreeMap<&NodeName, &Claim> =
-            own.map(|claim| (&claim.peer.name, claim)).collect();
+        let newest: LiteMap<&NodeName, &Claim> =
+            own.map(|claim| (&claim.peer.name, claim)).collect_inserting();
         for (node, claim) in newest {
             if !claim.is_configured {
                 self.sources.remove(node);

@@ -7,6 +7,7 @@ use std::{
 
 use arsenal_core::{
     duration::milliseconds,
+    lean::CollectInserting as _,
     membership::{NodeStatus, Verdict},
     name::NodeName,
 };
@@ -149,7 +150,8 @@ impl Members {
         if verdict != self.verdict.0 {
             let before = self.verdict.0;
             self.verdict = (verdict, now);
-            let missing = self.adopted.voters.difference(&self.live_voters).cloned().collect();
+            let missing =
+                self.adopted.voters.difference(&self.live_voters).cloned().collect_inserting();
             self.changes.push(Change::Verdict { before, verdict, missing });
         }
     }
@@ -162,7 +164,8 @@ impl Members {
         let is_confirmed =
             |path: &PathState| self.woke_at.is_none_or(|woke_at| path.confirmed_at > woke_at);
         let confirmed = paths.iter().filter(|(_, path)| is_confirmed(path));
-        let mut live: BTreeSet<NodeName> = confirmed.map(|(name, _)| (*name).clone()).collect();
+        let mut live: BTreeSet<NodeName> =
+            confirmed.map(|(name, _)| (*name).clone()).collect_inserting();
         let confirmed_paths = live.len();
         let is_over = self.woke_at.is_some_and(|woke_at| now >= woke_at + CONFIRMING_MAX);
         if confirmed_paths == paths.len() || is_over {

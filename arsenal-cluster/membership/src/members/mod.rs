@@ -11,6 +11,7 @@ use std::{
 };
 
 use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _},
     membership::{Member, MembershipView, NodeStatus, Quorum, Verdict},
     name::NodeName,
 };
@@ -87,8 +88,9 @@ impl Members {
         now: Instant,
     ) -> Self {
         let expected = config.voters.iter().filter(|voter| **voter != config.me);
-        let others =
-            expected.map(|voter| (voter.clone(), MemberState::never_met(0, now))).collect();
+        let others = expected
+            .map(|voter| (voter.clone(), MemberState::never_met(0, now)))
+            .collect_inserting();
         let mut members = Self {
             config,
             generation,
@@ -168,7 +170,7 @@ impl Members {
     /// Updates the members with the current state of gossip.
     pub fn heard(&mut self, all: Vec<Heard>, now: Instant) {
         self.sightings.update(&all, now);
-        let mut unheard: BTreeSet<NodeName> = self.others.keys().cloned().collect();
+        let mut unheard: BTreeSet<NodeName> = self.others.keys().cloned().collect_inserting();
         for heard in all {
             if heard.id.name != self.config.me {
                 unheard.remove(&heard.id.name);
@@ -236,17 +238,17 @@ impl Members {
             status: state.status,
         });
         let mut members: Vec<Member> = others.chain([me]).collect();
-        members.sort_by(|a, b| a.name.cmp(&b.name));
+        members.shared_sort_by(|a, b| a.name.cmp(&b.name));
         let (verdict, since) = self.verdict;
         let quorum = Quorum {
             verdict,
             live: self.live_voters.clone(),
             expected: self.adopted.voters.clone(),
-            missing: self.adopted.voters.difference(&self.live_voters).cloned().collect(),
+            missing: self.adopted.voters.difference(&self.live_voters).cloned().collect_inserting(),
             since: time(since),
         };
         let left = self.others.iter().filter(|(_, state)| state.status == NodeStatus::Left);
-        let left = left.map(|(name, _)| name.clone()).collect();
+        let left = left.map(|(name, _)| name.clone()).collect_inserting();
         MembershipView { me: self.config.me.clone(), members, left, quorum }
     }
 
@@ -291,7 +293,7 @@ impl Members {
     /// Returns the members that are alive to other nodes but have no path to this node.
     pub fn unreachable(&self) -> BTreeSet<NodeName> {
         let cut = self.others.iter().filter(|(_, state)| state.status == NodeStatus::Partitioned);
-        cut.map(|(name, _)| name.clone()).collect()
+        cut.map(|(name, _)| name.clone()).collect_inserting()
     }
 
     /// Returns the entry of a peer for this generation. A newer generation replaces an older one.

@@ -5,7 +5,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 use arsenal_network::PeerId;
 use tokio::time::Instant;
 
@@ -114,7 +114,7 @@ impl Members {
             self.others.get(name).filter(|state| state.path.is_some()).map(|state| state.generation)
         };
         let holders = twins.keys().filter_map(|name| Some((name.clone(), holder(name)?)));
-        holders.take(HOLDERS_MAX).collect()
+        holders.take(HOLDERS_MAX).collect_inserting()
     }
 
     /// Returns the names of which several processes each belong to a part of the cluster now, with
@@ -131,7 +131,7 @@ impl Members {
         let is_heard = |generation: &u64| {
             self.sightings.is_fresh(&PeerId { name: name.clone(), generation: *generation }, now)
         };
-        told.filter(is_heard).collect()
+        told.filter(is_heard).collect_inserting()
     }
 
     /// Returns true if the known generation of a node keeps its name against another generation.

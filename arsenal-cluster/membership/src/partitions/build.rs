@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use arsenal_core::{
+    lean::SharedSort as _,
     membership::{NodeStatus, Quorum, Verdict},
     name::NodeName,
 };
@@ -109,7 +110,7 @@ fn verdicts(known: Known<'_>) -> Vec<NodeVerdict> {
         Some(says(facts, is_there(state.status), age))
     });
     let mut all: Vec<NodeVerdict> = told.chain([says(known.own, true, 0)]).collect();
-    all.sort_by(|one, other| one.node.cmp(&other.node));
+    all.shared_sort_by(|one, other| one.node.cmp(&other.node));
     all
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::{membership::Verdict, name::NodeName};
+use arsenal_core::{lean::CollectInserting as _, membership::Verdict, name::NodeName};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -91,9 +91,9 @@ fn one_side_disagrees(
 ) -> Option<Contradiction> {
     let on_it = || current.iter().filter(|one| side.contains(&one.node));
     let may_not = on_it().filter(|one| may_not_decide(one.verdict));
-    let may_not: BTreeSet<NodeName> = may_not.map(|one| one.node.clone()).collect();
+    let may_not: BTreeSet<NodeName> = may_not.map(|one| one.node.clone()).collect_inserting();
     let may_decide = on_it().filter(|one| may_decide(one.verdict));
-    let may_decide: BTreeSet<NodeName> = may_decide.map(|one| one.node.clone()).collect();
+    let may_decide: BTreeSet<NodeName> = may_decide.map(|one| one.node.clone()).collect_inserting();
     let is_one = !may_decide.is_empty() && !may_not.is_empty();
     is_one.then_some(Contradiction::OneSideDisagrees { may_decide, may_not })
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 
 /// Returns the connected components of the nodes. Each is sorted, and they are in the order of
 /// their first names.
@@ -16,7 +16,7 @@ pub fn sides(
         neighbours.entry(one).or_default().push(other);
         neighbours.entry(other).or_default().push(one);
     }
-    let mut open: BTreeSet<&NodeName> = nodes.iter().collect();
+    let mut open: BTreeSet<&NodeName> = nodes.iter().collect_inserting();
     let mut sides = Vec::new();
     while let Some(first) = open.pop_first() {
         let mut side = BTreeSet::from([first.clone()]);

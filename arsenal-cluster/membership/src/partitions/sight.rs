@@ -5,7 +5,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::{membership::NodeStatus, name::NodeName};
+use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _},
+    membership::NodeStatus,
+    name::NodeName,
+};
 use arsenal_network::endpoint::SUSPECT_AFTER;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -72,10 +76,13 @@ pub(crate) fn looks<'a>(
     let living = others.iter().filter(|(_, state)| is_alive(state));
     let living = living.map(|(name, state)| (name, Some(state)));
     let mut nodes: Vec<_> = living.chain([(&own.name, None)]).collect();
-    nodes.sort_by_key(|(name, _)| *name);
+    nodes.shared_sort_by_key(|(name, _)| *name);
     // A node that runs a sandbox is no side of a partition: it ends with its host.
     let counts = |(_, state): &&Node<'_>| !state.is_some_and(MemberState::is_for_sandbox);
-    Looks { alive: nodes.iter().filter(counts).map(|(name, _)| (*name).clone()).collect(), nodes }
+    Looks {
+        alive: nodes.iter().filter(counts).map(|(name, _)| (*name).clone()).collect_inserting(),
+        nodes,
+    }
 }
 
 /// Returns true if the member has a path, or is alive to other nodes. A member that was just

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::{membership::NodeStatus, name::NodeName};
+use arsenal_core::{lean::CollectInserting as _, membership::NodeStatus, name::NodeName};
 
 use super::{
     Resolution, VoterList,
@@ -50,7 +50,7 @@ pub fn plan(plan: Plan<'_>) -> Resolution {
         meant.map(|(name, _)| name.clone())
     };
     let reached = with_status(|status| !matches!(status, NodeStatus::Down | NodeStatus::Left));
-    let asked: BTreeSet<NodeName> = reached.chain([own.name.clone()]).collect();
+    let asked: BTreeSet<NodeName> = reached.chain([own.name.clone()]).collect_inserting();
     let deciding_side = deciding_side(plan);
     let before = VoterList::from(own.electorate.clone());
     // Undisputed voters that decide already need no new version.
@@ -69,7 +69,7 @@ pub fn plan(plan: Plan<'_>) -> Resolution {
             .map(|side| PartitionSide { members: side.into_iter().collect() }),
         before,
         asked,
-        unreached: with_status(|status| status == NodeStatus::Down).collect(),
+        unreached: with_status(|status| status == NodeStatus::Down).collect_inserting(),
         adopted: None,
         pending: None,
         is_kept: None,

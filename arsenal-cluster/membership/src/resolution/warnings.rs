@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 
 use super::plan::Plan;
 use crate::STABLE_AFTER;
@@ -71,7 +71,7 @@ pub(super) fn warnings(
             )
         })
         .collect();
-    let unreached: BTreeSet<NodeName> = before.difference(asked).cloned().collect();
+    let unreached: BTreeSet<NodeName> = before.difference(asked).cloned().collect_inserting();
     if unreached.len() * 2 > before.len() {
         warnings.push(format!(
             "{} vote by the old list and are unreachable from here: if they run, they can decide \
@@ -79,7 +79,7 @@ pub(super) fn warnings(
             NodeName::listed(&unreached)
         ));
     }
-    let absent: BTreeSet<NodeName> = plan.voters.difference(asked).cloned().collect();
+    let absent: BTreeSet<NodeName> = plan.voters.difference(asked).cloned().collect_inserting();
     if !absent.is_empty() {
         let who = NodeName::listed(&absent);
         warnings.push(format!("the new voters {who} are unreachable from here"));

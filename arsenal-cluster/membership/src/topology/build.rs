@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::{membership::NodeStatus, name::NodeName};
+use arsenal_core::{lean::SharedSort as _, membership::NodeStatus, name::NodeName};
 use tokio::time::Instant;
 
 use super::{Connection, NodeInfo, PartitionSide, RegistryInfo, Topology};
@@ -41,7 +41,7 @@ pub fn topology_with(
         .map(|(name, state)| other_info(name, state, registries, now, &time))
         .chain([here])
         .collect();
-    nodes.sort_by(|a, b| a.name.cmp(&b.name));
+    nodes.shared_sort_by(|a, b| a.name.cmp(&b.name));
     Topology {
         nodes,
         connections: connections(&looks, links, own, others),
@@ -133,7 +133,7 @@ fn other_info(
 fn registry(facts: &NodeFacts, looks: &Looks<'_>) -> RegistryInfo {
     let mut members: Vec<NodeName> = looks.neighbours(&facts.name).cloned().collect();
     members.push(facts.name.clone());
-    members.sort();
+    members.shared_sort();
     RegistryInfo { names: facts.registered_names, members }
 }
 

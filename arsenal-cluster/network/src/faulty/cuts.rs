@@ -1,9 +1,10 @@
 //! The cut links of a node, and the paths as reported to the node meanwhile. Pure: time is an
 //! argument.
 
-use std::{collections::BTreeMap, net::SocketAddr, time::Duration};
+use std::{net::SocketAddr, time::Duration};
 
 use arsenal_core::name::NodeName;
+use litemap::LiteMap;
 use tokio::time::Instant;
 
 use crate::{Attempt, DialError, Peer, PeerId, WantedPeer};
@@ -46,8 +47,8 @@ pub enum Direction {
 /// The cuts of one node, at most one for each other node.
 #[derive(Debug, Default)]
 pub(super) struct Cuts {
-    links: BTreeMap<NodeName, Link>,
-    paths: BTreeMap<PeerId, Path>,
+    links: LiteMap<NodeName, Link>,
+    paths: LiteMap<PeerId, Path>,
     /// The other ends of links that have just healed, and the time until which they are not
     /// dialled.
     settling: Vec<(Peer, Instant)>,
@@ -98,7 +99,7 @@ impl Cuts {
     /// Begins the cuts whose time has come.
     pub(super) fn begin(&mut self, now: Instant) {
         let due = |link: &&mut Link| !link.has_begun && link.cut.begins_at <= now;
-        for link in self.links.values_mut().filter(due) {
+        for link in self.links.iter_mut().map(|(_, link)| link).filter(due) {
             link.has_begun = true;
             self.changes.push(CutChange::Cut(link.cut.clone()));
         }

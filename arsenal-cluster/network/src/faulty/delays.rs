@@ -1,7 +1,7 @@
 //! Slow links: frames and datagrams wait at their sender, and keep their order.
 
 use std::{
-    collections::{BTreeMap, VecDeque},
+    collections::VecDeque,
     net::SocketAddr,
     sync::{
         Mutex,
@@ -12,6 +12,7 @@ use std::{
 
 use arsenal_core::locks::IgnorePoison as _;
 use bytes::Bytes;
+use litemap::LiteMap;
 use tokio::time::{Instant, sleep};
 
 use crate::{FRAME_BYTES_MAX, Network, Peer, PeerId};
@@ -25,7 +26,7 @@ const LOOK_EVERY: Duration = Duration::from_millis(2);
 #[derive(Default)]
 pub(super) struct Delays {
     has_links: AtomicBool,
-    links: Mutex<BTreeMap<PeerId, SlowLink>>,
+    links: Mutex<LiteMap<PeerId, SlowLink>>,
 }
 
 struct SlowLink {
@@ -81,7 +82,7 @@ impl Delays {
     pub(super) fn holds_datagram(&self, to: SocketAddr, bytes: &[u8]) -> bool {
         self.has_links.load(Ordering::Relaxed) && {
             let mut links = self.links.lock().ignore_poison();
-            let link = links.values_mut().find(|link| link.address == to);
+            let link = links.iter_mut().map(|(_, link)| link).find(|link| link.address == to);
             link.map(|link| link.hold(false, Bytes::copy_from_slice(bytes))).is_some()
         }
     }

@@ -21,6 +21,7 @@ use std::{
 
 use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
 use bytes::Bytes;
+use futures_util::FutureExt as _;
 use ractor::ActorCell;
 use tokio::{sync::broadcast, task::JoinSet, time::Instant};
 
@@ -93,7 +94,7 @@ impl FaultyNetwork {
             let (faults, below) = (Arc::clone(&self.faults), Arc::clone(&self.below));
             let (mut tasks, peer) = (self.delaying.lock().ignore_poison(), peer.clone());
             while tasks.try_join_next().is_some() {}
-            tasks.spawn(async move { faults.delays.pass_on(&peer, &*below).await });
+            tasks.spawn(async move { faults.delays.pass_on(&peer, &*below).await }.boxed());
         }
     }
 

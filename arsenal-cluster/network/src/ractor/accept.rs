@@ -2,6 +2,7 @@
 
 use std::{io, net::SocketAddr, sync::Arc, time::Duration};
 
+use futures_util::FutureExt as _;
 use tokio::{
     net::{TcpListener, TcpStream},
     task::JoinSet,
@@ -49,13 +50,16 @@ fn admit(core: &Arc<Core>, stream: TcpStream, from: SocketAddr, handshakes: &mut
     };
     // Each connection has its own task, so that a silent one does not block the others.
     let core = Arc::clone(core);
-    handshakes.spawn(async move {
-        let handed = encrypt(&tls, stream).await.and_then(|connection| {
-            core.state().sessions.encrypted(from, connection.certificate(), Instant::now());
-            core.hand_over(connection, from, true).map_err(|error| not_accepted(&error))
-        });
-        finish(&core, from, handed);
-    });
+    handshakes.spawn(
+        async move {
+            let handed = encrypt(&tls, stream).await.and_then(|connection| {
+                core.state().sessions.encrypted(from, connection.certificate(), Instant::now());
+                core.hand_over(connection, from, true).map_err(|error| not_accepted(&error))
+            });
+            finish(&core, from, handed);
+        }
+        .boxed(),
+    );
 }
 
 /// The reason why a connection was not handed over, and details for the log.

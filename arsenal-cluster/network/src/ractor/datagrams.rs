@@ -5,7 +5,6 @@
 mod fuzz;
 
 use std::{
-    collections::BTreeMap,
     io,
     net::SocketAddr,
     sync::{
@@ -16,6 +15,7 @@ use std::{
 };
 
 use bytes::Bytes;
+use litemap::LiteMap;
 use tokio::{
     net::UdpSocket,
     time::{Instant, sleep},
@@ -139,14 +139,14 @@ fn packets(number: u32, bytes: &[u8]) -> Vec<Vec<u8>> {
 /// The datagrams of which only some parts have arrived.
 #[derive(Default)]
 struct Incomplete {
-    datagrams: BTreeMap<(SocketAddr, u32), Parts>,
+    datagrams: LiteMap<(SocketAddr, u32), Parts>,
     /// The number of bytes of all parts together.
     bytes: usize,
 }
 
 struct Parts {
     since: Instant,
-    parts: BTreeMap<u8, Bytes>,
+    parts: LiteMap<u8, Bytes>,
 }
 
 impl Incomplete {
@@ -163,12 +163,12 @@ impl Incomplete {
             return None;
         }
         let entry = self.datagrams.entry((from, number));
-        let parts = entry.or_insert_with(|| Parts { since: now, parts: BTreeMap::new() });
+        let parts = entry.or_insert_with(|| Parts { since: now, parts: LiteMap::new_vec() });
         self.bytes += part.len();
         self.bytes -= parts.parts.insert(index, part).map_or(0, |same| same.len());
         if parts.parts.len() == usize::from(count) {
             let whole = self.remove(&(from, number))?;
-            return Some(whole.parts.into_values().flatten().collect());
+            return Some(whole.parts.into_iter().flat_map(|(_, part)| part).collect());
         }
         while self.datagrams.len() > INCOMPLETE_MAX || self.bytes > INCOMPLETE_BYTES_MAX {
             let oldest = self.datagrams.iter().min_by_key(|(_, parts)| parts.since);

@@ -5,8 +5,9 @@
 //! If two node servers have two sessions with each other, `ractor_cluster` ends one of them. So a
 //! peer is not dialled if an external session leads to it and may still become a path.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::time::Duration;
 
+use litemap::LiteMap;
 use ractor::ActorId;
 use tokio::time::Instant;
 
@@ -24,7 +25,7 @@ const OFFERED_EVERY: Duration = Duration::from_secs(2);
 const PATIENCE: Duration = Duration::from_secs(8);
 
 /// The external sessions. `L` is the link to the agent at the other end.
-pub(super) struct Lent<L>(BTreeMap<ActorId, Loan<L>>);
+pub(super) struct Lent<L>(LiteMap<ActorId, Loan<L>>);
 
 struct Loan<L> {
     /// The number that ractor assigned to the other end.
@@ -39,7 +40,7 @@ struct Loan<L> {
 
 impl<L> Default for Lent<L> {
     fn default() -> Self {
-        Self(BTreeMap::new())
+        Self(LiteMap::new_vec())
     }
 }
 
@@ -96,7 +97,7 @@ impl<L: Clone> Lent<L> {
         now: Instant,
     ) -> Vec<(PeerId, L)> {
         let mut due = Vec::new();
-        for loan in self.0.values_mut() {
+        for (_, loan) in &mut self.0 {
             let Some((peer, link)) = &loan.agent else { continue };
             let is_early = loan.next_offer.is_some_and(|next| now < next);
             if !loan.is_unwanted && !is_early && !has_begun(peer) {
@@ -111,7 +112,7 @@ impl<L: Clone> Lent<L> {
     /// be dialled.
     pub(super) fn observe(&mut self, is_up: impl Fn(&PeerId) -> bool, now: Instant) -> bool {
         let mut lacks_one = false;
-        for loan in self.0.values_mut() {
+        for (_, loan) in &mut self.0 {
             let Some((peer, _)) = &loan.agent else { continue };
             if is_up(peer) {
                 loan.alive_at = now;
@@ -141,7 +142,7 @@ impl<L: Clone> Lent<L> {
     }
 
     fn mark(&mut self, is_unwanted: bool, is_meant: impl Fn(&PeerId) -> bool) {
-        for loan in self.0.values_mut() {
+        for (_, loan) in &mut self.0 {
             if loan.agent.as_ref().is_some_and(|(agent, _)| is_meant(agent)) {
                 loan.is_unwanted = is_unwanted;
             }

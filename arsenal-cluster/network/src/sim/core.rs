@@ -2,14 +2,15 @@
 //! arrived parcels.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, VecDeque},
+    collections::{BTreeSet, VecDeque},
     net::SocketAddr,
     sync::{Arc, Mutex, MutexGuard},
     time::Duration,
 };
 
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _};
 use bytes::Bytes;
+use litemap::LiteMap;
 use tokio::{
     sync::{Notify, watch},
     time::{Instant, timeout_at},
@@ -47,7 +48,7 @@ pub(super) struct State {
     pub(super) paths: Paths<Link>,
     pub(super) wanted: DialTargets<Dialler>,
     /// The sessions that were dialled and are not a path yet.
-    pub(super) dials: BTreeMap<u64, Dial>,
+    pub(super) dials: LiteMap<u64, Dial>,
     /// The time at which each established session is ended if it is not a path by then. The
     /// earliest is first.
     deadlines: VecDeque<(Instant, u64)>,
@@ -75,7 +76,7 @@ impl Core {
         let state = State {
             paths: Paths::new(me.clone()),
             wanted: DialTargets::default(),
-            dials: BTreeMap::new(),
+            dials: LiteMap::new_vec(),
             deadlines: VecDeque::new(),
             arrived: VecDeque::new(),
             sink: None,
@@ -115,7 +116,7 @@ impl Core {
         let dials = std::mem::take(&mut state.dials);
         let dials = dials.into_iter().map(|(session, dial)| (dial.to, session));
         let sessions = state.paths.links().map(|link| (link.to, link.session));
-        let sessions = sessions.chain(dials).collect::<BTreeSet<(usize, u64)>>();
+        let sessions = sessions.chain(dials).collect_inserting::<BTreeSet<(usize, u64)>>();
         drop(std::mem::take(&mut state.wanted));
         sessions
     }

@@ -3,6 +3,7 @@
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
+use futures_util::FutureExt as _;
 use tokio::{
     sync::watch,
     task::JoinSet,
@@ -53,7 +54,7 @@ impl Dialler {
     /// Starts a dialler. Must be called inside the runtime of the node.
     pub(super) fn begin(core: &Arc<Core>, address: SocketAddr) -> Self {
         let mut task = JoinSet::new();
-        task.spawn(keep_dialling(Arc::clone(core), address));
+        task.spawn(keep_dialling(Arc::clone(core), address).boxed());
         Self { _task: task }
     }
 }

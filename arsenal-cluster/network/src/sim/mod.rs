@@ -5,6 +5,8 @@
 //! cables. It delays, loses, duplicates and reorders datagrams. It delays, holds and cuts paths,
 //! but never loses a part of one.
 
+use futures_util::FutureExt as _;
+
 mod core;
 mod dial;
 mod link;
@@ -51,7 +53,7 @@ impl Network for SimNetwork {
     fn start(&self, sink: Arc<dyn Sink>) {
         self.core.begin(sink);
         let work = Arc::clone(&self.core).work();
-        self.tasks.lock().ignore_poison().spawn(work);
+        self.tasks.lock().ignore_poison().spawn(work.boxed());
     }
 
     fn set_cluster_name(&self, name: Option<ClusterName>) {

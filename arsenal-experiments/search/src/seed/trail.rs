@@ -1,6 +1,6 @@
 //! All that happened in a seed, to compare two runs of it. Pure.
 
-use arsenal_core::fnv::Fnv;
+use arsenal_core::{fnv::Fnv, lean::SharedSort as _};
 use arsenal_experiments::{file::Span, report::brief};
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +28,7 @@ impl Trail {
     pub(crate) fn difference(&self, other: &Self) -> Option<String> {
         let [one, another] = [self, other].map(|trail| {
             let mut lines: Vec<_> = trail.lines.iter().collect();
-            lines.sort_by_key(|(at_ms, ..)| *at_ms);
+            lines.shared_sort_by_key(|(at_ms, ..)| *at_ms);
             lines
         });
         let told = |(at_ms, text, _): &(u64, String, u64)| format!("at {}, {text}", Span(*at_ms));

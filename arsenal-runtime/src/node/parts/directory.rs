@@ -12,6 +12,7 @@ use arsenal_core::{
     defect::Defect,
     error::OperationError,
     health::Health,
+    lean::CollectInserting as _,
     membership::{CallError, NodeStatus},
     name::NodeName,
     process::{ProcessId, ProcessName},
@@ -212,7 +213,7 @@ impl ClusterNode {
             let told = facts.directory.as_deref().filter(|_| has_list)?;
             Some((node.clone(), Told::read(told)?.voter?))
         });
-        cards.collect()
+        cards.collect_inserting()
     }
 
     /// Hides the names of nodes that do not answer, and forgets those of nodes that have left or started anew.

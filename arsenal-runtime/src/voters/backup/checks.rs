@@ -9,6 +9,7 @@ use arsenal_core::{
     arguments::Arguments,
     decode::{Field, Misread, Parameters, UnknownNames, decode, read_answer, read_value},
     error::{OperationError, Violation},
+    lean::CollectInserting as _,
     limits::{BODY_BYTES_MAX, VIOLATIONS_LISTED_MAX},
 };
 use arsenal_directory::agreement::RESTORED_EPOCH_MAX;
@@ -100,7 +101,7 @@ impl Voters {
 pub fn fields<T: JsonSchema>() -> BTreeSet<String> {
     let schema = schema_for!(T);
     let properties = schema.get("properties").and_then(Value::as_object);
-    properties.into_iter().flat_map(|properties| properties.keys().cloned()).collect()
+    properties.into_iter().flat_map(|properties| properties.keys().cloned()).collect_inserting()
 }
 
 /// The mistakes of one record: the first one at or below each place.

@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 use arsenal_core::{
     decode::Misread,
     error::{Code, OperationError, Violation},
+    lean::{CollectInserting as _, from_json},
     membership::Ran,
 };
 use arsenal_directory::agreement::{Answer, Command, Expected, RecordKey};
@@ -65,7 +66,7 @@ impl Voters {
         let total = records.len();
         let (epochs, records): (Vec<_>, Vec<_>) =
             records.into_iter().partition(|record| is_epochs(&record.kind, &record.name));
-        let epochs = epochs.first().and_then(|it| serde_json::from_str(it.value.0.get()).ok());
+        let epochs = epochs.first().and_then(|it| from_json(it.value.0.get()).ok());
 
         self.node.catch_up_with_voters(left().min(ANSWERED_WITHIN)).await?;
         let is_raised = self.continue_epochs(epochs, left().min(ANSWERED_WITHIN)).await?;
@@ -161,7 +162,7 @@ impl Voters {
     /// Returns the records that have to be written, without the spaces of their file.
     fn changes(&self, records: Vec<BackupRecord>, replaces: bool) -> BTreeMap<RecordKey, Box<str>> {
         let agreement = self.node.directory().agreement();
-        let read = |text: &str| serde_json::from_str::<Value>(text).ok();
+        let read = |text: &str| from_json::<Value>(text).ok();
         let changes = records.into_iter().filter_map(|BackupRecord { kind, name, value }| {
             let (key, value) = (RecordKey::new(&kind, &name), read(value.0.get())?);
             let known = agreement.look(|agreed| agreed.record(&key).map(|it| it.value.clone()));
@@ -169,6 +170,6 @@ impl Voters {
                 known.is_some_and(|known| !replaces || read(&known).as_ref() == Some(&value));
             (!stays).then(|| (key, value.to_string().into()))
         });
-        changes.collect()
+        changes.collect_inserting()
     }
 }

@@ -12,6 +12,7 @@ use arsenal_access::settings::Change;
 use arsenal_core::{
     context::NodeContext,
     error::{Code, OperationError},
+    lean::from_json,
     membership::NodeStatus,
     name::NodeName,
 };
@@ -99,8 +100,7 @@ async fn situation(context: &NodeContext) -> Result<Situation, OperationError> {
             "the voter `{silent}` is not down, but does not answer or runs an earlier release"
         )));
     }
-    let recorded =
-        node.base.settings().get(RECORD.0, RECORD.1).and_then(|it| serde_json::from_str(&it).ok());
+    let recorded = node.base.settings().get(RECORD.0, RECORD.1).and_then(|it| from_json(&it).ok());
     Ok(Situation { list: node.electorate(), recorded, nodes })
 }
 

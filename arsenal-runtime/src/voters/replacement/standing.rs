@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::{membership::NodeStatus, prelude::*};
+use arsenal_core::{lean::CollectInserting as _, membership::NodeStatus, prelude::*};
 use arsenal_node::health::Monitor;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -55,7 +55,7 @@ pub(super) async fn share_standing(context: NodeContext) -> Result<Standing, Ope
     Ok(Standing {
         kept_version: node.voter_store.keeps(&list).then_some(list.version),
         voting: agreement.voting_nodes(),
-        alive: alive.map(|member| member.name.clone()).collect(),
+        alive: alive.map(|member| member.name.clone()).collect_inserting(),
         unfit: reasons.into_iter().find_map(|(applies, why)| applies.then(|| why.to_owned())),
         zone: card.zone.as_ref().map(ToString::to_string),
         up_s: node.age().as_secs(),

@@ -15,7 +15,7 @@ use arsenal_core::{
 };
 use arsenal_node::load::{Latencies, Template};
 use arsenal_runtime::process::{offered, wants_reply_of};
-use futures_util::future::join_all;
+use futures_util::{FutureExt as _, future::join_all};
 use tokio::{
     task::JoinSet,
     time::{Instant, sleep},
@@ -203,10 +203,13 @@ pub fn load_share(
     };
     let mut task = JoinSet::new();
     let id = sandbox.clone();
-    task.spawn(async move {
-        sender.run().await;
-        sender.finish(sender.sandboxes.upgrade().map(|sandboxes| failures(&sandboxes, &id)));
-    });
+    task.spawn(
+        async move {
+            sender.run().await;
+            sender.finish(sender.sandboxes.upgrade().map(|sandboxes| failures(&sandboxes, &id)));
+        }
+        .boxed(),
+    );
     let run = Run { name: run, results, task: Mutex::new(task) };
     sandboxes.shares().add_run(sandbox, run)?;
     Ok(processes)

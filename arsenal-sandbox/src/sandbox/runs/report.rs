@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, time::Duration};
 use arsenal_core::{
     context::NodeContext,
     error::{OperationError, Violation, ViolationPlace},
+    lean::SharedSort as _,
     name::NodeName,
     process::SandboxId,
 };
@@ -113,7 +114,7 @@ fn merged(id: &SandboxId, run: &str, parts: Vec<NodeRun>, missing: Vec<NodeName>
     }
     report.failed = errors.values().sum();
     report.errors = errors;
-    report.faults.sort_by(|a, b| a.at.cmp(&b.at));
+    report.faults.shared_sort_by(|a, b| a.at.cmp(&b.at));
     if let Some(longest) = latencies.ms_at(1.0) {
         let at = |part: f64| latencies.ms_at(part);
         (report.p50_ms, report.p90_ms, report.p99_ms) = (at(0.5), at(0.9), at(0.99));

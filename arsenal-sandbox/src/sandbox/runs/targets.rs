@@ -3,6 +3,7 @@
 use arsenal_core::{
     context::NodeContext,
     error::{Code, OperationError},
+    lean::SharedSort as _,
     process::{ProcessAddress, SandboxId},
 };
 use ractor::ActorCell;
@@ -46,7 +47,7 @@ pub(super) fn of(
         is_meant(&name).then_some(Target { name, cell })
     });
     let mut targets: Vec<Target> = targets.collect();
-    targets.sort_by_key(|target| target.cell.get_id().pid());
+    targets.shared_sort_by_key(|target| target.cell.get_id().pid());
     Ok(targets)
 }
 

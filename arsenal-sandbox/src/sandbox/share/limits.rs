@@ -4,6 +4,7 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use arsenal_actors::instrument::{ActorQuota, records};
+use arsenal_core::lean::CollectInserting as _;
 use ractor::ActorCell;
 use tokio::time::Instant;
 
@@ -79,7 +80,7 @@ impl Gauge {
         let records: Vec<_> =
             actors.iter().filter_map(|cell| records::get(cell.get_id().pid())).collect();
         let handled: BTreeMap<u64, u64> =
-            records.iter().map(|record| (record.local, record.handled())).collect();
+            records.iter().map(|record| (record.local, record.handled())).collect_inserting();
         let before = std::mem::replace(&mut self.handled, handled);
         let new = self.handled.iter().map(|(local, count)| {
             count.saturating_sub(before.get(local).copied().unwrap_or_default())

@@ -2,7 +2,10 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use arsenal_core::process::{ProcessName, SandboxId};
+use arsenal_core::{
+    lean::CollectInserting as _,
+    process::{ProcessName, SandboxId},
+};
 
 use crate::sandbox::{ShareChild, ShareRequest, ShareRules};
 
@@ -37,7 +40,7 @@ pub(in crate::sandbox) struct Wanted {
 
 impl Wanted {
     pub(in crate::sandbox) fn new(request: ShareRequest) -> Self {
-        Self { leaving: request.leaving.iter().flat_map(keys_of).collect(), request }
+        Self { leaving: request.leaving.iter().flat_map(keys_of).collect_inserting(), request }
     }
 
     /// Returns the revision of the record.

@@ -5,14 +5,15 @@
 //! the operating system keeps them when the process dies.
 
 use std::{
-    collections::BTreeMap,
     fs, io,
     path::{Path, PathBuf},
     sync::{Arc, Mutex, MutexGuard},
     time::Duration,
 };
 
-use arsenal_core::{locks::IgnorePoison as _, process::SandboxId};
+use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _, process::SandboxId};
+use futures_util::FutureExt as _;
+use litemap::LiteMap;
 use tokio::{
     task::JoinSet,
     time::{Instant, sleep, sleep_until},
@@ -38,7 +39,7 @@ pub(in crate::sandbox) struct StartMarks {
     /// `None` if the node has no folder.
     folder: Option<PathBuf>,
     /// The marks that earlier runs of the node have left.
-    deaths: Mutex<BTreeMap<SandboxId, u32>>,
+    deaths: Mutex<LiteMap<SandboxId, u32>>,
     /// Held while a suspect starts, so that the next death is blamed on the right one.
     turn: tokio::sync::Mutex<()>,
     read_at: Instant,
@@ -53,7 +54,7 @@ impl StartMarks {
             let count = fs::read_to_string(file.path()).ok().and_then(|text| text.parse().ok());
             Some((file.file_name().to_str()?.parse().ok()?, count.unwrap_or(1)))
         });
-        let deaths = Mutex::new(deaths.collect());
+        let deaths = Mutex::new(deaths.collect_inserting());
         Self { folder, deaths, turn: tokio::sync::Mutex::default(), read_at: Instant::now() }
     }
 
@@ -76,7 +77,7 @@ impl StartMarks {
         Some(Mark(Arc::new(Mutex::new(Some(path)))))
     }
 
-    fn deaths(&self) -> MutexGuard<'_, BTreeMap<SandboxId, u32>> {
+    fn deaths(&self) -> MutexGuard<'_, LiteMap<SandboxId, u32>> {
         self.deaths.lock().ignore_poison()
     }
 }
@@ -102,10 +103,13 @@ impl Sandboxes {
         // In a task of its own, because the start may never yield.
         let mut timer = JoinSet::new();
         let (processes, write) = (Arc::clone(self.node.processes()), mark.writer(DEATHS_MAX));
-        timer.spawn(async move {
-            sleep(LONG).await;
-            drop(processes.run_blocking(move |_| write()).await);
-        });
+        timer.spawn(
+            async move {
+                sleep(LONG).await;
+                drop(processes.run_blocking(move |_| write()).await);
+            }
+            .boxed(),
+        );
         // Lets the timer begin.
         tokio::task::yield_now().await;
         start.await

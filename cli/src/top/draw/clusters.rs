@@ -2,6 +2,8 @@
 
 use std::cmp::Reverse;
 
+use arsenal_core::lean::SharedSort as _;
+
 use super::{
     super::{
         answers::Cluster,
@@ -14,7 +16,7 @@ use super::{
 pub(super) fn draw(pen: &mut Pen<'_>, model: &Model) {
     let others = model.data.clusters.clusters.iter().skip(1);
     let mut lines: Vec<_> = others.map(|it| (state(&model.data, it), &it.name)).collect();
-    lines.sort_by_key(|((level, _), _)| Reverse(*level));
+    lines.shared_sort_by_key(|((level, _), _)| Reverse(*level));
     let room = usize::from(pen.area.height / 3);
     for ((level, text), name) in lines.iter().take(room) {
         let style = pen.theme.of(*level);

@@ -1,5 +1,6 @@
 //! The first page: what is wrong and what helps, the nodes, the first actors, and recent events.
 
+use arsenal_core::lean::SharedSort as _;
 use ratatui::{
     layout::Rect,
     style::Style,
@@ -138,7 +139,7 @@ fn explanation(finding: &Finding, columns: usize, cluster: Option<&str>) -> Vec<
 /// All nodes in one line; those that do not answer come first.
 fn nodes_in_a_line(pen: &Pen<'_>, model: &Model) -> Line<'static> {
     let mut nodes: Vec<_> = model.data.topology.nodes.iter().collect();
-    nodes.sort_by_key(|node| std::cmp::Reverse(Level::of(&node.status)));
+    nodes.shared_sort_by_key(|node| std::cmp::Reverse(Level::of(&node.status)));
     let mut spans = vec![Span::styled("Nodes ", pen::BOLD)];
     for node in nodes.into_iter().take(20) {
         let level = Level::of(&node.status);

@@ -9,6 +9,7 @@ use arsenal_cluster::{
 };
 use arsenal_core::{
     error::{Violation, ViolationPlace},
+    lean::CollectInserting as _,
     prelude::*,
 };
 
@@ -42,7 +43,7 @@ pub async fn resolve_partition(
     /// response without `confirm`.
     version: Option<u64>,
 ) -> Result<Resolution, OperationError> {
-    let chosen: BTreeSet<NodeName> = voters.iter().cloned().collect();
+    let chosen: BTreeSet<NodeName> = voters.iter().cloned().collect_inserting();
     if chosen.len() < voters.len() {
         return Err(bad_voters([String::from("contains a node more than once")]));
     }

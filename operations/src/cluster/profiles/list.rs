@@ -1,6 +1,6 @@
 //! `GET /api/v1/cluster/profiles`
 
-use arsenal_core::prelude::*;
+use arsenal_core::{lean::SharedSort as _, prelude::*};
 use arsenal_profiler::{Profiler, profile::ProfileSummary};
 
 /// Lists the profiles that the nodes keep, the newest first.
@@ -11,6 +11,6 @@ pub async fn list_profiles(context: NodeContext) -> Result<Vec<ProfileSummary>, 
 
 fn newest_first(answers: Vec<NodeAnswer<Vec<ProfileSummary>>>) -> Vec<ProfileSummary> {
     let mut all: Vec<ProfileSummary> = answers.into_iter().flat_map(|node| node.answer).collect();
-    all.sort_by(|one, other| other.started_at.cmp(&one.started_at));
+    all.shared_sort_by(|one, other| other.started_at.cmp(&one.started_at));
     all
 }

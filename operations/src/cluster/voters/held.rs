@@ -4,7 +4,7 @@ use arsenal_cluster::{
     node::RuntimeExt as _,
     voters::{HeldChoice, HeldOutcome, HeldRow},
 };
-use arsenal_core::{error::Violation, prelude::*};
+use arsenal_core::{error::Violation, lean::CollectInserting as _, prelude::*};
 
 /// Lists the records that a repair has held back.
 #[operation(get, "/api/v1/cluster/voters/held", name = "voter.list_held", access = admin)]
@@ -72,7 +72,7 @@ pub async fn drop_held(
 
 fn choice(ids: Option<Vec<String>>, all: bool) -> Result<HeldChoice, OperationError> {
     match (ids, all) {
-        (Some(ids), false) => Ok(HeldChoice::Ids(ids.into_iter().collect())),
+        (Some(ids), false) => Ok(HeldChoice::Ids(ids.into_iter().collect_inserting())),
         (None, true) => Ok(HeldChoice::All),
         (Some(_), true) | (None, false) => {
             let message = "give either `ids` or `all`";

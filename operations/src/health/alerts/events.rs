@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use arsenal_core::{answer::Stream, prelude::*};
+use arsenal_core::{answer::Stream, lean::SharedSort as _, prelude::*};
 use arsenal_node::{
     Node,
     alerts::{Alert, Alerts},
@@ -30,7 +30,7 @@ pub(crate) async fn watch(
         None => (Vec::new(), Node::of(&context)?.clock().millis()),
     };
     let mut first = firing;
-    first.sort_by_key(|alert| alert.changed_at_ms);
+    first.shared_sort_by_key(|alert| alert.changed_at_ms);
     let changes = alerts.alert_changes();
     let start = (alerts, changes, since, first);
     let events = stream::unfold(start, async |(alerts, mut changes, mut since, mut waiting)| {

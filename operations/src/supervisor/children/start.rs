@@ -7,7 +7,7 @@ use arsenal_cluster::{
     node::RuntimeExt as _,
     supervisor::{ChildRow, DesiredChild, Placement, Strategy, check_child_size, new_child_name},
 };
-use arsenal_core::prelude::*;
+use arsenal_core::{lean::CollectInserting as _, prelude::*};
 
 /// Starts a child that the cluster keeps running: if its node is lost, another one takes over.
 ///
@@ -68,7 +68,7 @@ fn desired(child: NewChild, created_at: String) -> DesiredChild {
         restart: child.restart,
         placement: Placement {
             strategy: Strategy(child.placement),
-            nodes: child.nodes.into_iter().flatten().collect::<BTreeSet<_>>(),
+            nodes: child.nodes.into_iter().flatten().collect_inserting::<BTreeSet<_>>(),
             labels: child.labels,
         },
         preferred_node: None,

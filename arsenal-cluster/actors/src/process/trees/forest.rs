@@ -3,6 +3,8 @@
 
 use std::mem::replace;
 
+use arsenal_core::lean::SharedSort as _;
+
 /// The data of one process that the trees are built from.
 #[derive(Clone, Debug)]
 pub(super) struct Fact<T> {
@@ -44,7 +46,7 @@ impl<T> Forest<T> {
     /// Links the processes. The paths to all matching processes are to be shown. If `only_failing`
     /// is set, only the paths to matching processes with a problem, of their own or below them.
     pub(super) fn new(mut facts: Vec<Fact<T>>, only_failing: bool) -> Self {
-        facts.sort_unstable_by_key(|fact| fact.local);
+        facts.shared_sort_by_key(|fact| fact.local);
         let place = |local: u64| facts.binary_search_by_key(&local, |fact| fact.local).ok();
         let above: Vec<Option<usize>> =
             facts.iter().map(|fact| fact.above.and_then(place)).collect();

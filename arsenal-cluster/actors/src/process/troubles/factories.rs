@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use arsenal_core::lean::SharedSort as _;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -50,7 +51,7 @@ impl ProcessTable {
             Some(FactoryBacklog { name, pid, status, jobs, workers, last_ms })
         });
         let mut behind: Vec<_> = behind.collect();
-        behind.sort_by_key(|factory| Reverse((factory.status, factory.jobs)));
+        behind.shared_sort_by_key(|factory| Reverse((factory.status, factory.jobs)));
         behind.truncate(GROUPS_MAX);
         behind
     }

@@ -3,6 +3,8 @@
 
 use std::{cmp::Reverse, time::Duration};
 
+use arsenal_core::lean::SharedSort as _;
+
 use super::{FailedProcesses, GROUPS_MAX, PROCESSES_NAMED_MAX};
 use crate::{
     process::{HealthStatus, ProcessTable, Threshold, observing::millis},
@@ -27,7 +29,7 @@ impl ProcessTable {
         // reported.
         let runs = |local| self.source.get(local).is_some();
         failed.retain(|kind| kind.supervisor.is_none_or(runs) && is_worth_telling(kind, in_a_row));
-        failed.sort_by_key(|kind| Reverse((kind.burst, kind.failures.len())));
+        failed.shared_sort_by_key(|kind| Reverse((kind.burst, kind.failures.len())));
         failed.truncate(GROUPS_MAX);
         failed.into_iter().filter_map(|kind| self.describe_failures(&kind, now)).collect()
     }

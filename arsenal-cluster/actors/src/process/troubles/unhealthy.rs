@@ -2,6 +2,7 @@
 
 use std::{cmp::Reverse, collections::BTreeMap, time::Duration};
 
+use arsenal_core::lean::SharedSort as _;
 use tokio::time::Instant;
 
 use super::{
@@ -102,7 +103,7 @@ impl Group {
     }
 
     fn keep_worst(&mut self) {
-        self.worst.sort_unstable_by_key(|(number, local)| (Reverse(*number), *local));
+        self.worst.shared_sort_by_key(|(number, local)| (Reverse(*number), *local));
         self.worst.truncate(PROCESSES_NAMED_MAX);
     }
 }
@@ -140,7 +141,7 @@ impl ProcessTable {
             group.waiting = waiting.get(actor).copied().unwrap_or_default();
         }
         let mut groups: Vec<_> = groups.into_iter().collect();
-        groups.sort_by_key(|(_, group)| Reverse((group.status, group.count)));
+        groups.shared_sort_by_key(|(_, group)| Reverse((group.status, group.count)));
         groups.truncate(GROUPS_MAX);
         let told = groups
             .into_iter()

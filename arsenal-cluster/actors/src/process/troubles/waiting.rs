@@ -2,6 +2,7 @@
 
 use std::{cmp::Reverse, sync::Arc, time::Duration};
 
+use arsenal_core::lean::SharedSort as _;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -66,7 +67,7 @@ impl Waiting {
     }
 
     fn keep_longest(&mut self) {
-        self.0.sort_by_key(|(time, ..)| Reverse(millis(*time)));
+        self.0.shared_sort_by_key(|(time, ..)| Reverse(millis(*time)));
         self.0.truncate(WAITING_MAX);
     }
 }

@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{
+    lean::{CollectInserting as _, inserted},
+    name::NodeName,
+};
 use serde_json::{Map, Value, json};
 
 use super::{
@@ -23,8 +26,8 @@ pub(super) struct Axis<'a> {
 
 impl<'a> Axis<'a> {
     pub(super) fn of(events: &'a [TraceEvent]) -> Self {
-        let names: BTreeSet<&NodeName> = events.iter().map(|event| &event.node).collect();
-        let nodes = names.into_iter().zip(1..).collect();
+        let names: BTreeSet<&NodeName> = events.iter().map(|event| &event.node).collect_inserting();
+        let nodes = names.into_iter().zip(1..).collect_inserting();
         let mut axis = Self { nodes, shifts: shifts(events), last: BTreeMap::new() };
         for event in events {
             let at = axis.at(event);
@@ -37,7 +40,7 @@ impl<'a> Axis<'a> {
     /// Returns the names of nodes and actors.
     pub(super) fn names(&self, events: &[TraceEvent]) -> Vec<ChromeEvent> {
         let name = |kind: &str, pid, tid, name: String| ChromeEvent {
-            args: Map::from_iter([(String::from("name"), json!(name))]),
+            args: inserted([(String::from("name"), json!(name))]),
             ..plain(kind, "M", pid, tid, 0)
         };
         let nodes = self.nodes.iter();
@@ -147,5 +150,5 @@ fn args(event: &TraceEvent) -> Map<String, Value> {
         ("payload", &event.payload),
     ];
     let known = texts.into_iter().filter_map(|(name, text)| Some((name, text.as_ref()?)));
-    known.map(|(name, text)| (name.to_owned(), json!(text))).collect()
+    known.map(|(name, text)| (name.to_owned(), json!(text))).collect_inserting()
 }

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use arsenal_core::lean::CollectInserting as _;
+
 use super::super::{
     TraceEvent, TraceKind,
     order::{parent, received_span, sent_span, span},
@@ -20,9 +22,9 @@ impl<'a> Spans<'a> {
         let is_over = |event: &&TraceEvent| is_end(event.kind);
         let received = |event| Some((received_span(event)?, event));
         Self {
-            sent: events.iter().filter_map(sent_span).collect(),
-            received: events.iter().filter_map(received).collect(),
-            over: events.iter().filter(is_over).filter_map(span).collect(),
+            sent: events.iter().filter_map(sent_span).collect_inserting(),
+            received: events.iter().filter_map(received).collect_inserting(),
+            over: events.iter().filter(is_over).filter_map(span).collect_inserting(),
         }
     }
 

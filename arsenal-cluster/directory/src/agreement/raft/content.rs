@@ -1,8 +1,8 @@
 //! The content of a store without its voter: the state in it, and a first one with an old state.
 
-use std::{collections::BTreeSet, io};
+use std::io;
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{lean::inserted, name::NodeName};
 use openraft::{EntryPayload, vote::RaftLeaderId as _};
 
 use super::{
@@ -30,7 +30,7 @@ pub(in crate::agreement) fn first_content(
     let me = VoterId { node: node.clone(), store };
     let vote = Vote::new(1, me.clone());
     let last = LogId::new(vote.leader_id.to_committed(), FIRST_INDEX);
-    let members = Members::new_with_defaults(vec![BTreeSet::from([me])], []);
+    let members = Members::new_with_defaults(vec![inserted([me])], []);
     let last_membership = Membership::new(Some(last), members);
     let meta = SnapshotMeta { last_log_id: Some(last), last_membership };
     vec![

@@ -7,6 +7,7 @@
 
 use std::{collections::BTreeSet, io};
 
+use arsenal_core::lean::CollectInserting as _;
 use openraft::{
     EntryPayload,
     raft::{
@@ -213,7 +214,7 @@ converts!(
     Members,
     |members| Self {
         voters: members.get_joint_config().clone(),
-        all: members.nodes().map(|(id, _)| id.clone()).collect(),
+        all: members.nodes().map(|(id, _)| id.clone()).collect_inserting(),
     },
     |sets| Self::new_with_defaults(sets.voters, sets.all)
 );

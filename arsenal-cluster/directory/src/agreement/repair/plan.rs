@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use arsenal_core::name::NodeName;
+use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _},
+    name::NodeName,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -40,7 +43,7 @@ impl Repair {
         self.records.extend(later.records);
         self.records.truncate(LISTED_MAX);
         self.restarted.extend(later.restarted);
-        self.restarted.sort();
+        self.restarted.shared_sort();
         self.restarted.dedup();
     }
 }
@@ -76,7 +79,8 @@ pub(super) fn plan(copies: &[(NodeName, Agreed)]) -> Plan {
     let mut plan = Plan::default();
     plan.repair.voters = copies.iter().map(|(node, _)| node.clone()).collect();
     let states = || copies.iter().map(|(_, copy)| copy);
-    let keys: BTreeSet<&RecordKey> = states().flat_map(|copy| copy.all_records().keys()).collect();
+    let keys: BTreeSet<&RecordKey> =
+        states().flat_map(|copy| copy.all_records().keys()).collect_inserting();
     // Written again, an offset applies to later ownerships only, so the epochs of the present owners would fall.
     let mut is_offset_moved = false;
     for key in keys {
@@ -125,7 +129,8 @@ impl Plan {
         } else {
             Command::Remove { key: key.clone(), expected }
         });
-        let held: BTreeSet<&str> = values().filter(|value| !stays || *value != first).collect();
+        let held: BTreeSet<&str> =
+            values().filter(|value| !stays || *value != first).collect_inserting();
         if is_own || held.is_empty() {
             return;
         }

@@ -5,6 +5,7 @@
 
 use std::{collections::BTreeSet, fs, io, path::Path, thread};
 
+use arsenal_core::lean::CollectInserting as _;
 use redb::{Database, ReadableTable as _, TableDefinition, WriteTransaction};
 use tokio::task::JoinSet;
 
@@ -38,7 +39,7 @@ pub(super) fn eras(folder: &Path) -> io::Result<BTreeSet<u16>> {
         let is_store = path.extension().is_some_and(|extension| extension == EXTENSION);
         path.file_stem().filter(|_| is_store)?.to_str()?.parse().ok()
     });
-    Ok(eras.collect())
+    Ok(eras.collect_inserting())
 }
 
 /// Renames the file of an era, so that it is kept, but not read any more.

@@ -12,6 +12,7 @@ use std::{
     path::PathBuf,
 };
 
+use futures_util::FutureExt as _;
 use openraft::storage::IOFlushed;
 use tokio::{
     sync::{mpsc, oneshot},
@@ -146,7 +147,7 @@ impl Storage {
         match self {
             Self::Memory => {
                 let ((disk, jobs), mut writing) = (Disk::new(), JoinSet::new());
-                writing.spawn(simulated::forget(jobs));
+                writing.spawn(simulated::forget(jobs).boxed());
                 Ok(Opened { disk, content: Content::default(), store: new_store()?, writing })
             }
             Self::Folder(folder) => file::open(folder, era),

@@ -9,7 +9,8 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _};
+use futures_util::FutureExt as _;
 use tokio::{sync::mpsc, task::JoinSet, time::sleep};
 
 use super::{Change, Content, Disk, Job, Opened, gather, new_store};
@@ -83,7 +84,7 @@ impl SimulatedDisk {
     }
 
     pub(super) fn eras(&self) -> BTreeSet<u16> {
-        self.drive().stores.keys().copied().collect()
+        self.drive().stores.keys().copied().collect_inserting()
     }
 
     pub(super) fn retire(&self, era: u16) {
@@ -98,7 +99,7 @@ impl SimulatedDisk {
         let new = Stored { store: new_store()?, content: Content::default() };
         let Stored { store, content } = self.drive().stores.entry(era).or_insert(new).clone();
         let ((disk, jobs), mut writing) = (Disk::new(), JoinSet::new());
-        writing.spawn(self.clone().write(era, jobs));
+        writing.spawn(self.clone().write(era, jobs).boxed());
         Ok(Opened { disk, content, store, writing })
     }
 

@@ -1,8 +1,9 @@
 //! Separates new announcements from replayed ones. Pure.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::time::Duration;
 
 use arsenal_core::name::NodeName;
+use litemap::LiteMap;
 use tokio::time::Instant;
 
 use super::announcement::Announcement;
@@ -17,7 +18,7 @@ const NODES_MAX: usize = 1_024;
 
 /// The newest announcement of each node.
 #[derive(Debug, Default)]
-pub(super) struct Heard(BTreeMap<NodeName, Newest>);
+pub(super) struct Heard(LiteMap<NodeName, Newest>);
 
 #[derive(Debug)]
 struct Newest {

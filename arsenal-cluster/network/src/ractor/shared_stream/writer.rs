@@ -14,6 +14,7 @@ use std::{
 };
 
 use arsenal_core::locks::IgnorePoison as _;
+use futures_util::FutureExt as _;
 use ractor_cluster::BoxWrite;
 use tokio::{
     io::AsyncWrite,
@@ -126,7 +127,7 @@ impl Writer {
     pub(super) fn start(half: BoxWrite, runtime: &Handle) -> Arc<Self> {
         let socket = Socket { half, bytes: Vec::new(), written: 0, is_flushed: true };
         let writer = Arc::new(Self(Mutex::new(State { socket: Some(socket), ..State::default() })));
-        let task = runtime.spawn(Arc::clone(&writer).keep_writing());
+        let task = runtime.spawn(Arc::clone(&writer).keep_writing().boxed());
         writer.state().task = Some(task.abort_handle());
         writer
     }

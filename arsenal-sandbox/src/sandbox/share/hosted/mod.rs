@@ -20,6 +20,7 @@ use arsenal_core::{
     process::SandboxId,
 };
 use arsenal_supervisor::Budget;
+use futures_util::FutureExt as _;
 use tokio::{
     sync::{Notify, watch},
     task::JoinSet,
@@ -107,7 +108,10 @@ impl HostedShare {
             earlier_runs: Mutex::default(),
         });
         sandboxes.shares().host(&sandbox, Arc::clone(&host))?;
-        host.task.lock().ignore_poison().spawn(Arc::clone(&host).run(Arc::clone(sandboxes)));
+        host.task
+            .lock()
+            .ignore_poison()
+            .spawn(Arc::clone(&host).run(Arc::clone(sandboxes)).boxed());
         let (node, generation) =
             (sandboxes.node.me().id.name.clone(), sandboxes.node.me().id.generation);
         Ok(ShareStarted { node, generation, processes })

@@ -16,6 +16,7 @@ use arsenal_actors::{
 };
 use arsenal_core::{
     context::NodeParts,
+    lean::CollectInserting as _,
     process::{ProcessAddress, ProcessName, SandboxId},
 };
 use arsenal_supervisor::Budget;
@@ -187,7 +188,7 @@ impl Keeper {
             self.budget = budget(&self.rules);
         }
         let now = Instant::now();
-        let keys: BTreeSet<ProcessKey> = wanted.keys().collect();
+        let keys: BTreeSet<ProcessKey> = wanted.keys().collect_inserting();
         self.over.retain(|key, _| keys.contains(key));
         self.unstarted.retain(|key, _| keys.contains(key));
         self.held.retain(|key, _| !keys.contains(key));
@@ -202,12 +203,12 @@ impl Keeper {
         if self.gave_up.is_none() {
             let due = self.due.iter().flat_map(|(_, keys)| keys);
             let waiting: BTreeSet<&ProcessKey> =
-                due.chain(self.over.keys()).chain(self.departures.keys()).collect();
+                due.chain(self.over.keys()).chain(self.departures.keys()).collect_inserting();
             let missing = keys
                 .iter()
                 .filter(|key| !self.running.contains_key(*key) && !waiting.contains(key))
                 .cloned()
-                .collect();
+                .collect_inserting();
             self.start(missing, &StartReason::Fresh).await;
         }
         self.pause(wanted.rules().is_paused);
@@ -360,7 +361,8 @@ impl Keeper {
                                 .is_some_and(|name| name.as_str() == only)
                     }
                 };
-                let keys: BTreeSet<ProcessKey> = self.wanted.keys().filter(is_meant).collect();
+                let keys: BTreeSet<ProcessKey> =
+                    self.wanted.keys().filter(is_meant).collect_inserting();
                 let count = u32::try_from(keys.len()).unwrap_or(u32::MAX);
                 let had_given_up = self.gave_up.take().is_some();
                 self.budget.renew();

@@ -10,7 +10,7 @@ use arsenal_core::process::{ProcessAddress, ProcessName};
 use arsenal_directory::{Scope, names::NameClass};
 use arsenal_runtime::node::ClusterNode;
 use arsenal_supervisor::Departure;
-use futures_util::future::join_all;
+use futures_util::{FutureExt as _, future::join_all};
 use ractor::ActorCell;
 use serde_json::value::RawValue;
 use tokio::{
@@ -66,15 +66,18 @@ impl Keeper {
             return self.begin_departure(key.clone(), name.clone(), cell, answer);
         }
         let departure = key.and_then(|key| Some(self.departures.paused.get(&key)?.0.clone()));
-        self.departures.tasks.spawn(async move {
-            let state = match departure {
-                Some(departure) => departure.state().await,
-                None => Ok(None),
-            };
-            // The other node asks again.
-            let _gone = answer.send(state);
-            None
-        });
+        self.departures.tasks.spawn(
+            async move {
+                let state = match departure {
+                    Some(departure) => departure.state().await,
+                    None => Ok(None),
+                };
+                // The other node asks again.
+                let _gone = answer.send(state);
+                None
+            }
+            .boxed(),
+        );
     }
 
     /// Stops keeping a process, and returns it if it runs.
@@ -113,7 +116,7 @@ impl Keeper {
             }
             departure.finish(STOP_WITHIN).await;
             Some(key)
-        });
+        }.boxed());
     }
 }
 

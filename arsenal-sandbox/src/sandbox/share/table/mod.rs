@@ -3,15 +3,17 @@
 mod experiments;
 
 use std::{
-    collections::BTreeMap,
     sync::{Arc, Mutex, MutexGuard},
     time::Duration,
 };
 
 use arsenal_actors::instrument::{ActorQuota, TasksNoted};
 use arsenal_core::{
-    error::OperationError, locks::IgnorePoison as _, name::NodeName, process::SandboxId,
+    error::OperationError, lean::CollectInserting as _, locks::IgnorePoison as _, name::NodeName,
+    process::SandboxId,
 };
+use futures_util::FutureExt as _;
+use litemap::LiteMap;
 use ractor::{ActorCell, ActorStatus};
 use tokio::{
     sync::{mpsc, watch},
@@ -39,11 +41,11 @@ pub struct Shares(Mutex<Table>);
 
 #[derive(Debug, Default)]
 struct Table {
-    shares: BTreeMap<SandboxId, Share>,
+    shares: LiteMap<SandboxId, Share>,
     /// The supervisors of ended shares, until their processes have given up their names.
-    stopping: BTreeMap<SandboxId, (ActorCell, Instant)>,
+    stopping: LiteMap<SandboxId, (ActorCell, Instant)>,
     /// Processes of ended shares that did not end with them.
-    lingering: BTreeMap<SandboxId, Vec<ActorCell>>,
+    lingering: LiteMap<SandboxId, Vec<ActorCell>>,
 }
 
 #[derive(Debug)]
@@ -85,7 +87,7 @@ impl KeeperHandle {
         status: watch::Receiver<ShareStatus>,
     ) -> Self {
         let mut task = JoinSet::new();
-        task.spawn(work);
+        task.spawn(work.boxed());
         Self { _task: task, wanted, orders, status }
     }
 }
@@ -195,8 +197,12 @@ impl Shares {
     }
 
     /// Returns the shares, each with its start if the voters have never known its sandbox.
-    pub(in crate::sandbox) fn starts(&self) -> BTreeMap<SandboxId, Option<Undecided>> {
-        self.table().shares.iter().map(|(id, share)| (id.clone(), share.undecided)).collect()
+    pub(in crate::sandbox) fn starts(&self) -> LiteMap<SandboxId, Option<Undecided>> {
+        self.table()
+            .shares
+            .iter()
+            .map(|(id, share)| (id.clone(), share.undecided))
+            .collect_inserting()
     }
 
     /// Sets the keeper of a share that has started.
@@ -228,7 +234,7 @@ impl Shares {
     }
 
     /// Returns the number of processes that should run and do not, by sandbox.
-    pub(in crate::sandbox) fn missing(&self) -> BTreeMap<SandboxId, u32> {
+    pub(in crate::sandbox) fn missing(&self) -> LiteMap<SandboxId, u32> {
         let table = self.table();
         let missing = table.shares.iter().filter_map(|(id, share)| {
             let missing = match (&share.keeper, &share.host) {
@@ -238,7 +244,7 @@ impl Shares {
             };
             (missing > 0).then(|| (id.clone(), missing))
         });
-        missing.collect()
+        missing.collect_inserting()
     }
 
     /// Returns the number of failures in a share so far.
@@ -279,7 +285,7 @@ impl Shares {
     /// Ends all keepers, because the node ends.
     pub(crate) fn close(&self) {
         let shares = std::mem::take(&mut self.table().shares);
-        for host in shares.into_values().filter_map(|share| share.host) {
+        for host in shares.into_iter().filter_map(|(_, share)| share.host) {
             host.abort();
         }
     }
@@ -330,7 +336,7 @@ impl Shares {
     }
 
     /// Takes all these processes, to end them again.
-    pub(in crate::sandbox) fn take_lingering(&self) -> BTreeMap<SandboxId, Vec<ActorCell>> {
+    pub(in crate::sandbox) fn take_lingering(&self) -> LiteMap<SandboxId, Vec<ActorCell>> {
         std::mem::take(&mut self.table().lingering)
     }
 
