@@ -4,7 +4,7 @@ import { startLone, unpackRelease } from "./programs.mjs";
 import { startService } from "./service.mjs";
 
 /**
- * `eu` is like `one`, but its `stock` is stuck. `old` runs the last release, if this machine has it, and is read-only. `lone`
+ * `eu` is like `one`, but its `stock` is stuck. `old` runs an earlier release, if this machine has it, and is read-only. `lone`
  * has no cluster, `shop` has only operations, and `gone` has ended.
  * @param {string} loneProgram @param {number} http the first of five ports @param {number} listen the first of three
  */

@@ -1,4 +1,4 @@
-// Programs that this workspace does not build: those of tests/programs, and the last release.
+// Programs that this workspace does not build: those of tests/programs, and an earlier release.
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -9,7 +9,8 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { until } from "./cluster.mjs";
 
-const LAST_RELEASE = "af27b3e";
+/** A release that lacks some pages of today, such as Profiles. */
+const RELEASE = "af27b3e";
 
 /** Reports a check that is left out, by the rules of `.ci/run`. @param {string} check @param {string} need */
 export function skipped(check, need) {
@@ -24,10 +25,10 @@ export function skipped(check, need) {
   return line;
 }
 
-/** The program of the last release, until this process ends; `undefined` if this machine lacks it. */
+/** The program of that release, until this process ends; `undefined` if this machine lacks it. */
 export async function unpackRelease() {
   const states = process.env.ARSENAL_RELEASED ?? fileURLToPath(new URL("../../../../shared/released", import.meta.url));
-  const packed = join(states, LAST_RELEASE, "arsenal.xz");
+  const packed = join(states, RELEASE, "arsenal.xz");
   if (!existsSync(packed)) return void skipped("the dashboard with releases", `their states in ${states}`);
   const folder = mkdtempSync(join(tmpdir(), "arsenal-released-"));
   process.on("exit", () => rmSync(folder, { recursive: true }));

@@ -2,8 +2,10 @@
 
 mod fuzz;
 mod ports;
+mod releases;
 mod skip;
 
 pub use fuzz::fuzz;
 pub use ports::{Ports, reserved_port};
+pub use releases::{LAST_RELEASE, RELEASES, released_state};
 pub use skip::skip;

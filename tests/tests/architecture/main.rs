@@ -1,6 +1,8 @@
 //! The rules of the code base that no compiler checks: see ARCHITECTURE.md.
 
 #[cfg(test)]
+mod builds;
+#[cfg(test)]
 mod features;
 #[cfg(test)]
 mod modules;
@@ -15,7 +17,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 43] = [
+const OURS: [(&str, &[&str]); 48] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
@@ -176,8 +178,16 @@ const OURS: [(&str, &[&str]); 43] = [
             "arsenal-profiler",
             "arsenal-server",
             "arsenal-service",
+            "arsenal-experiments-on-node",
+            "arsenal-fleet-on-node",
+            "arsenal-profiles-on-node",
+            "arsenal-remedies-on-node",
         ],
     ),
+    ("arsenal-experiments-on-node", &["arsenal-server"]),
+    ("arsenal-fleet-on-node", &["arsenal-server"]),
+    ("arsenal-profiles-on-node", &["arsenal-server"]),
+    ("arsenal-remedies-on-node", &["arsenal-server"]),
     ("arsenal-remedies", &["arsenal-access", "arsenal-actors", "arsenal-core", "arsenal-node"]),
     ("arsenal-fleet", &["arsenal-access", "arsenal-client", "arsenal-core", "arsenal-node"]),
     ("self-healing", &["arsenal"]),
@@ -201,6 +211,10 @@ const OURS: [(&str, &[&str]); 43] = [
     ("own-component", &["arsenal"]),
     ("slow-shop", &["arsenal"]),
     ("arsenal-compiler-tests", &[]),
+    (
+        "arsenal-same-features",
+        &["arsenal-client", "arsenal-cluster", "arsenal-health", "arsenal-operations"],
+    ),
     ("arsenal-service-tests", &["arsenal-core", "arsenal-service"]),
     ("arsenal-test-support", &[]),
     ("arsenal-tests", &["arsenal-client", "arsenal-core", "arsenal-cluster", "arsenal-server"]),
@@ -277,7 +291,7 @@ fn nobody_pays_for_what_they_do_not_use() {
 }
 
 /// The crates that each size compiles on Linux, ours included. A commit that needs more says why.
-const CRATES_MAX: [(&str, usize); 3] = [("", 102), ("actors", 200), ("cluster", 393)];
+const CRATES_MAX: [(&str, usize); 3] = [("", 95), ("actors", 200), ("cluster", 393)];
 
 #[test]
 fn no_size_compiles_more_crates_than_its_budget() {
@@ -291,7 +305,8 @@ fn no_size_compiles_more_crates_than_its_budget() {
     }
 }
 
-/// Clippy checks the code of our own crates against the version that they declare.
+/// Clippy checks the code of our own crates against the version that they declare. `test_resolution.py` checks that
+/// cargo finds versions of the other crates for it.
 #[test]
 fn the_size_actors_asks_for_no_newer_compiler_than_the_workspace() {
     let minor = |version: &str| version.split('.').nth(1).unwrap().parse::<u32>().unwrap();
@@ -301,6 +316,7 @@ fn the_size_actors_asks_for_no_newer_compiler_than_the_workspace() {
     let arguments = "tree --package arsenal --features actors --edges normal,build --prefix none";
     let tree = cargo(&arguments.split(' ').collect::<Vec<_>>());
     let newer: Vec<String> = (metadata["packages"].as_array().unwrap().iter())
+        .filter(|package| package["source"].is_null())
         .filter(|package| package["rust_version"].as_str().is_some_and(|it| minor(it) > 88))
         .map(|package| {
             format!(

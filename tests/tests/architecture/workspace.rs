@@ -58,7 +58,7 @@ fn text(value: &Value) -> String {
     value.as_str().expect("a name").to_owned()
 }
 
-fn metadata() -> Value {
+pub(crate) fn metadata() -> Value {
     let metadata = cargo(&["metadata", "--no-deps", "--format-version", "1"]);
     serde_json::from_str(&metadata).unwrap()
 }

@@ -6,6 +6,7 @@ use std::{
     process::Stdio,
 };
 
+use arsenal_test_support::released_state;
 use serde_json::{Value, json};
 
 use crate::{
@@ -128,7 +129,11 @@ fn backups_and_unreadable_records_of_earlier_releases() {
             let epoch = names["data"]["items"][0]["epoch"].as_u64();
             epoch.filter(|epoch| *epoch > 16 << 48).ok_or_else(|| names.to_string())
         });
+    }
 
+    // Later releases refuse to store such records.
+    if let Some(state) = released_state("af27b3e") {
+        let new = Cluster::start(1);
         let mut old = Cluster::planned(1);
         let mut released = start_released(&old, "a", &state);
         old.until_whole();
@@ -148,7 +153,7 @@ fn backups_and_unreadable_records_of_earlier_releases() {
 
 #[test]
 fn epochs_do_not_rise_while_a_node_would_give_lower_ones() {
-    for state in states().into_iter().filter(|state| state.ends_with("af27b3e")) {
+    if let Some(state) = released_state("af27b3e") {
         let mut cluster = Cluster::planned(2);
         let _released = start_released(&cluster, "b", &state);
         cluster.start_node("a");

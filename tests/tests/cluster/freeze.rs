@@ -59,7 +59,9 @@ fn what_was_asked_of_a_frozen_node_does_not_run_when_it_wakes() {
     let refused = answer.problem(504, "distributed_timeout");
     assert!(refused["failures"][0]["node"].is_string(), "{refused}");
 
-    stays("c is frozen", Duration::from_secs(5), || Ok(()));
+    // By then the request is long overdue, and `a` has reset its path to `c`.
+    cluster.until_seen("a", "c", &["down"]);
+    cluster.process("c").is_stopped().unwrap();
     cluster.thaw("c");
     cluster.until_whole();
     stays("nothing runs on c", Duration::from_secs(3), || {

@@ -95,6 +95,8 @@ mod proxy;
 #[cfg(test)]
 mod released;
 #[cfg(test)]
+mod released_data;
+#[cfg(test)]
 mod reload;
 #[cfg(test)]
 mod remedies;

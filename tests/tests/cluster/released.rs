@@ -1,15 +1,13 @@
 //! Compatibility with earlier releases: their data, nodes, flags and metrics.
-//!
-//! The released states are next to the repository (`../shared/released`, or the directory in
-//! `ARSENAL_RELEASED`). Without them, these tests are skipped with a message.
 
 use std::{
-    env, fs,
+    collections::BTreeMap,
+    fs,
     path::{Path, PathBuf},
     process::Command,
 };
 
-use arsenal_test_support::skip;
+use arsenal_test_support::{RELEASES, released_state};
 use serde_json::json;
 
 use crate::harness::{
@@ -19,28 +17,37 @@ use crate::harness::{
 
 /// Returns the directories of the released states.
 pub(crate) fn states() -> Vec<PathBuf> {
-    let beside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/released");
-    let folder = env::var("ARSENAL_RELEASED").map_or(beside, PathBuf::from);
-    let entries = fs::read_dir(&folder).into_iter().flatten().flatten().map(|entry| entry.path());
-    let states: Vec<_> = entries.filter(|path| path.is_dir()).collect();
-    if states.is_empty() {
-        skip("compatibility with releases", &format!("their states in {}", folder.display()));
-    }
-    states
+    RELEASES.into_iter().filter_map(released_state).collect()
 }
 
-fn run(line: &str) {
+pub(crate) fn run(line: &str) {
     assert!(Command::new("sh").args(["-c", line]).status().unwrap().success(), "{line}");
+}
+
+/// Returns the program of a release. Unpacking takes seconds, so all tests share the result.
+fn unpacked(state: &Path) -> PathBuf {
+    let folder =
+        Path::new(env!("CARGO_TARGET_TMPDIR")).join("released").join(state.file_name().unwrap());
+    fs::create_dir_all(&folder).unwrap();
+    let lock = fs::File::create(folder.join("lock")).unwrap();
+    lock.lock().unwrap();
+    let program = folder.join("arsenal");
+    if !program.exists() {
+        let packed = state.join("arsenal.xz");
+        let part = folder.join("part");
+        run(&format!(
+            "xz -dc {} > {part} && chmod +x {part}",
+            packed.display(),
+            part = part.display()
+        ));
+        fs::rename(part, &program).unwrap();
+    }
+    program
 }
 
 /// Starts the released program as a node of the cluster.
 pub(crate) fn start_released(cluster: &Cluster, name: &str, state: &Path) -> Process {
-    let program = cluster.folder().join("released");
-    let (packed, unpacked) = (state.join("arsenal.xz"), program.display());
-    if !program.exists() {
-        run(&format!("xz -dkc {} > {unpacked} && chmod +x {unpacked}", packed.display()));
-    }
-    let line = cluster.command_line(name).replace(PROGRAM, &unpacked.to_string());
+    let line = cluster.command_line(name).replace(PROGRAM, &unpacked(state).display().to_string());
     let flags = if state.ends_with("816309b") { "" } else { "--allow-faults" };
     Process::start_line(
         &format!("exec {line} {flags}"),
@@ -198,5 +205,30 @@ fn flags_and_metrics_of_a_release_are_still_there() {
             let missing = families.lines().find(|line| !metrics.contains(line));
             missing.map_or(Ok(()), |line| Err(line.to_owned()))
         });
+    }
+}
+
+#[test]
+fn commands_of_a_release_still_take_their_flags() {
+    let lists = states()
+        .into_iter()
+        .filter_map(|state| fs::read_to_string(state.join("commands.txt")).ok());
+    let lists: Vec<String> = lists.collect();
+    let mut commands: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for (command, flags) in
+        lists.iter().flat_map(|list| list.lines()).filter_map(|line| line.split_once(':'))
+    {
+        commands.entry(command).or_default().extend(flags.split_whitespace());
+    }
+    let home = tempfile::tempdir().unwrap();
+    for (command, flags) in commands {
+        let mut help = Command::new(PROGRAM);
+        help.env_clear().env("HOME", home.path()).args(command.split(' ')).arg("--help");
+        let help = String::from_utf8(help.output().unwrap().stdout).unwrap();
+        let words: Vec<&str> =
+            help.split(|letter: char| !letter.is_alphanumeric() && letter != '-').collect();
+        for flag in flags {
+            assert!(words.contains(&flag), "`{command}` has lost {flag}:\n{help}");
+        }
     }
 }

@@ -29,6 +29,8 @@ mod trace;
 mod trouble;
 mod voter;
 
+pub mod open;
+
 use crate::prelude::*;
 
 pub use alert::*;

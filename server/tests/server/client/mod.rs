@@ -36,7 +36,6 @@ fn the_client_has_the_functions_of_the_document() {
     document.sort_all_objects();
     let document = Document(document);
     let expected = files::files(&document, &Release::parse(include_str!("released.txt")));
-    fs::write("/tmp/m/released.txt", release::dump(&document)).unwrap(); // DUMP
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../clients/rust/src/generated");
     if env::var(OVERWRITE).is_ok_and(|value| value == "1") {
         drop(fs::remove_dir_all(&folder));

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::client::document::{Document, items, members, text};
+use crate::client::document::{Document, items, text};
 
 /// The member of a released operation that lists the query parameters that came later.
 pub(crate) const LATER_QUERY: &str = "x-later-query";
@@ -131,38 +131,4 @@ fn members_mut(object: &mut Value) -> impl Iterator<Item = (&String, &mut Value)
 
 fn items_mut<'a>(object: &'a mut Value, list: &str) -> impl Iterator<Item = &'a mut Value> {
     object.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten()
-}
-
-pub(crate) fn dump(document: &Document) -> String {
-    let mut out = String::new();
-    for operation in document.operations() {
-        let mut all: Vec<String> =
-            operation.parameters("query").iter().map(|p| format!("?{}", text(p, "name"))).collect();
-        if operation.id() == "sandbox.delete" {
-            all.clear();
-        }
-        if let Some(body) = operation.body() {
-            all.push("body".into());
-            all.extend(members(&body["properties"]).map(|(name, _)| format!("body.{name}")));
-        }
-        out += format!("{}: {}", operation.id(), all.join(" ")).trim();
-        out += "\n";
-    }
-    for (name, schema) in members(&document.0["components"]["schemas"]) {
-        let mut all: Vec<String> =
-            members(&schema["properties"]).map(|(name, _)| name.to_owned()).collect();
-        all.extend(items(&schema["enum"]).filter_map(Value::as_str).map(str::to_owned));
-        for variant in items(&schema["oneOf"]) {
-            let tag = tag_of(variant);
-            all.push(tag.clone());
-            all.extend(
-                members(&variant["properties"])
-                    .filter(|(name, _)| *name != "kind")
-                    .map(|(name, _)| format!("{tag}.{name}")),
-            );
-        }
-        out += format!("{name}: {}", all.join(" ")).trim();
-        out += "\n";
-    }
-    out
 }

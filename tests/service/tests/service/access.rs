@@ -1,5 +1,8 @@
 //! Named tokens and the audit without a cluster.
 
+use std::{fs, process::Command};
+
+use arsenal_test_support::{LAST_RELEASE, released_state};
 use serde_json::json;
 
 use crate::shop::Shop;
@@ -13,7 +16,7 @@ fn they_come_with_a_data_directory_and_outlast_a_kill() {
     let start = || Shop::start(home.path(), &["--data-dir", folder.to_str().unwrap()]);
     let wanted = json!({ "role": "operate", "scopes": ["item"] });
     assert_eq!(Shop::start(home.path(), &[]).call("POST", ANN, Some(&wanted)).0, 404);
-    assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 1, "only the token");
+    assert_eq!(fs::read_dir(&folder).unwrap().count(), 1, "only the token");
 
     let (status, created) = start().call("POST", ANN, Some(&wanted));
     assert_eq!(status, 201, "{created}");
@@ -33,4 +36,27 @@ fn they_come_with_a_data_directory_and_outlast_a_kill() {
         ["token", "token:ann", "token"]
     );
     assert_eq!(entries[1]["arguments"], item);
+}
+
+#[test]
+fn tokens_and_audit_of_the_last_release_open() {
+    let Some(state) = released_state(LAST_RELEASE) else { return };
+    let home = tempfile::tempdir().unwrap();
+    let mut unpack = Command::new("tar");
+    unpack.arg("xzf").arg(state.join("service.tar.gz")).current_dir(home.path());
+    assert!(unpack.status().unwrap().success());
+    let folder = home.path().join("state/arsenal/shop");
+    fs::create_dir_all(folder.parent().unwrap()).unwrap();
+    fs::rename(home.path().join("service"), &folder).unwrap();
+
+    let shop = Shop::start(home.path(), &["--data-dir", folder.to_str().unwrap()]);
+    let status_with = |file| {
+        let bearer =
+            format!("Bearer {}", fs::read_to_string(home.path().join(file)).unwrap().trim());
+        shop.send("GET", "/api/v1/items", &[("authorization", &bearer)], None).status()
+    };
+    assert_eq!(status_with("token-valid"), 200);
+    assert_eq!(status_with("token-revoked"), 401);
+    let audit = shop.call("GET", "/api/v1/access/audit/verification", None).1.to_string();
+    assert!(audit.contains(r#""intact":true"#) && !audit.contains(r#""intact":false"#), "{audit}");
 }

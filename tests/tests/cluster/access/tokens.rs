@@ -1,11 +1,12 @@
 //! What named tokens may do, and what becomes of them in restarts, restores and upgrades.
 
+use arsenal_test_support::released_state;
 use serde_json::{Value, json};
 
 use super::{CALLER, TOKENS, create, revoke, try_create, until_told};
 use crate::{
     harness::{Client, Cluster, SANDBOXES, create_counters, violations},
-    released::{start_released, states},
+    released::start_released,
 };
 
 fn names(client: &Client) -> Vec<Value> {
@@ -140,7 +141,7 @@ fn a_node_without_the_others_knows_the_tokens_also_after_a_crash() {
 
 #[test]
 fn token_files_and_sessions_work_throughout_an_upgrade_and_named_tokens_after_it() {
-    let Some(state) = states().into_iter().find(|state| state.ends_with("af27b3e")) else { return };
+    let Some(state) = released_state("af27b3e") else { return };
     let mut cluster = Cluster::planned(3);
     let released = ["a", "b", "c"].map(|name| (name, start_released(&cluster, name, &state)));
     cluster.until_whole();

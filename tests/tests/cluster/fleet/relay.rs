@@ -1,11 +1,12 @@
 //! Requests for another cluster, on every surface and within the local access rules.
 
+use arsenal_test_support::{LAST_RELEASE, released_state};
 use serde_json::json;
 
 use super::{Site, holder, lines, plain_program, relayed, table, tool, typed, until_finding};
 use crate::{
     harness::{Dev, PROGRAM, Process, Tab, until},
-    released::{start_released, states},
+    released::start_released,
 };
 
 const CHILDREN: &str = "/api/v1/supervisor/children";
@@ -240,17 +241,34 @@ fn contexts_are_asked_side_by_side() {
 
 #[test]
 fn the_last_release_can_be_one_of_the_others() {
-    for state in states().iter().filter(|it| it.ends_with("af27b3e")) {
-        let (mut us, mut old) = (Site::planned("us"), Site::planned("old"));
-        old.process = Some(start_released(&old.cluster, "a", state));
-        us.start(&plain_program(), &(old.table() + "changes = true"));
-        old.cluster.until_whole();
-        old.cluster.until_voters_work();
-        relayed(us.node(), "old", "POST", CHILDREN)
-            .json(&json!({ "name": "stock", "blueprint": "counter" }))
-            .send()
-            .ok(201);
-        assert_eq!(relayed(us.node(), "old", "GET", STOCK).send().ok(200)["name"], "stock");
+    if let Some(state) = released_state(LAST_RELEASE) {
+        let (us, _old) = beside_release(&state);
+        relayed(us.node(), "old", "GET", "/api/v1/health/remedies").send().ok(200);
+        let compared = us.node().read("/api/v1/clusters/old/differences/us").ok(200);
+        let found = lines(&compared["differences"], &["part", "name"]).join("\n");
+        assert!(found.contains("children stock") && !found.contains("rules"), "{found}");
+    }
+}
+
+/// Starts a cluster of today and one of a release, and starts the child `stock` in that one through the first.
+fn beside_release(state: &std::path::Path) -> (Site, Site) {
+    let (mut us, mut old) = (Site::planned("us"), Site::planned("old"));
+    old.process = Some(start_released(&old.cluster, "a", state));
+    us.start(&plain_program(), &(old.table() + "changes = true"));
+    old.cluster.until_whole();
+    old.cluster.until_voters_work();
+    relayed(us.node(), "old", "POST", CHILDREN)
+        .json(&json!({ "name": "stock", "blueprint": "counter" }))
+        .send()
+        .ok(201);
+    assert_eq!(relayed(us.node(), "old", "GET", STOCK).send().ok(200)["name"], "stock");
+    (us, old)
+}
+
+#[test]
+fn a_release_without_some_tools_can_be_one_of_the_others() {
+    if let Some(state) = released_state("af27b3e") {
+        let (us, _old) = beside_release(&state);
         relayed(us.node(), "old", "GET", "/api/v1/health/remedies")
             .send()
             .problem(404, "not_in_cluster");

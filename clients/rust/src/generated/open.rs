@@ -1,0 +1,1114 @@
+//! The types that get the fields and values of later releases.
+//!
+//! A type of the same name in [`types`](crate::types) never changes, and converts to and from its
+//! successor here with `From`. [`Call::read_as`] reads an answer as a successor.
+
+use crate::prelude::*;
+
+/// Somebody takes care of an alert.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Acknowledgement {
+    /// The time, in ms since 1970.
+    pub at_ms: i64,
+    /// The caller.
+    pub by: String,
+    /// A note for others.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
+}
+
+/// A finding that has lasted.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Alert {
+    /// Set if somebody takes care of it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub acknowledged: Option<Acknowledgement>,
+    /// The time of the last change, in ms since 1970.
+    pub changed_at_ms: i64,
+    /// All nodes that it has concerned so far.
+    #[serde(default)]
+    pub concerned: Vec<String>,
+    /// The time at which the alert ended, in ms since 1970.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ended_at_ms: Option<i64>,
+    /// The finding, as it was seen last, with the worst level that it has had.
+    pub finding: Finding,
+    /// The time at which it became an alert, in ms since 1970.
+    pub fired_at_ms: i64,
+    /// Identifier: that of the finding. An alert that comes again has the same one.
+    pub id: String,
+    /// True as long as the finding lasts, and a little longer.
+    pub is_firing: bool,
+    /// The last change that others were notified of.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub notified_at_ms: Option<i64>,
+    /// The node that watches the cluster and raised it.
+    pub raised_by: String,
+    /// The silence because of which nobody is notified.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub silenced_by: Option<String>,
+    /// The time at which the finding was first seen (RFC 3339).
+    pub since: String,
+}
+
+/// The alerts of the cluster.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Alerts {
+    /// Alerts that have ended, the last one first.
+    pub ended: Vec<Alert>,
+    /// The alerts that fire, the worst first.
+    pub firing: Vec<Alert>,
+}
+
+/// A change that a node has seen.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Change {
+    /// The status of a node changed.
+    #[non_exhaustive]
+    NodeStatus {
+        /// The status that was reported before; absent in the first report.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        before: Option<NodeStatus>,
+        /// The generation of the node, which identifies one run of it.
+        generation: u64,
+        /// The node.
+        node: String,
+        /// The reason for the new status.
+        reason: String,
+        /// The new status.
+        status: NodeStatus,
+    },
+    /// A node was removed from the member list: it was down for a long time and is not a voter.
+    #[non_exhaustive]
+    NodeForgotten {
+        /// The node.
+        node: String,
+    },
+    /// The quorum verdict of this node changed.
+    #[non_exhaustive]
+    Verdict {
+        /// The previous verdict.
+        before: Verdict,
+        /// The voters that do not answer.
+        missing: Vec<String>,
+        /// The new verdict.
+        verdict: Verdict,
+    },
+    /// The voter list changed.
+    #[non_exhaustive]
+    Voters {
+        /// The version of the new list.
+        version: u64,
+        /// The voters.
+        voters: Vec<String>,
+    },
+    /// Split brain: two sides of the cluster can decide independently. Changes are refused until an
+    /// operator resolves it.
+    #[non_exhaustive]
+    SplitBrain {
+        /// The evidence that was seen first.
+        evidence: Evidence,
+    },
+    /// The split brain is resolved.
+    SplitBrainResolved,
+    /// Another process claimed the name of a live node and was refused.
+    #[non_exhaustive]
+    NameRefused {
+        /// The generation that was refused.
+        generation: u64,
+        /// The generation that holds the name.
+        holder: u64,
+        /// The name.
+        node: String,
+    },
+    /// Other nodes refuse this node because another process with its name is alive. This node
+    /// decides nothing.
+    #[non_exhaustive]
+    NameHeld {
+        /// The generation that holds the name.
+        holder: u64,
+    },
+    /// This node was paused. It confirms its paths before it decides anything.
+    #[non_exhaustive]
+    Paused {
+        /// Length of the pause in milliseconds.
+        for_ms: u64,
+    },
+    /// The gossip of this node was restarted, after a failure or on request.
+    #[non_exhaustive]
+    GossipRestarted {
+        /// Number of restarts since the node started.
+        times: u32,
+    },
+    /// The refresh loop of this node was restarted, after a panic or on request.
+    #[non_exhaustive]
+    BeatRestarted {
+        /// Number of restarts since the node started.
+        times: u32,
+    },
+    /// A mutating request, reported by the node that received it.
+    #[non_exhaustive]
+    Changed {
+        /// The caller.
+        by: String,
+        /// The operation.
+        operation: String,
+        /// `ok`, the error code, or `cancelled`.
+        outcome: String,
+        /// The requested path, still percent-encoded. A long path is truncated.
+        path: String,
+        /// Number of such requests since the last report. The other fields describe the first of them.
+        times: u32,
+    },
+    /// A process failed.
+    #[non_exhaustive]
+    ProcessFailed {
+        /// The error message.
+        error: String,
+        /// The process name, if it had one.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        name: Option<String>,
+        /// The process id.
+        pid: String,
+        /// Number of such failures since the last report. The other fields describe the first of them.
+        times: u32,
+        /// The type of its actor.
+        #[serde(rename = "type")]
+        type_: String,
+    },
+    /// A process was started to replace a failed one.
+    #[non_exhaustive]
+    ProcessRestarted {
+        /// The process id.
+        pid: String,
+        /// Number of processes of this kind that have replaced failed ones, including this one.
+        restarts: u32,
+        /// Number of such restarts since the last report. The other fields describe the first of them.
+        times: u32,
+        /// The type of its actor.
+        #[serde(rename = "type")]
+        type_: String,
+    },
+    /// A sandbox was created.
+    #[non_exhaustive]
+    SandboxCreated {
+        /// The sandbox id.
+        id: String,
+        /// The sandbox name.
+        name: String,
+        /// Number of sandboxes created since the last report. The other fields describe the first of
+        /// them.
+        times: u32,
+    },
+    /// A sandbox was deleted.
+    #[non_exhaustive]
+    SandboxDeleted {
+        /// The sandbox id.
+        id: String,
+        /// The sandbox name.
+        name: String,
+        /// Number of sandboxes deleted since the last report. The other fields describe the first of
+        /// them.
+        times: u32,
+    },
+    /// An operator cut the link to another node. Both ends report it.
+    #[non_exhaustive]
+    LinkCut {
+        /// The operator who requested the cut.
+        by: String,
+        /// The other node.
+        node: String,
+        /// The time at which the link heals by itself (RFC 3339).
+        until: String,
+    },
+    /// The link to another node is no longer cut. Both ends report it.
+    #[non_exhaustive]
+    LinkHealed {
+        /// The other node.
+        node: String,
+    },
+    /// Events before the next one are no longer available. Sent only to clients that follow the
+    /// events.
+    #[non_exhaustive]
+    EventsMissed {
+        /// The reason.
+        why: Missed,
+    },
+    /// A kind that this version of the client does not know.
+    #[serde(untagged)]
+    Other(Value),
+}
+
+/// An event in the cluster, as one node saw it.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ClusterEvent {
+    /// The time at which the node saw it (RFC 3339).
+    pub at: String,
+    /// The change.
+    pub change: Change,
+    /// The number of the event, counted from the start of the node.
+    pub number: u64,
+    /// The node that saw it.
+    pub seen_by: String,
+}
+
+/// The kind of an event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum EventKind {
+    /// `node_status`
+    NodeStatus,
+    /// `node_forgotten`
+    NodeForgotten,
+    /// `verdict`
+    Verdict,
+    /// `voters`
+    Voters,
+    /// `split_brain`
+    SplitBrain,
+    /// `split_brain_resolved`
+    SplitBrainResolved,
+    /// `name_refused`
+    NameRefused,
+    /// `name_held`
+    NameHeld,
+    /// `paused`
+    Paused,
+    /// `gossip_restarted`
+    GossipRestarted,
+    /// `beat_restarted`
+    BeatRestarted,
+    /// `events_missed`
+    EventsMissed,
+    /// `changed`
+    Changed,
+    /// `process_failed`
+    ProcessFailed,
+    /// `process_restarted`
+    ProcessRestarted,
+    /// `sandbox_created`
+    SandboxCreated,
+    /// `sandbox_deleted`
+    SandboxDeleted,
+    /// `link_cut`
+    LinkCut,
+    /// `link_healed`
+    LinkHealed,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    EventKind { NodeStatus = "node_status", NodeForgotten = "node_forgotten", Verdict =
+    "verdict", Voters = "voters", SplitBrain = "split_brain", SplitBrainResolved =
+    "split_brain_resolved", NameRefused = "name_refused", NameHeld = "name_held", Paused
+    = "paused", GossipRestarted = "gossip_restarted", BeatRestarted = "beat_restarted",
+    EventsMissed = "events_missed", Changed = "changed", ProcessFailed =
+    "process_failed", ProcessRestarted = "process_restarted", SandboxCreated =
+    "sandbox_created", SandboxDeleted = "sandbox_deleted", LinkCut = "link_cut",
+    LinkHealed = "link_healed", }
+}
+
+/// The evidence of a split brain.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Evidence {
+    /// Two live nodes use different voter lists, and neither list replaced the other.
+    #[non_exhaustive]
+    VoterLists {
+        /// The other node.
+        node: String,
+        /// The voters of this node.
+        ours: Vec<String>,
+        /// Its voters.
+        theirs: Vec<String>,
+    },
+    /// Two live processes have the same name. Each of them has a path to a part of the cluster, or
+    /// decides alone.
+    #[non_exhaustive]
+    DuplicateName {
+        /// The generations that are alive and not refused by all other nodes.
+        generations: Vec<u64>,
+        /// The name.
+        node: String,
+    },
+    /// Another node has seen a split brain.
+    #[non_exhaustive]
+    SeenBy {
+        /// That node.
+        node: String,
+    },
+    /// A kind that this version of the client does not know.
+    #[serde(untagged)]
+    Other(Value),
+}
+
+/// A problem.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Finding {
+    /// Recommended action.
+    pub advice: String,
+    /// Kind of the problem.
+    pub code: FindingCode,
+    /// The detector of the program that found it, if `code` is `custom`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub detector: Option<String>,
+    /// Evidence of the problem, as text.
+    pub evidence: String,
+    /// The experiment that has probably caused it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub experiment: Option<String>,
+    /// Identifier, which stays the same while the problem lasts.
+    pub id: String,
+    /// Severity of the problem.
+    pub level: FindingLevel,
+    /// Consequence of the problem, in one sentence.
+    pub meaning: String,
+    /// Name of the number that is worth a chart.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub measure: Option<String>,
+    /// Operations that show more or help, the best first.
+    pub next: Vec<NextOperation>,
+    /// Affected nodes.
+    pub nodes: Vec<String>,
+    /// Evidence of the problem, in numbers.
+    pub numbers: BTreeMap<String, f64>,
+    /// Affected processes, at most ten.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub processes: Vec<String>,
+    /// Start of the problem, as far as known (RFC 3339).
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub since: Option<String>,
+    /// The line at which the first of the handlers, or one run of the operation, waits.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stack: Option<WaitStack>,
+    /// Short description of the problem.
+    pub summary: String,
+    /// Rust type of the affected actors, without its modules.
+    #[serde(rename = "type")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub type_: Option<String>,
+}
+
+/// A kind of problem. Findings of the same level are in this order.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum FindingCode {
+    /// Two sides claim to decide.
+    SplitBrain,
+    /// Most voters are missing on this side.
+    Minority,
+    /// The voters reach each other, but have no leader.
+    NoLeader,
+    /// The voters have a leader, but it cannot commit.
+    LeaderStalled,
+    /// The copies of what the voters decided are not equal.
+    CopiesDiffer,
+    /// The nodes form groups that do not reach each other.
+    Partition,
+    /// A node does not answer, and no other node reaches it.
+    NodeDown,
+    /// A node is alive, but cannot be reached from here.
+    NodeCutOff,
+    /// Two nodes do not reach each other, though others reach both.
+    LinkCut,
+    /// A node has just stopped answering.
+    NodeSilent,
+    /// The clock of a node is wrong.
+    ClockSkew,
+    /// Gossip of a node does not arrive.
+    GossipFailing,
+    /// Nodes lose their leases, because the round trips to voters are too long.
+    VotersTooFar,
+    /// A node cannot write to its data directory.
+    StoreFailing,
+    /// A node does not get the decisions of the voters.
+    VoterBehind,
+    /// A record of the voters cannot be read.
+    RecordUnreadable,
+    /// A repair has held records back, which wait for an operator.
+    RecordsHeld,
+    /// A component of a node failed too often and stays down.
+    ToolFailed,
+    /// A node runs out of memory.
+    MemoryShort,
+    /// A node reaches the limit of its open files.
+    FilesShort,
+    /// The disk of a node is nearly full.
+    DiskShort,
+    /// Actors wait for each other.
+    Deadlock,
+    /// Two processes have a name that only one may have.
+    NamesInConflict,
+    /// A child of the cluster does not run.
+    ChildMissing,
+    /// A handler does not end.
+    StuckHandler,
+    /// More messages arrive than are handled.
+    MailboxGrowth,
+    /// Processes of several types fail below one supervisor.
+    FailingTree,
+    /// Processes fail repeatedly.
+    CrashLoop,
+    /// An operation fails.
+    OperationFailing,
+    /// An operation takes almost too long.
+    OperationSlow,
+    /// A child of the cluster was restarted almost too often.
+    RestartsShort,
+    /// Processes do not do their work for another reason.
+    ProcessUnwell,
+    /// Processes of a sandbox ended with their node.
+    SandboxLost,
+    /// Processes of a sandbox do not run, and do not start by themselves.
+    SandboxStopped,
+    /// Processes of a sandbox go on without it.
+    SandboxOrphaned,
+    /// A child of the cluster runs on the wrong node.
+    ChildMisplaced,
+    /// A node differs from the others.
+    NodeDiffers,
+    /// A measurement suddenly differs from its past.
+    Anomaly,
+    /// A voter has left the cluster, and is still one.
+    VoterMissing,
+    /// The nodes run different versions.
+    VersionSkew,
+    /// Processes have failed.
+    Failures,
+    /// The program has found a problem by itself.
+    Custom,
+    /// A remedy has not helped, and tries no more.
+    RemedyExhausted,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    FindingCode { SplitBrain = "split_brain", Minority = "minority", NoLeader =
+    "no_leader", LeaderStalled = "leader_stalled", CopiesDiffer = "copies_differ",
+    Partition = "partition", NodeDown = "node_down", NodeCutOff = "node_cut_off", LinkCut
+    = "link_cut", NodeSilent = "node_silent", ClockSkew = "clock_skew", GossipFailing =
+    "gossip_failing", VotersTooFar = "voters_too_far", StoreFailing = "store_failing",
+    VoterBehind = "voter_behind", RecordUnreadable = "record_unreadable", RecordsHeld =
+    "records_held", ToolFailed = "tool_failed", MemoryShort = "memory_short", FilesShort
+    = "files_short", DiskShort = "disk_short", Deadlock = "deadlock", NamesInConflict =
+    "names_in_conflict", ChildMissing = "child_missing", StuckHandler = "stuck_handler",
+    MailboxGrowth = "mailbox_growth", FailingTree = "failing_tree", CrashLoop =
+    "crash_loop", OperationFailing = "operation_failing", OperationSlow =
+    "operation_slow", RestartsShort = "restarts_short", ProcessUnwell = "process_unwell",
+    SandboxLost = "sandbox_lost", SandboxStopped = "sandbox_stopped", SandboxOrphaned =
+    "sandbox_orphaned", ChildMisplaced = "child_misplaced", NodeDiffers = "node_differs",
+    Anomaly = "anomaly", VoterMissing = "voter_missing", VersionSkew = "version_skew",
+    Failures = "failures", Custom = "custom", RemedyExhausted = "remedy_exhausted", }
+}
+
+/// The severity of a finding.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum FindingLevel {
+    /// Something does not work.
+    Critical,
+    /// An operator should look at the problem.
+    Warning,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    FindingLevel { Critical = "critical", Warning = "warning", }
+}
+
+/// The problems of the cluster, and the scope of the check.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Findings {
+    /// Time of the check (RFC 3339).
+    pub at: String,
+    /// Problems, the worst first; empty if there are none.
+    pub findings: Vec<Finding>,
+    /// Scope of the check.
+    pub looked_at: LookedAt,
+}
+
+/// The health of a cluster or a node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum HealthVerdict {
+    /// No problem is known.
+    Healthy,
+    /// An operator should look at something.
+    Warning,
+    /// It is not known, because it does not answer.
+    Unknown,
+    /// A part does not work.
+    Degraded,
+    /// The whole does not work.
+    Critical,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    HealthVerdict { Healthy = "healthy", Warning = "warning", Unknown = "unknown",
+    Degraded = "degraded", Critical = "critical", }
+}
+
+/// The scope of a check for problems.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct LookedAt {
+    /// Nodes that did not answer. Problems of their processes are not known.
+    pub missing: Vec<String>,
+    /// Number of nodes that answered.
+    pub nodes: u64,
+    /// What could not be judged, and how to change that.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub not_judged: Vec<NotJudged>,
+    /// Number of processes on these nodes.
+    pub processes: u64,
+    /// Number of sandboxes that these nodes own.
+    pub sandboxes: u64,
+    /// Number of further findings, which are not listed because there are too many.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unlisted: Option<u64>,
+}
+
+/// Series over a time range, in equal steps.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct MeasurementHistory {
+    /// The beginning of the first step (RFC 3339).
+    pub from: String,
+    /// The beginning of the first step, in ms since 1970.
+    pub from_ms: i64,
+    /// Nodes that did not answer.
+    pub missing: Vec<String>,
+    /// The requested series.
+    pub series: Vec<SeriesHistory>,
+    /// Length of a step in seconds.
+    pub step_s: u32,
+}
+
+/// The reason why a client that follows the events missed some of them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Missed {
+    /// The node was restarted since the last event. Its events since then follow, as far as they
+    /// are still in its log.
+    Restarted,
+    /// The last event came from another node, whose numbers mean nothing here. New events follow.
+    OtherNode,
+    /// The log no longer holds all of them. The events that it still holds follow.
+    Forgotten,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    Missed { Restarted = "restarted", OtherNode = "other_node", Forgotten = "forgotten",
+    }
+}
+
+/// An operation that shows more or helps, ready to be sent.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct NextOperation {
+    /// The body; absent if it needs none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub body: Option<BTreeMap<String, Value>>,
+    /// Short description of the operation.
+    pub label: String,
+    /// The HTTP method.
+    pub method: String,
+    /// The name of the operation.
+    pub operation: String,
+    /// The path with its query.
+    pub path: String,
+}
+
+/// The health of a node.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct NodeHealth {
+    /// Time of the check (RFC 3339).
+    pub at: String,
+    /// The problems that concern the node, the worst first.
+    pub findings: Vec<Finding>,
+    /// Its last measurements; absent if it does not answer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub measurements: Option<NodeMeasurements>,
+    /// The node.
+    pub node: String,
+    /// Its health.
+    pub status: HealthVerdict,
+}
+
+/// The last measurements of a node.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct NodeMeasurements {
+    /// Time of the measurement (RFC 3339); absent if there was none yet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub at: Option<String>,
+    /// The rate at which the node measures itself.
+    pub sampling: SamplingRate,
+    /// The values by series. Unknown ones are absent.
+    pub values: BTreeMap<String, f64>,
+}
+
+/// The state of a node, as another node sees it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum NodeStatus {
+    /// The node answers.
+    Up,
+    /// The node does not answer, but is not considered down yet.
+    Suspect,
+    /// The node is considered down.
+    Down,
+    /// Other nodes can reach the node, but this node cannot.
+    Partitioned,
+    /// The node left on purpose.
+    Left,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    NodeStatus { Up = "up", Suspect = "suspect", Down = "down", Partitioned =
+    "partitioned", Left = "left", }
+}
+
+/// Something about which there can be no findings, because it is not measured.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct NotJudged {
+    /// The step that would measure them.
+    pub advice: String,
+    /// Their number; 0 if none was seen at all.
+    pub count: u64,
+    /// Short description.
+    pub summary: String,
+    /// The kind of thing: `actors`, `mailboxes`, `runtime` or `detectors`.
+    pub what: String,
+}
+
+/// The rate at which a node measures itself, and the reason.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SamplingRate {
+    /// Time between two samples, in ms.
+    pub every_ms: u32,
+    /// The reason.
+    pub reason: SamplingReason,
+}
+
+/// The reason for the rate at which a node measures itself.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SamplingReason {
+    /// Somebody has asked for measurements in the last 30 s.
+    Watched,
+    /// Something is wrong on the node.
+    Trouble,
+    /// Nothing is wrong, and nobody watches.
+    Calm,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    SamplingReason { Watched = "watched", Trouble = "trouble", Calm = "calm", }
+}
+
+/// A number that each node measures about itself.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Series {
+    /// CPU time of the process, in percent of one core.
+    CpuPercent,
+    /// Resident memory of the process.
+    MemoryBytes,
+    /// Used memory in percent of what the container or the machine has.
+    MemoryPercent,
+    /// Load average of the machine over one minute.
+    Load,
+    /// Open files and connections of the process.
+    OpenFiles,
+    /// Open files and connections in percent of their limit.
+    OpenFilesPercent,
+    /// Threads of the process.
+    Threads,
+    /// Bytes that the network interfaces of the machine receive in a second.
+    ReceivedBytesPerS,
+    /// Bytes that the network interfaces of the machine send in a second.
+    SentBytesPerS,
+    /// Used space in percent of the disk of the data directory.
+    DiskPercent,
+    /// Share of time for which the threads of the runtime are busy, in percent.
+    RuntimeBusyPercent,
+    /// Tasks that wait for a thread of the runtime.
+    RuntimeQueue,
+    /// Time for which a task that is due waits for a thread of the runtime.
+    RuntimeDelayMs,
+    /// Actors.
+    Actors,
+    /// Messages that wait in mailboxes.
+    MailboxMessages,
+    /// Messages that actors handle in a second.
+    MessagesPerS,
+    /// Actors that fail in a second.
+    FailuresPerS,
+    /// Actors that replace failed ones in a second.
+    RestartsPerS,
+    /// Operations that end in a second.
+    OperationsPerS,
+    /// Operations that fail in a second, without those that refuse a request for a reason of the
+    /// caller.
+    OperationErrorsPerS,
+    /// Frames that go to other nodes in a second.
+    FramesPerS,
+    /// The longest round-trip time to another node.
+    RoundTripMs,
+    /// Other nodes that gossip hears.
+    GossipNodes,
+    /// The 99th percentile of the durations of operations.
+    OperationP99Ms,
+    /// The 99th percentile of the durations of message handlers.
+    HandlerP99Ms,
+    /// Free space on the disk of the data directory.
+    DiskFreeBytes,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    Series { CpuPercent = "cpu_percent", MemoryBytes = "memory_bytes", MemoryPercent =
+    "memory_percent", Load = "load", OpenFiles = "open_files", OpenFilesPercent =
+    "open_files_percent", Threads = "threads", ReceivedBytesPerS =
+    "received_bytes_per_s", SentBytesPerS = "sent_bytes_per_s", DiskPercent =
+    "disk_percent", RuntimeBusyPercent = "runtime_busy_percent", RuntimeQueue =
+    "runtime_queue", RuntimeDelayMs = "runtime_delay_ms", Actors = "actors",
+    MailboxMessages = "mailbox_messages", MessagesPerS = "messages_per_s", FailuresPerS =
+    "failures_per_s", RestartsPerS = "restarts_per_s", OperationsPerS =
+    "operations_per_s", OperationErrorsPerS = "operation_errors_per_s", FramesPerS =
+    "frames_per_s", RoundTripMs = "round_trip_ms", GossipNodes = "gossip_nodes",
+    OperationP99Ms = "operation_p99_ms", HandlerP99Ms = "handler_p99_ms", DiskFreeBytes =
+    "disk_free_bytes", }
+}
+
+/// A series of all nodes over a time range.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SeriesHistory {
+    /// The values of all nodes together: their sum, or their average for shares and times. A
+    /// percentile is that of all durations, not an average.
+    pub all: Vec<Option<f64>>,
+    /// The series.
+    pub name: Series,
+    /// For each node, one value for each step; `null` where it is not known.
+    pub nodes: BTreeMap<String, Vec<Option<f64>>>,
+    /// The unit of its values.
+    pub unit: Unit,
+}
+
+/// Alerts that nobody is to be notified of for a while. The voters keep it as JSON.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Silence {
+    /// Only this alert.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub alert: Option<String>,
+    /// The caller.
+    pub by: String,
+    /// Only alerts of this kind.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<FindingCode>,
+    /// Identifier.
+    #[serde(default)]
+    pub id: String,
+    /// Only alerts that concern this node.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub node: Option<String>,
+    /// The reason, for others.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+    /// The time at which it ends, in ms since 1970.
+    pub until_ms: i64,
+}
+
+/// A function in a stack.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct StackFrame {
+    /// Its file, from the folder of its package; absent without line tables.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
+    /// The name of the function.
+    pub function: String,
+    /// True for code of the program, false for that of a library.
+    pub is_own: bool,
+    /// The line of its `.await` or of its call.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub line: Option<u32>,
+}
+
+/// Something that has thresholds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ThresholdName {
+    /// Number of messages that wait for an actor.
+    MailboxDepth,
+    /// Time for which the oldest message of an actor has waited, in ms.
+    OldestMessageMs,
+    /// Time for which a handler has run, in ms.
+    HandlingMs,
+    /// Number of failures in a row of actors of one type below one supervisor.
+    FailuresInARow,
+    /// Used memory in percent of what the container or the machine has.
+    MemoryPercent,
+    /// Open files and connections in percent of their limit.
+    OpenFilesPercent,
+    /// Used space in percent of the disk of the data directory.
+    DiskPercent,
+    /// Failed runs of an operation in percent of all its runs in the last minute.
+    OperationErrorsPercent,
+    /// Runs of an operation that took more than half of its time limit, in percent of all in the
+    /// last minute.
+    OperationSlowPercent,
+    /// Difference between the clocks of two nodes, in ms.
+    ClockSkewMs,
+    /// Time for which a finding lasts before it becomes an alert, in seconds: for warnings, and for
+    /// critical ones.
+    AlertAfterS,
+    /// Time after the end of a finding until its alert ends, in seconds: for warnings, and for
+    /// critical ones.
+    AlertEndsAfterS,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    ThresholdName { MailboxDepth = "mailbox_depth", OldestMessageMs =
+    "oldest_message_ms", HandlingMs = "handling_ms", FailuresInARow =
+    "failures_in_a_row", MemoryPercent = "memory_percent", OpenFilesPercent =
+    "open_files_percent", DiskPercent = "disk_percent", OperationErrorsPercent =
+    "operation_errors_percent", OperationSlowPercent = "operation_slow_percent",
+    ClockSkewMs = "clock_skew_ms", AlertAfterS = "alert_after_s", AlertEndsAfterS =
+    "alert_ends_after_s", }
+}
+
+/// A threshold, as operations show it.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ThresholdRow {
+    /// The value from which on it is critical.
+    pub critical: u64,
+    /// The value of `critical` that holds if nobody has changed it.
+    pub default_critical: u64,
+    /// The value of `warning` that holds if nobody has changed it.
+    pub default_warning: u64,
+    /// The meaning.
+    pub description: String,
+    /// True if an operator has changed the values.
+    pub is_changed: bool,
+    /// The name.
+    pub name: ThresholdName,
+    /// The value from which on it is a warning.
+    pub warning: u64,
+}
+
+/// The unit of a series.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Unit {
+    /// A number of things.
+    Count,
+    /// Hundredths.
+    Percent,
+    /// Bytes.
+    Bytes,
+    /// Bytes per second.
+    BytesPerS,
+    /// Things per second.
+    PerS,
+    /// Milliseconds.
+    Ms,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    Unit { Count = "count", Percent = "percent", Bytes = "bytes", BytesPerS =
+    "bytes_per_s", PerS = "per_s", Ms = "ms", }
+}
+
+/// The quorum verdict: the side of a network partition that a node is on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Verdict {
+    /// The node is alone by configuration: everything is allowed.
+    Solo,
+    /// No quorum has been seen since the start.
+    Forming,
+    /// All voters answer.
+    Whole,
+    /// More than half of the voters answer, for long enough.
+    Majority,
+    /// At most half of the voters answer.
+    Minority,
+    /// More than half of the voters answer, but not yet for long enough.
+    Unstable,
+    /// Two authorities were seen.
+    SplitBrain,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    Verdict { Solo = "solo", Forming = "forming", Whole = "whole", Majority = "majority",
+    Minority = "minority", Unstable = "unstable", SplitBrain = "split_brain", }
+}
+
+/// One thing that a handler or an operation waits for.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Wait {
+    /// The process that is to reply, if it is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub callee: Option<String>,
+    /// The functions of the program, from the one that waits to the handler; then those of the
+    /// library that it waits in.
+    pub frames: Vec<StackFrame>,
+    /// The type of the actor with its message, such as `Till.Pay`, or the name of the operation.
+    pub handler: String,
+    /// The kind of thing.
+    pub kind: WaitKind,
+    /// The process; absent for an operation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pid: Option<String>,
+}
+
+/// The kind of thing that code waits for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum WaitKind {
+    /// The reply to a call, or another channel for one value.
+    Reply,
+    /// A mutex, a read-write lock or a semaphore.
+    Lock,
+    /// A value from a channel, or room in it.
+    Channel,
+    /// A socket or a pipe.
+    Socket,
+    /// A sleep, an interval or a time limit.
+    Timer,
+    /// The end of another task.
+    Task,
+    /// A notification.
+    Notification,
+    /// Its thread sleeps in a call that blocks.
+    Blocked,
+    /// Its thread runs.
+    Computing,
+    /// Something else.
+    Unknown,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    WaitKind { Reply = "reply", Lock = "lock", Channel = "channel", Socket = "socket",
+    Timer = "timer", Task = "task", Notification = "notification", Blocked = "blocked",
+    Computing = "computing", Unknown = "unknown", }
+}
+
+/// The place at which a handler or an operation waits, through all actors whose replies it
+/// waits for.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WaitStack {
+    /// What the stack lacks, and how to get it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
+    /// The waits in one sentence, without its subject; empty if none is known.
+    pub summary: String,
+    /// The waits of the handler, then those of the actor whose reply it waits for, and so on. A
+    /// handler has several in a `select!` or under a time limit.
+    pub waits: Vec<Wait>,
+}
+
+successor!(Acknowledgement);
+
+successor!(Alert);
+
+successor!(Alerts);
+
+successor!(Change);
+
+successor!(ClusterEvent);
+
+successor!(EventKind);
+
+successor!(Evidence);
+
+successor!(Finding);
+
+successor!(FindingCode);
+
+successor!(FindingLevel);
+
+successor!(Findings);
+
+successor!(HealthVerdict);
+
+successor!(LookedAt);
+
+successor!(MeasurementHistory);
+
+successor!(Missed);
+
+successor!(NextOperation);
+
+successor!(NodeHealth);
+
+successor!(NodeMeasurements);
+
+successor!(NodeStatus);
+
+successor!(NotJudged);
+
+successor!(SamplingRate);
+
+successor!(SamplingReason);
+
+successor!(Series);
+
+successor!(SeriesHistory);
+
+successor!(Silence);
+
+successor!(StackFrame);
+
+successor!(ThresholdName);
+
+successor!(ThresholdRow);
+
+successor!(Unit);
+
+successor!(Verdict);
+
+successor!(Wait);
+
+successor!(WaitKind);
+
+successor!(WaitStack);
