@@ -3,7 +3,14 @@
 
 # One profile and the features of the whole workspace for all commands, so that nothing is compiled twice.
 in_workspace() {
-    cargo "$1" "${locked[@]}" --workspace --profile heavy "${@:2}"
+    cargo "$1" "${locked[@]}" --workspace --features arsenal-tests/heavy --profile heavy "${@:2}"
+}
+
+# with_features COMMAND FEATURES ARGUMENT...: runs cargo on the packages of `-p`, with only these features. Foreign crates
+# keep the features that they have in the workspace, and are not compiled again.
+with_features() {
+    cargo "$1" "${locked[@]}" --profile heavy -p arsenal-same-features --no-default-features \
+        --features "arsenal-same-features/foreign,$2" "${@:3}"
 }
 
 # Builds all test programs, and with them `arsenal` and the examples.
@@ -18,7 +25,8 @@ heavy_tests() {
     programs="$(cargo metadata --no-deps --format-version 1 | grep -o '"kind":\["test"\][^}]*"test":false' |
         sed 's/.*"name":"\([^"]*\)".*/--test=\1/')"
     # shellcheck disable=SC2086 # One word for each program.
-    cargo nextest run "${locked[@]}" --workspace --cargo-profile heavy --profile ci $programs --filterset "$1"
+    cargo nextest run "${locked[@]}" --workspace --features arsenal-tests/heavy --cargo-profile heavy --profile ci \
+        $programs --filterset "$1"
 }
 
 stage_format() {
@@ -83,36 +91,43 @@ stage_tools() {
     local kept
     # Without simulation; without sandboxes; without those and the supervisor, on which they stand; each other tool alone.
     for kept in sandboxes supervisor,arsenal-server/simulation simulation profiles experiments remedies fleet; do
-        cargo test "${locked[@]}" -p arsenal-cluster -p arsenal-operations -p arsenal-server --tests --no-fail-fast \
-            --no-default-features --features "arsenal-server/demo,arsenal-server/$kept"
+        with_features test "arsenal-server/demo,arsenal-server/$kept" \
+            -p arsenal-cluster -p arsenal-operations -p arsenal-server --tests --no-fail-fast
     done
 }
 
-stage_lint() {
-    in_workspace clippy --all-targets "${denied[@]}"
-    # `--all-targets` leaves out the heavy tests.
-    in_workspace clippy --test '*' "${denied[@]}"
-    # The smallest size.
-    cargo clippy "${locked[@]}" --profile heavy -p arsenal "${denied[@]}"
+stage_resolution() {
+    has_python || { skip "new programs without the lock file" "Python 3.11"; return; }
+    tests/test_resolution.py Resolves
+    finish check_new_programs
 }
 
-# Further sets of features. Each checks most dependencies once more.
+# It has a target folder of its own, and compiles only if the registry has other versions than the lock file.
+check_new_programs() {
+    has_python || return 0
+    tests/test_resolution.py Compiles
+}
+
+stage_lint() {
+    # `--all-targets` leaves out the heavy tests.
+    in_workspace clippy --lib --bins --tests --benches --examples --test '*' "${denied[@]}"
+}
+
 stage_features() {
-    # Without the features that other crates of the workspace turn on.
+    # Without the features that other crates of the workspace turn on, also in foreign crates.
     cargo check "${locked[@]}" --profile heavy -p arsenal-actors -p arsenal-network -p arsenal-membership \
         -p arsenal-directory -p arsenal-health -p arsenal-http
-    # Without the tools, single sign-on and OpenTelemetry.
-    cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features "${denied[@]}"
-    # With commands and tools, but without TLS.
-    cargo clippy "${locked[@]}" --profile heavy -p arsenal --features cli,mcp "${denied[@]}"
+    # The smallest size; with commands and tools, but without TLS.
+    with_features clippy "" -p arsenal "${denied[@]}"
+    with_features clippy arsenal/cli,arsenal/mcp -p arsenal "${denied[@]}"
     # Without ractor.
-    cargo clippy "${locked[@]}" --profile heavy -p arsenal-operations --no-default-features --features processes \
-        "${denied[@]}"
+    with_features clippy arsenal-operations/processes -p arsenal-operations "${denied[@]}"
+    # Without the tools, single sign-on and OpenTelemetry.
+    with_features clippy "" -p arsenal-server "${denied[@]}"
     # Arsenal's own actors, with that feature of ractor.
-    cargo clippy "${locked[@]}" --profile heavy -p arsenal-server --no-default-features --features async-trait,demo \
-        "${denied[@]}"
+    with_features clippy arsenal-server/async-trait,arsenal-server/demo -p arsenal-server "${denied[@]}"
     # The attribute without profiles, and `testing` without a cluster.
-    cargo test "${locked[@]}" -p arsenal --features observer --doc
+    with_features test arsenal/observer -p arsenal --doc
 }
 
 stage_readme() {
@@ -150,7 +165,7 @@ stage_quick() {
     finish build_quick
     wait_for_background
     # cargo has no time limit for a test.
-    timeout --foreground 20m cargo test "${locked[@]}" --workspace --profile heavy
+    timeout --foreground 20m cargo test "${locked[@]}" --workspace --features arsenal-tests/heavy --profile heavy
 }
 
 stage_heavy() {
@@ -199,7 +214,16 @@ stage_pages() {
 }
 
 stage_doc() {
-    RUSTDOCFLAGS="-D warnings" in_workspace doc --no-deps
+    if ! has_python; then
+        RUSTDOCFLAGS="-D warnings" in_workspace doc --no-deps
+        skip "whether new public types can grow" "Python 3.11"
+        return
+    fi
+    # It runs rustdoc, and reads the result.
+    local code=0
+    python3 -B tests/released/generator/check_new_types.py "${locked[@]}" --features arsenal-tests/heavy || code=$?
+    ((code == 3)) || return "$code"
+    skip "whether new public types can grow" "rustdoc 1.95"
 }
 
 stage_messages() {
@@ -218,6 +242,7 @@ stage_budget() {
     has valgrind && has python3 || { skip "the budget" "valgrind and python3"; return; }
     finish build_budget
     benches/budget/budget.py --quick
+    benches/budget/code_size.py
 }
 
 # Not part of every run: it fetches a database from GitHub, and its result changes without a commit.

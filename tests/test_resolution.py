@@ -114,7 +114,7 @@ class Resolves(unittest.TestCase):
         self.assertLessEqual({"axum", "hyper", "serde", "tokio", "tracing"}, set(oldest))
         for name, version in oldest.items():
             self.assertEqual(numbers(version), numbers(OUR_BOUNDS[name]), name)
-        Program(self, "cluster", oldest)
+        Program(self, "actors", oldest)
 
     def test_each_pre_release_that_a_dependency_asks_for_is_pinned(self):
         """A caret on a pre-release also allows the final release, whose interface may differ."""

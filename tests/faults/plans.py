@@ -16,8 +16,9 @@ TARGET = ROOT / os.environ.get("CARGO_TARGET_DIR", "target")
 
 UNITS = Job("checker", [sys.executable, "-m", "unittest", "discover", "-s", HERE], False)
 # Built as in CI: an optimised node halves the time.
-SIMULATOR = "cargo test --workspace --profile heavy --no-fail-fast --test seeds --test splits"
-SCENARIOS = "cargo test --workspace --profile heavy --test scenarios real_processes_show_the_same"
+HEAVY_TESTS = "cargo test --workspace --features arsenal-tests/heavy --profile heavy"
+SIMULATOR = f"{HEAVY_TESTS} --no-fail-fast --test seeds --test splits"
+SCENARIOS = f"{HEAVY_TESTS} --test scenarios real_processes_show_the_same"
 DISK_FAULTS = "disk-syncs disk-full disk-once disk-kill old-copy"
 
 

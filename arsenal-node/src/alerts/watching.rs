@@ -34,6 +34,9 @@ use crate::{
 /// The interval at which the findings are looked at.
 const LOOK_EVERY: Duration = Duration::from_secs(5);
 
+/// A hidden setting for tests that wait for alerts: the pause between two looks, in ms. Time limits stay as they are.
+const PAUSE_VARIABLE: &str = "ARSENAL_ALERT_PAUSE_MS";
+
 /// In a large cluster, the interval grows with the number of nodes: all of them are asked.
 const LOOK_PER_NODE: Duration = Duration::from_millis(20);
 
@@ -247,9 +250,10 @@ impl Component for Alerts {
         let mut stored = self.book().revision();
         // An alert may have been raised, or stored, while this node did not reach the one that watches now.
         let mut has_own = true;
+        let pause_ms = std::env::var(PAUSE_VARIABLE).ok().and_then(|text| text.parse().ok());
         loop {
             let every = self.every();
-            sleep(every).await;
+            sleep(pause_ms.map_or(every, Duration::from_millis)).await;
             if self.is_led() {
                 self.findings.lock().ignore_poison().clear();
                 self.informed.lock().ignore_poison().clear();

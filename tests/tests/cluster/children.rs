@@ -2,7 +2,7 @@
 //! themselves write down.
 //!
 //! ```sh
-//! ARSENAL_ROUNDS=50 cargo test -p arsenal-tests --test cluster children:: -- --nocapture
+//! ARSENAL_ROUNDS=50 cargo test -p arsenal-tests -F heavy --test cluster children:: -- --nocapture
 //! ```
 
 use std::{

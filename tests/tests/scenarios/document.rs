@@ -12,9 +12,9 @@ simulated world, where time is virtual and every time limit is exact, and on rea
 signals. The checks are the same, and the observations of both must match.
 
 ```sh
-cargo test -p arsenal-tests --test scenarios                             # all simulated, and nine on real processes
-ARSENAL_SCENARIO=all cargo test -p arsenal-tests --test scenarios        # all in both ways, as in the long run
-ARSENAL_SCENARIO=flapping cargo test -p arsenal-tests --test scenarios   # those with this in their names
+cargo test -p arsenal-tests -F heavy --test scenarios                             # all simulated, and nine on real processes
+ARSENAL_SCENARIO=all cargo test -p arsenal-tests -F heavy --test scenarios        # all in both ways, as in the long run
+ARSENAL_SCENARIO=flapping cargo test -p arsenal-tests -F heavy --test scenarios   # those with this in their names
 ```
 
 Links between real processes are cut with network namespaces, which need Linux and root. Without them, the

@@ -5,10 +5,10 @@
 //! invariants of every run.
 //!
 //! ```sh
-//! cargo test -p arsenal-tests --test seeds                        # a tenth of the seeds
-//! ARSENAL_SEEDS=all cargo test -p arsenal-tests --test seeds
-//! ARSENAL_SEEDS=1000..2000 cargo test -p arsenal-tests --test seeds every_seed_holds -- --nocapture
-//! ARSENAL_SEED=7 cargo test -p arsenal-tests --test seeds every_seed_holds -- --nocapture
+//! cargo test -p arsenal-tests -F heavy --test seeds                        # a tenth of the seeds
+//! ARSENAL_SEEDS=all cargo test -p arsenal-tests -F heavy --test seeds
+//! ARSENAL_SEEDS=1000..2000 cargo test -p arsenal-tests -F heavy --test seeds every_seed_holds -- --nocapture
+//! ARSENAL_SEED=7 cargo test -p arsenal-tests -F heavy --test seeds every_seed_holds -- --nocapture
 //! ```
 
 #![cfg(target_os = "linux")]

@@ -5,10 +5,10 @@
 //! [`judge`] see only what the processes themselves reported.
 //!
 //! ```sh
-//! cargo test -p arsenal-tests --test splits                       # a tenth of the seeds, and the defects
-//! ARSENAL_SEEDS=all cargo test -p arsenal-tests --test splits
-//! ARSENAL_SEEDS=0..400 cargo test -p arsenal-tests --test splits every_split -- --nocapture
-//! ARSENAL_SEED=7 cargo test -p arsenal-tests --test splits nothing_acknowledged -- --nocapture
+//! cargo test -p arsenal-tests -F heavy --test splits                       # a tenth of the seeds, and the defects
+//! ARSENAL_SEEDS=all cargo test -p arsenal-tests -F heavy --test splits
+//! ARSENAL_SEEDS=0..400 cargo test -p arsenal-tests -F heavy --test splits every_split -- --nocapture
+//! ARSENAL_SEED=7 cargo test -p arsenal-tests -F heavy --test splits nothing_acknowledged -- --nocapture
 //! ```
 
 #![cfg(target_os = "linux")]
