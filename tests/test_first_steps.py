@@ -24,8 +24,9 @@ OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 def main():
     readme = (REPOSITORY / "README.md").read_text().split("\n## ")[0]
     blocks = re.findall(r"^```(\w+).*?\n(.*?)^```", readme, re.S | re.M)
-    assert [kind for kind, _ in blocks] == ["sh", "rust", "sh", "console"], blocks
-    create, program, run, console = (text for _, text in blocks)
+    assert [kind for kind, _ in blocks] == ["sh", "sh", "rust", "sh", "console"], blocks
+    # The first block is for the repository itself: the stages `quick` and `heavy` run it.
+    _, create, program, run, console = (text for _, text in blocks)
     docs = re.search(r"<(http://.*?)>", readme)[1]
     call, answer = console.removeprefix("$ ").splitlines()
     with tempfile.TemporaryDirectory() as folder:
