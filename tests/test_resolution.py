@@ -23,7 +23,10 @@ def read_toml(path):
 
 
 def requirements(table):
-    return {name: value if isinstance(value, str) else value.get("version") for name, value in table.items()}
+    return {
+        name: value if isinstance(value, str) else value.get("version")
+        for name, value in table.items()
+    }
 
 
 def versions_in(lock_file):
@@ -37,7 +40,9 @@ def numbers(version):
 
 OUR_BOUNDS = {
     name: requirement
-    for name, requirement in requirements(read_toml(REPOSITORY / "Cargo.toml")["workspace"]["dependencies"]).items()
+    for name, requirement in requirements(
+        read_toml(REPOSITORY / "Cargo.toml")["workspace"]["dependencies"]
+    ).items()
     if not name.startswith("arsenal")
 }
 
@@ -45,8 +50,12 @@ OUR_BOUNDS = {
 def oldest_versions():
     """Returns the exact versions with which tests/programs is built."""
     manifest = read_toml(REPOSITORY / "tests/programs/Cargo.toml")
-    all_of_them = requirements(manifest["dependencies"] | manifest["target"]["cfg(any())"]["dependencies"])
-    return {name: version for name, version in all_of_them.items() if (version or "").startswith("=")}
+    all_of_them = requirements(
+        manifest["dependencies"] | manifest["target"]["cfg(any())"]["dependencies"]
+    )
+    return {
+        name: version for name, version in all_of_them.items() if (version or "").startswith("=")
+    }
 
 
 class Program:
@@ -60,30 +69,46 @@ class Program:
         if size:
             # As `cargo add` writes it.
             path = json.dumps(str(REPOSITORY / "arsenal"))
-            lines += [f'arsenal = {{ version = "0.2.0", path = {path}, features = {json.dumps(SIZES[size])} }}']
+            features = json.dumps(SIZES[size])
+            lines.append(f'arsenal = {{ version = "0.2.0", path = {path}, features = {features} }}')
         for name, version in (dependencies or {}).items():
             lines += [f'{name} = {{ version = "{version}", default-features = false }}']
         (self.folder / "Cargo.toml").write_text("\n".join(lines) + "\n")
         (self.folder / "src").mkdir()
-        (self.folder / "src/main.rs").write_text("fn main() -> std::process::ExitCode { arsenal::run() }\n")
+        (self.folder / "src/main.rs").write_text(
+            "fn main() -> std::process::ExitCode { arsenal::run() }\n"
+        )
         self.cargo("generate-lockfile")
         self.locked = versions_in(self.folder / "Cargo.lock")
 
     def cargo(self, *arguments):
-        environment = os.environ | {"CARGO_TARGET_DIR": str(TARGET), "CARGO_PROFILE_DEV_DEBUG": "false"}
-        ran = subprocess.run(["cargo", *arguments], cwd=self.folder, env=environment, capture_output=True, text=True)
+        environment = os.environ | {
+            "CARGO_TARGET_DIR": str(TARGET),
+            "CARGO_PROFILE_DEV_DEBUG": "false",
+        }
+        ran = subprocess.run(
+            ["cargo", *arguments], cwd=self.folder, env=environment, capture_output=True, text=True
+        )
         assert ran.returncode == 0, f"cargo {' '.join(arguments)}:\n{ran.stderr}"
         return ran.stdout
 
     def compiled(self):
         """Returns the packages that a build on this machine compiles, each with its version."""
         tree = self.cargo("tree", "--edges", "normal,build", "--prefix", "none")
-        return {tuple(found) for found in re.findall(r"^(\S+) v(\S+)", tree, re.M)} - {("program", "0.0.0")}
+        return {tuple(found) for found in re.findall(r"^(\S+) v(\S+)", tree, re.M)} - {
+            ("program", "0.0.0")
+        }
 
     def packages(self):
-        metadata = json.loads(self.cargo("metadata", "--format-version=1", "--filter-platform=host-tuple"))
+        metadata = json.loads(
+            self.cargo("metadata", "--format-version=1", "--filter-platform=host-tuple")
+        )
         compiled = self.compiled()
-        return [package for package in metadata["packages"] if (package["name"], package["version"]) in compiled]
+        return [
+            package
+            for package in metadata["packages"]
+            if (package["name"], package["version"]) in compiled
+        ]
 
 
 class Resolves(unittest.TestCase):
@@ -120,7 +145,12 @@ class Resolves(unittest.TestCase):
         """A caret on a pre-release also allows the final release, whose interface may differ."""
         packages = Program(self, "cluster").packages()
         compiled = {package["name"] for package in packages}
-        asked = [each for package in packages for each in package["dependencies"] if each["name"] in compiled]
+        asked = [
+            each
+            for package in packages
+            for each in package["dependencies"]
+            if each["name"] in compiled
+        ]
         of_pre_releases = [each for each in asked if "-" in each["req"] and each["kind"] != "dev"]
         pinned = {each["name"] for each in of_pre_releases if each["req"].startswith("=")}
         self.assertEqual({each["name"] for each in of_pre_releases}, pinned)
@@ -128,7 +158,11 @@ class Resolves(unittest.TestCase):
     def test_the_size_actors_resolves_for_the_oldest_compiler(self):
         oldest = read_toml(REPOSITORY / "Cargo.toml")["workspace"]["package"]["rust-version"]
         packages = Program(self, "actors", rust_version=oldest).packages()
-        too_new = [each["name"] for each in packages if numbers(each["rust_version"] or "0") > numbers(oldest)]
+        too_new = [
+            each["name"]
+            for each in packages
+            if numbers(each["rust_version"] or "0") > numbers(oldest)
+        ]
         self.assertEqual(too_new, [])
 
 

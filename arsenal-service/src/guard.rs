@@ -13,7 +13,6 @@ use arsenal_http::{
     middleware::{AnsweredBy, Gate, GateRules, for_pages_of},
     sessions::Sessions,
 };
-use futures_util::FutureExt as _;
 use tokio::task::JoinSet;
 use tower::{Layer as _, util::Either};
 use tower_http::cors::Cors;
@@ -69,6 +68,8 @@ fn with_provider(
     mut sessions: Sessions,
     mut tasks: JoinSet<()>,
 ) -> anyhow::Result<(Sessions, JoinSet<()>)> {
+    use futures_util::FutureExt as _;
+
     arsenal_sso::choose_cryptography();
     if let Some(settings) = config.sso.clone() {
         let provider = Arc::new(arsenal_sso::Provider::new(settings)?);

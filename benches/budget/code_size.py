@@ -26,7 +26,9 @@ MEASURED = re.compile(re.escape(HEADER) + r"((?:\|.*\n)*)\nMeasured with (.*)\.\
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--write", action="store_true", help="write the table; say in the commit why")
+    parser.add_argument(
+        "--write", action="store_true", help="write the table; say in the commit why"
+    )
     options = parser.parse_args()
     sizes = {name: code_kb(library) for name, library in sorted(libraries().items())}
     # The facades have next to no code.
@@ -47,7 +49,9 @@ def main() -> None:
         for name, size in sizes.items()
         if has_grown(known.get(name, 0), size, margin)
     ]
-    print(f"code of all crates: {sum(sizes.values()):,} kB, and {sum(known.values()):,} in the table")
+    print(
+        f"code of all crates: {sum(sizes.values()):,} kB, and {sum(known.values()):,} in the table"
+    )
     if grown:
         sys.exit("\n".join([*grown, "If it has to be so: benches/budget/code_size.py --write"]))
 

@@ -10,7 +10,7 @@ macro_rules! series {
         series!(@enum [#[schemars(with = "open::Series")]] $($released)+);
         series!(@frozen $($released)+);
 
-        /// The successor of [`Series`](super::Series), which also has the series of later releases.
+        /// The successor of the released `Series`, which also has the series of later releases.
         pub mod open {
             use super::{Deserialize, JsonSchema, Serialize, Together, Unit};
 

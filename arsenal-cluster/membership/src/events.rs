@@ -6,7 +6,7 @@ use std::{
     sync::{Mutex, MutexGuard},
 };
 
-use arsenal_core::{answer::Unit, frozen, locks::IgnorePoison as _, name::NodeName};
+use arsenal_core::{answer::Unit, locks::IgnorePoison as _, name::NodeName};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
@@ -60,11 +60,6 @@ impl EventLog {
         EventId { node: self.node.clone(), generation: self.generation, number }
     }
 
-    /// The same as [`Self::record`], for a change of the released type.
-    pub fn push(&self, change: crate::Change, at: String) {
-        self.record(change.into(), at);
-    }
-
     /// Adds an event to the log and wakes all subscribers.
     pub fn record(&self, change: Change, at: String) {
         tracing::debug!(?change, "cluster event");
@@ -81,11 +76,6 @@ impl EventLog {
                 change,
             });
         });
-    }
-
-    /// The same as [`Self::all_after`], without the events that the released type cannot hold.
-    pub fn after(&self, number: u64) -> Vec<crate::ClusterEvent> {
-        frozen::each(self.all_after(number))
     }
 
     /// Returns the events after `number` that are still in the log.
@@ -111,7 +101,7 @@ impl EventLog {
 
     /// Returns the number after which all events from this time (RFC 3339) or later follow.
     pub fn before(&self, at: &str) -> u64 {
-        // `push` locks the number before the events.
+        // `record` locks the number before the events.
         let newest = self.newest();
         // Without the `Z`, times sort as text, with or without milliseconds.
         let events = self.events();

@@ -288,6 +288,18 @@ impl From<EventFilter> for open::EventFilter {
     }
 }
 
+impl EventLog {
+    /// The same as [`Self::record`], for a change of the released type.
+    pub fn push(&self, change: Change, at: String) {
+        self.record(change.into(), at);
+    }
+
+    /// The same as [`Self::all_after`], without the events that the released type cannot hold.
+    pub fn after(&self, number: u64) -> Vec<ClusterEvent> {
+        frozen::each(self.all_after(number))
+    }
+}
+
 /// The same as [`open::watch_events`], without the events that [`Change`] cannot hold.
 ///
 /// # Errors

@@ -1,4 +1,4 @@
-"""Checks of the fields of structs and the variants of enums, with patterns that leave nothing out."""
+"""Checks of the fields of structs and the variants of enums, by patterns that omit nothing."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -60,7 +60,9 @@ def field_ids(api: PublicApi, item: Item) -> list[Json]:
     if isinstance(shape, str):
         return []
     ((kind, inner),) = shape.items()
-    return list(inner) if kind == "tuple" else inner["fields"] + [None] * inner["has_stripped_fields"]
+    return (
+        list(inner) if kind == "tuple" else inner["fields"] + [None] * inner["has_stripped_fields"]
+    )
 
 
 def fields(api: PublicApi, item: Item) -> list[Item]:

@@ -59,7 +59,9 @@ class Call:
     def with_signature(self, called: str, generics: Generics) -> Iterator[Check]:
         """Passes all arguments on, and returns the result."""
         inputs = self.definition["sig"]["inputs"]
-        arguments = [f"a{index}: {self.syntax.type(type)}" for index, (_, type) in enumerate(inputs)]
+        arguments = [
+            f"a{index}: {self.syntax.type(type)}" for index, (_, type) in enumerate(inputs)
+        ]
         of_output = self.syntax
         if self.borrows_self():
             # Without `self`, the compiler would not know which argument the result borrows.
@@ -73,7 +75,9 @@ class Call:
         if header["is_async"]:
             yield Check("async " + function(generics, arguments, f"{call}.await", returned))
         else:
-            yield Check("const " * header["is_const"] + function(generics, arguments, call, returned))
+            yield Check(
+                "const " * header["is_const"] + function(generics, arguments, call, returned)
+            )
         if header["is_async"] or returned.startswith("impl "):
             yield Check(function(generics, arguments, f"is_send({call});"), is_guess=True)
 
@@ -92,7 +96,9 @@ class Call:
         returned = replace(self.syntax, infers=True).type(output) if output else "()"
         call = f"{called}({', '.join(given)})"
         if self.definition["header"]["is_async"]:
-            yield Check("async " + function(generics, arguments, f"let _: {returned} = {call}.await;"))
+            yield Check(
+                "async " + function(generics, arguments, f"let _: {returned} = {call}.await;")
+            )
             yield Check(function(generics, arguments, f"is_send({call});"), is_guess=True)
         else:
             yield Check(function(generics, arguments, f"let _: {returned} = {call};"))

@@ -34,7 +34,12 @@ def main() -> None:
     (OUTPUT / "mod.rs").write_text(f"//! The releases. {NOTICE}\n\n{modules}")
     earlier = {line for each in files if each != file for line in each.read_text().splitlines()}
     checks = [check for check in all_checks(api) if check.code not in earlier]
-    header = [f"//! The public API that came with {arguments.commit}. {NOTICE}", "", "use crate::*;", ""]
+    header = [
+        f"//! The public API that came with {arguments.commit}. {NOTICE}",
+        "",
+        "use crate::*;",
+        "",
+    ]
     write_what_compiles(file, [Check(line) for line in header] + checks)
     EXHAUSTIVE.write_text("".join(f"{path}\n" for path in sorted(exhaustive_types(api))))
 
@@ -108,7 +113,14 @@ def write_what_compiles(file: Path, checks: list[Check]) -> None:
 
 def compiler_errors(file: Path) -> dict[int, str]:
     """Returns the errors in a file of the package, each by the index of its line."""
-    command = ["cargo", "check", "--workspace", "--lib", *PROFILE, "--message-format=json-diagnostic-short"]
+    command = [
+        "cargo",
+        "check",
+        "--workspace",
+        "--lib",
+        *PROFILE,
+        "--message-format=json-diagnostic-short",
+    ]
     ran = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, check=False)
     errors = {}
     for line in ran.stdout.splitlines():

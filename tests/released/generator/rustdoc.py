@@ -22,7 +22,9 @@ class OtherFormatError(Exception):
 
 def document(cargo_arguments: list[str]) -> PublicApi:
     """Documents all libraries. A warning of rustdoc is an error."""
-    metadata = subprocess.check_output(["cargo", "metadata", "--no-deps", "--format-version=1"], cwd=ROOT)
+    metadata = subprocess.check_output(
+        ["cargo", "metadata", "--no-deps", "--format-version=1"], cwd=ROOT
+    )
     folder = Path(json.loads(metadata)["target_directory"]) / "doc"
     for stale in folder.glob("*.json"):
         stale.unlink()

@@ -138,7 +138,9 @@ class Syntax:
                 return "_" if self.infers else f"impl {self.bounds(inner)}"
             case "dyn_trait":
                 traits = [self.trait(each) for each in inner["traits"]]
-                return "dyn " + " + ".join(filter(None, [*traits, self.lifetime(inner["lifetime"])]))
+                return "dyn " + " + ".join(
+                    filter(None, [*traits, self.lifetime(inner["lifetime"])])
+                )
             case "function_pointer":
                 inputs = [input for _, input in inner["sig"]["inputs"]]
                 call = self.call(inputs, inner["sig"]["output"])

@@ -116,7 +116,7 @@ def implementation(api: PublicApi, item: Item, members: list[Item]) -> Check:
     parts = ", ".join(["Any", *(f"The{api.json(member)['name']}" for member in chosen)])
     body = " ".join(definition(syntax, member) for member in members)
     block = f"impl{generics.declared} {trait} for Own<({parts},)>{generics.where} {{ {body} }}"
-    # A trait with a blanket implementation, or with hidden members, is not for programs to implement.
+    # Programs do not implement a trait that has a blanket implementation or hidden members.
     return Check(f"struct Own<T>(T); {block}", is_guess=True)
 
 
@@ -135,4 +135,4 @@ def definition(syntax: Syntax, member: Item) -> str:
     output = syntax.type(inner["sig"]["output"]) if inner["sig"]["output"] else ""
     body = "async { any() }" if output.startswith("impl std::future::Future") else "any()"
     defined = function(generics, inputs, body, output).replace("check", name, 1)
-    return "async " * inner["header"]["is_async"] + defined
+    return f"async {defined}" if inner["header"]["is_async"] else defined

@@ -72,7 +72,7 @@ fn be_impatient(cluster: &Cluster) {
 
 #[test]
 fn a_node_that_dies_twice_pages_twice() {
-    let mut cluster = Cluster::planned(3);
+    let mut cluster = Cluster::planned(3).quick_to_alert();
     let Some(manager) = Alertmanager::start(&cluster) else { return };
     // The node that watches has no Alertmanager, and the one that has it was given no name.
     let address = format!("http://{}/api/v2/alerts", manager.client.address());
@@ -98,7 +98,7 @@ fn a_node_that_dies_twice_pages_twice() {
 
 #[test]
 fn a_node_that_dies_twice_while_another_is_down_pages_twice() {
-    let mut cluster = Cluster::planned(4);
+    let mut cluster = Cluster::planned(4).quick_to_alert();
     let Some(manager) = Alertmanager::start(&cluster) else { return };
     let address = format!("http://{}", manager.client.address());
     // The node that watches has no Alertmanager.
@@ -126,7 +126,7 @@ fn a_node_that_dies_twice_while_another_is_down_pages_twice() {
 
 #[test]
 fn a_node_that_dies_in_an_experiment_pages_without_its_name_afterwards() {
-    let mut cluster = Cluster::planned(3);
+    let mut cluster = Cluster::planned(3).quick_to_alert();
     let Some(manager) = Alertmanager::start(&cluster) else { return };
     let address = format!("http://{}", manager.client.address());
     // The node that watches has no Alertmanager.
@@ -158,7 +158,7 @@ fn a_node_that_dies_in_an_experiment_pages_without_its_name_afterwards() {
 
 #[test]
 fn two_named_clusters_do_not_end_each_others_alerts() {
-    let mut clusters = [Cluster::planned(1), Cluster::planned(1)];
+    let mut clusters = [Cluster::planned(1).quick_to_alert(), Cluster::planned(1).quick_to_alert()];
     let Some(manager) = Alertmanager::start(&clusters[0]) else { return };
     let address = format!("http://{}", manager.client.address());
     for (cluster, name) in clusters.iter_mut().zip(["prod", "staging"]) {

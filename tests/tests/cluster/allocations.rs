@@ -17,7 +17,7 @@ const BUDGETS: [(&str, u64); 3] = [
     ("GET /api/v1/test/allocations/a", 26),
     // More than half of them are those of the thread of the audit.
     ("POST /api/v1/test/allocations", 58),
-    ("GET /api/v1/test/allocations/b", 19),
+    ("GET /api/v1/test/allocations/b", 17),
 ];
 
 const REQUESTS: usize = 200;

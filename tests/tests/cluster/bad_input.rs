@@ -205,9 +205,14 @@ fn values_that_cannot_be_meant_are_refused() {
         let refused = node.post("/api/v1/health/silences", &json!({ "alert": alert }));
         assert_eq!(violations(&refused.problem(422, "invalid_input")), ["body alert /alert"]);
     }
-    let set = node.request("PUT", "/api/v1/health/thresholds/mailbox_depth").with_token();
-    let refused = set.json(&json!({ "warning": 1, "critical": 1_u64 << 63 })).send();
-    assert_eq!(violations(&refused.problem(422, "invalid_input")), ["body critical /critical"]);
+}
+
+#[test]
+fn a_threshold_beyond_the_format_of_its_schema_is_the_largest_one() {
+    let cluster = Cluster::start(1);
+    let set = cluster.node("a").request("PUT", "/api/v1/health/thresholds/mailbox_depth");
+    let stored = set.with_token().json(&json!({ "warning": 1, "critical": u64::MAX })).send();
+    assert_eq!(stored.ok(200)["critical"], i64::MAX);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use std::{
     process::Command,
 };
 
-use arsenal_test_support::{RELEASES, released_state};
+use arsenal_test_support::{LAST_RELEASE, RELEASES, released_state};
 use serde_json::json;
 
 use crate::harness::{
@@ -132,7 +132,7 @@ fn assert_sandboxes_are_refused(cluster: &Cluster) {
 fn a_node_of_a_release_joins_a_named_cluster_and_does_not_mix_it_with_another() {
     for state in states() {
         let (mut prod, test) = (Cluster::planned(2), Cluster::planned(1));
-        let _released = start_released(&prod, "b", &state);
+        let released = start_released(&prod, "b", &state);
         prod.start_node_with("a", &["--cluster-name", "prod"]);
         prod.until_whole();
         until("the released node receives the gossip of a named one", || {
@@ -143,9 +143,15 @@ fn a_node_of_a_release_joins_a_named_cluster_and_does_not_mix_it_with_another() 
         let line = test.command_line("a").replace("--name a", "--name s").replace("--voters a", "");
         let line = format!("exec {line} --cluster-name test --join {}", prod.address("b"));
         let _stranger = Process::start_line(&line, test.folder(), "stranger");
-        until("a has learned of s through b", || {
-            let log = prod.process("a").output();
-            if log.contains("it belongs to another cluster") { Ok(()) } else { Err(log) }
+        // A release that knows of names takes over that of a, and refuses s itself. An older one tells a of s.
+        let (refusing, refusal) = if state.ends_with(LAST_RELEASE) {
+            (&released, "refused a node of another cluster")
+        } else {
+            (prod.process("a"), "it belongs to another cluster")
+        };
+        until("s is refused", || {
+            let log = refusing.output();
+            if log.contains(refusal) { Ok(()) } else { Err(log) }
         });
         let topology = prod.node("a").get("/api/v1/cluster/topology").ok(200);
         assert_eq!(topology["nodes"].as_array().unwrap().len(), 2, "{topology}");

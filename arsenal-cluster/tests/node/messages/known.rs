@@ -20,7 +20,7 @@ enum Never {}
 #[test]
 fn variants_have_names_and_descriptions() {
     let spec = spec();
-    assert_eq!((spec.type_name)(), "messages::shop::ShopMessage");
+    assert_eq!((spec.type_name)(), "node::messages::shop::ShopMessage");
     assert_eq!(spec.description, "The messages of a shop.");
     assert!(spec.is_shown);
     let names: Vec<_> = spec.variants.iter().map(|variant| variant.name).collect();

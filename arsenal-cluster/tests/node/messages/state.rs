@@ -21,7 +21,7 @@ fn a_state_is_written_and_described() {
     let spec = state_spec(TypeId::of::<Shelf>()).unwrap();
     let json = (spec.to_json)(&Shelf { count: Rc::new(7) }).unwrap();
     assert_eq!(json.get(), r#"{"count":7}"#);
-    assert_eq!((spec.type_name)(), "messages::state::Shelf");
+    assert_eq!((spec.type_name)(), "node::messages::state::Shelf");
     assert_eq!(spec.schema()["properties"]["count"]["description"], "Number of things.");
     assert_eq!((spec.to_json)(&7).unwrap_err(), StateError::OtherType);
     assert!(state_spec(TypeId::of::<i64>()).is_none());

@@ -22,6 +22,8 @@ pub(crate) struct Cluster {
     nodes: Vec<Node>,
     /// Additional arguments of all nodes.
     further: &'static [&'static str],
+    /// Additional variables in the environment of all nodes.
+    variables: &'static [(&'static str, &'static str)],
     ports: Ports,
     /// The value of `--discover`, if the nodes do not use `--join`.
     discover: Option<String>,
@@ -43,7 +45,17 @@ impl Cluster {
 
     /// Like [`Self::start`], with additional arguments.
     pub(crate) fn start_all_with(count: u16, further: &'static [&'static str]) -> Self {
-        let mut cluster = Self { further, ..Self::planned(count) };
+        Self::planned(count).start_all(further)
+    }
+
+    /// Lets the nodes look for alerts every second instead of every five, for a test that waits for several in a row.
+    pub(crate) fn quick_to_alert(self) -> Self {
+        Self { variables: &[("ARSENAL_ALERT_PAUSE_MS", "1000")], ..self }
+    }
+
+    /// Like [`Self::start_all_with`], for a cluster that is planned.
+    pub(crate) fn start_all(self, further: &'static [&'static str]) -> Self {
+        let mut cluster = Self { further, ..self };
         for node in cluster.names() {
             cluster.start_node(&node);
         }
@@ -90,7 +102,7 @@ impl Cluster {
             process: None,
         };
         let nodes = (0..count).zip('a'..).map(node).collect();
-        Self { nodes, further: &[], ports, discover: None, folder }
+        Self { nodes, further: &[], variables: &[], ports, discover: None, folder }
     }
 
     /// Prepares a cluster whose nodes are not given any addresses. They use this discovery, which
@@ -187,8 +199,10 @@ impl Cluster {
 
     fn launch(&mut self, name: &str, arguments: &[String]) {
         let index = self.index(name);
-        self.nodes[index].process =
-            Some(Process::start(arguments, self.folder.path(), &format!("node-{name}")));
+        let label = format!("node-{name}");
+        let process =
+            Process::start_with_variables(arguments, self.variables, self.folder(), &label);
+        self.nodes[index].process = Some(process);
     }
 
     /// The socket address at which a node serves other nodes: frames over TCP, gossip over UDP.

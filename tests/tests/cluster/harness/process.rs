@@ -23,8 +23,18 @@ impl Process {
     /// Starts the program under test with these arguments. Its output goes to a file in the
     /// directory.
     pub(crate) fn start<A: AsRef<str>>(arguments: &[A], folder: &Path, label: &str) -> Self {
+        Self::start_with_variables(arguments, &[], folder, label)
+    }
+
+    /// Like [`Self::start`], with more variables in the environment.
+    pub(crate) fn start_with_variables<A: AsRef<str>>(
+        arguments: &[A],
+        variables: &[(&str, &str)],
+        folder: &Path,
+        label: &str,
+    ) -> Self {
         let mut command = Command::new(PROGRAM);
-        command.args(arguments.iter().map(AsRef::as_ref));
+        command.args(arguments.iter().map(AsRef::as_ref)).envs(variables.iter().copied());
         Self::spawn(command, folder, label)
     }
 

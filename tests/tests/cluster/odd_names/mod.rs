@@ -175,7 +175,7 @@ fn every_capture_takes_any_name_to_its_own_operation() {
 
 #[test]
 fn a_finding_and_its_alert_lead_to_their_child() {
-    let cluster = Cluster::start(1);
+    let cluster = Cluster::planned(1).quick_to_alert().start_all(&[]);
     let node = cluster.node("a");
     let at_once = json!({ "warning": 0, "critical": 0 });
     let threshold = node.request("PUT", "/api/v1/health/thresholds/alert_after_s");
