@@ -124,6 +124,7 @@ pub fn node(
     equipment: Equipment,
     services: Services,
 ) -> anyhow::Result<NodeParts> {
+    crate::warn_of_replaced_operations();
     let Equipment { states, hooks, api_version, mut metrics } = equipment;
     let trail = services.get::<Arc<Access>>().and_then(|access| access.trail().ok());
     metrics.extend(trail.map(|trail| trail.metrics()));

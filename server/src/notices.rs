@@ -37,14 +37,7 @@ pub(crate) fn tell_packages(registry: &Registry) {
     for (package, operations) in registry.packages() {
         tracing::info!(package, "{operations} operations registered");
     }
-    let replaced: Vec<&str> = Registry::replaced().iter().map(|spec| spec.name).collect();
-    if !replaced.is_empty() {
-        tracing::warn!(
-            "these built-in operations are left out, because operations of the program have their names, routes or \
-             tags: {}",
-            replaced.join(", ")
-        );
-    }
+    arsenal_service::warn_of_replaced_operations();
 }
 
 pub(crate) fn warn_of_exposure(config: &ServeConfig) {

@@ -62,13 +62,14 @@ impl SpanFields {
     /// Creates the span.
     pub(super) fn span(&self) -> Span {
         // As `Display`: text that is recorded as a string is searched for characters to escape.
+        let parent = self.parent.map(tracing::field::display);
         tracing::info_span!(
             target: TARGET,
             "operation",
             otel.name = %self.spec.name,
             arsenal.request_id = %self.request_id,
             traceparent = %self.trace,
-            parent_span_id = self.parent.map(tracing::field::display),
+            parent_span_id = parent,
             otel.kind = Empty,
             otel.status_code = Empty,
             rpc.system = Empty,

@@ -2,7 +2,6 @@
 
 use std::{convert::Infallible, net::SocketAddr, pin::pin, sync::Arc, time::Duration};
 
-use arsenal_core::limits::HEAD_BYTES_MAX;
 use axum::{body::Body, extract::ConnectInfo, response::Response};
 use http::{HeaderValue, Request, StatusCode, header::CONNECTION};
 use http_body_util::BodyExt as _;
@@ -19,7 +18,7 @@ use tokio::{
 };
 use tower_service::Service;
 
-use super::{slots::Slot, stream::Stream};
+use super::{large_head, slots::Slot, stream::Stream};
 
 /// Maximum size of the buffer of one connection.
 const BUFFER_BYTES_MAX: usize = 64 * 1024;
@@ -78,8 +77,13 @@ impl Connection {
             }
             used.request_begins();
             let is_last = shutdown.has_changed().unwrap_or(true);
-            let answer = service.clone().call(request.map(Body::new));
+            let answer = (!large_head::is_too_large(&request))
+                .then(|| service.clone().call(request.map(Body::new)));
             async move {
+                let Some(answer) = answer else {
+                    used.request_ends();
+                    return Ok(large_head::refusal());
+                };
                 let mut answer = answer.await?;
                 // An upgraded connection never becomes idle again.
                 if answer.status() == StatusCode::SWITCHING_PROTOCOLS {
@@ -142,10 +146,6 @@ impl Connection {
 /// Returns HTTP/1 with the limits of all connections.
 fn protocol(idle_max: Duration) -> http1::Builder {
     let mut protocol = http1::Builder::new();
-    protocol
-        .timer(TokioTimer::new())
-        .header_read_timeout(idle_max)
-        .max_header_size(HEAD_BYTES_MAX)
-        .max_buf_size(BUFFER_BYTES_MAX);
+    protocol.timer(TokioTimer::new()).header_read_timeout(idle_max).max_buf_size(BUFFER_BYTES_MAX);
     protocol
 }

@@ -112,7 +112,7 @@ impl<T> Stream<T> {
     /// Returns true if hyper writes these bytes to refuse a head for its size. No request has begun
     /// since the head did, so they are not part of a body.
     fn is_refusal(&self, bytes: &[u8]) -> bool {
-        bytes.starts_with(large_head::STATUS_LINE.as_bytes())
+        large_head::begins_refusal(bytes)
             && !matches!(self.head, Head::Nothing)
             && self.seen == self.phase.0.load(Ordering::Relaxed)
     }

@@ -16,13 +16,14 @@ use arsenal_core::{
     locks::IgnorePoison as _,
     membership::NodeStatus,
     name::NodeName,
+    registry::Registry,
 };
 use async_trait::async_trait;
 use futures_util::future::join;
 use tokio::time::{Instant, sleep};
 
 use super::{
-    Evidence, FINDINGS_MAX, Findings, LookedAt, Problem, causes,
+    Evidence, FINDINGS_MAX, FindingCode, Findings, LookedAt, Problem, causes,
     operation::call_share_findings,
     report,
     report::Report,
@@ -156,6 +157,14 @@ impl Inspection {
         // A program without a cluster lacks some of the operations.
         for finding in found.findings.iter_mut().filter(|_| context.registry().is_standalone()) {
             finding.next.retain(|next| context.registry().get(&next.operation).is_some());
+        }
+
+        // The offer of a built-in operation must not lead to one of the program that has taken its name.
+        let replaced = if found.findings.is_empty() { Vec::new() } else { Registry::replaced() };
+        for finding in
+            found.findings.iter_mut().filter(|finding| finding.code != FindingCode::Custom)
+        {
+            finding.next.retain(|next| replaced.iter().all(|spec| spec.name != next.operation));
         }
 
         // The process of a sandbox is a member, but no node to operators.

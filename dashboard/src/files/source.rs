@@ -1,7 +1,7 @@
-//! The source of the files: the program itself, or in debug builds the source folder.
+//! The source of the files: the program itself, or under `cargo run` the source folder.
 
 use std::{
-    fs, io,
+    env, fs, io,
     path::{Path, PathBuf},
     sync::{Arc, Mutex},
 };
@@ -24,8 +24,8 @@ const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/app");
 #[derive(Clone, Debug)]
 pub(super) struct Source {
     embedded: Arc<Bundle>,
-    /// The source folder, in debug builds only, so that edits are visible after a reload of the
-    /// page.
+    /// The source folder, so that edits are visible after a reload of the page. Only for a debug build that cargo has
+    /// started: an installed program must not serve the files of a later commit.
     folder: Option<PathBuf>,
     /// The files of the page that was last made from that folder.
     last: Arc<Mutex<Option<Arc<Bundle>>>>,
@@ -38,9 +38,11 @@ impl Source {
             (name.to_owned(), File { plain, gzip })
         });
         let folder = Path::new(FOLDER);
+        let is_in_development =
+            cfg!(debug_assertions) && env::var_os("CARGO_MANIFEST_DIR").is_some();
         Self {
             embedded: Arc::new(Bundle::new(embedded.chain(AddedPage::files()))),
-            folder: (cfg!(debug_assertions) && folder.is_dir()).then(|| folder.to_owned()),
+            folder: (is_in_development && folder.is_dir()).then(|| folder.to_owned()),
             last: Arc::default(),
         }
     }

@@ -5,8 +5,11 @@ use arsenal_core::{
     frozen::{each, optional},
     prelude::*,
 };
+#[cfg(feature = "cluster")]
 #[doc(inline)]
-pub use arsenal_node::released::{Alerts, MeasurementHistory, NodeHealth, SeriesHistory};
+pub use arsenal_node::released::NodeHealth;
+#[doc(inline)]
+pub use arsenal_node::released::{Alerts, MeasurementHistory, SeriesHistory};
 use arsenal_node::{
     health::{self as open, Aggregate, NodeHistory},
     released::{Alert, FindingCode, Findings, Series, Silence, ThresholdName, ThresholdRow},
@@ -14,7 +17,7 @@ use arsenal_node::{
 
 use super::each_event;
 use crate::{
-    cluster::{self, findings::list},
+    cluster::findings::list,
     health::{self, alerts, history_shares, silences, thresholds},
 };
 
@@ -35,11 +38,12 @@ pub async fn call_findings(
 }
 
 /// Runs the operation `node.health`.
+#[cfg(feature = "cluster")]
 pub async fn node_health(
     context: NodeContext,
     node: NodeName,
 ) -> Result<NodeHealth, OperationError> {
-    cluster::nodes::health::show_node_health(context, node).await.map(Into::into)
+    crate::cluster::nodes::health::show_node_health(context, node).await.map(Into::into)
 }
 
 /// Runs the operation `alert.list`.
@@ -87,9 +91,13 @@ pub async fn delete_silence(
     silences::delete::delete(context, silence).await.map(Into::into)
 }
 
-/// Runs the operation `silence.list`.
+/// Runs the operation `silence.list`, without the silences of kinds of findings that came later: as `Custom`, they would
+/// seem to cover other alerts.
 pub async fn list_silences(context: NodeContext) -> Result<Vec<Silence>, OperationError> {
-    silences::list::list(context).await.map(each)
+    let mut silences = silences::list::list(context).await?;
+    silences
+        .retain(|silence| silence.code.is_none_or(|code| code == FindingCode::from(code).into()));
+    Ok(each(silences))
 }
 
 /// Runs the operation `health.history`.
