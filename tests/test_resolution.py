@@ -61,7 +61,7 @@ def oldest_versions():
 class Program:
     """A new crate outside of the repository. `size` is `None` for one without Arsenal."""
 
-    def __init__(self, test, size, dependencies=None, rust_version=None):
+    def __init__(self, test, size, dependencies=None, rust_version=None, features=()):
         self.folder = Path(test.enterContext(tempfile.TemporaryDirectory()))
         lines = ["[package]", 'name = "program"', 'edition = "2024"']
         lines += [f'rust-version = "{rust_version}"'] if rust_version else []
@@ -69,7 +69,7 @@ class Program:
         if size:
             # As `cargo add` writes it.
             path = json.dumps(str(REPOSITORY / "arsenal"))
-            features = json.dumps(SIZES[size])
+            features = json.dumps([*SIZES[size], *features])
             lines.append(f'arsenal = {{ version = "0.2.0", path = {path}, features = {features} }}')
         for name, version in (dependencies or {}).items():
             lines += [f'{name} = {{ version = "{version}", default-features = false }}']
@@ -117,9 +117,19 @@ class Resolves(unittest.TestCase):
         self.assertIn("arsenal-observer", names)
         self.assertEqual([name for name in names if OF_THE_CLUSTER.match(name)], [])
 
+    def test_a_program_with_actors_compiles_no_c(self):
+        names = {name for name, _ in Program(self, "actors").compiled()}
+        self.assertIn("backtrace", names)
+        self.assertNotIn("cc", names)
+
     def test_a_program_with_actors_keeps_its_ractor(self):
-        locked = Program(self, "actors", {"ractor": "=0.16.2"}).locked
+        locked = Program(self, "actors", {"ractor": "=0.16.2"}, features=["async-trait"]).locked
         self.assertEqual([version for name, version in locked if name == "ractor"], ["0.16.2"])
+
+    def test_a_program_with_actors_keeps_the_inventory_that_a_release_demanded(self):
+        self.assertIn(
+            ("inventory", "0.3.25"), Program(self, "actors", {"inventory": "=0.3.25"}).locked
+        )
 
     def test_no_bound_refuses_the_newest_release_of_a_crate(self):
         names = [name for name in OUR_BOUNDS if not PINNED_FOR_A_NODE.match(name)]

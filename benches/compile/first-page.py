@@ -68,7 +68,7 @@ def main() -> None:
             subprocess.run(command, cwd=clone, env=environment, check=True)
             print(f"installed after {(time.monotonic() - begun) / 60:.1f} min")
             return
-        subprocess.run(["cargo", "build", "--quiet", "--timings"], cwd=clone, env=environment, check=True)
+        subprocess.run(["cargo", "build", "--quiet", "--timings", "--bin", "arsenal"], cwd=clone, env=environment, check=True)
         program = subprocess.Popen(
             ["cargo", "run", "--quiet"],
             cwd=clone,

@@ -84,24 +84,7 @@ impl Connection {
                     used.request_ends();
                     return Ok(large_head::refusal());
                 };
-                let mut answer = answer.await?;
-                // An upgraded connection never becomes idle again.
-                if answer.status() == StatusCode::SWITCHING_PROTOCOLS {
-                    return Ok::<_, Infallible>(answer);
-                }
-                if is_last {
-                    answer.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
-                }
-                let answering = Answering(Arc::clone(used));
-                if answer.body().size_hint().exact().is_some() {
-                    return Ok(answer);
-                }
-                // A streamed response ends with its body.
-                let with_body = move |frame| {
-                    let _until_it_is_dropped = &answering;
-                    frame
-                };
-                Ok(answer.map(|body| Body::new(body.map_frame(with_body))))
+                Ok::<_, Infallible>(on_connection(answer.await?, used, is_last))
             }
         });
         let connection = protocol(idle_max)
@@ -141,6 +124,27 @@ impl Connection {
             tracing::debug!(%peer, %error, "connection ended");
         }
     }
+}
+
+/// Prepares a response for its connection, whose slot learns when the response ends.
+fn on_connection(mut answer: Response, slot: &Arc<Slot>, is_last: bool) -> Response {
+    // An upgraded connection never becomes idle again.
+    if answer.status() == StatusCode::SWITCHING_PROTOCOLS {
+        return answer;
+    }
+    if is_last {
+        answer.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
+    }
+    let answering = Answering(Arc::clone(slot));
+    if answer.body().size_hint().exact().is_some() {
+        return answer;
+    }
+    // A streamed response ends with its body.
+    let with_body = move |frame| {
+        let _until_it_is_dropped = &answering;
+        frame
+    };
+    answer.map(|body| Body::new(body.map_frame(with_body)))
 }
 
 /// Returns HTTP/1 with the limits of all connections.

@@ -17,7 +17,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 48] = [
+const OURS: [(&str, &[&str]); 49] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
@@ -178,12 +178,14 @@ const OURS: [(&str, &[&str]); 48] = [
             "arsenal-profiler",
             "arsenal-server",
             "arsenal-service",
+            "arsenal-async-trait-on-node",
             "arsenal-experiments-on-node",
             "arsenal-fleet-on-node",
             "arsenal-profiles-on-node",
             "arsenal-remedies-on-node",
         ],
     ),
+    ("arsenal-async-trait-on-node", &["arsenal-server"]),
     ("arsenal-experiments-on-node", &["arsenal-server"]),
     ("arsenal-fleet-on-node", &["arsenal-server"]),
     ("arsenal-profiles-on-node", &["arsenal-server"]),

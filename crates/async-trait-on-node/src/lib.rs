@@ -1,0 +1,1 @@
+//! This crate has no code. `arsenal/Cargo.toml` explains why it exists.
