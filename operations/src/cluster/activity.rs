@@ -1,3 +1,3 @@
 //! `GET /api/v1/cluster/activity`
 
-pub use crate::released::events::activity;
+pub use crate::cluster::released::events::activity;

@@ -13,7 +13,7 @@ use arsenal_core::{
 use arsenal_runtime::events::{EventQuery, Start, follow, follow_all};
 use futures_util::StreamExt as _;
 
-pub use crate::released::events::events;
+pub use crate::cluster::released::events::events;
 
 /// Streams cluster events as this node sees them.
 ///

@@ -25,6 +25,7 @@ pub mod partitions;
 pub mod processes;
 #[cfg(feature = "profile-operations")]
 pub mod profiles;
+mod released;
 #[cfg(feature = "cluster")]
 pub mod round_trips;
 #[cfg(feature = "sandboxes")]

@@ -11,7 +11,7 @@ use arsenal_node::{
 
 use super::history_shares::call_history_of_node;
 
-pub use crate::released::health::{MeasurementHistory, SeriesHistory, history};
+pub use crate::health::released::{MeasurementHistory, SeriesHistory, history};
 
 /// The time range if a request has none, in seconds.
 const LAST: u32 = 15 * 60;

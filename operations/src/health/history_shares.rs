@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_node::health::{Aggregate, Monitor, NodeHistory, Range, Series};
 
-pub use crate::released::health::{call_share_history, share_history};
+pub use crate::health::released::{call_share_history, share_history};
 
 /// Returns the history of each node in one range.
 ///

@@ -4,6 +4,7 @@ pub mod alerts;
 pub mod history;
 pub mod history_shares;
 pub mod metrics;
+mod released;
 #[cfg(feature = "remedy-operations")]
 pub mod remedies;
 pub mod silences;

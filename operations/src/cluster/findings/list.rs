@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_node::findings::{Findings, Inspection};
 
-pub use crate::released::health::{call_findings, findings};
+pub use crate::cluster::released::{call_findings, findings};
 
 /// Lists the problems of the cluster, with their duration and suggested actions.
 ///

@@ -5,7 +5,7 @@ use arsenal_node::findings as open;
 
 use crate::{cluster::findings::list::call_list_findings, health::metrics::call_metrics};
 
-pub use crate::released::health::{NodeHealth, node_health};
+pub use crate::cluster::released::{NodeHealth, node_health};
 
 /// Shows the health of one node, with its problems and its last measurements.
 #[operation(

@@ -10,7 +10,7 @@ use futures_util::{StreamExt as _, future::ready};
 
 use super::parse_id;
 
-pub use crate::released::events::sandbox_events;
+pub use crate::cluster::released::events::sandbox_events;
 
 /// Streams what happens to a sandbox: changes, lost nodes, failed and restarted processes.
 #[operation(get, "/api/v1/cluster/sandboxes/{id}/events", name = "sandbox.events", stream)]

@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_node::alerts::{Alert, Alerts, call_share_alerts};
 
-pub use crate::released::health::acknowledge_alert;
+pub use crate::health::released::acknowledge_alert;
 
 /// Tells others that somebody takes care of an alert.
 ///

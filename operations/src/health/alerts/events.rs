@@ -9,7 +9,7 @@ use arsenal_node::{
 };
 use futures_util::stream;
 
-pub use crate::released::health::watch_alerts;
+pub use crate::health::released::watch_alerts;
 
 /// Streams alerts when they are raised, change or end.
 ///

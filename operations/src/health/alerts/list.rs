@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_node::alerts::{self, AlertList};
 
-pub use crate::released::health::{Alerts, list_alerts};
+pub use crate::health::released::{Alerts, list_alerts};
 
 /// Lists the alerts of the cluster: findings that have lasted.
 ///

@@ -10,7 +10,7 @@ use arsenal_node::{
     findings::{ClusterClock, FindingCode},
 };
 
-pub use crate::released::health::create_silence;
+pub use crate::health::released::create_silence;
 
 /// Silences alerts for a while, for example during a planned restart.
 ///

@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_node::alerts::{Alerts, Silence};
 
-pub use crate::released::health::delete_silence;
+pub use crate::health::released::delete_silence;
 
 /// Ends a silence.
 #[operation(

@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_node::alerts::{Alerts, Silence};
 
-pub use crate::released::health::list_silences;
+pub use crate::health::released::list_silences;
 
 /// Lists the silences that have not ended.
 #[operation(get, "/api/v1/health/silences", name = "silence.list")]

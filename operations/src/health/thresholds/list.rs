@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_node::health::{Monitor, ThresholdRow};
 
-pub use crate::released::health::list_thresholds;
+pub use crate::health::released::list_thresholds;
 
 /// Lists the values from which on something is a problem.
 ///

@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_node::health::{Monitor, ThresholdName, ThresholdRow};
 
-pub use crate::released::health::reset_threshold;
+pub use crate::health::released::reset_threshold;
 
 /// Restores the default values of a threshold, on all nodes.
 #[operation(

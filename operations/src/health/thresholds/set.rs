@@ -3,7 +3,7 @@
 use arsenal_core::{health::Threshold, prelude::*};
 use arsenal_node::health::{Monitor, ThresholdName, ThresholdRow};
 
-pub use crate::released::health::set_threshold;
+pub use crate::health::released::set_threshold;
 
 /// The largest value of the format `int64`, which the schema declares. A larger one means "never" just as well.
 const VALUE_MAX: u64 = i64::MAX.unsigned_abs();

@@ -1,10 +1,7 @@
-//! The released functions of the operations whose types have successors: see `arsenal_core::frozen`.
+//! Helps the released functions of the operations whose types have successors: see `arsenal_core::frozen`.
 //!
-//! The operations themselves serve the successors. Each function here calls one, and converts its arguments and its answer.
-
-#[cfg(feature = "cluster")]
-pub(crate) mod events;
-pub(crate) mod health;
+//! The operations themselves serve the successors. A function in a module `released` calls one, and converts its
+//! arguments and its answer.
 
 use std::future::ready;
 
@@ -12,7 +9,7 @@ use arsenal_core::{answer::Stream, prelude::*};
 use futures_util::StreamExt as _;
 
 /// Converts the events of a stream, without those that the released type cannot hold.
-fn each_event<Successor, Released: TryFrom<Successor>>(
+pub(crate) fn each_event<Successor, Released: TryFrom<Successor>>(
     events: impl Stream<Item = Result<Event<Successor>, OperationError>>,
 ) -> impl Stream<Item = Result<Event<Released>, OperationError>> {
     events.filter_map(|event| {

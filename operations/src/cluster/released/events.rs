@@ -3,8 +3,7 @@
 use arsenal_cluster::membership::{ClusterEvent, EventKind};
 use arsenal_core::{answer::Stream, frozen::each, prelude::*};
 
-use super::each_event;
-use crate::cluster;
+use crate::{cluster, released::each_event};
 
 /// Runs the operation `cluster.events`.
 pub async fn events(

@@ -1,50 +1,21 @@
-//! Findings, alerts, measurements and thresholds.
+//! The released functions of alerts, measurements and thresholds: see [`crate::released`].
 
 use arsenal_core::{
     answer::Stream,
     frozen::{each, optional},
     prelude::*,
 };
-#[cfg(feature = "cluster")]
-#[doc(inline)]
-pub use arsenal_node::released::NodeHealth;
 #[doc(inline)]
 pub use arsenal_node::released::{Alerts, MeasurementHistory, SeriesHistory};
 use arsenal_node::{
     health::{self as open, Aggregate, NodeHistory},
-    released::{Alert, FindingCode, Findings, Series, Silence, ThresholdName, ThresholdRow},
+    released::{Alert, FindingCode, Series, Silence, ThresholdName, ThresholdRow},
 };
 
-use super::each_event;
 use crate::{
-    cluster::findings::list,
     health::{self, alerts, history_shares, silences, thresholds},
+    released::each_event,
 };
-
-/// Runs the operation `cluster.findings`.
-pub async fn findings(
-    context: NodeContext,
-    at: Option<String>,
-) -> Result<Findings, OperationError> {
-    list::list_findings(context, at).await.map(Into::into)
-}
-
-/// Calls the operation `cluster.findings` as a request would.
-pub async fn call_findings(
-    context: &NodeContext,
-    at: Option<String>,
-) -> Result<Findings, OperationError> {
-    list::call_list_findings(context, at).await.map(Into::into)
-}
-
-/// Runs the operation `node.health`.
-#[cfg(feature = "cluster")]
-pub async fn node_health(
-    context: NodeContext,
-    node: NodeName,
-) -> Result<NodeHealth, OperationError> {
-    crate::cluster::nodes::health::show_node_health(context, node).await.map(Into::into)
-}
 
 /// Runs the operation `alert.list`.
 pub async fn list_alerts(context: NodeContext, ended: u32) -> Result<Alerts, OperationError> {
