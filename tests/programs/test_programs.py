@@ -398,7 +398,7 @@ class AnyRactor(unittest.TestCase):
             )
 
     def test_it_turns_on_no_feature_of_ractor_and_links_no_tls(self):
-        # The old backtrace of this program compiles C. test_resolution.py looks at that of new programs.
+        # This old backtrace compiles C. test_resolution.py looks at that of a new program.
         edges = ["--edges", "features,normal,build", "--prune", "backtrace"]
         tree = cargo("tree", "v15", *edges, "--prefix", "none")
         self.assertEqual(set(re.findall(r'^ractor feature "(.*)"', tree, re.M)), {"tokio_runtime"})

@@ -27,8 +27,6 @@ fn the_rule_signs_in_again() {
     let folder = tempfile::tempdir().unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_self-healing"));
     command.env("ARSENAL_HTTP", "127.0.0.1:0").env("ARSENAL_DATA_DIR", folder.path());
-    // The test waits for several alerts in a row.
-    command.env("ARSENAL_ALERT_PAUSE_MS", "1000");
     let mut program = Program(
         command.env("XDG_RUNTIME_DIR", folder.path()).stderr(Stdio::piped()).spawn().unwrap(),
     );

@@ -188,7 +188,7 @@ fn what_is_too_large_for_a_connection_is_refused_with_the_limit() {
     let node = cluster.node("a");
     for bytes in [20_000, 2 << 20] {
         // The larger head also outgrows the buffer of the connection.
-        let cookie = "x".repeat(bytes.min(150_000));
+        let cookie = "x".repeat(bytes.min(100_000));
         let refused = node.request("GET", "/healthz").header("cookie", &cookie).send();
         let problem = refused.problem(431, "too_large");
         assert!(problem["detail"].to_string().contains("16384 bytes"), "{problem}");

@@ -12,7 +12,7 @@ use crate::harness::{Cluster, Process, stays, until};
 
 #[test]
 fn actors_children_and_components_are_restarted() {
-    let mut cluster = Cluster::planned(3).quick_to_alert();
+    let mut cluster = Cluster::planned(3);
     cluster.start_node_with("a", &["--allow-faults"]);
     cluster.start_node_with("b", &["--allow-faults"]);
     let line = format!("TEST_MAILER=1 exec {} --allow-faults", cluster.command_line("c"));
@@ -61,7 +61,7 @@ fn actors_children_and_components_are_restarted() {
 
 #[test]
 fn nothing_is_done_while_half_of_a_type_hangs() {
-    let cluster = Cluster::planned(1).quick_to_alert().start_all(&["--allow-faults"]);
+    let cluster = Cluster::start_all_with(1, &["--allow-faults"]);
     let a = cluster.node("a");
     for number in 0..6 {
         a.post("/api/v1/processes", &json!({ "blueprint": "stuck", "name": format!("s{number}") }))
@@ -82,7 +82,7 @@ fn nothing_is_done_while_half_of_a_type_hangs() {
 
 #[test]
 fn a_misplaced_child_goes_back() {
-    let mut cluster = Cluster::planned(3).quick_to_alert().start_all(&[]);
+    let mut cluster = Cluster::start(3);
     hurry(cluster.node("a"), "act", &["misplaced-child"]);
     start_on(cluster.node("a"), "c", &json!({ "name": "clock", "blueprint": "counter" }));
     cluster.node("a").post("/api/v1/supervisor/pause", &json!({})).ok(200);
@@ -96,7 +96,7 @@ fn a_misplaced_child_goes_back() {
 
 #[test]
 fn a_lost_voter_is_replaced_and_a_strict_child_keeps_its_state() {
-    let mut cluster = Cluster::planned(4).quick_to_alert();
+    let mut cluster = Cluster::planned(4);
     for name in cluster.names() {
         cluster.start_with_voters(&name, "a,b,c");
     }

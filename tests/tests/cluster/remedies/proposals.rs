@@ -15,8 +15,7 @@ fn approval(proposal: &Value) -> String {
 
 #[test]
 fn a_proposal_is_for_one_process_and_needs_the_right_to_its_call() {
-    let (mut cluster, receivers) =
-        (Cluster::planned(1).quick_to_alert(), [Receiver::start(0), Receiver::start(0)]);
+    let (mut cluster, receivers) = (Cluster::planned(1), [Receiver::start(0), Receiver::start(0)]);
     let [hook, manager] = receivers.each_ref().map(|it| format!("http://{}", it.address));
     cluster.start_node_with(
         "a",
@@ -80,7 +79,7 @@ fn a_proposal_is_for_one_process_and_needs_the_right_to_its_call() {
 
 #[test]
 fn an_experiment_recovers_only_with_the_rule_that_names_it() {
-    let cluster = Cluster::planned(1).quick_to_alert().start_all(&["--allow-faults"]);
+    let cluster = Cluster::start_all_with(1, &["--allow-faults"]);
     let a = cluster.node("a");
     hurry(a, "observe", &["child-given-up"]);
     a.post(CHILDREN, &json!({ "name": "clock", "blueprint": "counter", "max_restarts": 0 }))

@@ -36,7 +36,7 @@ fn a_full_disk_is_relieved() {
     if !Command::new("unshare").args(["--mount", "true"]).status().is_ok_and(|it| it.success()) {
         return skip("the remedy for a full disk", "root, to mount a disk");
     }
-    let cluster = Cluster::planned(2).quick_to_alert();
+    let cluster = Cluster::planned(2);
     let (data, node) =
         (cluster.folder().join("b").display().to_string(), cluster.command_line("b"));
     let line = format!(
@@ -78,7 +78,7 @@ fn full_memory_is_relieved() {
     let Some(group) = Group::with_limit(1000) else {
         return skip("the remedy for full memory", "cgroup-v1");
     };
-    let cluster = Cluster::planned(2).quick_to_alert();
+    let cluster = Cluster::planned(2);
     let line = format!(
         "echo $$ > {}/cgroup.procs && exec {}",
         group.0.display(),
