@@ -9,7 +9,10 @@ use arsenal_core::lean::CollectInserting as _;
 use futures_util::future::BoxFuture;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
+
+/// The interval at which the status of an actor is read again while it lags behind the actor's end.
+const STATUS_EVERY: Duration = Duration::from_millis(1);
 
 /// The lifecycle status of a process.
 #[derive(
@@ -154,7 +157,14 @@ impl AnyActor {
     /// Waits for the end of the actor, for at most this time. Returns true if it has ended.
     pub async fn wait(&self, within: Duration) -> bool {
         let has_ended = || self.status() == ProcessStatus::Stopped;
-        has_ended() || timeout(within, self.ended()).await.is_ok() || has_ended()
+        let ending = async {
+            self.ended().await;
+            // ractor 0.14 announces the end before it changes the status, and may announce it only once.
+            while !has_ended() {
+                sleep(STATUS_EVERY).await;
+            }
+        };
+        has_ended() || timeout(within, ending).await.is_ok() || has_ended()
     }
 
     /// True if it runs on the ractor that Arsenal links.
@@ -187,4 +197,70 @@ pub(crate) fn ancestors(cell: &dyn ActorHandle) -> impl Iterator<Item = AnyActor
 pub(crate) fn lineage(cell: &dyn ActorHandle) -> impl Iterator<Item = ActorKey> + use<> {
     let above = successors(cell.supervisor(), |above| above.supervisor());
     [cell.key()].into_iter().chain(above.map(|above| above.key()))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{
+        future::{pending, ready},
+        sync::atomic::{AtomicBool, Ordering},
+    };
+
+    use tokio::time::Instant;
+
+    use super::*;
+
+    /// An actor of ractor 0.14 whose thread was preempted between the announcement of its end and its last status.
+    #[derive(Debug)]
+    struct Preempted {
+        stopped_at: Instant,
+        has_announced: AtomicBool,
+    }
+
+    impl ActorHandle for Preempted {
+        fn key(&self) -> ActorKey {
+            ActorKey { session: None, pid: 1 }
+        }
+
+        fn name(&self) -> Option<String> {
+            None
+        }
+
+        fn status(&self) -> ProcessStatus {
+            let has_stopped = Instant::now() >= self.stopped_at;
+            if has_stopped { ProcessStatus::Stopped } else { ProcessStatus::Stopping }
+        }
+
+        fn supervisor(&self) -> Option<AnyActor> {
+            None
+        }
+
+        fn children(&self) -> Vec<AnyActor> {
+            Vec::new()
+        }
+
+        fn message_type(&self) -> TypeId {
+            TypeId::of::<()>()
+        }
+
+        fn signal(&self, _: Signal) {}
+
+        fn ended(&self) -> BoxFuture<'static, ()> {
+            if self.has_announced.swap(true, Ordering::Relaxed) {
+                Box::pin(pending())
+            } else {
+                Box::pin(ready(()))
+            }
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn an_actor_that_was_seen_to_end_stays_ended() {
+        let actor = AnyActor::Other(Arc::new(Preempted {
+            stopped_at: Instant::now() + Duration::from_millis(10),
+            has_announced: AtomicBool::new(false),
+        }));
+        assert!(actor.wait(Duration::from_secs(1)).await);
+        assert!(actor.wait(Duration::ZERO).await);
+    }
 }
