@@ -19,6 +19,7 @@ use crate::{
     error::{OperationError, Problem},
     execution::{Memory, OperationStates, PendingOperation, Record, Runs, StreamPermits},
     hooks::{HookError, Hooks},
+    lean::ThreadSafe,
     limits::TIMEOUT_DEFAULT,
     membership::{Alone, Cluster, MembershipView, Mode},
     name::NodeName,
@@ -39,6 +40,7 @@ pub struct NodeContext {
 }
 
 /// The parts of one node that all its invocations share. Immutable.
+#[derive(ThreadSafe)]
 pub struct NodeParts {
     /// The name of the node.
     pub name: NodeName,

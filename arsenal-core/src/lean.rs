@@ -5,6 +5,11 @@
 
 use std::cmp::Ordering;
 
+/// Implements `Send` and `Sync` for a struct, and fails to compile unless each of its fields has both.
+///
+/// The compiler would derive them anyway, but it walks through all types that the struct reaches, and does so again for
+/// each future that holds the struct. For a node that is thousands of types. An implementation ends the walk.
+pub use arsenal_macros::ThreadSafe;
 use serde::Deserialize;
 
 /// Fills B-trees without [`Iterator::collect`], which copies a sort and a bulk loader for each iterator.

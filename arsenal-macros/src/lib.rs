@@ -25,6 +25,7 @@ mod runtime_crate;
 mod signature;
 mod snake_case;
 mod state;
+mod thread_safe;
 
 use proc_macro::TokenStream;
 
@@ -291,4 +292,10 @@ pub fn front_message(item: TokenStream) -> TokenStream {
 #[proc_macro_derive(FrontState, attributes(state))]
 pub fn front_state(item: TokenStream) -> TokenStream {
     front::reroot(arsenal_state(item).into()).into()
+}
+
+#[doc(hidden)]
+#[proc_macro_derive(ThreadSafe)]
+pub fn thread_safe(item: TokenStream) -> TokenStream {
+    thread_safe::expand(item.into()).into()
 }

@@ -12,6 +12,7 @@ use arsenal_core::{
     clock::WallClock,
     context::NodeContext,
     error::OperationError,
+    lean::ThreadSafe,
     membership::{Cluster, MembershipView, Mode},
     name::NodeName,
 };
@@ -36,6 +37,7 @@ pub struct NodeBasics {
 }
 
 /// The identity, the clock, the settings and the components of a node.
+#[derive(ThreadSafe)]
 pub struct Node {
     basics: NodeBasics,
     components: Components,

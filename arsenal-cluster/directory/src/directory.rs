@@ -8,7 +8,7 @@ use std::{
     },
 };
 
-use arsenal_core::lean::from_json;
+use arsenal_core::lean::{ThreadSafe, from_json};
 use arsenal_network::{PeerId, uptime::Uptime};
 use bytes::Bytes;
 use futures_util::{FutureExt as _, future::join};
@@ -49,7 +49,7 @@ impl Told {
 }
 
 /// The directory of one node.
-#[derive(Debug)]
+#[derive(Debug, ThreadSafe)]
 pub struct Directory {
     names: Arc<Names>,
     agreement: Agreement,

@@ -13,7 +13,7 @@ use arsenal_core::{
     context::{NodeContext, NodeParts},
     error::OperationError,
     health::Health,
-    lean::CollectInserting as _,
+    lean::{CollectInserting as _, ThreadSafe},
     locks::IgnorePoison as _,
     telemetry::{Exposition, Kind, MetricsSource, readings},
 };
@@ -63,6 +63,7 @@ const COMPARED_OVER: u32 = 60;
 const COMPARED_NOW: u32 = 10;
 
 /// The measurements of a node.
+#[derive(ThreadSafe)]
 pub struct Monitor {
     pub(crate) node: Arc<Node>,
     probe: Arc<dyn Probe>,

@@ -19,7 +19,7 @@ use arsenal_core::{
     clock::WallClock,
     context::{NodeContext, NodeParts},
     error::OperationError,
-    lean::CollectInserting as _,
+    lean::{CollectInserting as _, ThreadSafe},
     locks::IgnorePoison as _,
     name::NodeName,
 };
@@ -46,6 +46,7 @@ use super::{
 use crate::activity::Activity;
 
 /// The state and the services of one node.
+#[derive(ThreadSafe)]
 pub struct ClusterNode {
     pub(crate) me: Peer,
     pub(crate) card: NodeCard,

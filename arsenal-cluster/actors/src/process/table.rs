@@ -11,7 +11,7 @@ use std::{
 
 use arsenal_core::{
     blocking::Blocking, clock::WallClock, context::NodeContext, error::OperationError,
-    locks::IgnorePoison as _, name::NodeName, process::ProcessCounts,
+    lean::ThreadSafe, locks::IgnorePoison as _, name::NodeName, process::ProcessCounts,
 };
 
 use super::{
@@ -35,7 +35,7 @@ use crate::recording::{NodeScope, records, short_type};
 const TYPES_COUNTED_MAX: usize = 50;
 
 /// The data about the actors of a node that ractor does not have.
-#[derive(Debug)]
+#[derive(Debug, ThreadSafe)]
 pub struct ProcessTable {
     pub(super) source: Box<dyn ActorSource>,
     pub(crate) node: NodeName,
