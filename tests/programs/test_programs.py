@@ -412,6 +412,18 @@ class AnyRactor(unittest.TestCase):
         self.assertEqual(set(re.findall(r'^rustls feature "(.*)"', tree, re.M)), {"ring", "std"})
 
 
+class Replacing(unittest.TestCase):
+    def test_an_operation_of_the_program_wins_and_no_finding_leads_to_it(self):
+        cargo("build", "companions,replacing")
+        with running() as program:
+            found = program.findings({"mailbox_growth:Slow<u32>"})["mailbox_growth:Slow<u32>"]
+            offered = [offer["operation"] for offer in found["next"]]
+            self.assertIn("process.inspect", offered)
+            self.assertNotIn("process.trace", offered)
+            self.assertEqual(program.ask("POST", "/orders/trace", {}), "on its way")
+            self.assertRegex(program.log(), r"built-in operations are left out.*: process\.trace")
+
+
 class Waits(unittest.TestCase):
     """The attribute on ractor 0.15, with each kind of debug information and of optimisation."""
 

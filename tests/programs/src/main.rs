@@ -22,6 +22,8 @@ mod healing;
 #[path = "../../src/places.rs"]
 #[rustfmt::skip]
 mod places;
+#[cfg(feature = "replacing")]
+mod replacing;
 #[cfg(feature = "tls")]
 mod tls;
 mod waits;
