@@ -13,6 +13,16 @@ with_features() {
         --features "arsenal-same-features/foreign,$2" "${@:3}"
 }
 
+# The same for sets of features that differ only above `arsenal-core`, which is then not compiled again either.
+with_whole_core() {
+    with_features "$1" "arsenal-same-features/core,$2" "${@:3}"
+}
+
+# Runs a command with clippy in the place of rustc.
+linted() {
+    RUSTC_WORKSPACE_WRAPPER="$PWD/.ci/clippy" "$@"
+}
+
 # Builds all test programs, and with them `arsenal` and the examples.
 build_programs() {
     in_workspace test --quiet --no-run --test '*'
@@ -91,7 +101,7 @@ stage_tools() {
     local kept
     # Without simulation; without sandboxes; without those and the supervisor, on which they stand; each other tool alone.
     for kept in sandboxes supervisor,arsenal-server/simulation simulation profiles experiments remedies fleet; do
-        with_features test "arsenal-server/demo,arsenal-server/$kept" \
+        with_whole_core test "arsenal-server/demo,arsenal-server/$kept" \
             -p arsenal-cluster -p arsenal-operations -p arsenal-server --tests --no-fail-fast
     done
 }
@@ -110,7 +120,7 @@ check_new_programs() {
 
 stage_lint() {
     # `--all-targets` leaves out the heavy tests.
-    in_workspace clippy --lib --bins --tests --benches --examples --test '*' "${denied[@]}"
+    linted in_workspace check --lib --bins --tests --benches --examples --test '*'
 }
 
 stage_features() {
@@ -118,16 +128,16 @@ stage_features() {
     cargo check "${locked[@]}" --profile heavy -p arsenal-actors -p arsenal-network -p arsenal-membership \
         -p arsenal-directory -p arsenal-health -p arsenal-http
     # The smallest size; with commands and tools, but without TLS.
-    with_features clippy "" -p arsenal "${denied[@]}"
-    with_features clippy arsenal/cli,arsenal/mcp -p arsenal "${denied[@]}"
-    # Without ractor.
-    with_features clippy arsenal-operations/processes -p arsenal-operations "${denied[@]}"
+    linted with_features check "" -p arsenal
+    linted with_features check arsenal/cli,arsenal/mcp -p arsenal
+    # Without ractor. `arsenal-operations/processes` would turn on the default features, through tests/features.
+    linted with_features check processes -p arsenal-operations
     # Without the tools, single sign-on and OpenTelemetry.
-    with_features clippy "" -p arsenal-server "${denied[@]}"
+    linted with_whole_core check "" -p arsenal-server
     # Arsenal's own actors, with that feature of ractor.
-    with_features clippy arsenal-server/async-trait,arsenal-server/demo -p arsenal-server "${denied[@]}"
+    linted with_whole_core check arsenal-server/async-trait,arsenal-server/demo -p arsenal-server
     # The attribute without profiles, and `testing` without a cluster.
-    with_features test arsenal/observer -p arsenal --doc
+    with_whole_core test arsenal/observer -p arsenal --doc
 }
 
 stage_readme() {
@@ -149,7 +159,7 @@ stage_programs() {
     wait_for_background
     # These programs leave a core idle, and have no quorum that a compiler could disturb.
     if is_wanted quick; then start_when_idle build_quick; fi
-    tests/programs/test_programs.py EachRactor Waits AnyRactor
+    tests/programs/test_programs.py EachRactor Waits AnyRactor Replacing
 }
 
 # It compiles a whole node once more.
@@ -215,13 +225,14 @@ stage_pages() {
 
 stage_doc() {
     if ! has_python; then
-        RUSTDOCFLAGS="-D warnings" in_workspace doc --no-deps
+        RUSTDOCFLAGS="-D warnings" linted in_workspace doc --no-deps
         skip "whether new public types can grow" "Python 3.11"
         return
     fi
     # It runs rustdoc, and reads the result.
     local code=0
-    python3 -B tests/released/generator/check_new_types.py "${locked[@]}" --features arsenal-tests/heavy || code=$?
+    linted python3 -B tests/released/generator/check_new_types.py "${locked[@]}" --features arsenal-tests/heavy ||
+        code=$?
     ((code == 3)) || return "$code"
     skip "whether new public types can grow" "rustdoc 1.95"
 }

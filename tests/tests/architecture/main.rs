@@ -215,7 +215,14 @@ const OURS: [(&str, &[&str]); 49] = [
     ("arsenal-compiler-tests", &[]),
     (
         "arsenal-same-features",
-        &["arsenal-client", "arsenal-cluster", "arsenal-health", "arsenal-operations"],
+        &[
+            "arsenal-client",
+            "arsenal-cluster",
+            "arsenal-core",
+            "arsenal-health",
+            "arsenal-node",
+            "arsenal-operations",
+        ],
     ),
     ("arsenal-service-tests", &["arsenal-core", "arsenal-service"]),
     ("arsenal-test-support", &[]),
