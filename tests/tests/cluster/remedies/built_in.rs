@@ -37,6 +37,12 @@ fn actors_children_and_components_are_restarted() {
     assert_eq!(until_helped(a, "deadlock", "process.restart")["target"], "Asking@b");
 
     until_explained(a, "stuck_handler:Stuck.hang", "as in a rolling restart");
+    // A remedy waits only briefly for the stack, and the first one of a node takes long on a busy machine.
+    until("the node has read its symbols", || {
+        let process = a.get("/api/v1/processes/slow").ok(200);
+        let has_frames = process["stack"]["waits"][0]["frames"][0].is_object();
+        if has_frames { Ok(()) } else { Err(process.to_string()) }
+    });
     hurry(a, "act", &["stuck-handler"]);
     assert_eq!(until_helped(a, "failed-component", "tool.restart")["target"], "mailer@c");
     assert_eq!(
