@@ -26,6 +26,10 @@ pub fn observe() {
     };
     // The standard output is the program's. The reader may be gone.
     drop(writeln!(io::stderr(), "{line}"));
+    // The log has them too, but the program may have no subscriber.
+    for warning in arsenal_service::warnings_of_replaced_operations() {
+        drop(writeln!(io::stderr(), "Arsenal: {warning}"));
+    }
 }
 
 /// The settings of [`observe`]. Those that it has no method for come from `ARSENAL_*` variables, and from the file in

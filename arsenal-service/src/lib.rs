@@ -30,4 +30,4 @@ pub mod standalone;
 pub use equipment::Setup;
 pub use error::StartError;
 pub use program::{Program, run};
-pub use replaced::warn_of_replaced_operations;
+pub use replaced::{warn_of_replaced_operations, warnings_of_replaced_operations};

@@ -1,16 +1,31 @@
 //! Tells of the built-in operations that have given way to those of the program.
 
-use arsenal_core::registry::Registry;
+use arsenal_core::{lean::SharedSort as _, registry::Registry};
 
-/// Logs a warning if built-in operations are left out. Pages and commands that use them do not work then.
+/// Returns a warning for each operation of the program that displaces built-in ones. Pages and commands that use those
+/// do not work.
+#[doc(hidden)]
+pub fn warnings_of_replaced_operations() -> Vec<String> {
+    let mut replaced = Registry::replaced();
+    replaced.shared_sort_by_key(|replacement| (replacement.own.name, replacement.built_in.name));
+    let mut warnings = Vec::new();
+    for group in replaced.chunk_by(|one, other| one.own.name == other.own.name) {
+        let Some(own) = group.first().map(|replacement| replacement.own) else { continue };
+        let names: Vec<&str> = group.iter().map(|replacement| replacement.built_in.name).collect();
+        warnings.push(format!(
+            "the name, route or tag of `{}` ({}) displaces these built-in operations: {}",
+            own.name,
+            own.path,
+            names.join(", ")
+        ));
+    }
+    warnings
+}
+
+/// Logs these warnings.
 #[doc(hidden)]
 pub fn warn_of_replaced_operations() {
-    let replaced: Vec<&str> = Registry::replaced().iter().map(|spec| spec.name).collect();
-    if !replaced.is_empty() {
-        tracing::warn!(
-            "these built-in operations are left out, because operations of the program have their names, routes or \
-             tags: {}",
-            replaced.join(", ")
-        );
+    for warning in warnings_of_replaced_operations() {
+        tracing::warn!("{warning}");
     }
 }

@@ -421,7 +421,9 @@ class Replacing(unittest.TestCase):
             self.assertIn("process.inspect", offered)
             self.assertNotIn("process.trace", offered)
             self.assertEqual(program.ask("POST", "/orders/trace", {}), "on its way")
-            self.assertRegex(program.log(), r"built-in operations are left out.*: process\.trace")
+            warning = r"\(/api/v1/orders/trace\) displaces .*: process\.trace\n"
+            self.assertRegex(program.log(), warning)
+            self.assertRegex(program.process.stderr.readline(), warning)
 
 
 class Waits(unittest.TestCase):

@@ -17,6 +17,8 @@ mod versions;
 use std::collections::BTreeMap;
 
 pub use error::RegistryError;
+#[doc(hidden)]
+pub use precedence::Replacement;
 pub use routes::{DASHBOARD_PATH, OWN_PATHS};
 pub use versions::TooNew;
 
@@ -61,7 +63,7 @@ impl Registry {
 
     /// Returns the built-in operations that are left out, because the program has their names, routes or tags.
     #[doc(hidden)]
-    pub fn replaced() -> Vec<&'static OperationSpec> {
+    pub fn replaced() -> Vec<Replacement> {
         precedence::give_way(&mut registered().collect())
     }
 

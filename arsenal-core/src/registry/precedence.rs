@@ -28,23 +28,40 @@ const SHARED_TAGS: [&str; 20] = [
     "voter",
 ];
 
+/// A built-in operation that is left out.
+#[derive(Clone, Copy, Debug)]
+#[doc(hidden)]
+pub struct Replacement {
+    /// The operation that is left out.
+    pub built_in: &'static OperationSpec,
+    /// The operation of the program that has its name, route or tag.
+    pub own: &'static OperationSpec,
+}
+
 /// Removes each built-in operation whose name, route or tag an operation of the program has, and returns those.
-pub(super) fn give_way(all: &mut Vec<&'static OperationSpec>) -> Vec<&'static OperationSpec> {
-    let mut own = all.clone();
-    own.retain(|spec| !spec.is_built_in());
+pub(super) fn give_way(all: &mut Vec<&'static OperationSpec>) -> Vec<Replacement> {
+    let mut of_program = all.clone();
+    of_program.retain(|spec| !spec.is_built_in());
     let mut taken_tags = Vec::new();
     for spec in all.iter().filter(|spec| spec.is_built_in() && !SHARED_TAGS.contains(&spec.tag)) {
-        if own.iter().any(|own| own.tag == spec.tag || has_path_below(own, spec.path)) {
-            taken_tags.push(spec.tag);
-        }
+        let taker =
+            of_program.iter().find(|own| own.tag == spec.tag || has_path_below(own, spec.path));
+        taken_tags.extend(taker.map(|own| (spec.tag, own)));
     }
-    let is_replaced = |spec: &mut &'static OperationSpec| {
+    let mut replacements = Vec::new();
+    all.retain(|&spec| {
+        if !spec.is_built_in() {
+            return true;
+        }
+        let by_clash =
+            of_program.iter().find(|own| own.name == spec.name || share_a_route(own, spec));
         // Nodes go on calling the internal operations of a tag on each other.
-        let has_taken_tag = taken_tags.contains(&spec.tag) && !spec.is_internal;
-        let clashes = |own: &&OperationSpec| own.name == spec.name || share_a_route(own, spec);
-        spec.is_built_in() && (has_taken_tag || own.iter().any(clashes))
-    };
-    all.extract_if(.., is_replaced).collect()
+        let by_tag = taken_tags.iter().find(|(tag, _)| *tag == spec.tag && !spec.is_internal);
+        let winner = by_clash.or_else(|| by_tag.map(|(_, own)| *own));
+        replacements.extend(winner.map(|&own| Replacement { built_in: spec, own }));
+        winner.is_none()
+    });
+    replacements
 }
 
 fn has_path_below(spec: &OperationSpec, base: &str) -> bool {

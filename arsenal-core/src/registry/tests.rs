@@ -219,7 +219,8 @@ fn an_operation_of_a_program_wins_over_a_built_in_one() {
         ]);
         let replaced = super::precedence::give_way(&mut all);
         assert!(all.iter().any(|spec| spec.source.package == "club"));
-        replaced.iter().map(|spec| spec.name).collect::<Vec<_>>()
+        assert!(replaced.iter().all(|replacement| replacement.own.name == name));
+        replaced.iter().map(|replacement| replacement.built_in.name).collect::<Vec<_>>()
     };
     assert_eq!(replaced_by("voter.replace", Method::Post, "/club"), ["voter.replace"]);
     assert_eq!(replaced_by("club.mend", Method::Post, "/voters/repair"), ["voter.repair"]);

@@ -161,10 +161,12 @@ impl Inspection {
 
         // The offer of a built-in operation must not lead to one of the program that has taken its name.
         let replaced = if found.findings.is_empty() { Vec::new() } else { Registry::replaced() };
-        for finding in
-            found.findings.iter_mut().filter(|finding| finding.code != FindingCode::Custom)
-        {
-            finding.next.retain(|next| replaced.iter().all(|spec| spec.name != next.operation));
+        let is_replaced =
+            |name: &str| replaced.iter().any(|replacement| replacement.built_in.name == name);
+        for finding in &mut found.findings {
+            if finding.code != FindingCode::Custom {
+                finding.next.retain(|next| !is_replaced(&next.operation));
+            }
         }
 
         // The process of a sandbox is a member, but no node to operators.
