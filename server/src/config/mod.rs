@@ -3,7 +3,8 @@
 
 mod alerts;
 mod combinations;
-#[cfg(test)]
+// The manual also has the settings of single sign-on.
+#[cfg(all(test, feature = "sso"))]
 mod configuration_tests;
 mod credential_files;
 mod discover;
