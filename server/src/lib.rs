@@ -8,6 +8,7 @@ mod data_dir;
 mod dev;
 mod discovery;
 #[cfg(test)]
+#[cfg(any(feature = "sso", all(feature = "demo", feature = "sandboxes", feature = "simulation")))]
 mod docs_tables;
 mod embedding;
 mod equipment;

@@ -3,8 +3,9 @@
 
 mod alerts;
 mod combinations;
-// The manual also has the settings of single sign-on.
-#[cfg(all(test, feature = "sso"))]
+// The manual also has the settings of single sign-on. Clippy knows a test module only by a plain `cfg(test)`.
+#[cfg(test)]
+#[cfg(feature = "sso")]
 mod configuration_tests;
 mod credential_files;
 mod discover;
