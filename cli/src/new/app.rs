@@ -167,8 +167,8 @@ fn complete_manifest(package: &Package, library: Library) -> Result<(), NewError
 }
 
 const ABOUT_FEATURES: &str = "\
-# Add `features = [\"cli\"]` for a command for each operation, `mcp` for tools for agents, `tls` for HTTPS
-# (it needs a C compiler), or `cluster` for actors on several nodes.";
+# Features, written as `features = [\"cli\"]`: `cli` gives a command for each operation, `mcp` tools for
+# agents, `tls` HTTPS (it needs a C compiler), and `cluster` actors on several nodes.";
 
 const PROFILE: &str = r#"
 # Dependencies do not change, and are seldom debugged. Without this data, they compile and link faster.
