@@ -27,6 +27,7 @@ use super::{
     operation::call_share_findings,
     report,
     report::Report,
+    report_times::ReportTimes,
     rewind::{Rewind, pack, unpack},
 };
 use crate::{
@@ -106,8 +107,7 @@ pub struct Inspection {
     inspectors: Vec<Arc<dyn Inspector>>,
     needs: &'static [&'static str],
     rewind: Mutex<Rewind>,
-    /// The time that the inspectors took for the last report.
-    report_time: Mutex<Duration>,
+    report_times: Mutex<ReportTimes>,
 }
 
 impl Inspection {
@@ -117,7 +117,13 @@ impl Inspection {
         inspectors: Vec<Arc<dyn Inspector>>,
         needs: &'static [&'static str],
     ) -> Self {
-        Self { monitor, inspectors, needs, rewind: Mutex::default(), report_time: Mutex::default() }
+        Self {
+            monitor,
+            inspectors,
+            needs,
+            rewind: Mutex::default(),
+            report_times: Mutex::default(),
+        }
     }
 
     /// Returns that of the node that runs an operation.
@@ -212,7 +218,7 @@ impl Inspection {
         for inspector in &self.inspectors {
             has_trouble |= inspector.report(&mut report).await?;
         }
-        *self.report_time.lock().ignore_poison() = begun.elapsed();
+        self.report_times.lock().ignore_poison().record(begun.elapsed());
         let own = Report::of(&self.monitor, context).await;
         self.monitor.set_trouble(has_trouble || !own.is_calm());
         report.add(&own);
@@ -259,9 +265,9 @@ impl Inspection {
         })
     }
 
-    /// Returns the time that the inspectors took for the last report.
+    /// Returns the time that the inspectors usually take for a report.
     pub(crate) fn report_time(&self) -> Duration {
-        *self.report_time.lock().ignore_poison()
+        self.report_times.lock().ignore_poison().usual()
     }
 
     fn part_of_moment(&self, at: &str, part: &str) -> Result<Evidence, OperationError> {

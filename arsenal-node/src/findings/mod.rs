@@ -16,6 +16,7 @@ pub mod next;
 mod operation;
 mod own;
 mod report;
+mod report_times;
 mod rewind;
 mod stack;
 pub mod time;
