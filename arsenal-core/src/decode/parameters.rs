@@ -34,6 +34,12 @@ pub trait Parameters: Sized + Send + 'static {
     const PARAMETERS: &'static [Parameter];
     /// True if a field is secret.
     const HAS_SECRETS: bool = false;
+
+    /// True if serde may leave out the field with this name when it writes the struct.
+    #[doc(hidden)]
+    fn may_skip(_name: &str) -> bool {
+        false
+    }
 }
 
 /// An argument with `flatten`.
@@ -50,7 +56,7 @@ pub fn object_schema<T: Parameters>(
     generator: &mut SchemaGenerator,
     description: &'static str,
 ) -> Schema {
-    let mut schema = openapi::object(T::PARAMETERS.iter(), generator);
+    let mut schema = openapi::object(T::PARAMETERS.iter(), T::may_skip, generator);
     if !description.is_empty() {
         schema.insert(String::from("description"), description.into());
     }

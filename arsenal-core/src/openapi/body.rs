@@ -34,7 +34,7 @@ pub(super) fn request_body(spec: &'static OperationSpec, schemas: &mut Schemas) 
         }
         None => {
             let fields = spec.parameters.iter().filter(|p| p.location == Location::Body);
-            let schema = schemas.of(|generator| object(fields, generator));
+            let schema = schemas.of(|generator| object(fields, |_| false, generator));
             (JSON_MEDIA_TYPE, String::from(FIELDS_DESCRIPTION), schema)
         }
     };
@@ -45,17 +45,20 @@ pub(super) fn request_body(spec: &'static OperationSpec, schemas: &mut Schemas) 
     })
 }
 
-/// Returns the schema of an object with these fields and no others.
+/// Returns the schema of an object with these fields and no others. `may_skip` is true for the names
+/// that an answer can lack.
 pub(crate) fn object(
     fields: impl Iterator<Item = &'static Parameter>,
+    may_skip: fn(&str) -> bool,
     generator: &mut SchemaGenerator,
 ) -> Schema {
     let is_read = *generator.contract() == Contract::Deserialize;
     let mut properties = Map::new();
     let mut required = Vec::new();
     for field in fields {
-        // An answer contains every field, even if a request may omit it.
-        if field.is_required() || !is_read {
+        // An answer also contains the fields that a request may omit.
+        let is_required = if is_read { field.is_required() } else { !may_skip(field.name) };
+        if is_required {
             required.push(field.name);
         }
         let property = parameter::property(field, generator);

@@ -52,7 +52,7 @@ const PROBLEMS: &[(&str, &str, &str, Applies)] = &[
         "Conflict",
         "409",
         "`conflict`: the state of a resource does not allow the request, or several resources \
-         match; or the `Idempotency-Key` was used for another request.",
+         match.",
         acts_on_something,
     ),
     ("Gone", "410", "`gone`: the resource existed and is permanently gone.", acts_on_something),

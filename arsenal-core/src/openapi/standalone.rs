@@ -18,7 +18,7 @@ pub fn input_schema(spec: &'static OperationSpec) -> Map<String, Value> {
 /// As [`input_schema`], for any list of parameters, such as that of a blueprint.
 pub fn parameters_schema(parameters: &'static [Parameter]) -> Map<String, Value> {
     let mut schemas = Schemas::standalone(Contract::Read);
-    let schema = schemas.of(|generator| body::object(parameters.iter(), generator));
+    let schema = schemas.of(|generator| body::object(parameters.iter(), |_| false, generator));
     with_definitions(schema, schemas)
 }
 

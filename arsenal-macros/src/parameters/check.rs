@@ -27,13 +27,15 @@ pub(super) fn check(input: DeriveInput, errors: &mut Errors) -> Option<Struct> {
     let core = core(&attrs, errors);
     serde_attributes::check_struct(&attrs, errors);
     let fields = named_fields(data, &ident, errors)?;
+    let skipped = fields.named.iter().filter(|field| serde_attributes::may_skip(&field.attrs));
+    let skipped = skipped.filter_map(|field| field.ident.clone()).collect();
     let fields = fields.named.into_iter().filter_map(|field| parameter(field, &ident, errors));
     let parameters: Vec<Parameter> = fields.collect();
     parameter::check_names(&parameters, errors);
     parameter::check_rules(&parameters, errors);
     let description = docs::text(&attrs);
     let extensions = schema_attributes::extensions(&attrs, errors);
-    Some(Struct { ident, visibility: vis, core, description, extensions, parameters })
+    Some(Struct { ident, visibility: vis, core, description, extensions, parameters, skipped })
 }
 
 fn named_fields(data: Data, ident: &Ident, errors: &mut Errors) -> Option<FieldsNamed> {

@@ -14,6 +14,7 @@ pub(super) fn expand(subject: &Struct) -> TokenStream {
     let markers = parameters.iter().map(marker_items);
     let (rows, slots) = (rows(parameters), slots(subject, &core));
     let has_secrets = has_secrets(subject);
+    let may_skip = may_skip(subject);
     let schema = quote!(__arsenal::object_schema::<Self>(generator, #description));
     let schema = extensions.iter().fold(schema, |schema, (key, value)| {
         quote!({
@@ -36,6 +37,7 @@ pub(super) fn expand(subject: &Struct) -> TokenStream {
                 const NAME: &'static str = #name;
                 const PARAMETERS: &'static [__arsenal::Parameter] = &__PARAMETERS;
                 #has_secrets
+                #may_skip
             }
             impl<'de> #core::serde::Deserialize<'de> for #ident {
                 fn deserialize<__D: #core::serde::Deserializer<'de>>(
@@ -80,6 +82,32 @@ fn has_secrets(Struct { parameters, .. }: &Struct) -> Option<TokenStream> {
         quote! {
             const HAS_SECRETS: bool =
                 #(<<#flat as __arsenal::Flattened>::Value as __arsenal::Parameters>::HAS_SECRETS)||*;
+        }
+    })
+}
+
+/// Generates `may_skip`, unless its default holds.
+fn may_skip(Struct { parameters, skipped, .. }: &Struct) -> Option<TokenStream> {
+    let conditions = parameters.iter().filter_map(|parameter| {
+        let is_skipped = skipped.contains(&parameter.ident);
+        if !parameter.is_flat() {
+            let name = &parameter.name;
+            return is_skipped.then(|| quote!(__name == #name));
+        }
+        let marker = marker(&parameter.ident);
+        let inner = quote!(<<#marker as __arsenal::Flattened>::Value as __arsenal::Parameters>);
+        Some(if is_skipped {
+            quote!(#inner::PARAMETERS.iter().any(|__field| __field.name == __name))
+        } else {
+            quote!(#inner::may_skip(__name))
+        })
+    });
+    let conditions: Vec<TokenStream> = conditions.collect();
+    (!conditions.is_empty()).then(|| {
+        quote! {
+            fn may_skip(__name: &str) -> bool {
+                #(#conditions)||*
+            }
         }
     })
 }

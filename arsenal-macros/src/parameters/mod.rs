@@ -20,6 +20,8 @@ struct Struct {
     /// Further keywords of the schema, with their values.
     extensions: Vec<(LitStr, Expr)>,
     parameters: Vec<Parameter>,
+    /// The fields that serde may leave out of an answer.
+    skipped: Vec<Ident>,
 }
 
 /// Returns the implementations, or all errors.

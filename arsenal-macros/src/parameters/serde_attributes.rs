@@ -52,6 +52,16 @@ pub(super) fn check_field(
     });
 }
 
+/// True if the attributes of a field let serde leave it out when it writes the struct.
+pub(super) fn may_skip(attributes: &[Attribute]) -> bool {
+    let of_serde = attributes.iter().filter(|attribute| attribute.path().is_ident("serde"));
+    let lists = of_serde.filter_map(|attribute| attribute.meta.require_list().ok());
+    // Values are literals or groups, so each identifier at this level is a key.
+    lists.flat_map(|list| list.tokens.clone()).any(|token| {
+        matches!(token, TokenTree::Ident(key) if key == "skip_serializing" || key == "skip_serializing_if")
+    })
+}
+
 fn ignored(key: &Ident, instead: &str) -> syn::Error {
     syn::Error::new(key.span(), format!("`{key}` would be ignored here: {instead}"))
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use arsenal_core::{answer::Unit, name::NodeName, process::ProcessId};
-use schemars::JsonSchema;
+use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -37,6 +37,7 @@ pub enum ChildClass {
 pub struct Placement {
     /// The rule: `uniform` spreads by the names of the children, `least_loaded` takes the node with the
     /// fewest children. The program of the nodes may have more.
+    #[schemars(transform = without_default)]
     pub strategy: Strategy,
     /// Only these nodes. Empty for all.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
@@ -44,6 +45,12 @@ pub struct Placement {
     /// Only nodes with these labels.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub labels: BTreeMap<String, String>,
+}
+
+/// For a field that every answer has. openapi-generator would write the default of a named type of
+/// text without quotes, so that its Java client does not compile.
+fn without_default(schema: &mut Schema) {
+    schema.remove("default");
 }
 
 /// The name of a placement rule.

@@ -1,6 +1,7 @@
 //! Structs whose fields are separate parameters.
 
 use arsenal_core::prelude::*;
+use schemars::generate::SchemaSettings;
 use serde_json::json;
 
 use super::{fine, get, post, violations};
@@ -117,4 +118,35 @@ async fn they_can_stand_in_the_query_beside_a_body() {
     assert_eq!(answer, json!([{ "limit": 5, "from": 3 }, "n"]));
     let wrong = violations(post("/api/v1/flat/windows?limit=0", r#"{"name":"n","from":3}"#).await);
     assert_eq!(wrong.len(), 2, "{wrong:?}");
+}
+
+#[test]
+fn an_answer_is_not_promised_the_fields_that_serde_may_skip() {
+    #[derive(serde::Serialize, Parameters)]
+    struct Remarks {
+        author: Option<String>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        remark: Option<String>,
+    }
+
+    #[derive(serde::Serialize, Parameters)]
+    struct Order {
+        id: u8,
+        #[param(name = "pin")]
+        #[serde(rename = "pin", skip_serializing)]
+        _code: u16,
+        #[param(flatten)]
+        #[serde(flatten)]
+        remarks: Remarks,
+        #[param(flatten)]
+        #[serde(flatten, skip_serializing)]
+        _window: Window,
+    }
+
+    let required = |settings: SchemaSettings| {
+        let schema = settings.into_generator().into_root_schema_for::<Order>();
+        schema.as_value()["required"].clone()
+    };
+    assert_eq!(required(SchemaSettings::default().for_serialize()), json!(["id", "author"]));
+    assert_eq!(required(SchemaSettings::default().for_deserialize()), json!(["id", "pin"]));
 }

@@ -406,12 +406,14 @@ pub struct RemedyCondition {
     /// The kind of the finding; `custom` for a detector of the program.
     pub code: FindingCode,
     /// The name of the detector's function.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub detector: Option<String>,
     /// Only nodes with all these labels.
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
     /// Only actors of this type, without its modules.
     #[serde(rename = "type")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
 }
 
@@ -617,6 +619,7 @@ pub struct RemedyRule {
     /// budget is spent.
     pub steps: Vec<RemedyStep>,
     /// The operation that takes the steps back, once the finding has stayed away.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub undo: Option<RemedyStep>,
     /// The guards that are switched off.
     #[serde(default)]
@@ -682,6 +685,7 @@ texts! {
 pub struct RemedyStep {
     /// Its parameters by name, with `$node`, `$process` and `$child` as whole values. By default,
     /// those with which the finding offers it.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub arguments: Option<BTreeMap<String, Value>>,
     /// The operation.
     pub call: String,
