@@ -3,7 +3,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     fmt,
-    sync::{Arc, Mutex},
+    sync::{Arc, LazyLock, Mutex},
     time::Duration,
 };
 
@@ -166,9 +166,6 @@ impl Inspection {
         }
 
         // The offer of a built-in operation must not lead to one of the program that has taken its name.
-        let replaced = if found.findings.is_empty() { Vec::new() } else { Registry::replaced() };
-        let is_replaced =
-            |name: &str| replaced.iter().any(|replacement| replacement.built_in.name == name);
         for finding in &mut found.findings {
             if finding.code != FindingCode::Custom {
                 finding.next.retain(|next| !is_replaced(&next.operation));
@@ -341,4 +338,12 @@ impl fmt::Debug for Inspection {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.debug_struct("Inspection").finish_non_exhaustive()
     }
+}
+
+/// True if an operation of the program has displaced the built-in one with this name.
+fn is_replaced(name: &str) -> bool {
+    static REPLACED: LazyLock<Vec<&str>> = LazyLock::new(|| {
+        Registry::replaced().iter().map(|replacement| replacement.built_in.name).collect()
+    });
+    REPLACED.contains(&name)
 }
