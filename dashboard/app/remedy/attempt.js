@@ -32,7 +32,7 @@ const OUTCOMES = {
   undone: ["ok", "Undone"],
 };
 
-/** @param {string} operation @param {Record<string, unknown> | null} values */
+/** @param {string} operation @param {Record<string, unknown> | null | undefined} values */
 export function callText(operation, values) {
   const given = Object.entries(values ?? {}).map(([name, value]) => ` ${name}=${JSON.stringify(value)}`);
   return html`<code>${operation}${given.join("")}</code>`;
