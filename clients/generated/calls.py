@@ -5,37 +5,14 @@ because no generated client supports them.
 """
 
 import json
-import os
 import sys
 import urllib.parse
-import urllib.request
 
-API = "/api/v1"
-
-
-def ask(path, body=None):
-    request = urllib.request.Request(
-        os.environ["ARSENAL_URL"] + path, data=body and json.dumps(body).encode(),
-        headers={"authorization": f"Bearer {os.environ['ARSENAL_TOKEN']}", "content-type": "application/json"})
-    with urllib.request.urlopen(request, timeout=60) as answer:
-        return json.load(answer)
-
-
-def values():
-    """Returns a value for each path parameter, by the preceding segment of the path."""
-    sandbox = ask(f"{API}/cluster/sandboxes", {"name": "for clients", "children": [{"blueprint": "counter", "count": 3}]})
-    pid = ask(f"{API}/cluster/processes?type=Counter&limit=1")["data"]["items"][0]["pid"]
-    trace = ask(f"{API}/traces", {"type": "Counter"})
-    ask(f"{API}/simulation", {})
-    return {
-        "blueprints": "counter", "nodes": sandbox["owner"], "sandboxes": sandbox["id"], "processes": pid,
-        "named": f"{sandbox['id']}.counter.0", "operations": "process.list", "traces": trace["session"]["id"],
-        "shares": pid.split(".")[0],
-    }
+from resources import ask, create
 
 
 def calls():
-    known = values()
+    known = create()
     for path, item in ask("/openapi.json")["paths"].items():
         operation = item.get("get")
         if not operation or operation.get("x-arsenal-stream"):
@@ -43,6 +20,10 @@ def calls():
         parts = path.split("/")
         names = {part.strip("{}"): known[before] for before, part in zip(parts, parts[1:]) if part.startswith("{")}
         filled = "/".join(urllib.parse.quote(str(names.get(part.strip("{}"), part))) for part in parts)
+        if any(parameter.get("name") == "baseline" for parameter in operation["parameters"]):
+            # A profile or an experiment is compared with itself.
+            names["baseline"] = names["id"]
+            filled += "?" + urllib.parse.urlencode({"baseline": names["id"]})
         yield {"operation": operation["operationId"], "path": filled, "parameters": names}
 
 

@@ -6,6 +6,7 @@
 import importlib
 import inspect
 import json
+import keyword
 import os
 import sys
 
@@ -21,7 +22,7 @@ apis = [api(client) for name, api in inspect.getmembers(arsenal, inspect.isclass
 def call(operation, parameters):
     name = operation.replace(".", "_")
     method = next(getattr(api, name) for api in apis if hasattr(api, name))
-    method(**parameters)
+    method(**{f"var_{name}" if keyword.iskeyword(name) else name: value for name, value in parameters.items()})
 
 
 failed = 0

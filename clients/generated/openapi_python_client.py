@@ -5,6 +5,7 @@
 
 import importlib
 import json
+import keyword
 import os
 import pathlib
 import re
@@ -20,6 +21,7 @@ modules = {path.stem: path for path in pathlib.Path(folder, "arsenal", "api").gl
 def call(operation, parameters):
     module = modules[re.sub(r"\W", "_", operation)]
     module = importlib.import_module(f"arsenal.api.{module.parent.name}.{module.stem}")
+    parameters = {f"{name}_" if keyword.iskeyword(name) else name: value for name, value in parameters.items()}
     answer = module.sync_detailed(client=client, **parameters)
     if answer.status_code != 200 or answer.parsed is None:
         raise ValueError(f"{answer.status_code}: {answer.content[:300]!r}")

@@ -25,23 +25,33 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(fs::write(folder.join("client.rs"), client)?)
 }
 
-/// Returns the source of `read`, which calls an operation by its name, with its path parameters.
+/// Returns the source of `read`, which calls an operation by its name, with its parameters.
 fn reads(document: &Value) -> String {
     let paths = document["paths"].as_object().into_iter().flatten();
-    let reading = paths.filter_map(|(path, item)| Some((path, item.get("get")?)));
-    let reading = reading.filter(|(_, operation)| operation.get("x-arsenal-stream").is_none());
-    let arms = reading.map(|(path, operation)| {
+    let reading = paths.filter_map(|(_, item)| item.get("get"));
+    let reading = reading.filter(|operation| operation.get("x-arsenal-stream").is_none());
+    let arms = reading.map(|operation| {
         let name = operation["operationId"].as_str().unwrap_or_default();
-        let in_path = path.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}'));
-        let parameters = in_path.map(|name| format!(".{name}(parameters[{name:?}].as_str())"));
+        let parameters =
+            operation["parameters"].as_array().into_iter().flatten().filter_map(setter);
         let (method, parameters) = (name.replace('.', "_"), parameters.collect::<String>());
         format!("{name:?} => drop(client.{method}(){parameters}.send().await?),")
     });
     format!(
-        "async fn read(client: &Client, operation: &str, parameters: &BTreeMap<String, String>) -> Result<()> {{
+        "async fn read(client: &Client, operation: &str, parameters: &BTreeMap<String, Value>) -> Result<()> {{
             match operation {{ {} _ => bail!(\"the client has no such operation\"), }}
             Ok(())
         }}",
         arms.collect::<String>()
     )
+}
+
+/// Returns the call of the builder that sets a parameter, if `calls.py` has a value for it.
+fn setter(parameter: &Value) -> Option<String> {
+    let name = parameter["name"].as_str()?;
+    if parameter["in"] != "path" && name != "baseline" {
+        return None;
+    }
+    let getter = if parameter["schema"]["type"] == "integer" { "as_u64" } else { "as_str" };
+    Some(format!(".{name}(parameters[{name:?}].{getter}().context({name:?})?)"))
 }

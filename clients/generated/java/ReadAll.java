@@ -48,7 +48,7 @@ public class ReadAll {
         .min((one, other) -> one.getParameterCount() - other.getParameterCount())
         .orElseThrow(NoSuchMethodException::new);
     Object[] values = Arrays.stream(method.getParameters())
-        .map(parameter -> parameters.has(parameter.getName()) ? parameters.get(parameter.getName()).asText() : null)
+        .map(parameter -> new ObjectMapper().convertValue(parameters.get(parameter.getName()), parameter.getType()))
         .toArray();
     method.invoke(api.getConstructor(ApiClient.class).newInstance(client), values);
   }

@@ -9,6 +9,7 @@ use std::{
 use anyhow::{Context as _, Result, bail, ensure};
 use futures::TryStreamExt as _;
 use reqwest::header::{AUTHORIZATION, HeaderMap};
+use serde_json::Value;
 
 #[allow(
     dead_code,
@@ -25,11 +26,11 @@ use generated::{ByteStream, Client, Error, types};
 
 include!(concat!(env!("OUT_DIR"), "/reads.rs"));
 
-/// A call of a read operation, with its path parameters.
+/// A call of a read operation, with its parameters.
 #[derive(serde::Deserialize)]
 struct Call {
     operation: String,
-    parameters: BTreeMap<String, String>,
+    parameters: BTreeMap<String, Value>,
 }
 
 #[tokio::main(flavor = "current_thread")]
@@ -56,7 +57,8 @@ async fn main() -> Result<()> {
     println!("after the deletion: {} {}, {}", problem.status, problem.code, problem.detail);
     ensure!(problem.status == 404 && problem.code == "not_found", "the sandbox still exists");
 
-    let problem = self::problem(client_without_token()?.sandbox_delete().id("x").send().await).await?;
+    let problem =
+        self::problem(client_without_token()?.sandbox_delete().id("x").send().await).await?;
     println!("without a token: {} {}, {}", problem.status, problem.code, problem.detail);
     ensure!(problem.status == 401, "expected 401 without a token");
     read_all(&client).await
