@@ -1,14 +1,16 @@
 """Rules about Arsenal for Schemathesis that a schema cannot express.
 
-No check is disabled. This file contains all changed requests and accepted answers, each with its reason.
+No check is disabled. This file and operations.py contain all changed requests and accepted answers, each with its reason.
 """
 
 import collections
+import itertools
 import os
 import random
 
 import requests
 import schemathesis
+from operations import DEPENDENT_PARAMETERS, DISRUPTIVE, FURTHER_STATUSES, GRAMMARS
 
 # A sandbox with the maximum counts has 50 000 processes. Many of them, never deleted, would test the
 # machine instead of the interface. So a sandbox has few processes of each kind, and the oldest
@@ -23,11 +25,17 @@ SANDBOXES = "/api/v1/cluster/sandboxes"
 # answer, an existing blueprint with its arguments, a node that is up, an existing version.
 OF_MEANING = {("query", "cursor"), ("query", "version"), ("body", "children"), ("body", "nodes")}
 
+# A deadline below this may pass before the nodes have answered.
+SHORT_DEADLINE_MS = 5000
+# A stream is read until it has been silent for this long.
+SILENCE_SECONDS = 0.05
+
 # Cursors from answers, by operation.
 cursors = {}
 # Created sandboxes, the oldest first.
 sandboxes = collections.deque()
 draw = random.Random(7)
+key_numbers = itertools.count()
 
 
 # Formats of OpenAPI's registry that Schemathesis does not support. Without these limits, it treats
@@ -39,14 +47,36 @@ LARGEST = {"uint": 2**64 - 1, "uint64": 2**64 - 1, "uint32": 2**32 - 1, "uint16"
 def before_load_schema(context, raw_schema):
     for path in raw_schema["paths"].values():
         for operation in path.values():
+            name, responses = operation["operationId"], operation["responses"]
             # Without `default`, an undocumented status is a failure.
-            operation["responses"].pop("default", None)
+            default = responses.pop("default")
+            responses.update({status: default for status in FURTHER_STATUSES.get(name, [])})
+            operation["x-disruptive"] = name in DISRUPTIVE
+            if operation.get("x-arsenal-stream"):
+                describe_events(responses["200"]["content"]["text/event-stream"])
+    # Otherwise nearly all requests would have the smallest deadline, and end before the operation has begun.
+    raw_schema["components"]["parameters"]["Arsenal-Deadline-Ms"]["schema"]["examples"] = [30_000]
+    # Schemathesis fails on `prefixItems` in an answer. Both items of this pair are alike.
+    pair = raw_schema["components"]["schemas"]["Trouble"]["properties"]["cut_between"]
+    pair["items"] = pair.pop("prefixItems")[0]
     bound_formats(raw_schema)
+
+
+def describe_events(stream):
+    """The document has the schema of an event's `data`. Schemathesis expects that of a whole event."""
+    stream["schema"] = {
+        "type": "object",
+        "if": {"required": ["event"], "properties": {"event": {"enum": ["end", "failure", "problem"]}}},
+        "else": {"properties": {"data": {"contentMediaType": "application/json", "contentSchema": stream["schema"]}}},
+    }
 
 
 def bound_formats(value):
     if isinstance(value, dict):
-        largest = LARGEST.get(value.get("format")) if value.get("type") == "integer" else None
+        # For the sake of generators, the document calls an unsigned number `int64` with a minimum.
+        if value.get("format") == "int64" and value.get("minimum", -1) >= 0:
+            value["format"] = "uint64"
+        largest = LARGEST.get(value.get("format")) if value.get("type") in ("integer", ["integer", "null"]) else None
         if largest is not None:
             value.setdefault("maximum", largest)
         for inner in value.values():
@@ -58,13 +88,24 @@ def bound_formats(value):
 
 @schemathesis.hook
 def before_call(context, case, kwargs):
-    case.body = with_plain_numbers(case.body)
+    # Schemathesis takes an absent body for an invalid one once it has been assigned.
+    if isinstance(case.body, (dict, list, float)):
+        case.body = with_plain_numbers(case.body)
     limit_counts(case.body)
     # This cluster has no simulated cluster. Requests for one get a 409, which the document describes
     # only once, at the header.
     mode = (case.headers or {}).get("Arsenal-Mode")
     if isinstance(mode, str) and mode.startswith("simulated"):
         case.headers["Arsenal-Mode"] = "cluster"
+    # A repeated key is refused before the operation sees the request.
+    key = (case.headers or {}).get("Idempotency-Key")
+    if is_positive(case) and key:
+        case.headers["Idempotency-Key"] = f"{next(key_numbers)}-{key}"[:255]
+    # Node `a` receives the requests, and needs `b` for a majority.
+    if name_of(case) == "node.drain" and case.path_parameters["node"] in ("a", "b"):
+        case.path_parameters["node"] = "c"
+    if case.operation.definition.raw.get("x-arsenal-stream"):
+        kwargs["hooks"] = {"response": stop_at_silence}
     known = cursors.get(case.operation.label)
     if is_positive(case) and case.query and "cursor" in case.query and draw.random() < 0.7:
         if known:
@@ -73,8 +114,17 @@ def before_call(context, case, kwargs):
             del case.query["cursor"]
 
 
+def stop_at_silence(response, **kwargs):
+    """A stream has no end. The time limit of the request still holds for its head."""
+    if response.headers.get("Content-Type", "").startswith("text/event-stream"):
+        response.raw.connection.sock.settimeout(SILENCE_SECONDS)
+
+
 @schemathesis.hook
 def after_call(context, case, response):
+    if response.status_code == 200 and name_of(case) == "cluster.set_mode":
+        # Later requests are meant for the real cluster.
+        ask("POST", "/api/v1/cluster/mode", {"mode": "cluster"})
     if response.status_code == 200 and "cursor" in str(case.operation.definition.raw):
         answer = response.json()
         page = answer.get("data", answer) if isinstance(answer, dict) else {}
@@ -86,34 +136,48 @@ def after_call(context, case, response):
     if response.status_code == 201 and case.path == SANDBOXES:
         sandboxes.append(response.json()["id"])
         if len(sandboxes) > SANDBOXES_MAX:
-            delete(sandboxes.popleft())
+            # The sandbox may already be deleted.
+            ask("DELETE", f"{SANDBOXES}/{sandboxes.popleft()}")
 
 
-def delete(sandbox):
+def ask(method, path, body=None):
     headers = {"Authorization": f"Bearer {os.environ['ARSENAL_TOKEN']}"}
-    url = f"{os.environ['ARSENAL_URL']}{SANDBOXES}/{sandbox}"
-    # The sandbox may already be deleted.
-    requests.delete(url, headers=headers, timeout=40)
+    return requests.request(method, os.environ["ARSENAL_URL"] + path, json=body, headers=headers, timeout=40)
 
 
 @schemathesis.hook
 def filter_failure(context, failure, case, response):
     """Ignores failures that are documented behaviour, which a schema cannot express."""
     kind, status = type(failure).__name__, response.status_code
-    if kind in ("ServerError", "RejectedPositiveData") and status == 504:
-        # The client itself has set this short deadline.
-        return not has_deadline(case)
+    if status == 431:
+        # Any request may be too long to reach its operation. The limit is 16 KiB for the URL and the headers.
+        head = response.request.url + "".join(f"{name}: {value}\r\n" for name, value in response.request.headers.items())
+        return len(head) < 16_000
+    if kind == "ResponseTimeExceeded":
+        # Some operations wait for the cluster, for as long as the document says.
+        return response.elapsed * 1000 > case.operation.definition.raw["x-arsenal-timeout-ms"]
+    if kind in ("ServerError", "RejectedPositiveData") and status in (503, 504):
+        # The client itself has set this short deadline, broken the cluster, or started too many runs.
+        return not (has_short_deadline(case) or name_of(case) in DISRUPTIVE or has_too_many_runs(case, response))
     if kind == "RejectedPositiveData" and status == 422:
         violations = response.json().get("violations", [])
         if any(one["message"].startswith("is not a field of this ") for one in violations):
             # No body has undocumented fields; Schemathesis adds some after links. The arguments of a
             # blueprint have the shape that the blueprint defines, not the document.
             return False
-        found = {(one["in"], one["name"]) for one in violations}
-        return not (found and found <= OF_MEANING)
-    if kind == "AcceptedNegativeData":
+        if not violations:
+            return not response.json()["detail"].startswith(GRAMMARS)
+        return not all(is_beyond_schema(case, one) for one in violations)
+    if kind == "AcceptedNegativeData" and "in header - object with unexpected properties" in failure.message:
         # Unknown headers are not an error in HTTP.
-        return "in header - object with unexpected properties" not in failure.message
+        return False
+    if kind == "AcceptedNegativeData" and name_of(case) == "experiment.run" and status == 202:
+        # The run itself checks the experiment, so that it can report all mistakes at once.
+        run = ask("GET", f"/api/v1/operations/runs/{response.json()['id']}?wait_ms=30000").json()
+        return run.get("error", {}).get("code") != "invalid_input"
+    if kind == "AcceptedNegativeData" and name_of(case) == "profile.import" and "kind: Invalid enum" in failure.message:
+        # A later release may have more kinds of frames.
+        return False
     return True
 
 
@@ -121,8 +185,27 @@ def is_positive(case):
     return case.meta is not None and case.meta.generation.mode.is_positive
 
 
-def has_deadline(case):
-    return any(name.lower() == "arsenal-deadline-ms" for name in case.headers or {})
+def name_of(case):
+    return case.operation.definition.raw["operationId"]
+
+
+def has_short_deadline(case):
+    deadline = str((case.headers or {}).get("Arsenal-Deadline-Ms"))
+    return deadline.isdecimal() and int(deadline) < SHORT_DEADLINE_MS
+
+
+def has_too_many_runs(case, response):
+    """The runs of a long operation outlast their requests, and their number is limited."""
+    is_long = case.operation.definition.raw.get("x-arsenal-long")
+    return is_long and response.json()["code"] == "overloaded"
+
+
+def is_beyond_schema(case, violation):
+    return (
+        (violation["in"], violation["name"]) in OF_MEANING
+        or violation["name"] in DEPENDENT_PARAMETERS.get(name_of(case), ())
+        or violation["message"].startswith(GRAMMARS)
+    )
 
 
 def with_plain_numbers(value):
