@@ -21,7 +21,7 @@ def calls():
         names = {part.strip("{}"): known[before] for before, part in zip(parts, parts[1:]) if part.startswith("{")}
         filled = "/".join(urllib.parse.quote(str(names.get(part.strip("{}"), part))) for part in parts)
         if any(parameter.get("name") == "baseline" for parameter in operation["parameters"]):
-            # A profile or an experiment is compared with itself.
+            # A resource is compared with itself.
             names["baseline"] = names["id"]
             filled += "?" + urllib.parse.urlencode({"baseline": names["id"]})
         yield {"operation": operation["operationId"], "path": filled, "parameters": names}

@@ -70,7 +70,8 @@ def create() -> dict[str, object]:
     counters = {"name": "for clients", "children": [{"blueprint": "counter", "count": 3}]}
     sandbox = ask(f"{API}/cluster/sandboxes", counters)
     pid = ask(f"{API}/cluster/processes?type=Counter&limit=1")["data"]["items"][0]["pid"]
-    load = {"message": {"add": 1}, "duration_s": 1}
+    # calls.py gives the id of a resource as its `baseline`, which for a sandbox names a run.
+    load = {"message": {"add": 1}, "duration_s": 1, "run": sandbox["id"]}
     ask(f"{API}/cluster/sandboxes/{sandbox['id']}/load", load)
     trace = ask(f"{API}/traces", {"type": "Counter"})
     ask(f"{API}/simulation", {})
