@@ -143,7 +143,8 @@ fn limits_keys_and_ends_are_documented_where_they_are() {
     assert_eq!(show["x-arsenal-limits"], serde_json::json!({ "body_bytes": 1 << 20 }));
     assert!(add["responses"]["429"].is_object() && show["responses"]["429"].is_null());
     let conflict = resolved(&document, &add["responses"]["409"])["description"].as_str().unwrap();
-    assert!(conflict.contains("Idempotency-Key"), "{conflict}");
+    // The reuse of a key for another request is `invalid_input`.
+    assert!(!conflict.contains("Idempotency-Key"), "{conflict}");
     assert!(resolved(&document, &add["responses"]["429"])["headers"]["Retry-After"].is_object());
     assert!(add["responses"]["201"]["headers"]["Idempotency-Replayed"].is_object());
     assert_eq!(
