@@ -156,12 +156,13 @@ impl Supervisor {
         let mut is_checked = false;
         loop {
             let is_over = Instant::now() >= until;
-            if is_over || self.is_settled(name, before) || !is_checked {
+            if is_over || self.has_settled_report(name, before) || !is_checked {
                 let row = self.child(name);
-                let is_settled = row
-                    .as_ref()
-                    .is_some_and(|row| row.desired_node.is_none() || self.is_settled(name, before));
-                if is_settled || is_over {
+                // Judged by the row itself: a second look-up may find a report that the row does not have yet.
+                let is_answer = row.as_ref().is_some_and(|row| {
+                    row.desired_node.is_none() || is_settled(row.report.as_ref(), before)
+                });
+                if is_answer || is_over {
                     return row.ok_or_else(|| {
                         OperationError::not_found(format!("the supervisor has no child `{name}`"))
                     });
@@ -172,15 +173,11 @@ impl Supervisor {
         }
     }
 
-    /// True if a child runs or was given up. Costs a look-up, because requests wait for it.
-    fn is_settled(&self, name: &ProcessName, before: Option<&ChildReport>) -> bool {
+    /// True if a child runs or was given up. Costs only a look-up, because requests wait for it.
+    fn has_settled_report(&self, name: &ProcessName, before: Option<&ChildReport>) -> bool {
         let entry = self.node.directory().names().find(&super::scope(), name).into_iter().next();
-        let report = entry.and_then(|entry| from_json(&entry.value?).ok());
-        report.is_some_and(|report: ChildReport| {
-            let is_final =
-                matches!(report.state, ChildState::Running | ChildState::GaveUp | ChildState::Done);
-            is_final && before.is_none_or(|before| before.since != report.since)
-        })
+        let report: Option<ChildReport> = entry.and_then(|entry| from_json(&entry.value?).ok());
+        is_settled(report.as_ref(), before)
     }
 
     /// Returns the error for a child that has no process here at the moment; `None` if there is no such child.
@@ -297,6 +294,15 @@ impl Supervisor {
         })
         .collect()
     }
+}
+
+/// True if a report says that its child runs or has ended for good, and is not the earlier report.
+fn is_settled(report: Option<&ChildReport>, before: Option<&ChildReport>) -> bool {
+    report.is_some_and(|report| {
+        let is_final =
+            matches!(report.state, ChildState::Running | ChildState::GaveUp | ChildState::Done);
+        is_final && before.is_none_or(|before| before.since != report.since)
+    })
 }
 
 /// Checks that the voters may keep a new child.
