@@ -92,6 +92,8 @@ mod samples;
 #[cfg(test)]
 mod scripted_cluster;
 pub mod secret;
+#[doc(hidden)]
+pub mod sizes;
 pub mod spec;
 pub mod streaming;
 mod streams;

@@ -11,6 +11,10 @@ pub const HEAD_BYTES_MAX: usize = 16 << 10;
 /// The largest request body. A larger one is refused before it is read to the end.
 pub const BODY_BYTES_MAX: usize = 1 << 20;
 
+/// The most memory that a large body or file may take as a tree of JSON values. A body within [`BODY_BYTES_MAX`] is not
+/// checked.
+pub const TREE_BYTES_MAX: usize = 128 << 20;
+
 /// The largest new record that the voters keep, as JSON: a child, a sandbox, a setting. Each change
 /// writes a whole record to every voter, and a page of a list must hold several.
 pub const RECORD_BYTES_MAX: usize = 256 << 10;

@@ -10,6 +10,7 @@ use arsenal_core::{
     http::problem,
     limits::{BODY_BYTES_MAX, BODY_READ_MAX},
     principal::Principal,
+    sizes::check_json,
 };
 use axum::{
     body::{Body, to_bytes},
@@ -107,6 +108,8 @@ async fn read(body: Body, bytes_max: usize) -> Result<(Bytes, Envelope), Operati
         Ok(Err(_)) => return Err(refused(Code::Malformed, "the message is incomplete")),
         Err(_) => return Err(refused(Code::RequestTimeout, "timed out reading the message")),
     };
+    // The library reads the whole message into a tree.
+    check_json(&bytes).map_err(|error| refused(Code::TooLarge, &format!("the message {error}")))?;
     // The library refuses what is no message.
     let envelope: Envelope = serde_json::from_slice(&bytes).unwrap_or_default();
     // Answers repeat these, and each notification repeats the token.

@@ -22,7 +22,7 @@ use arsenal_cluster::{
 use arsenal_core::limits::{
     BODY_BYTES_MAX, BODY_READ_MAX, EVENT_BYTES_MAX, IDEMPOTENCY_KEPT, IDEMPOTENCY_KEYS_MAX,
     RUN_KEPT, RUN_RESULT_BYTES_MAX, RUNS_KEPT_BYTES_MAX, RUNS_KEPT_MAX, RUNS_MAX, STREAMS_MAX,
-    TIMEOUT_DEFAULT,
+    TIMEOUT_DEFAULT, TREE_BYTES_MAX,
 };
 use arsenal_http::{
     connections::{HEAD_BYTES_MAX, HEAD_MAX},
@@ -76,6 +76,11 @@ fn rows_of_requests() -> Vec<[String; 3]> {
         row("size of a request head", &bytes(HEAD_BYTES_MAX), ""),
         row("time to receive a request head", &time(HEAD_MAX), ""),
         row("size of a request body", &bytes(BODY_BYTES_MAX), "`#[operation(body_limit = …)]`"),
+        row(
+            "memory for the values of a larger body, or of the file of a command",
+            &bytes(TREE_BYTES_MAX),
+            "",
+        ),
         row("time to receive a request body", &time(BODY_READ_MAX), ""),
         row("duration of an operation", &time(TIMEOUT_DEFAULT), "`#[operation(timeout = …)]`"),
         row("open streams of a node", &number(STREAMS_MAX), ""),

@@ -3,7 +3,7 @@
 use std::{
     collections::BTreeMap,
     fs::File,
-    io::{self, ErrorKind},
+    io,
     path::{Path, PathBuf},
     sync::{
         Arc, Mutex, Weak,
@@ -16,7 +16,6 @@ use std::{
 use arsenal_core::{
     context::NodeParts,
     credential::Surface,
-    local::try_lock,
     locks::IgnorePoison as _,
     principal::Principal,
     telemetry::{
@@ -202,8 +201,9 @@ fn free_folder(data_dir: &Path) -> io::Result<(PathBuf, File)> {
     let others = (2..=COPIES_MAX).map(|number| format!("audit-{number}"));
     for folder in std::iter::once(String::from("audit")).chain(others).map(|it| data_dir.join(it)) {
         create_folder(&folder)?;
-        let lock = private_options().create(true).open(folder.join("lock"))?;
-        if !try_lock(&lock, false).is_err_and(|error| error.kind() == ErrorKind::WouldBlock) {
+        let path = folder.join("lock");
+        let lock = private_options().create(true).open(&path)?;
+        if crate::files::lock_unless_taken(&lock, &path) {
             return Ok((folder, lock));
         }
     }

@@ -6,11 +6,12 @@ use std::{
 };
 
 use arsenal_core::plain_text::plain_text;
+use arsenal_core::sizes::read_file;
 
 use super::whole_file;
 
 /// Maximum size of a credential file.
-const PRIVATE_BYTES_MAX: u64 = 4096;
+const PRIVATE_BYTES_MAX: usize = 4096;
 
 /// The reason why a credential file cannot be used. Never contains the content of the file.
 #[derive(Debug)]
@@ -64,11 +65,11 @@ fn read_if_there(path: &Path) -> Result<Option<String>, PrivateFileError> {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
         Err(error) => return Err(failed(error)),
     };
-    if metadata.len() > PRIVATE_BYTES_MAX {
+    if metadata.len() > PRIVATE_BYTES_MAX as u64 {
         return Err(PrivateFileError::new(path, "the file is too large for a credential"));
     }
     warn_if_others_can_read(path, &metadata);
-    let bytes = std::fs::read(path).map_err(failed)?;
+    let bytes = read_file(path, PRIVATE_BYTES_MAX).map_err(failed)?;
     // The encoding does not matter: files with the same text have the same secret.
     let text =
         plain_text(&bytes).map_err(|error| PrivateFileError::new(path, error.to_string()))?;

@@ -10,7 +10,7 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use arsenal_core::{error::OperationError, local::try_lock, locks::IgnorePoison as _};
+use arsenal_core::{error::OperationError, locks::IgnorePoison as _};
 use futures_util::future::BoxFuture;
 use tokio::{
     task::spawn_blocking,
@@ -85,8 +85,9 @@ impl Kept {
     /// Makes a change, which readers see once it is on disk; `None` while another copy of the program writes.
     fn write(&self, Change { kind, name, value, before }: Change) -> io::Result<Option<bool>> {
         let _alone = self.stamp.lock().ignore_poison();
-        let lock = private_options().create(true).open(self.file.with_extension("lock"))?;
-        if try_lock(&lock, false).is_err_and(|error| error.kind() == ErrorKind::WouldBlock) {
+        let path = self.file.with_extension("lock");
+        let lock = private_options().create(true).open(&path)?;
+        if !files::lock_unless_taken(&lock, &path) {
             return Ok(None);
         }
         let mut records = self.read()?;

@@ -4,7 +4,7 @@
 use std::{fmt, slice};
 
 use serde::{
-    Deserialize, Deserializer,
+    Deserializer as _,
     de::{IgnoredAny, MapAccess, Visitor},
 };
 use serde_json::value::RawValue;
@@ -38,20 +38,18 @@ pub(super) fn fields(
     json: &[u8],
     report: &mut Report,
 ) -> Result<(), InvalidInput> {
-    let RawFields(given) = match serde_json::from_slice(json) {
-        Ok(given) => given,
-        Err(error) => return not_an_object(fields, json, &error, report),
-    };
+    if let Err(error) = each_field(json, &mut |_, _| {}) {
+        return not_an_object(fields, json, &error, report);
+    }
     // Number of times that each parameter was given. The work is bounded: a repeated field is read
     // once.
     let mut counts = vec![0_u32; fields.parameters.len()];
-    for (name, value) in &given {
+    let mut read_field = |name: &str, value: &RawValue| {
         let index = fields.find(name, 0);
         let known = index
             .and_then(|index| Some((index, fields.parameters.get(index)?, counts.get_mut(index)?)));
         let Some((index, parameter, count)) = known else {
-            unknown(fields, name, report);
-            continue;
+            return unknown(fields, name, report);
         };
         *count = count.saturating_add(1);
         match *count {
@@ -59,8 +57,8 @@ pub(super) fn fields(
             2 => report.parameter(index, parameter, "", GIVEN_TWICE),
             _ => {}
         }
-    }
-    Ok(())
+    };
+    each_field(json, &mut read_field).map_err(|error| InvalidInput::malformed(error.to_string()))
 }
 
 /// Reports the errors of a body that is a single argument.
@@ -172,29 +170,30 @@ pub(super) fn message(error: &serde_json::Error) -> String {
     in_plain_words(text)
 }
 
-/// The fields of an object, undecoded, in the order received, including repeated fields.
-pub(super) struct RawFields<'a>(pub(super) Vec<(String, &'a RawValue)>);
-
-impl<'de: 'a, 'a> Deserialize<'de> for RawFields<'a> {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_map(RawVisitor)
-    }
+/// Calls a function with each field of an object, undecoded, in the order received, including repeated fields. None is
+/// kept: a large body can have millions.
+pub(super) fn each_field(
+    json: &[u8],
+    look: &mut dyn FnMut(&str, &RawValue),
+) -> Result<(), serde_json::Error> {
+    let mut deserializer = serde_json::Deserializer::from_slice(json);
+    deserializer.deserialize_map(EachField(look))?;
+    deserializer.end()
 }
 
-struct RawVisitor;
+struct EachField<'a>(&'a mut dyn FnMut(&str, &RawValue));
 
-impl<'de> Visitor<'de> for RawVisitor {
-    type Value = RawFields<'de>;
+impl<'de> Visitor<'de> for EachField<'_> {
+    type Value = ();
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str("an object")
     }
 
-    fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<Self::Value, M::Error> {
-        let mut fields = Vec::new();
-        while let Some(field) = map.next_entry()? {
-            fields.push(field);
+    fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<(), M::Error> {
+        while let Some((name, value)) = map.next_entry::<String, &RawValue>()? {
+            (self.0)(&name, value);
         }
-        Ok(RawFields(fields))
+        Ok(())
     }
 }

@@ -9,8 +9,7 @@ use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
 
 use super::{
-    diagnose::{self, RawFields},
-    pointer,
+    diagnose, pointer,
     report::{Report, Subject},
 };
 use crate::limits::VIOLATIONS_LISTED_MAX;
@@ -179,10 +178,9 @@ fn each_entry(
     inspection: &mut Inspection,
     look: impl Fn(&RawValue, &mut Inspection),
 ) {
-    let Ok(RawFields(entries)) = serde_json::from_str(json.get()) else { return };
-    for (name, value) in entries {
-        inspection.part(&name, value, &look);
-    }
+    let mut look_at_entry = |name: &str, value: &RawValue| inspection.part(name, value, &look);
+    // A value that is not an object is reported when it is decoded as a whole.
+    let _no_object = diagnose::each_field(json.get().as_bytes(), &mut look_at_entry);
 }
 
 /// Decodes the items of a list one by one.

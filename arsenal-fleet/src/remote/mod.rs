@@ -4,17 +4,15 @@ mod answer;
 mod catalogue;
 mod failover;
 
-use std::{
-    fs,
-    sync::{
-        Arc, Mutex,
-        atomic::{AtomicBool, AtomicU64, AtomicUsize},
-    },
+use std::sync::{
+    Arc, Mutex,
+    atomic::{AtomicBool, AtomicU64, AtomicUsize},
 };
 
 use arsenal_access::secrets::Token;
 use arsenal_client::transport;
 use arsenal_core::error::{Code, OperationError};
+use arsenal_core::sizes::{SETTINGS_BYTES_MAX, read_file};
 use tokio::{sync::Semaphore, time::Instant};
 
 pub(crate) use self::{
@@ -58,15 +56,17 @@ impl Remote {
     pub(crate) fn new(name: String, settings: ClusterSettings, room: Room) -> Result<Self, String> {
         let token = settings.token_file.as_deref().map(Token::read).transpose();
         let token = token.map_err(|error| format!("clusters.{name}.token-file: {error}"))?;
-        let authorities = settings.ca_file.as_ref().map(|file| match fs::read(file) {
-            Ok(pem) if String::from_utf8_lossy(&pem).contains("BEGIN CERTIFICATE") => Ok(pem),
-            Ok(_) => {
-                Err(format!("clusters.{name}.ca-file: {} has no certificate (PEM)", file.display()))
-            }
-            Err(error) => {
-                Err(format!("clusters.{name}.ca-file: cannot read {}: {error}", file.display()))
-            }
-        });
+        let authorities =
+            settings.ca_file.as_ref().map(|file| match read_file(file, SETTINGS_BYTES_MAX) {
+                Ok(pem) if String::from_utf8_lossy(&pem).contains("BEGIN CERTIFICATE") => Ok(pem),
+                Ok(_) => Err(format!(
+                    "clusters.{name}.ca-file: {} has no certificate (PEM)",
+                    file.display()
+                )),
+                Err(error) => {
+                    Err(format!("clusters.{name}.ca-file: cannot read {}: {error}", file.display()))
+                }
+            });
         let authorities = authorities.transpose()?.unwrap_or_default();
         let servers = settings.servers.iter().map(|address| {
             transport::client(address, &authorities).map(|client| Server {

@@ -3,6 +3,7 @@
 use std::{collections::BTreeMap, path::Path};
 
 use arsenal_core::plain_text::plain_text;
+use arsenal_core::sizes::{SETTINGS_BYTES_MAX, check_toml, read_file};
 use toml::Value;
 
 use super::{
@@ -18,10 +19,11 @@ impl Layer {
         let unreadable = |error: &dyn std::fmt::Display| {
             ConfigError::new(format!("cannot read {shown}: {error}"))
         };
-        let bytes = std::fs::read(path).map_err(|error| unreadable(&error))?;
+        let bytes = read_file(path, SETTINGS_BYTES_MAX).map_err(|error| unreadable(&error))?;
         let text = plain_text(&bytes).map_err(|error| unreadable(&error))?;
         // TOML does not support the line endings of old Macs.
         let text = if text.contains('\n') { text } else { text.replace('\r', "\n").into() };
+        check_toml(&text).map_err(|error| unreadable(&format_args!("it {error}")))?;
         let table: toml::Table = text.parse().map_err(|error| {
             let hint = copied(&text, &error).unwrap_or_default();
             ConfigError::new(format!("{shown} is not TOML: {error}{hint}"))

@@ -67,6 +67,9 @@ fn operation(
         aliases: aliases.unwrap_or_default(),
         access: text("x-arsenal-access"),
         timeout_ms: object.get("x-arsenal-timeout-ms").and_then(Value::as_u64).unwrap_or_default(),
+        body_limit: object
+            .pointer("/x-arsenal-limits/body_bytes")
+            .and_then(|bytes| usize::deserialize(bytes).ok()),
         is_stream: is("x-arsenal-stream"),
         is_idempotent: is("x-arsenal-idempotent"),
         is_deprecated: is("deprecated"),

@@ -47,6 +47,7 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
         aliases: spec.aliases.iter().map(|alias| (*alias).to_owned()).collect(),
         access: spec.access.as_str().to_owned(),
         timeout_ms: milliseconds(spec.timeout),
+        body_limit: Some(spec.limits.body_bytes_max),
         is_stream: spec.is_stream(),
         is_idempotent: spec.is_idempotent,
         is_deprecated: spec.is_deprecated,

@@ -28,6 +28,9 @@ enum Source {
     Served(Box<Details>),
 }
 
+/// The size limit of a body if the server does not tell its own: that of a restore, the largest built-in one.
+const UNTOLD_BODY_BYTES_MAX: usize = 64 << 20;
+
 /// Everything about an operation but its name and summary.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[expect(clippy::struct_excessive_bools, reason = "independent properties")]
@@ -45,6 +48,9 @@ pub(crate) struct Details {
     pub access: String,
     /// The time limit in ms.
     pub timeout_ms: u64,
+    /// The size limit of the body; absent if the server does not tell it.
+    #[serde(default)]
+    pub body_limit: Option<usize>,
     /// True if the operation answers with a stream of events.
     pub is_stream: bool,
     /// True if a repeated request can be recognised by its key.
@@ -206,6 +212,11 @@ impl Details {
     /// Returns the list in the body that may be sent in batches.
     pub(crate) fn batched(&self) -> Option<&Parameter> {
         self.parameters.iter().find(|it| it.place == Place::Field && !it.batch_key.is_empty())
+    }
+
+    /// Returns the largest body that the operation takes.
+    pub(crate) fn body_bytes_max(&self) -> usize {
+        self.body_limit.unwrap_or(UNTOLD_BODY_BYTES_MAX)
     }
 
     /// Returns the parameter with this name.

@@ -3,11 +3,11 @@
 use arsenal_client::{Method, Request};
 use arsenal_core::address::past_fixed_route;
 use clap::ArgMatches;
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, value::RawValue};
 
 use super::{
     exact,
-    file::{document, read},
+    file::{Content, document, read},
     flags::RequestFlags,
     secrets, tree, values,
 };
@@ -19,6 +19,13 @@ use crate::{
 /// The media type of a body whose operation accepts any.
 const BYTES: &str = "application/octet-stream";
 
+/// The JSON for a request.
+pub(super) struct Body {
+    pub(super) value: Option<Value>,
+    /// The items of a list that is too long to be part of `value`.
+    pub(super) long_list: Option<Vec<Box<RawValue>>>,
+}
+
 /// Returns the request for an operation, and the JSON body that it still needs.
 ///
 /// # Errors
@@ -29,7 +36,7 @@ pub(super) fn request(
     details: &Details,
     matches: &ArgMatches,
     flags: &RequestFlags,
-) -> Result<(Request, Option<Value>), Failure> {
+) -> Result<(Request, Body), Failure> {
     let method = Method::from_bytes(details.method.as_bytes())
         .map_err(|error| Failure::failed(format!("{}: {error}", details.method)))?;
     let mut request = Request::new(method, template(catalogue, details, matches));
@@ -67,14 +74,19 @@ pub(super) fn request(
             Place::Raw => request,
         };
     }
-    let given = with_body(request, details, flags, fields, whole)?;
+    let (request, file) = with_file(request, details, flags)?;
+    let (in_file, long_list) = file.map(|file| (file.value, file.long_list)).unzip();
+    let given = (request, body_of(details, in_file, fields, whole)?);
     let (request, body) = secrets::add(given, details, &flags.secret)?;
     let request = if flags.dry_run { request.dry_run() } else { request };
     let request = match &flags.idempotency_key {
         Some(key) => request.header("Idempotency-Key", key),
         None => request,
     };
-    Ok((flags.timeout.into_iter().fold(request, Request::timeout), body))
+    Ok((
+        flags.timeout.into_iter().fold(request, Request::timeout),
+        Body { value: body, long_list: long_list.flatten() },
+    ))
 }
 
 /// Returns the path template, with those values filled in that would otherwise select another operation.
@@ -113,20 +125,29 @@ fn items(texts: &[&str], kind: &Kind) -> Vec<String> {
     items.iter().map(|item| item.as_str().map_or_else(|| item.to_string(), str::to_owned)).collect()
 }
 
-fn with_body(
+/// Reads `--file`. Bytes become the body of the request, and a document is returned.
+fn with_file(
     request: Request,
     details: &Details,
     flags: &RequestFlags,
+) -> Result<(Request, Option<Content>), Failure> {
+    let Some(file) = &flags.file else { return Ok((request, None)) };
+    let Some(raw) = details.parameters.iter().find(|parameter| parameter.place == Place::Raw)
+    else {
+        return Ok((request, Some(document(file, details)?)));
+    };
+    let bytes = read(file, details.body_bytes_max())?;
+    Ok((request.raw(raw.media_type.as_deref().unwrap_or(BYTES), bytes), None))
+}
+
+fn body_of(
+    details: &Details,
+    in_file: Option<Value>,
     fields: Map<String, Value>,
     whole: Option<Value>,
-) -> Result<(Request, Option<Value>), Failure> {
+) -> Result<Option<Value>, Failure> {
     let at = |place: Place| details.parameters.iter().find(|parameter| parameter.place == place);
-    if let Some(raw) = at(Place::Raw) {
-        let Some(file) = &flags.file else { return Ok((request, None)) };
-        return Ok((request.raw(raw.media_type.as_deref().unwrap_or(BYTES), read(file)?), None));
-    }
-    let given = flags.file.as_deref().map(|file| document(file, details.batched())).transpose()?;
-    let body = match (given, whole) {
+    let body = match (in_file, whole) {
         (Some(_), Some(_)) => {
             return Err(Failure::usage("give the body as a flag or as a file, not as both"));
         }
@@ -142,5 +163,5 @@ fn with_body(
         (None, Some(whole)) => Some(whole),
         (None, None) => at(Place::Field).map(|_| Value::Object(fields)),
     };
-    Ok((request, body))
+    Ok(body)
 }

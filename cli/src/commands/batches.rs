@@ -5,7 +5,11 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use arsenal_client::{About, Problem, Request, Violation};
-use serde_json::{Map, Value};
+use arsenal_core::lean::from_json;
+use serde_json::{
+    Map, Value,
+    value::{RawValue, to_raw_value},
+};
 use tokio::time::Instant;
 
 use super::{blame, run::Call};
@@ -27,8 +31,8 @@ const VIOLATIONS_MAX: usize = 1_000;
 /// The shortest time between two lines of progress.
 const PROGRESS_EVERY: Duration = Duration::from_secs(1);
 
-/// An item with its position in the whole list.
-type Item = (usize, Value);
+/// An item as compact JSON, with its position in the whole list.
+type Item = (usize, Box<RawValue>);
 
 /// A body whose list is sent in batches.
 pub(super) struct Batches<'a> {
@@ -40,10 +44,20 @@ pub(super) struct Batches<'a> {
 
 impl<'a> Batches<'a> {
     /// Splits a body. Returns `None` if it is sent as one ordinary request.
-    pub(super) fn of(details: &'a Details, body: &Value, skips_invalid: bool) -> Option<Self> {
+    pub(super) fn of(
+        details: &'a Details,
+        body: &Value,
+        long_list: Option<Vec<Box<RawValue>>>,
+        skips_invalid: bool,
+    ) -> Option<Self> {
         let list = details.batched()?;
-        let mut fields = body.as_object()?.clone();
-        let Value::Array(items) = fields.remove(&list.name)? else { return None };
+        let others = body.as_object()?.iter().filter(|(name, _)| **name != list.name);
+        let fields = others.map(|(name, value)| (name.clone(), value.clone())).collect();
+        // A flag takes the place of the list in a file.
+        let Some(items) = body.get(&list.name) else {
+            return Some(Self { list, fields, parts: split(long_list?) });
+        };
+        let items = items.as_array()?.iter().map(to_raw_value).collect::<Result<_, _>>().ok()?;
         let parts = split(items);
         (parts.len() > 1 || skips_invalid).then_some(Self { list, fields, parts })
     }
@@ -127,7 +141,7 @@ impl<'a> Batches<'a> {
 
     fn request(&self, call: &Call<'_>, batch: &[Item]) -> Request {
         let mut body = self.fields.clone();
-        body.insert(self.list.name.clone(), batch.iter().map(|(_, item)| item.clone()).collect());
+        body.insert(self.list.name.clone(), batch.iter().map(value_of).collect());
         call.request.clone().json(body.into())
     }
 
@@ -137,10 +151,11 @@ impl<'a> Batches<'a> {
         let mut first: BTreeMap<String, &Item> = BTreeMap::new();
         let mut repeated = BTreeMap::new();
         for item in self.parts.iter().flatten() {
-            let own: Option<Value> = key.iter().map(|field| item.1.get(field).cloned()).collect();
+            let value = value_of(item);
+            let own: Option<Value> = key.iter().map(|field| value.get(field).cloned()).collect();
             let Some(own) = own else { continue };
-            let (earlier, value) = *first.entry(own.to_string()).or_insert(item);
-            if *value != item.1 {
+            let (earlier, json) = *first.entry(own.to_string()).or_insert(item);
+            if json.get() != item.1.get() {
                 let message = format!("{own} is also item {earlier}, with different values");
                 repeated.insert(item.0, message);
             }
@@ -158,11 +173,15 @@ impl<'a> Batches<'a> {
     }
 }
 
+fn value_of((_, json): &Item) -> Value {
+    from_json(json.get()).expect("it was written from a value")
+}
+
 /// Returns at least one batch.
-fn split(items: Vec<Value>) -> Vec<Vec<Item>> {
+fn split(items: Vec<Box<RawValue>>) -> Vec<Vec<Item>> {
     let (mut batches, mut batch, mut bytes) = (Vec::new(), Vec::new(), 0);
     for item in items.into_iter().enumerate() {
-        let size = item.1.to_string().len();
+        let size = item.1.get().len();
         if !batch.is_empty() && (batch.len() == ITEMS_MAX || bytes + size > BYTES_MAX) {
             batches.push(std::mem::take(&mut batch));
             bytes = 0;
@@ -260,16 +279,15 @@ impl Progress {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
 
     #[test]
     fn a_batch_is_bounded_by_items_and_by_bytes() {
         let sizes = |items| split(items).iter().map(Vec::len).collect::<Vec<_>>();
-        assert_eq!(sizes(vec![json!(1); ITEMS_MAX + 1]), [ITEMS_MAX, 1]);
-        let large = json!("x".repeat(BYTES_MAX));
-        assert_eq!(sizes(vec![large.clone(), json!(1), json!(2), large]), [1, 2, 1]);
+        let small = to_raw_value(&1).unwrap();
+        assert_eq!(sizes(vec![small.clone(); ITEMS_MAX + 1]), [ITEMS_MAX, 1]);
+        let large = to_raw_value(&"x".repeat(BYTES_MAX)).unwrap();
+        assert_eq!(sizes(vec![large.clone(), small.clone(), small, large]), [1, 2, 1]);
         assert_eq!(sizes(Vec::new()), [0]);
     }
 }

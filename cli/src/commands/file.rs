@@ -1,18 +1,25 @@
 //! Reads the file of `--file`: JSON, YAML or TOML. What JSON cannot carry is refused, never changed.
 
-use std::{
-    fs,
-    io::{self, Read as _},
-    iter,
-    path::Path,
-};
+use std::{io, iter, path::Path};
 
-use arsenal_core::{lean::inserted, plain_text::plain_text};
-use serde_json::{Map, Value};
+use arsenal_core::{
+    lean::inserted,
+    limits::BODY_BYTES_MAX,
+    plain_text::plain_text,
+    sizes::{TooManyValues, Weight, check_json, check_toml, read_at_most, read_file},
+};
+use serde_json::{Map, Value, value::RawValue};
 use serde_saphyr::{Error as YamlError, UserMessageFormatter};
 
-use super::exact::{self, Exact};
-use crate::{catalogue::Parameter, error::Failure, settings::expanded};
+use super::{
+    exact::{self, Exact},
+    long_list,
+};
+use crate::{
+    catalogue::{Details, Parameter},
+    error::Failure,
+    settings::expanded,
+};
 
 /// The path that stands for standard input.
 const STANDARD_INPUT: &str = "-";
@@ -20,32 +27,66 @@ const STANDARD_INPUT: &str = "-";
 /// The depth to which `serde_json` reads nested values.
 const JSON_DEPTH_MAX: usize = 128;
 
-/// Returns the bytes of a file.
-pub(super) fn read(file: &Path) -> Result<Vec<u8>, Failure> {
+/// The factor by which a file may be larger than its content as compact JSON: it can have indentation and comments, and
+/// be in UTF-16.
+pub(super) const SPACIOUS: usize = 4;
+
+/// The largest file with a list that is sent in batches.
+const LIST_BYTES_MAX: usize = 256 << 20;
+
+/// The content of a file.
+pub(super) struct Content {
+    pub(super) value: Value,
+    /// The items of a list that is too long to be part of `value`.
+    pub(super) long_list: Option<Vec<Box<RawValue>>>,
+}
+
+/// Returns the bytes of a file that may have at most so many.
+pub(super) fn read(file: &Path, bytes_max: usize) -> Result<Vec<u8>, Failure> {
     let bytes = if file.as_os_str() == STANDARD_INPUT {
-        let mut bytes = Vec::new();
-        io::stdin().lock().read_to_end(&mut bytes).map(|_| bytes)
+        read_at_most(io::stdin().lock(), bytes_max)
     } else {
-        fs::read(expanded(file))
+        read_file(&expanded(file), bytes_max)
     };
     bytes.map_err(|error| Failure::usage(format!("cannot read {}: {error}", file.display())))
 }
 
-/// Reads a file as JSON, YAML or TOML. The content decides, unless the name says TOML. The items of a list
-/// that is sent in batches may also come alone.
-pub(super) fn document(file: &Path, list: Option<&Parameter>) -> Result<Value, Failure> {
-    Ok(with_text(file, list)?.0)
+/// Reads the body of an operation as JSON, YAML or TOML. The content decides, unless the name says TOML. The items of a
+/// list that is sent in batches may also come alone.
+pub(super) fn document(file: &Path, details: &Details) -> Result<Content, Failure> {
+    let list = details.batched();
+    let of_body = details.body_bytes_max().max(BODY_BYTES_MAX).saturating_mul(SPACIOUS);
+    let bytes = read(file, if list.is_some() { LIST_BYTES_MAX } else { of_body })?;
+    with_text_of(file, &bytes, |text, extension| {
+        if let Some(content) = list.and_then(|list| long_list::read(text, list)) {
+            return content;
+        }
+        Ok(Content { value: parsed(text, extension, list)?, long_list: None })
+    })
 }
 
-/// As [`document`], with the text of the file.
-pub(super) fn with_text(file: &Path, list: Option<&Parameter>) -> Result<(Value, String), Failure> {
-    let bytes = read(file)?;
+/// Reads a file like [`document`], and returns its text, too.
+pub(super) fn with_text(file: &Path, bytes_max: usize) -> Result<(Value, String), Failure> {
+    with_text_of(file, &read(file, bytes_max)?, |text, extension| {
+        Ok((parsed(text, extension, None)?, text.to_owned()))
+    })
+}
+
+/// Calls `parse` with the text and the extension of a file, and adds its name to an error.
+fn with_text_of<T>(
+    file: &Path,
+    bytes: &[u8],
+    parse: impl FnOnce(&str, &str) -> Result<T, String>,
+) -> Result<T, Failure> {
     let name = if file.as_os_str() == STANDARD_INPUT { Path::new("standard input") } else { file };
     let refused = |reason: String| Failure::usage(format!("{}: {reason}", name.display()));
-    let text = plain_text(&bytes).map_err(|error| refused(error.to_string()))?;
-    let extension = file.extension().map(|it| it.to_string_lossy().to_ascii_lowercase());
-    let value = parsed(&text, extension.as_deref().unwrap_or_default(), list).map_err(refused)?;
-    Ok((value, text.into_owned()))
+    let text = plain_text(bytes).map_err(|error| refused(error.to_string()))?;
+    let extension = file.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
+    parse(&text, &extension).map_err(refused)
+}
+
+fn too_many(error: TooManyValues) -> String {
+    format!("the file {error}")
 }
 
 fn parsed(text: &str, extension: &str, list: Option<&Parameter>) -> Result<Value, String> {
@@ -56,6 +97,7 @@ fn parsed(text: &str, extension: &str, list: Option<&Parameter>) -> Result<Value
     if extension == "toml" {
         return toml(text);
     }
+    check_json(text.as_bytes()).map_err(too_many)?;
     if let Some(items) = list.and_then(|list| items(text, list)) {
         return items.map_err(|error| about_json(text, &error));
     }
@@ -108,14 +150,17 @@ fn items(text: &str, list: &Parameter) -> Option<serde_json::Result<Value>> {
     let first = values.next()?.ok()?;
     let items = if first.is_array() && values.peek().is_none() {
         Ok(first)
-    } else if list.batch_key.iter().any(|field| first.get(field).is_some())
-        && first.get(&list.name).is_none()
-    {
+    } else if is_item(&first, list) {
         iter::once(Ok(first)).chain(values).collect()
     } else {
         return None;
     };
     Some(items.map(|items| inserted::<_, Map<_, _>>([(list.name.clone(), items)]).into()))
+}
+
+/// Returns true if a value is one item of a list, and not the body around it.
+pub(super) fn is_item(value: &Value, list: &Parameter) -> bool {
+    list.batch_key.iter().any(|field| value.get(field).is_some()) && value.get(&list.name).is_none()
 }
 
 fn about_json(text: &str, error: &serde_json::Error) -> String {
@@ -146,12 +191,17 @@ fn rest_at<'a>(text: &'a str, error: &serde_json::Error) -> &'a str {
 
 fn yaml(text: &str) -> Result<Value, String> {
     // As in YAML 1.2: `no` is a text, and so is `007`.
-    let options = serde_saphyr::options! {
-        strict_booleans: true,
-        leading_zero_numbers_as_strings: true,
-        budget: Some(yaml_budget(text.len())),
+    let options = || {
+        serde_saphyr::options! {
+            strict_booleans: true,
+            leading_zero_numbers_as_strings: true,
+            budget: Some(yaml_budget(text.len())),
+        }
     };
-    let documents = serde_saphyr::from_str_multiple_with_options(text, options);
+    let weights = serde_saphyr::from_str_multiple_with_options::<Weight, Vec<_>>(text, options());
+    let weights = weights.map_err(|error| about_yaml(&error))?;
+    Weight(weights.iter().map(|weight| weight.0).sum()).check().map_err(too_many)?;
+    let documents = serde_saphyr::from_str_multiple_with_options(text, options());
     let mut documents: Vec<Value> = documents.map_err(|error| about_yaml(&error))?;
     // Programs that join files leave empty documents at both ends.
     documents.retain(|document| !document.is_null());
@@ -178,6 +228,9 @@ fn about_yaml(error: &YamlError) -> String {
         );
     }
     let message = error.render_with_formatter(&UserMessageFormatter);
+    if message.contains(&TooManyValues.to_string()) {
+        return too_many(TooManyValues);
+    }
     format!("not valid YAML: {}", message.lines().next().unwrap_or_default())
 }
 
@@ -192,6 +245,7 @@ fn yaml_budget(bytes: usize) -> serde_saphyr::Budget {
 }
 
 fn toml(text: &str) -> Result<Value, String> {
+    check_toml(text).map_err(too_many)?;
     let table = toml::from_str(text).map_err(|error| {
         let span = error.span().unwrap_or_default();
         let line = text.get(..span.start).unwrap_or_default().matches('\n').count() + 1;
@@ -231,19 +285,28 @@ fn json(value: toml::Value, path: &str) -> Result<Value, String> {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use serde_json::json;
 
     use super::*;
+    use crate::catalogue::Place;
+
+    /// Reads the body of an operation with these parameters.
+    fn body(file: &Path, parameters: &[Parameter]) -> Result<Value, Failure> {
+        let details = Details { parameters: parameters.to_vec(), ..Details::default() };
+        document(file, &details).map(|content| content.value)
+    }
 
     #[test]
     fn the_items_of_a_list_can_come_alone_and_in_any_number() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("list");
         let (name, batch_key) = (String::from("rows"), vec![String::from("id")]);
-        let list = Parameter { name, batch_key, ..Parameter::default() };
+        let list = Parameter { name, batch_key, place: Place::Field, ..Parameter::default() };
         let read = |text: &str| {
             fs::write(&file, text).unwrap();
-            document(&file, Some(&list)).map_err(|failure| failure.message)
+            body(&file, std::slice::from_ref(&list)).map_err(|failure| failure.message)
         };
         for text in [
             "{\"id\":1}\r{\n\"id\":2}",
@@ -280,19 +343,19 @@ mod tests {
             let wide: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
             for saved in [text.as_bytes(), marked.as_bytes(), &wide] {
                 fs::write(&file, saved).unwrap();
-                assert_eq!(document(&file, None).unwrap(), expected, "{name}");
+                assert_eq!(body(&file, &[]).unwrap(), expected, "{name}");
             }
         }
         let file = folder.path().join("b.yaml");
         fs::write(&file, "a: no\nb: 007\nc: 7\nd: true").unwrap();
         let expected = json!({ "a": "no", "b": "007", "c": 7, "d": true });
-        assert_eq!(document(&file, None).unwrap(), expected);
+        assert_eq!(body(&file, &[]).unwrap(), expected);
         let file = folder.path().join("b.toml");
         fs::write(&file, "at = 2026-01-02T03:04:05Z").unwrap();
-        assert_eq!(document(&file, None).unwrap(), json!({ "at": "2026-01-02T03:04:05Z" }));
+        assert_eq!(body(&file, &[]).unwrap(), json!({ "at": "2026-01-02T03:04:05Z" }));
         let file = folder.path().join("a.json");
         fs::write(&file, "{\"name\": }").unwrap();
-        let refused = document(&file, None).unwrap_err().to_string();
+        let refused = body(&file, &[]).unwrap_err().to_string();
         assert!(refused.contains("a.json") && refused.contains("line 1"), "{refused}");
     }
 

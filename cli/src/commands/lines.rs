@@ -11,8 +11,11 @@ use serde_json::Value;
 use serde_saphyr::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::file::with_text;
+use super::file::{SPACIOUS, with_text};
 use crate::{error::Failure, harmless::plain};
+
+/// The largest file. An experiment has at most 256 KiB as JSON.
+const FILE_BYTES_MAX: usize = (256 << 10) * SPACIOUS;
 
 /// A file of JSON, YAML or TOML.
 #[derive(Clone, Debug)]
@@ -26,7 +29,7 @@ pub struct Document {
 impl Document {
     /// Reads a file; `-` is standard input.
     pub fn read(file: &Path) -> Result<Self, Failure> {
-        let (value, text) = with_text(file, None)?;
+        let (value, text) = with_text(file, FILE_BYTES_MAX)?;
         Ok(Self { value, name: file.display().to_string(), text })
     }
 

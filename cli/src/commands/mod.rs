@@ -17,6 +17,7 @@ mod lines;
 #[cfg(feature = "sso")]
 pub(crate) mod login;
 mod long;
+mod long_list;
 mod pages;
 mod paste;
 mod report;

@@ -178,7 +178,7 @@ mod tests {
         let flags = CommonFlags::from_arg_matches(matches).unwrap();
         let (request, body) =
             arguments::request(catalogue, &operation.details(), matches, &flags.request).unwrap();
-        (request.path_and_query(), body, flags.server)
+        (request.path_and_query(), body.value, flags.server)
     }
 
     #[test]

@@ -84,7 +84,8 @@ pub(crate) async fn run(
     }
     refuse_useless(operation, &details, &flags)?;
     let document = experiment::document(&details, matches, &mut flags)?;
-    let (request, mut body) = arguments::request(catalogue, &details, matches, &flags.request)?;
+    let (request, arguments::Body { value: mut body, long_list }) =
+        arguments::request(catalogue, &details, matches, &flags.request)?;
     if let Some(mut document) = document {
         if let (Value::Object(own), Some(Value::Object(flagged))) = (&mut document.value, body) {
             own.extend(flagged);
@@ -93,8 +94,9 @@ pub(crate) async fn run(
         unless_interrupted(experiment::prepare(&client, &details, &document, &mut flags)).await?;
         body = Some(document.value);
     }
-    let batches =
-        body.as_ref().and_then(|it| Batches::of(&details, it, flags.request.skip_invalid));
+    let batches = body
+        .as_ref()
+        .and_then(|body| Batches::of(&details, body, long_list, flags.request.skip_invalid));
     // Each batch gets a body of its own.
     let request = body.filter(|_| batches.is_none()).into_iter().fold(request, Request::json);
     let name = env::args_os().next().map(|typed| typed.to_string_lossy().into_owned());

@@ -6,7 +6,7 @@ use std::{
 };
 
 use arsenal_client::Request;
-use arsenal_core::plain_text::plain_text;
+use arsenal_core::{plain_text::plain_text, sizes::SETTINGS_BYTES_MAX};
 use console::Term;
 use serde_json::{Map, Value};
 
@@ -96,7 +96,7 @@ impl<'a> Wanted<'a> {
         let name = plain(self.name);
         let Some(file) = self.file else { return ask(&name) };
         let unreadable = || Failure::usage(format!("cannot read the file for `{name}` as text"));
-        let bytes = read(Path::new(file)).map_err(|_with_path| unreadable())?;
+        let bytes = read(Path::new(file), SETTINGS_BYTES_MAX).map_err(|_with_path| unreadable())?;
         let text = plain_text(&bytes).map_err(|_error| unreadable())?;
         // Editors and `echo` end the last line.
         let text = text.strip_suffix("\r\n").or_else(|| text.strip_suffix('\n')).unwrap_or(&text);

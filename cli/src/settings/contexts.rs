@@ -11,6 +11,7 @@ use std::{
 
 use arsenal_core::folders;
 use arsenal_core::plain_text::plain_text;
+use arsenal_core::sizes::{SETTINGS_BYTES_MAX, check_toml, read_file};
 use serde::Deserialize;
 use toml_edit::{DocumentMut, Item, Table, TableLike, Value};
 
@@ -161,11 +162,12 @@ fn set(table: &mut dyn TableLike, key: &str, text: Option<&str>) {
 
 /// Returns the text of the file with its byte order mark; empty if the file does not exist.
 fn text_of(file: &Path) -> Result<String, Failure> {
-    let bytes = match fs::read(file) {
+    let bytes = match read_file(file, SETTINGS_BYTES_MAX) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(String::new()),
         other => other.map_err(|error| refused(file, &error))?,
     };
     let text = plain_text(&bytes).map_err(|error| refused(file, &error))?;
+    check_toml(&text).map_err(|error| refused(file, &format_args!("it {error}")))?;
     let mark = if bytes.starts_with("\u{feff}".as_bytes()) { "\u{feff}" } else { "" };
     Ok(format!("{mark}{text}"))
 }

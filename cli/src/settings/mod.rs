@@ -9,13 +9,17 @@ pub mod local {
 }
 
 use std::{
-    env, fs,
+    env,
     path::{Path, PathBuf},
     sync::OnceLock,
 };
 
 use arsenal_client::{Client, address};
-use arsenal_core::{name::NodeName, plain_text::plain_text};
+use arsenal_core::{
+    name::NodeName,
+    plain_text::plain_text,
+    sizes::{SETTINGS_BYTES_MAX, read_file},
+};
 use clap::Args;
 
 pub(crate) use contexts::{Context, Contexts, file as contexts_file};
@@ -142,9 +146,9 @@ impl ServerFlags {
             Credential::None => None,
             Credential::Token(token) => Some(token),
             Credential::File(file) => Some(token_of(&read(&file)?, &file)?),
-            Credential::FileIfAny(file) => {
-                fs::read(&file).ok().and_then(|text| token_of(&text, &file).ok())
-            }
+            Credential::FileIfAny(file) => read_file(&file, SETTINGS_BYTES_MAX)
+                .ok()
+                .and_then(|text| token_of(&text, &file).ok()),
         };
         Ok(Place { server, source, is_one_of_several, token, authorities })
     }
@@ -262,7 +266,7 @@ pub(crate) fn expanded(path: &Path) -> PathBuf {
 }
 
 fn read(file: &Path) -> Result<Vec<u8>, Failure> {
-    fs::read(expanded(file))
+    read_file(&expanded(file), SETTINGS_BYTES_MAX)
         .map_err(|error| Failure::usage(format!("cannot read {}: {error}", file.display())))
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use arsenal_core::{error::Code, prelude::*};
+use arsenal_core::{error::Code, prelude::*, sizes::Weighed};
 use arsenal_fleet::{
     Fleet,
     compare::{BUILT_IN, Comparison, Description, FailOn},
@@ -24,7 +24,7 @@ use serde_json::Value;
     concurrency = 2
 )]
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
-pub async fn check(
+async fn check_weighed(
     context: NodeContext,
     /// The cluster; by default, this one.
     #[param(query, length(max = 63), values = "clusters.list")]
@@ -36,8 +36,21 @@ pub async fn check(
     #[param(default = 1)]
     format: u32,
     /// The parts of the description.
-    parts: BTreeMap<String, BTreeMap<String, Value>>,
+    parts: Weighed<BTreeMap<String, BTreeMap<String, Value>>>,
     /// The parts that it lacks.
+    unread: Option<Weighed<Vec<String>>>,
+) -> Result<Comparison, OperationError> {
+    check(context, cluster, fail_on, format, parts.0, unread.map(|unread| unread.0)).await
+}
+
+/// Does what the operation `clusters.check` does.
+#[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
+pub async fn check(
+    context: NodeContext,
+    cluster: Option<String>,
+    fail_on: FailOn,
+    format: u32,
+    parts: BTreeMap<String, BTreeMap<String, Value>>,
     unread: Option<Vec<String>>,
 ) -> Result<Comparison, OperationError> {
     let saved = Description { format, parts, unread: unread.unwrap_or_default() };

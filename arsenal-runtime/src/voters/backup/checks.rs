@@ -9,8 +9,9 @@ use arsenal_core::{
     arguments::Arguments,
     decode::{Field, Misread, Parameters, UnknownNames, decode, read_answer, read_value},
     error::{OperationError, Violation},
-    lean::CollectInserting as _,
+    lean::{CollectInserting as _, from_json},
     limits::{BODY_BYTES_MAX, VIOLATIONS_LISTED_MAX},
+    sizes::check_json,
 };
 use arsenal_directory::agreement::RESTORED_EPOCH_MAX;
 use schemars::{JsonSchema, schema_for};
@@ -70,13 +71,11 @@ impl Voters {
         if let Some(Err(message)) = rules.map(|rules| rules.check_name(name)) {
             found.add("/name", message);
         }
-        let Some(object) = found.read::<Object>(value) else { return found.0 };
-        if value.len() > RESTORED_RECORD_BYTES_MAX
-            && Value::from(object.clone()).to_string().len() > RESTORED_RECORD_BYTES_MAX
-        {
+        if is_too_large(value) {
             found.add("/value", format!("is larger than {RESTORED_RECORD_BYTES_MAX} bytes"));
             return found.0;
         }
+        let Some(object) = found.read::<Object>(value) else { return found.0 };
         match rules {
             _ if is_epochs(kind, name) => {
                 if found.read::<Epochs>(value).is_some_and(|it| it.highest > RESTORED_EPOCH_MAX) {
@@ -95,6 +94,13 @@ impl Voters {
     pub(super) fn rules(&self, kind: &str) -> Option<&dyn RecordKind> {
         self.kinds.iter().map(AsRef::as_ref).find(|rules| rules.kind() == kind)
     }
+}
+
+/// Returns true if a record is too large without the spaces and escapes of its file.
+fn is_too_large(json: &str) -> bool {
+    let is_long = |value: Value| value.to_string().len() > RESTORED_RECORD_BYTES_MAX;
+    json.len() > RESTORED_RECORD_BYTES_MAX
+        && (check_json(json.as_bytes()).is_err() || from_json(json).is_ok_and(is_long))
 }
 
 /// Returns the names of the fields of a record. Its type ignores other fields, but a request does not.

@@ -1,0 +1,236 @@
+//! Checks the size of an input before the work.
+//!
+//! The length of a text does not bound the memory that it takes as a `serde_json::Value`: an object with one field has
+//! seven bytes, and takes 700. So a text that becomes one is weighed first, in a pass that keeps nothing.
+
+use std::{
+    borrow::Cow,
+    cell::Cell,
+    fmt,
+    fs::File,
+    io::{self, Read},
+    path::Path,
+};
+
+use schemars::{JsonSchema, Schema, SchemaGenerator};
+use serde::{
+    Deserialize, Deserializer,
+    de::{DeserializeOwned, DeserializeSeed, Error, MapAccess, SeqAccess, Visitor},
+};
+use serde_json::{Value, value::RawValue};
+
+use crate::{lean::from_json, limits::TREE_BYTES_MAX};
+
+/// The largest file with settings, a token or certificates.
+pub const SETTINGS_BYTES_MAX: usize = 1 << 20;
+
+/// The memory of the first node of a B-tree, which an object has with its first field, and the number of fields in it
+/// after a split.
+const NODE_BYTES: usize = 640;
+const FIELDS_PER_NODE: usize = 6;
+
+/// The least that the allocator takes for a text, and for a list with its first item.
+const TEXT_BYTES_MIN: usize = 32;
+const LIST_BYTES_MIN: usize = 4 * size_of::<Value>();
+
+/// The memory that one table or list of TOML takes while it is parsed and converted.
+const TOML_TABLE_BYTES: usize = 2 << 10;
+
+/// Reads a file that may have at most so many bytes.
+pub fn read_file(path: &Path, bytes_max: usize) -> io::Result<Vec<u8>> {
+    let file = File::open(path)?;
+    if file.metadata()?.len() > bytes_max as u64 {
+        return Err(too_long(bytes_max));
+    }
+    read_at_most(file, bytes_max)
+}
+
+/// Reads to the end, unless there are more than so many bytes.
+pub fn read_at_most(reader: impl Read, bytes_max: usize) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    reader.take(bytes_max as u64 + 1).read_to_end(&mut bytes)?;
+    if bytes.len() > bytes_max { Err(too_long(bytes_max)) } else { Ok(bytes) }
+}
+
+fn too_long(bytes_max: usize) -> io::Error {
+    let limit = match bytes_max {
+        bytes if bytes.is_multiple_of(1 << 20) => format!("{} MiB", bytes >> 20),
+        bytes if bytes.is_multiple_of(1 << 10) => format!("{} KiB", bytes >> 10),
+        bytes => format!("{bytes} bytes"),
+    };
+    io::Error::new(io::ErrorKind::FileTooLarge, format!("it is larger than {limit}"))
+}
+
+/// The error for a text whose values would take too much memory.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TooManyValues;
+
+impl fmt::Display for TooManyValues {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let limit = TREE_BYTES_MAX >> 20;
+        write!(formatter, "has too many values: they would take more than {limit} MiB of memory")
+    }
+}
+
+/// Checks that JSON may become a `Value`. A text that is no JSON passes: its reader stops where this one did.
+pub fn check_json(json: &[u8]) -> Result<(), TooManyValues> {
+    let weight = Cell::new(0);
+    let mut values = serde_json::Deserializer::from_slice(json);
+    // To the end, because a file can have one value on each line.
+    while Scale(&weight).deserialize(&mut values).is_ok() {}
+    Weight(weight.get()).check()
+}
+
+/// Checks that TOML may be parsed. Each of these characters can begin a table or a list.
+pub fn check_toml(text: &str) -> Result<(), TooManyValues> {
+    let tables = text.bytes().filter(|byte| b"[{.".contains(byte)).count();
+    let values = text.bytes().filter(|byte| b",=".contains(byte)).count();
+    Weight(tables * TOML_TABLE_BYTES + values * (TOML_TABLE_BYTES / 8)).check()
+}
+
+/// The memory that a document of any format would take as a `Value`, or a little more than the limit.
+#[derive(Clone, Copy, Debug)]
+pub struct Weight(pub usize);
+
+impl Weight {
+    /// Checks it against the limit.
+    pub const fn check(self) -> Result<(), TooManyValues> {
+        if self.0 > TREE_BYTES_MAX { Err(TooManyValues) } else { Ok(()) }
+    }
+}
+
+impl<'de> Deserialize<'de> for Weight {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let weight = Cell::new(0);
+        Scale(&weight).deserialize(deserializer).map(|()| Self(weight.get()))
+    }
+}
+
+/// An argument that contains a `Value`, in an operation with a large body. It has the schema of `T`.
+#[derive(Debug)]
+pub struct Weighed<T>(pub T);
+
+impl<'de, T: DeserializeOwned> Deserialize<'de> for Weighed<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let json = Box::<RawValue>::deserialize(deserializer)?;
+        check_json(json.get().as_bytes()).map_err(D::Error::custom)?;
+        from_json(json.get()).map(Self).map_err(D::Error::custom)
+    }
+}
+
+impl<T: JsonSchema> JsonSchema for Weighed<T> {
+    fn inline_schema() -> bool {
+        T::inline_schema()
+    }
+
+    fn schema_name() -> Cow<'static, str> {
+        T::schema_name()
+    }
+
+    fn schema_id() -> Cow<'static, str> {
+        T::schema_id()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        T::json_schema(generator)
+    }
+}
+
+/// Adds up the values that it is shown, and stops the reader once they are too many.
+#[derive(Clone, Copy)]
+struct Scale<'a>(&'a Cell<usize>);
+
+impl Scale<'_> {
+    fn add<E: Error>(self, bytes: usize) -> Result<(), E> {
+        self.0.set(self.0.get().saturating_add(bytes));
+        Weight(self.0.get()).check().map_err(E::custom)
+    }
+}
+
+impl<'de> DeserializeSeed<'de> for Scale<'_> {
+    type Value = ();
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
+        deserializer.deserialize_any(self)
+    }
+}
+
+impl<'de> Visitor<'de> for Scale<'_> {
+    type Value = ();
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("a value")
+    }
+
+    fn visit_unit<E>(self) -> Result<(), E> {
+        Ok(())
+    }
+
+    fn visit_none<E>(self) -> Result<(), E> {
+        Ok(())
+    }
+
+    fn visit_bool<E>(self, _: bool) -> Result<(), E> {
+        Ok(())
+    }
+
+    fn visit_i64<E>(self, _: i64) -> Result<(), E> {
+        Ok(())
+    }
+
+    fn visit_u64<E>(self, _: u64) -> Result<(), E> {
+        Ok(())
+    }
+
+    fn visit_f64<E>(self, _: f64) -> Result<(), E> {
+        Ok(())
+    }
+
+    fn visit_str<E: Error>(self, text: &str) -> Result<(), E> {
+        self.add(text.len().max(TEXT_BYTES_MIN))
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
+        self.add(LIST_BYTES_MIN)?;
+        while items.next_element_seed(self)?.is_some() {
+            // A list doubles its room when it grows.
+            self.add(2 * size_of::<Value>())?;
+        }
+        Ok(())
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<(), A::Error> {
+        let mut count = 0_usize;
+        while fields.next_entry_seed(self, self)?.is_some() {
+            if count.is_multiple_of(FIELDS_PER_NODE) {
+                self.add(NODE_BYTES)?;
+            }
+            count += 1;
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn many_small_values_are_refused_and_a_long_text_is_not() {
+        let list_of = |item: &str, count| format!("[{}0]", item.repeat(count));
+        assert_eq!(check_json(list_of(r#"{"a":0},"#, 200_000).as_bytes()), Err(TooManyValues));
+        assert_eq!(check_json(list_of(r#"{"a":0},"#, 100_000).as_bytes()), Ok(()));
+        assert_eq!(check_json(format!("\"{}\"", "a".repeat(4 << 20)).as_bytes()), Ok(()));
+        assert_eq!(check_json("{\"a\":0}\n".repeat(300_000).as_bytes()), Err(TooManyValues));
+        let unfinished = format!("[{}", r#"{"a":0},"#.repeat(200_000));
+        assert_eq!(check_json(unfinished.as_bytes()), Err(TooManyValues));
+        assert_eq!(check_json(b"no JSON"), Ok(()));
+    }
+
+    #[test]
+    fn an_endless_input_is_refused_at_its_limit() {
+        let error = read_at_most(io::repeat(0), 2 << 10).unwrap_err();
+        assert_eq!(error.to_string(), "it is larger than 2 KiB");
+        assert_eq!(read_at_most(&b"abc"[..], 3).unwrap(), b"abc");
+    }
+}
