@@ -8,6 +8,7 @@
 mod claims;
 mod flows;
 mod issuer;
+mod kind;
 mod provider;
 mod settings;
 

@@ -1,7 +1,7 @@
 //! Checks tokens with the keys of the provider. The last keys stay in use while it cannot be reached.
 
 use std::{
-    fs,
+    path::PathBuf,
     sync::{Arc, RwLock},
     time::{Duration, SystemTime},
 };
@@ -10,6 +10,7 @@ use arsenal_core::{
     clock::wall_clock,
     error::{Code, OperationError},
     locks::IgnorePoison as _,
+    sizes::{SETTINGS_BYTES_MAX, read_file},
 };
 use jsonwebtoken::{
     Algorithm, DecodingKey, Header, Validation,
@@ -29,6 +30,7 @@ use crate::{
     claims::{Person, person},
     flows::{Attempt, PublicClient},
     issuer::{Discovery, Issuer, SsoError},
+    kind::{Kind, audiences},
     settings::SsoSettings,
 };
 
@@ -80,8 +82,10 @@ pub fn choose_cryptography() {
 impl Provider {
     /// Creates it without asking the provider, so that a server starts without it.
     pub fn new(mut settings: SsoSettings) -> Result<Self, SsoError> {
-        let read =
-            |file| fs::read(file).map_err(|error| SsoError(format!("--oidc-ca-file: {error}")));
+        let read = |file: &PathBuf| {
+            read_file(file, SETTINGS_BYTES_MAX)
+                .map_err(|error| SsoError(format!("--oidc-ca-file: {error}")))
+        };
         let authorities = settings.ca_file.as_ref().map(read).transpose()?.unwrap_or_default();
         let issuer = Issuer::new(&settings.issuer, &authorities)?;
         if settings.algorithms.is_empty() {
@@ -155,6 +159,18 @@ impl Provider {
         let is_jwt = token.starts_with(b"ey") && token.split(|byte| *byte == b'.').count() == 3;
         is_jwt.then(|| {
             let claims = self.claims(token, &self.settings.audiences)?;
+            // Only the ID tokens of this server's own client are known to have its audience without a mark.
+            let is_for_client = audiences(&claims).any(|audience| Some(audience) == self.settings.client_id.as_deref());
+            match self.kind(token, &claims)? {
+                Kind::Id => return Err(refused("is an ID token; send an access token")),
+                Kind::Unmarked if is_for_client => {
+                    return Err(refused(
+                        "is meant for --oidc-client-id, and has neither `scope` nor `scp` nor the type `at+jwt`, so it \
+                         may be an ID token; send an access token",
+                    ));
+                }
+                Kind::Access | Kind::Unmarked => {}
+            }
             let expiry = time(&claims, "exp").and_then(|it| it.checked_add(LEEWAY));
             Ok((
                 self.person(&claims)?,
@@ -178,9 +194,17 @@ impl Provider {
         if text("nonce") != nonce || text("azp").is_some_and(|party| party != client_id) {
             return Err(refused("belongs to another sign-in"));
         }
+        let is_trusted = |audience: &str| {
+            audience == client_id || self.settings.audiences.iter().any(|known| known == audience)
+        };
+        if text("azp").is_none() && !audiences(&claims).all(is_trusted) {
+            return Err(refused(
+                "is also meant for another client, and does not say in `azp` which one asked for it",
+            ));
+        }
         let issued_at = time(&claims, "iat").unwrap_or(SystemTime::UNIX_EPOCH);
         let is_old = wall_clock().duration_since(issued_at).is_ok_and(|age| age > FRESH_FOR);
-        let is_for_access = ["scope", "scp"].iter().any(|name| claims.get(name).is_some());
+        let is_for_access = self.kind(token.as_bytes(), &claims)? == Kind::Access;
         if nonce.is_none() && (is_old || is_for_access) {
             return Err(refused("is no ID token of the last five minutes"));
         }
@@ -221,6 +245,10 @@ impl Provider {
             }
         }
         Err(refused("is not signed with a key of the identity provider"))
+    }
+
+    fn kind(&self, token: &[u8], claims: &Value) -> Result<Kind, OperationError> {
+        Ok(Kind::of(self.header(token)?.typ.as_deref(), claims))
     }
 
     fn header(&self, token: &[u8]) -> Result<Header, OperationError> {

@@ -193,6 +193,8 @@ describe("single sign-on", () => {
     const cases = [
       [token({ aud: "other" }), 401, /another audience/],
       [token({ aud: CLIENT }), 401, /another audience/],
+      [token({ nonce: "of a browser" }), 401, /is an ID token/],
+      [token({ aud: [CLIENT, `${SERVER}/mcp`] }), 401, /may be an ID token/],
       [token({ aud: undefined }), 401, /`aud`/],
       [token({ iss: `${provider.issuer}/other` }), 401, /another issuer/],
       [token({}, "RS512"), 401, /algorithm/],
