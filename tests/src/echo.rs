@@ -59,3 +59,13 @@ pub(crate) async fn numbers(
 ) -> Result<Vec<u64>, OperationError> {
     Ok(number)
 }
+
+/// Returns the header that it receives, whose name resembles that of a credential.
+#[operation(get, "/api/v1/test/author", name = "test.author")]
+async fn author(
+    /// The author.
+    #[param(header, name = "X-Author")]
+    author: Option<String>,
+) -> Result<String, OperationError> {
+    Ok(author.unwrap_or_default())
+}

@@ -57,6 +57,17 @@ const HELD_BACK: [&str; 10] = [
     "upgrade",
 ];
 
+/// Headers that clients and proxies add for this server, whatever the operation is.
+const OF_THIS_HOP: [&str; 7] = [
+    "authorization",
+    "connection",
+    "content-length",
+    "cookie",
+    "forwarded",
+    "host",
+    "transfer-encoding",
+];
+
 pub(crate) fn caller_of(request: &Request) -> Principal {
     request.extensions().get().cloned().unwrap_or_else(Principal::nobody)
 }
@@ -85,6 +96,17 @@ async fn packed(
     operation: &Described,
     is_for_node: bool,
 ) -> Result<http::Request<Bytes>, OperationError> {
+    if let Some(name) =
+        request.headers().keys().find(|name| !is_for_node && would_be_lost(name, operation))
+    {
+        let detail = format!(
+            "the header `{name}` is not passed on to another cluster, because its name suggests a credential; the operation did not run"
+        );
+        let error = OperationError::new(Code::InvalidInput, detail)
+            .suggest("leave it out, or call that cluster directly");
+        drain(request).await;
+        return Err(error);
+    }
     let bytes_max =
         if is_for_node { BODY_BYTES_MAX } else { RELAYED_BYTES_MAX }.min(operation.body_bytes_max);
     let mut request = whole_body(request, bytes_max).await?;
@@ -112,6 +134,16 @@ fn travels(name: &HeaderName, operation: &Described, is_trusted: bool) -> bool {
         is_trusted || (text != "host" && !HELD_BACK.iter().any(|it| text.contains(it)));
     PASSED_ON.contains(name)
         || (is_harmless && operation.headers.iter().any(|it| it.eq_ignore_ascii_case(text)))
+}
+
+/// Returns true if the caller has set a parameter of the operation in a header that another cluster does not get.
+fn would_be_lost(name: &HeaderName, operation: &Described) -> bool {
+    let text = name.as_str();
+    let is_parameter = operation.headers.iter().any(|declared| declared.eq_ignore_ascii_case(text));
+    let is_for_this_server = OF_THIS_HOP.contains(&text)
+        || text.starts_with("x-forwarded-")
+        || text.starts_with("arsenal-");
+    is_parameter && !is_for_this_server && !travels(name, operation, false)
 }
 
 /// Returns the time to wait for an answer: this limit, or the shorter one of the client.

@@ -296,3 +296,12 @@ fn dev_starts_clusters_that_know_each_other() {
     let listed = dev.node(0).using(token.trim()).read("/api/v1/clusters").ok(200);
     assert_eq!(lines(&listed["clusters"], &["name", "state"]), ["one answered", "two answered"]);
 }
+
+#[test]
+fn a_parameter_that_would_not_travel_refuses_the_request() {
+    let (us, _eu) = pair("");
+    let request = || relayed(us.node(), "eu", "GET", "/api/v1/test/author");
+    assert_eq!(request().send().ok(200), "");
+    let refused = request().header("x-author", "Ada").send().problem(422, "invalid_input");
+    assert!(refused["detail"].as_str().unwrap().contains("`x-author`"), "{refused}");
+}
