@@ -159,6 +159,9 @@ impl Access {
             self.tokens.save(NamedTokens::SAVE_USES_EVERY).await;
             self.sign_outs.save().await;
             self.sign_outs.store_again().await;
+            if let Err(error) = self.tokens.store_again().await {
+                tracing::debug!(%error, "a revocation that the store lacks is not stored yet");
+            }
         }
     }
 

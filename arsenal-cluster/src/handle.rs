@@ -24,4 +24,6 @@
 //! ```
 
 #[doc(inline)]
-pub use arsenal_runtime::node::handle::{Handle, Recipient, Unreached, Watch, Watched};
+pub use arsenal_runtime::node::handle::{
+    Handle, HandleError, HandleErrorCause, Recipient, Unreached, Watch, Watched,
+};

@@ -34,6 +34,14 @@ pub enum Defect {
     NoClaim,
     /// A remedy acts although its budget is spent.
     NoBudget,
+    /// A chosen list is published before the log has moved, and a recovery reads only the copies of its voters.
+    ListBeforeLog,
+    /// Voters that were given up and return add all records that the new log lacks.
+    ReturnedRecordsMerged,
+    /// A node whose flags name the voters of an earlier chosen list counts as a second authority.
+    EarlierListDisputed,
+    /// A group of voters stays joint if its leader fails while voters are added.
+    JointKept,
 }
 
 impl Defect {
@@ -57,13 +65,22 @@ impl Defect {
     /// The defects of remedies.
     pub const OF_REMEDIES: [Self; 2] = [Self::NoClaim, Self::NoBudget];
 
+    /// The defects of changing the voters.
+    pub const OF_CHANGES: [Self; 4] = [
+        Self::ListBeforeLog,
+        Self::ReturnedRecordsMerged,
+        Self::EarlierListDisputed,
+        Self::JointKept,
+    ];
+
     /// Returns the defect with this name.
     pub fn named(name: &str) -> Option<Self> {
         let mut all = Self::OF_MEMBERS
             .into_iter()
             .chain(Self::OF_DIRECTORY)
             .chain(Self::OF_DURABILITY)
-            .chain(Self::OF_REMEDIES);
+            .chain(Self::OF_REMEDIES)
+            .chain(Self::OF_CHANGES);
         all.find(|defect| defect.as_str() == name)
     }
 
@@ -84,6 +101,10 @@ impl Defect {
             Self::OldCopyIgnored => "old_copy_ignored",
             Self::NoClaim => "no_claim",
             Self::NoBudget => "no_budget",
+            Self::ListBeforeLog => "list_before_log",
+            Self::ReturnedRecordsMerged => "returned_records_merged",
+            Self::EarlierListDisputed => "earlier_list_disputed",
+            Self::JointKept => "joint_kept",
         }
     }
 

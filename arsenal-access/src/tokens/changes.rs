@@ -97,6 +97,16 @@ impl NamedTokens {
         self.store_revocations(|entry| entry.stems_from(id)).await
     }
 
+    /// Stores the revocations that this node remembers and the store lacks, as after a restore or a recovery. Otherwise
+    /// a node that joins later, or loses its disk, would accept these tokens.
+    pub async fn store_again(&self) -> Result<(), OperationError> {
+        if !self.take_unstored() {
+            return Ok(());
+        }
+        let stored = self.store_revocations(|entry| entry.record.revoked_ms.is_some()).await;
+        stored.map(drop).inspect_err(|_| self.note_unstored())
+    }
+
     async fn store_revocations(
         &self,
         is_meant: impl Fn(&Entry) -> bool,
@@ -110,7 +120,10 @@ impl NamedTokens {
             // The entry may be revoked by the memory of this node alone.
             let stored = from_json::<TokenRecord>(&entry.text).ok();
             let Some(stored) = stored.filter(|it| it.revoked_ms.is_none()) else { continue };
-            let record = TokenRecord { revoked_ms: Some(now_ms()), ..stored };
+            let record = TokenRecord {
+                revoked_ms: entry.record.revoked_ms.or_else(|| Some(now_ms())),
+                ..stored
+            };
             self.replace(&entry.name, Some(&entry.text), Some(&record)).await?;
             revoked.push(entry.name.clone());
         }
@@ -228,6 +241,21 @@ mod tests {
         assert_eq!((valid(&tokens), valid(&open(&folder))), (0, 0));
         create(&tokens, "parent", &admin).await.unwrap();
         assert_eq!(valid(&open(&folder)), 1);
+    }
+
+    #[tokio::test]
+    async fn a_revocation_that_the_store_has_lost_is_stored_again() {
+        let (folder, admin) = (tempfile::tempdir().unwrap(), Principal::node());
+        let tokens = open(&folder);
+        let bob = create(&tokens, "bob", &admin).await.unwrap();
+        let backup = tokens.settings.get(TOKEN, "bob").map(String::from);
+        tokens.revoke(&bob.credential().unwrap().id).await.unwrap();
+        tokens.settings.change(Change::set(TOKEN, "bob", backup), STORED_WITHIN).await.unwrap();
+        tokens.read("bob");
+        let valid_on_new_node = || open(&folder).list(&admin, Some(TokenState::Valid), "", 9).len();
+        assert_eq!(valid_on_new_node(), 1);
+        tokens.store_again().await.unwrap();
+        assert_eq!(valid_on_new_node(), 0);
     }
 
     #[tokio::test]

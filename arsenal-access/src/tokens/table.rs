@@ -56,6 +56,8 @@ pub(super) struct Table {
     )]
     pub(super) by_id: std::collections::HashMap<Vec<u8>, Arc<Entry>>,
     seen: Seen,
+    /// True if a token may be revoked by the memory of this node alone.
+    has_unstored: bool,
 }
 
 pub(super) struct Entry {
@@ -143,6 +145,12 @@ impl NamedTokens {
         self.table().by_name.get(name)?.principal.credential().cloned()
     }
 
+    /// Returns true if there is a token with this name that is neither revoked nor expired.
+    pub fn is_valid(&self, name: &str) -> bool {
+        let is_valid = |entry: &Arc<Entry>| entry.record.state(now_ms()) == TokenState::Valid;
+        self.table().by_name.get(name).is_some_and(is_valid)
+    }
+
     /// Returns the first tokens after a name that a caller may see.
     pub fn list(
         &self,
@@ -213,6 +221,15 @@ impl NamedTokens {
         *saved_at = Some(Instant::now());
     }
 
+    /// Returns true, once, if the store may lack a revocation that this node knows.
+    pub(super) fn take_unstored(&self) -> bool {
+        std::mem::take(&mut self.table.write().ignore_poison().has_unstored)
+    }
+
+    pub(super) fn note_unstored(&self) {
+        self.table.write().ignore_poison().has_unstored = true;
+    }
+
     pub(super) fn entry_of(&self, caller: &Principal) -> Option<Arc<Entry>> {
         self.table().by_id.get(caller.credential()?.id.as_bytes()).cloned()
     }
@@ -232,6 +249,9 @@ impl Table {
         }
         let entry = Entry::read(name, text?, &self.seen)?;
         let (id, revoked_ms) = (entry.record.id.clone(), entry.record.revoked_ms);
+        let is_valid_in_store = |stored: TokenRecord| stored.revoked_ms.is_none();
+        self.has_unstored |=
+            revoked_ms.is_some() && from_json(&entry.text).is_ok_and(is_valid_in_store);
         self.by_id.insert(id.clone().into(), Arc::clone(&entry));
         self.by_name.insert(name.to_owned(), entry);
         self.seen.revoke(&id, revoked_ms?).then_some(id)

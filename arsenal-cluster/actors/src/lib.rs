@@ -28,6 +28,8 @@ pub mod blueprint_catalogue;
 mod callbacks;
 #[cfg(feature = "ractor")]
 pub mod child_start;
+#[cfg(feature = "ractor")]
+mod encoded;
 #[cfg(feature = "operations")]
 #[doc(hidden)]
 pub mod findings;

@@ -16,8 +16,8 @@ pub use crate::{
     message::{
         ArsenalMessage, JsonMessage, MessageError, MessageJson, MessageRegistration, MessageSpec,
         Payload, Replies, StateRegistration, StateSpec, VariantJson, VariantSpec, WireReader,
-        WireWriter, call as call_message, check as check_message, encode_state, schema_alone,
-        schema_within, send as send_message, split as split_message,
+        WireRegistration, WireWriter, call as call_message, check as check_message, encode_state,
+        schema_alone, schema_within, send as send_message, split as split_message,
     },
     secrets::Hidden,
 };

@@ -14,7 +14,7 @@ pub struct VoterCard {
     pub era: u16,
     /// The number of the store.
     pub store: u64,
-    /// True if the store has never been used.
+    /// True if the store has nothing of a log.
     pub is_blank: bool,
     /// The store that began the log; absent until the log tells.
     #[serde(default, skip_serializing_if = "Option::is_none")]

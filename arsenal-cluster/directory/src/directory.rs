@@ -48,6 +48,21 @@ impl Told {
     }
 }
 
+/// The facts that gossip carries beside those of [`Told`], in the same text. Nodes of an earlier release tell none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[doc(hidden)]
+pub struct ToldOfLog {
+    /// The version of the newest voter list that the log of the node was made for; zero if it knows no log.
+    pub list_of_log: u64,
+}
+
+impl ToldOfLog {
+    /// Reads what another node has told.
+    pub fn read(text: &str) -> Option<Self> {
+        from_json(text).ok()
+    }
+}
+
 /// The directory of one node.
 #[derive(Debug, ThreadSafe)]
 pub struct Directory {
@@ -78,6 +93,20 @@ impl Directory {
     pub fn told(&self) -> Told {
         let is_leaving = self.is_leaving.load(Ordering::Relaxed);
         Told { names: self.names.digest(), voter: self.agreement.card(), is_leaving }
+    }
+
+    /// Returns all that this node tells the others, as text.
+    #[doc(hidden)]
+    pub fn told_text(&self) -> String {
+        #[derive(Serialize)]
+        struct Both {
+            #[serde(flatten)]
+            told: Told,
+            #[serde(flatten)]
+            of_log: ToldOfLog,
+        }
+        let of_log = ToldOfLog { list_of_log: self.agreement.list_of_log() };
+        serde_json::to_string(&Both { told: self.told(), of_log }).expect("it has only text keys")
     }
 
     /// Tells the other nodes from now on that this one is about to leave.
@@ -111,6 +140,10 @@ impl Directory {
             }
             Request::Repair { is_confirmed } => {
                 Reply::Repaired(self.agreement.repair_as_leader(host, is_confirmed).await)
+            }
+            Request::Survey => Reply::Surveyed(self.agreement.survey()),
+            Request::LastCopy { log, copy, offset } => {
+                Reply::Copied(self.agreement.part_of_last_copy(log, copy, offset).await)
             }
         };
         Some(wire::encode(&reply))

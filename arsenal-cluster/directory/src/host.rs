@@ -40,6 +40,19 @@ pub trait Host: Send + Sync + 'static {
     /// Returns what the nodes that answer, and use the same list of voters, have told about their stores.
     fn voter_cards(&self) -> BTreeMap<NodeName, VoterCard>;
 
+    /// Returns, for each node that answers and tells it, the version of the newest voter list that its log was made for.
+    fn lists_of_logs(&self) -> BTreeMap<NodeName, u64> {
+        BTreeMap::new()
+    }
+
+    /// Returns true if a list that the voters have recorded is to replace the one that the node uses.
+    fn would_adopt(&self, _choice: &str) -> bool {
+        false
+    }
+
+    /// Lets the node use a list that the voters have recorded, because the log has moved to its voters.
+    fn adopt(&self, _choice: &str) {}
+
     /// Notifies of changes of the members.
     fn changes(&self) -> watch::Receiver<()>;
 

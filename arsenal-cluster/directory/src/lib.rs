@@ -16,6 +16,8 @@ mod scope;
 mod sharing;
 pub mod wire;
 
+#[doc(hidden)]
+pub use directory::ToldOfLog;
 pub use directory::{Directory, Told};
 pub use host::{Host, VoterList};
 pub use scope::{InvalidScope, Scope};

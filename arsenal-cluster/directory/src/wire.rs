@@ -59,11 +59,22 @@ pub(crate) enum Request<ToLeader> {
         /// True to make them equal.
         is_confirmed: bool,
     },
+    /// For a recovery: which copies the node has.
+    Survey,
+    /// For a recovery: a part of all that the node has of a log, from this position on.
+    LastCopy {
+        /// The log.
+        log: u64,
+        /// The number that the first part had; `None` for the first part.
+        copy: Option<u64>,
+        /// The position.
+        offset: u64,
+    },
 }
 
 /// The answer to a request. The agreement defines its own answers.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Reply<LeaderAnswer, Followed, Copied, Repaired> {
+pub(crate) enum Reply<LeaderAnswer, Followed, Copied, Repaired, Surveyed = ()> {
     /// To `Names`.
     Names(NamesReply),
     /// To `Voter`.
@@ -72,10 +83,12 @@ pub(crate) enum Reply<LeaderAnswer, Followed, Copied, Repaired> {
     Leader(LeaderAnswer),
     /// To `Follow`.
     Followed(Followed),
-    /// To `Copy`.
+    /// To `Copy` and `LastCopy`.
     Copied(Copied),
     /// To `Repair`.
     Repaired(Repaired),
+    /// To `Survey`.
+    Surveyed(Surveyed),
 }
 
 /// The reason why there is no answer.

@@ -4,19 +4,26 @@
 //! choose voters, and clusters that never met have both counted versions. So a chosen list names
 //! the lists that it replaced.
 //!
+//! A configured list has no version of its own: it stands for any earlier list with the same voters. A node without the
+//! file of its chosen list has only that, for example after it lost its disk.
+//!
 //! A node accepts a list that descends from its own, or that has the same voters. Any other list is evidence of a split
 //! brain, whatever the versions, until an operator chooses the voters: only a person knows which side was right.
 
 use std::collections::BTreeSet;
 
-use arsenal_core::{fnv::Fnv, lean::SharedSort as _, name::NodeName};
+use arsenal_core::{defect::Defect, fnv::Fnv, lean::SharedSort as _, name::NodeName};
 
-use super::facts::{Electorate, ListId};
+use super::facts::{CONFIGURED, Electorate, ListId};
 
 /// The maximum number of earlier lists that a voter list names. They and the maximum number of
 /// voters must fit into one gossip value. A node that still uses a list older than these disputes
 /// the new one.
 const ANCESTORS_MAX: usize = 24;
+
+/// Number of earlier versions under which the voters of a configured list are looked for. Versions rise by one, unless
+/// clusters are merged.
+const VERSIONS_TRIED: u64 = 64;
 
 impl Electorate {
     /// Creates a list that does not replace another one.
@@ -48,7 +55,8 @@ impl Electorate {
     /// Returns true if a node that uses the other list adopts this one when it receives it. This
     /// list must have a higher version, and either have replaced the other one or contain the same
     /// voters.
-    pub(super) fn succeeds(&self, other: &Self) -> bool {
+    #[doc(hidden)]
+    pub fn succeeds(&self, other: &Self) -> bool {
         self.version > other.version
             && (!other.is_learnt() || self.voters == other.voters || self.descends_from(other))
     }
@@ -63,7 +71,12 @@ impl Electorate {
     }
 
     fn descends_from(&self, other: &Self) -> bool {
-        self.ancestors.contains(&other.id())
+        let is_ancestor = |version| self.ancestors.contains(&id_of(version, &other.voters));
+        if other.version != CONFIGURED || Defect::EarlierListDisputed.is_present() {
+            return is_ancestor(other.version);
+        }
+        is_ancestor(CONFIGURED)
+            || (self.version.saturating_sub(VERSIONS_TRIED)..self.version).any(is_ancestor)
     }
 
     const fn is_learnt(&self) -> bool {
@@ -71,11 +84,15 @@ impl Electorate {
     }
 
     fn id(&self) -> ListId {
-        let version = Fnv::new().with(&self.version.to_be_bytes());
-        // Names contain no spaces.
-        let add = |id: Fnv, name: &NodeName| id.with(b" ").with(name.as_str().as_bytes());
-        ListId(self.voters.iter().fold(version, add).get())
+        id_of(self.version, &self.voters)
     }
+}
+
+fn id_of(version: u64, voters: &BTreeSet<NodeName>) -> ListId {
+    let version = Fnv::new().with(&version.to_be_bytes());
+    // Names contain no spaces.
+    let add = |id: Fnv, name: &NodeName| id.with(b" ").with(name.as_str().as_bytes());
+    ListId(voters.iter().fold(version, add).get())
 }
 
 #[cfg(test)]
@@ -101,6 +118,16 @@ mod tests {
         assert!(stranger.succeeds(&none) && !stranger.disputes(&none));
         let agrees = Electorate::new(1, names("a b"));
         assert!(both.succeeds(&agrees) && !both.disputes(&agrees), "the same voters decide");
+    }
+
+    #[test]
+    fn flags_that_name_an_earlier_chosen_list_are_no_second_authority() {
+        let grown = Electorate::in_place_of(2, names("a b c"), &[&Electorate::new(1, names("a"))]);
+        let replaced = Electorate::in_place_of(3, names("a b d"), &[&grown]);
+        let flags = Electorate::new(1, names("a b c"));
+        assert!(replaced.succeeds(&flags) && !flags.disputes(&replaced));
+        assert!(Electorate::new(1, names("a c")).disputes(&replaced), "these never voted");
+        assert!(Electorate::new(3, names("a b c")).disputes(&replaced), "an operator chose them");
     }
 
     #[test]

@@ -171,5 +171,5 @@ fn who_must_not_decide_is_told_first() {
     let leaderless = ClusterFacts { has_no_leader: true, ..calm() };
     let found = findings(&leaderless);
     let next = only(&found, "no_leader").next[0].body.as_ref().unwrap();
-    assert_eq!(next["voters"], serde_json::json!(leaderless.partitions.quorum.expected));
+    assert_eq!(next["voters"], serde_json::json!(leaderless.partitions.quorum.live));
 }

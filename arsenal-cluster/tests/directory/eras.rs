@@ -183,6 +183,10 @@ fn voters_can_all_be_replaced_at_once() {
             note(&mut cluster, 2, text);
         }
         all_know(&mut cluster, 6, &["old", "p", "q", "r", "s"]);
+        let has_new_list = |cluster: &SimulatedCluster| {
+            cluster.world().node(0).unwrap().runtime().electorate().version == 2
+        };
+        assert!(cluster.run_until(PATIENCE, has_new_list));
         for slot in 0..3 {
             cluster.world_mut().kill(slot);
         }
@@ -240,7 +244,7 @@ fn a_majority_without_its_disks_decides_nothing_until_it_is_chosen_again() {
 }
 
 #[test]
-fn a_majority_that_was_given_up_by_mistake_brings_its_records() {
+fn what_a_majority_decided_after_it_was_given_up_by_mistake_is_held_back() {
     let mut cluster = cluster(11, 3);
     note(&mut cluster, 0, "old");
     cluster.world().links().partition(&[vec![0], vec![1, 2]]);
@@ -251,8 +255,13 @@ fn a_majority_that_was_given_up_by_mistake_brings_its_records() {
     let of_majority = claim(&mut cluster, 1);
     cluster.world().links().heal();
     for slot in 0..3 {
-        let has_all =
-            |cluster: &SimulatedCluster| notes(cluster, slot) == ["of a", "of b and c", "old"];
+        let has_all = |cluster: &SimulatedCluster| {
+            let agreement = cluster.world().node(slot).unwrap().runtime().directory().agreement();
+            let held: Vec<_> =
+                agreement.look(|agreed| agreed.held_after("").map(|held| held.key).collect());
+            notes(cluster, slot) == ["of a", "old"]
+                && held == [RecordKey::new("note", "of b and c")]
+        };
         assert!(cluster.run_until(PATIENCE, has_all), "{:?}", notes(&cluster, slot));
     }
     assert!(claim(&mut cluster, 2) > of_majority, "epochs grow");

@@ -65,6 +65,7 @@ mod on_demand;
 mod operation_metrics;
 mod panics;
 mod readings;
+mod requests_of_spans;
 mod run;
 mod span;
 mod tally;
@@ -82,6 +83,8 @@ pub(crate) use operation_metrics::OperationMetrics;
 pub(crate) use panics::PanicGuard;
 pub use panics::locate_panics;
 pub use readings::{OperationReading, readings};
+#[doc(hidden)]
+pub use requests_of_spans::{current_request, note_requests_of_spans, span_of_message};
 pub use run::refused;
 pub(crate) use run::{Run, StreamRun, stream_lost};
 pub use trace_context::{SPAN_FAMILY, SpanId, TraceContext, TraceId, sample_new_traces};

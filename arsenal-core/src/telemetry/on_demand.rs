@@ -22,6 +22,7 @@ use tracing::{
 use tracing_core::{dispatcher, span::Current};
 
 use super::span::SpanFields;
+use crate::request_id::RequestId;
 
 /// A subscriber for which the spans of invocations are created on demand. It gets the same events
 /// in the same spans as the subscriber alone, but no spans without events.
@@ -84,6 +85,14 @@ pub(super) fn is_supported() -> bool {
     PROBE.set(Probe::Asked);
     drop(Span::current());
     PROBE.replace(Probe::None) == Probe::Affirmed
+}
+
+/// Returns the request of the invocation that is being polled, without creating its span.
+pub(super) fn current_request() -> Option<RequestId> {
+    let innermost = |noted: &RefCell<Vec<Noted>>| {
+        Some(noted.try_borrow().ok()?.last()?.fields.request_id.clone())
+    };
+    NOTED.try_with(innermost).ok()?
 }
 
 /// Runs `work` in a span that is created on demand. Returns the span, too, if it was created.

@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 
 use tracing::{Level, Span, field::Empty};
 
-use super::{SpanId, TraceContext, on_demand};
+use super::{SpanId, TraceContext, on_demand, requests_of_spans};
 use crate::{
     arguments::Arguments, context::NodeContext, request_id::RequestId, spec::OperationSpec,
 };
@@ -44,7 +44,7 @@ enum State {
 #[derive(Clone)]
 pub(super) struct SpanFields {
     spec: &'static OperationSpec,
-    request_id: RequestId,
+    pub(super) request_id: RequestId,
     trace: TraceContext,
     parent: Option<SpanId>,
 }
@@ -63,7 +63,7 @@ impl SpanFields {
     pub(super) fn span(&self) -> Span {
         // As `Display`: text that is recorded as a string is searched for characters to escape.
         let parent = self.parent.map(tracing::field::display);
-        tracing::info_span!(
+        let span = tracing::info_span!(
             target: TARGET,
             "operation",
             otel.name = %self.spec.name,
@@ -78,7 +78,9 @@ impl SpanFields {
             http.route = Empty,
             arsenal.node = Empty,
             "error.type" = Empty,
-        )
+        );
+        requests_of_spans::note(&span, &self.request_id);
+        span
     }
 }
 

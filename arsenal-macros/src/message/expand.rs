@@ -123,8 +123,12 @@ fn registration(message: &Message) -> TokenStream {
         }
     });
     let ways = optional(has_json.then(|| json::ways(message)));
+    let wire = keys.cluster.as_ref().map(|_| {
+        quote!(__arsenal::inventory::submit! { __arsenal::WireRegistration::of::<#ident>() })
+    });
     quote! {
         #json
+        #wire
         static __SPEC: __arsenal::MessageSpec = __arsenal::MessageSpec {
             type_id: ::core::any::TypeId::of::<#ident>,
             type_name: ::core::any::type_name::<#ident>,

@@ -2,7 +2,7 @@
 
 use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
-use syn::spanned::Spanned as _;
+use syn::{Member, spanned::Spanned as _};
 
 use super::{Field, Message, Port, Variant};
 
@@ -36,14 +36,22 @@ pub(super) fn methods(message: &Message) -> TokenStream {
     }
 }
 
+/// Returns the name of a field; the empty one in a tuple.
+fn name_of(member: &Member) -> String {
+    match member {
+        Member::Named(name) => name.to_string(),
+        Member::Unnamed(_) => String::new(),
+    }
+}
+
 fn out_arm(variant: &Variant) -> TokenStream {
     let Variant { ident, path, fields, port, .. } = variant;
     let name = ident.to_string();
     let fields_in = fields.iter().map(|Field { member, binding, .. }| quote!(#member: #binding));
     let port_in = port.iter().map(|Port { member, binding, .. }| quote!(#member: #binding));
-    let written = fields.iter().map(|Field { binding, ty, .. }| {
-        let field = quote_spanned!(ty.span() => field);
-        quote!(.#field::<#ty>(#binding))
+    let written = fields.iter().map(|Field { member, binding, ty, .. }| {
+        let (field, name) = (quote_spanned!(ty.span() => field), name_of(member));
+        quote!(.#field::<#ty>(#name, #binding))
     });
     let sent = match port {
         None => quote!(cast(#name)),
@@ -65,9 +73,9 @@ fn in_arm(variant: &Variant) -> TokenStream {
     let Variant { ident, path, fields, port, .. } = variant;
     let name = ident.to_string();
     let is_call = port.is_some();
-    let read = fields.iter().map(|Field { binding, ty, .. }| {
-        let field = quote_spanned!(ty.span() => field);
-        quote!(let #binding = __fields.#field::<#ty>()?;)
+    let read = fields.iter().map(|Field { member, binding, ty, .. }| {
+        let (field, name) = (quote_spanned!(ty.span() => field), name_of(member));
+        quote!(let #binding = __fields.#field::<#ty>(#name)?;)
     });
     let members = fields.iter().map(|Field { member, binding, .. }| quote!(#member: #binding));
     let port = port.iter().map(|Port { member, reply, .. }| {

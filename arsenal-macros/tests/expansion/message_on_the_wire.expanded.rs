@@ -32,8 +32,8 @@ const _: () = {
                 match self {
                     Self::Put { 0: __field_0, 1: __field_1 } => {
                         __arsenal::WireWriter::default()
-                            .field::<T>(__field_0)
-                            .field::<u8>(__field_1)
+                            .field::<T>("", __field_0)
+                            .field::<u8>("", __field_1)
                             .cast("Put")
                     }
                     Self::Take { port: __field_0 } => {
@@ -48,8 +48,8 @@ const _: () = {
             let (__variant, mut __fields) = __arsenal::split_message(__message)?;
             match (__variant.as_str(), __fields.is_call()) {
                 ("Put", false) => {
-                    let __field_0 = __fields.field::<T>()?;
-                    let __field_1 = __fields.field::<u8>()?;
+                    let __field_0 = __fields.field::<T>("")?;
+                    let __field_1 = __fields.field::<u8>("")?;
                     __fields.finish()?;
                     ::core::result::Result::Ok(Self::Put {
                         0: __field_0,
@@ -149,6 +149,9 @@ const _: () = {
                 Self { .. } => 0,
             }
         }
+    }
+    __arsenal::inventory::submit! {
+        __arsenal::WireRegistration::of:: < Tick > ()
     }
     static __SPEC: __arsenal::MessageSpec = __arsenal::MessageSpec {
         type_id: ::core::any::TypeId::of::<Tick>,

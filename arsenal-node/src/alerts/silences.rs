@@ -59,7 +59,12 @@ impl Alerts {
     ///
     /// `not_found`, and `cluster_unstable` if the voters do not decide.
     pub async fn end_silence(&self, id: &str, time: Duration) -> Result<Silence, OperationError> {
-        let silence = self.silences().into_iter().find(|silence| silence.id == id);
+        let find = || self.silences().into_iter().find(|silence| silence.id == id);
+        if find().is_none() {
+            // Another node may have acknowledged it, while this one was frozen or cut off.
+            self.node.settings().catch_up(time).await?;
+        }
+        let silence = find();
         let silence =
             silence.ok_or_else(|| OperationError::not_found(format!("no silence `{id}`")))?;
         self.node.settings().change(Change::set(SILENCE, id, None), time).await?;

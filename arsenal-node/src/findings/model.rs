@@ -143,6 +143,8 @@ pub enum FindingCode {
     LinkCut,
     /// A node has just stopped answering.
     NodeSilent,
+    /// A node starts again and again without having left.
+    NodeRestarting,
     /// The clock of a node is wrong.
     ClockSkew,
     /// Gossip of a node does not arrive.
@@ -155,7 +157,7 @@ pub enum FindingCode {
     VoterBehind,
     /// A record of the voters cannot be read.
     RecordUnreadable,
-    /// A repair has held records back, which wait for an operator.
+    /// A repair or a recovery has held records back, which wait for an operator.
     RecordsHeld,
     /// A component of a node failed too often and stays down.
     ToolFailed,
@@ -288,6 +290,7 @@ impl FindingCode {
             Self::NodeCutOff => "node_cut_off",
             Self::LinkCut => "link_cut",
             Self::NodeSilent => "node_silent",
+            Self::NodeRestarting => "node_restarting",
             Self::ClockSkew => "clock_skew",
             Self::GossipFailing => "gossip_failing",
             Self::StoreFailing => "store_failing",

@@ -83,6 +83,10 @@ fn upgrade(view: &View) -> Option<String> {
         .machines()
         .filter(|(_, it)| it.status == NodeStatus::Left)
         .map(|(name, it)| (it.status_ms, name, "left"));
+    // Otherwise no remedy would act for as long as a node keeps crashing.
+    let crashing = view.findings.iter().filter(|found| found.code == FindingCode::NodeRestarting);
+    let crashing: BTreeSet<&NodeName> = crashing.flat_map(|found| &found.nodes).collect_inserting();
+    let up = up.filter(|(name, _)| !crashing.contains(name));
     let (ms, name, did) = up.map(|(name, it)| (it.age_ms, name, "started")).chain(left).min()?;
     let rest = RESTARTS_SETTLE_MS.checked_sub(ms)?;
     Some(format!(

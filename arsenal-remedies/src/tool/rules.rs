@@ -162,6 +162,18 @@ impl Remedies {
         self.row(context, name)
     }
 
+    /// Looks for a rule or an attempt. Says that there is none only after the store has confirmed that.
+    pub async fn look_up<T>(
+        &self,
+        find: impl Fn() -> Result<T, OperationError> + Send,
+    ) -> Result<T, OperationError> {
+        if let Ok(found) = find() {
+            return Ok(found);
+        }
+        self.store.catch_up().await?;
+        find()
+    }
+
     /// Removes a rule, or the changes of a built-in one. Returns the first as it was, and the second as it is now.
     pub async fn delete(
         &self,

@@ -30,7 +30,9 @@ fn split_brain(quorum: &Quorum) -> Finding {
     found.advice = String::from(
         "Choose the voters of the side whose state is to be kept. You see the effect first.",
     );
-    found.next = vec![next::show_partitions(), next::plan_voters(&quorum.expected)];
+    // A new log needs all of the chosen voters.
+    let voters = if quorum.live.is_empty() { &quorum.expected } else { &quorum.live };
+    found.next = vec![next::show_partitions(), next::plan_voters(voters)];
     found
 }
 

@@ -56,6 +56,8 @@ pub(super) struct Report {
     pub(super) nameless: Vec<NamelessProcess>,
     /// The copy that the node has of what the voters decided.
     pub(super) copy: Option<CopyReport>,
+    /// Number of its recent starts after a run that did not leave.
+    pub(super) restarts: usize,
     /// Every node reports these two. They are compared here.
     #[serde(skip_serializing)]
     pub(super) clock_ms: Option<i64>,
@@ -77,6 +79,7 @@ impl Inspector for ClusterInspector {
             unheard: unheard(&self.node),
             nameless: self.node.nameless_processes(),
             copy: Some(copy),
+            restarts: self.node.restarts.recent(self.node.clock().millis()),
             ..Report::default()
         });
         Ok(!is_calm)

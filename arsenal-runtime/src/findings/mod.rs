@@ -11,6 +11,7 @@ mod nodes;
 mod peers;
 mod purpose;
 mod records;
+mod restarts;
 mod sides;
 mod voters;
 
@@ -30,6 +31,7 @@ pub fn detect(evidence: &Evidence, found: &mut Findings) -> Result<(), Operation
         records::detect,
         sides::detect,
         nodes::detect,
+        restarts::detect,
         links::detect,
         names::detect,
         peers::detect,

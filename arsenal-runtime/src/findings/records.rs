@@ -38,8 +38,9 @@ fn describe(UnreadableRecord { kind, name, why }: &UnreadableRecord) -> Finding 
 
 fn held_back(count: u64) -> Finding {
     let mut found = Finding::new(FindingCode::RecordsHeld, FindingLevel::Warning, "");
-    found.summary = format!("A repair has held {} back", many(count, "record"));
-    found.evidence = String::from("They were missing on some voters, or had other values there");
+    found.summary = format!("The voters hold {} back", many(count, "record"));
+    found.evidence =
+        String::from("A repair or a recovery found them in some copies only, or with other values");
     found.meaning = String::from("Children and sandboxes among them do not run.");
     found.advice = String::from(
         "Keep those that were lost (`voter keep-held`), and drop those that were deleted (`voter drop-held`).",

@@ -83,10 +83,11 @@ fn no_leader(facts: &Facts) -> Finding {
     found.evidence = String::from("They reach each other, but have decided on nothing for seconds");
     found.meaning = String::from("Strict names, children and sandboxes cannot change.");
     found.advice = String::from(
-        "If most voters have lost their data directories, choose them again: the newest copy that is left is \
-             kept. Otherwise, see if their disks hang.",
+        "If most voters are lost or have lost their data directories, choose those that are there: the best \
+         copy that is left is kept. Otherwise, see if their disks hang.",
     );
-    found.next = vec![next::plan_voters(voters), next::show_partitions()];
+    // A new log needs all of the chosen voters.
+    found.next = vec![next::plan_voters(&facts.partitions.quorum.live), next::show_partitions()];
     let missing: Vec<NodeName> =
         voters.difference(&facts.partitions.quorum.live).cloned().collect();
     let newest = reports(facts).map(|(_, report)| report.condition.revision).max();

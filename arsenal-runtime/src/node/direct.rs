@@ -6,12 +6,17 @@
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_core::{membership::CallError, process::ProcessId};
+use arsenal_core::{
+    envelope::decode_answer, error::Code, membership::CallError, process::ProcessId,
+};
 use arsenal_network::{PeerId, endpoint::Priority};
 use bytes::Bytes;
-use futures_util::{FutureExt as _, future::BoxFuture};
+use futures_util::future::BoxFuture;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
-use tokio::sync::Semaphore;
+use tokio::{
+    sync::Semaphore,
+    time::{Instant, timeout},
+};
 
 use super::ClusterNode;
 use crate::node::handle::{Delivered, Delivery};
@@ -66,33 +71,60 @@ pub(crate) enum DirectAnswer {
     End(Option<String>),
 }
 
+/// The meaning of an answer that is not the expected one. Only the first shows that the request did not run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Unread {
+    /// The node does not know the request.
+    UnknownRequest,
+    /// The endpoint of the node has replaced an answer that was longer than a frame.
+    TooLarge,
+    Other,
+}
+
+impl Unread {
+    pub(crate) fn of(answer: Bytes) -> Self {
+        match decode_answer(answer) {
+            Ok(Err(error)) if *error.code() == Code::Malformed => Self::UnknownRequest,
+            Ok(Err(error)) if *error.code() == Code::Internal => Self::TooLarge,
+            Ok(_) | Err(_) => Self::Other,
+        }
+    }
+}
+
 impl ClusterNode {
-    /// Sends a request to another node.
-    ///
-    /// # Errors
-    ///
-    /// There is no answer. `Unavailable` also for a node of a release that does not know the request.
-    pub(crate) async fn ask_node(
+    /// Sends an encoded [`DirectRequest::Deliver`], and returns the bytes of the answer.
+    pub(crate) async fn send_message_to(
+        &self,
+        to: &PeerId,
+        body: Bytes,
+        within: Duration,
+    ) -> Result<Bytes, CallError> {
+        let began_at = Instant::now();
+        let room = timeout(within, self.direct_room().messages.acquire()).await;
+        let _room = room.ok().and_then(Result::ok).ok_or(CallError::Overloaded)?;
+        let endpoint = self.endpoint().ok_or(CallError::Unavailable)?;
+        let time_left = within.saturating_sub(began_at.elapsed());
+        endpoint.call_with(Priority::Urgent, to, body, time_left).await
+    }
+
+    /// Sends a [`DirectRequest::AwaitEnd`].
+    pub(crate) async fn watch_at(
         &self,
         to: &PeerId,
         request: &DirectRequest,
         within: Duration,
     ) -> Result<DirectAnswer, CallError> {
-        // Requests that wait for long must leave room for the voters.
-        let room = match request {
-            DirectRequest::Deliver(_) => Some(&self.direct_room().messages),
-            DirectRequest::AwaitEnd { .. } => Some(&self.direct_room().watches),
-            DirectRequest::OfSupervision | DirectRequest::OfSupervisionToo => None,
-        };
-        let _room = match room {
-            Some(room) => Some(room.acquire().await.map_err(|_closed| CallError::Unavailable)?),
-            None => None,
-        };
+        let room = self.direct_room().watches.acquire().await;
+        let _room = room.map_err(|_closed| CallError::Unavailable)?;
         self.ask_directly(to, request, within).await
     }
 
     /// Sends a request of any type, without waiting for room. The two requests of the supervision are the first two
     /// variants of its own enum.
+    ///
+    /// # Errors
+    ///
+    /// There is no answer. `Unavailable` also for a node of a release that does not know the request.
     pub async fn ask_directly<A: DeserializeOwned>(
         &self,
         to: &PeerId,
@@ -101,7 +133,10 @@ impl ClusterNode {
     ) -> Result<A, CallError> {
         let endpoint = self.endpoint().ok_or(CallError::Unavailable)?;
         let answer = endpoint.call_with(Priority::Urgent, to, encode(request), within).await?;
-        decode(&answer).ok_or(CallError::Unavailable)
+        decode(&answer).ok_or_else(|| match Unread::of(answer) {
+            Unread::UnknownRequest => CallError::Unavailable,
+            Unread::TooLarge | Unread::Other => CallError::Lost,
+        })
     }
 
     /// Begins to answer a request of another node; `None` if it is none of these. Called in the order in
@@ -114,13 +149,13 @@ impl ClusterNode {
         if body.first() != Some(&TAG) {
             return None;
         }
-        let Some(request) = decode(body) else { return Some(Box::pin(async { None })) };
+        let Some((request, attached)) = decode_both(body) else {
+            return Some(Box::pin(async { None }));
+        };
         let runtime = Arc::clone(self);
         if let DirectRequest::Deliver(delivery) = request {
             // At once: messages arrive in the order in which they were sent.
-            let delivered = self.deliver(delivery, time_left);
-            let encoded = |delivered| Some(encode(&DirectAnswer::Delivered(delivered)));
-            return Some(Box::pin(delivered.map(encoded)));
+            return Some(self.answer_delivery(delivery, attached.unwrap_or_default(), time_left));
         }
         let body = body.clone();
         Some(Box::pin(async move {
@@ -151,4 +186,12 @@ pub fn encode(message: &impl Serialize) -> Bytes {
 pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
     let (tag, message) = bytes.split_first()?;
     (*tag == TAG).then(|| postcard::from_bytes(message).ok())?
+}
+
+/// Decodes a request or an answer, and the value that follows it, if one does.
+pub(crate) fn decode_both<T: DeserializeOwned, Following: DeserializeOwned>(
+    bytes: &[u8],
+) -> Option<(T, Option<Following>)> {
+    let (first, rest) = postcard::take_from_bytes(bytes.strip_prefix(&[TAG])?).ok()?;
+    Some((first, postcard::from_bytes(rest).ok()))
 }

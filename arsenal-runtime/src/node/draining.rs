@@ -109,6 +109,7 @@ impl ClusterNode {
 
     async fn end_all(self: &Arc<Self>, parts: &Arc<NodeParts>, until: Instant) -> Drained {
         tracing::info!("leaving the cluster: this node accepts no more changes");
+        self.restarts.leave();
         let left = || until.saturating_duration_since(Instant::now());
         // Nodes that leave together do not pass their children to each other.
         self.directory().begin_to_leave();

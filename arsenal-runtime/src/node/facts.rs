@@ -35,7 +35,7 @@ impl ClusterNode {
         let names = self.directory().names().count_by_node(&Scope::default());
         let registered_names = names.get(&self.me.id.name).copied().unwrap_or_default();
         // It may look at the members itself, so it comes before the lock.
-        let directory = self.directory().told().to_text();
+        let directory = self.directory().told_text();
         let members = self.members();
         let (verdict, since) = members.verdict();
         let mut facts = NodeFacts {

@@ -22,6 +22,7 @@ mod owner;
 pub(crate) mod parts;
 mod refresh;
 mod registering;
+pub(crate) mod restarts;
 mod runtime;
 mod spawning;
 #[cfg(test)]
@@ -30,14 +31,14 @@ mod tool;
 mod views;
 
 pub(crate) use self::{
-    agent::Agent, cluster::Leased, draining::Departure, measurements::Measurements,
-    refresh::Refresh, tool::Tools,
+    agent::Agent, cluster::Leased, draining::Departure, election::Election,
+    measurements::Measurements, refresh::Refresh, tool::Tools,
 };
 pub use self::{
     catch_up::CatchUp,
     convergence::RegistryMember,
     draining::{Drained, GRACE_DEFAULT},
-    election::NotElected,
+    election::{NotBegun, NotElected},
     nameless::NamelessProcess,
     registering::NameRequest,
     runtime::ClusterNode,

@@ -70,6 +70,7 @@ pub struct ClusterNode {
     pub(crate) faulty: Option<Arc<FaultyNetwork>>,
     pub(crate) voter_store: VoterStore,
     pub(crate) departure: Departure,
+    pub(crate) restarts: super::restarts::Restarts,
     pub(crate) processes: Arc<ProcessTable>,
     pub(crate) actor_quota: Arc<ActorQuota>,
     pub(crate) blueprints: BlueprintCatalogue,

@@ -10,7 +10,7 @@ mod shared;
 use std::{sync::Arc, time::SystemTime};
 
 use arsenal_actors::{blueprint_catalogue::BlueprintCatalogue, process::Supervisor};
-use arsenal_core::context::NodeParts;
+use arsenal_core::{context::NodeParts, telemetry::note_requests_of_spans};
 use arsenal_network::{Network, endpoint::Endpoint};
 use ractor::{Actor as _, ActorCell};
 use tokio::runtime::Handle;
@@ -35,6 +35,7 @@ impl Config {
         let blueprints = BlueprintCatalogue::from_linked().map_err(StartError::Blueprints)?;
         let blueprints = blueprints.without(self.without_blueprints);
         let node = Arc::new_cyclic(|this| self.node(network, blueprints, now, this));
+        note_requests_of_spans();
         node.share_process_names();
         node.be_current();
         node.processes().set_cluster_names(NamesOfNode(Arc::downgrade(&node)));

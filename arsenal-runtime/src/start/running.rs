@@ -9,12 +9,15 @@ use arsenal_core::{
 use arsenal_membership::Gossip as _;
 use arsenal_network::endpoint::Endpoint;
 use ractor::ActorCell;
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, sleep, timeout};
 
 use crate::node::{ClusterNode, GRACE_DEFAULT};
 
 /// The interval at which a starting node is checked for its verdict.
 const LOOK_EVERY: Duration = Duration::from_millis(10);
+
+/// The minimum time for the requests of other nodes to end, even if processes took the whole grace period.
+const REQUESTS_MIN: Duration = Duration::from_secs(1);
 
 /// A running node. Dropping it ends its tasks and kills its processes.
 pub struct Running {
@@ -46,15 +49,21 @@ impl Running {
     }
 
     /// Cancels long operations. Accepts no more changes, ends the processes of this node within this time, and announces to
-    /// the other nodes that it leaves. Then ends the streams to clients. The node continues to
-    /// answer other requests until it is dropped.
+    /// the other nodes that it leaves. Then ends the streams to clients, and finishes the requests that other nodes
+    /// have sent. The node continues to answer other requests until it is dropped.
     pub fn leave_within(&self, grace: Duration) -> impl Future<Output = ()> + Send + use<> {
         let (node, parts) = (Arc::clone(&self.node), Arc::clone(&self.parts));
+        let endpoint = Arc::clone(&self.endpoint);
         async move {
+            let until = Instant::now() + grace;
             if let Err(error) = node.drain(&parts, grace).await {
                 tracing::warn!(%error, "this node did not leave the cluster gracefully");
             }
             parts.close_streams();
+            let left = until.saturating_duration_since(Instant::now()).max(REQUESTS_MIN);
+            if timeout(left, endpoint.finish_requests()).await.is_err() {
+                tracing::warn!("requests of other nodes did not end in time");
+            }
         }
     }
 

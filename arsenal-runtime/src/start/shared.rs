@@ -29,6 +29,7 @@ use crate::{
         ClusterNode, Departure, Leased, Measurements,
         handle::Forwarding,
         parts::{AgreedSettings, DirectoryPart, DiscoveryPart},
+        restarts::Restarts,
     },
 };
 
@@ -90,6 +91,7 @@ impl Config {
             members_changed: watch::Sender::new(()),
             measurements: Measurements::default(),
             departure: Departure::default(),
+            restarts: Restarts::of_start(self.data_folder.as_deref(), clock.millis()),
             root: OnceLock::new(),
             endpoint: OnceLock::new(),
             tools: OnceLock::new(),

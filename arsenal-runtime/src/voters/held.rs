@@ -1,10 +1,10 @@
-//! The records that a repair has held back, and the choice of an operator about them.
+//! The records that a repair or a recovery has held back, and the choice of an operator about them.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use arsenal_actors::{process::AnyJson, secrets::shown_record};
 use arsenal_core::{answer::columns, error::OperationError, lean::from_json};
-use arsenal_directory::agreement::{Agreed, HeldRecord};
+use arsenal_directory::agreement::{Agreed, Command, Expected, HeldRecord};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -30,7 +30,7 @@ pub struct HeldRow {
     pub name: String,
     /// True if another version is in effect.
     pub has_other_version: bool,
-    /// Its content.
+    /// Its content; `null` if what is held back is its deletion.
     pub value: AnyJson,
 }
 
@@ -80,19 +80,25 @@ impl Voters {
         time: Duration,
     ) -> Result<HeldOutcome, OperationError> {
         let until = Instant::now() + time;
-        let mut chosen = self.chosen(choice)?;
+        let mut chosen = self.chosen(choice, time / 2).await?;
         // Of several versions of a record, only one can be in effect.
         let mut keys = BTreeSet::new();
         chosen.retain(|held| keys.insert(held.key.clone()));
-        let records = chosen.iter().map(as_in_backup).collect();
+        let values = chosen.iter().filter(|held| !held.is_deletion());
+        let records = values.map(as_in_backup).collect();
         let records = self.check_backup(Backup { records }).await?.records;
         self.write_records(records, replaces, until).await?;
+        for held in chosen.iter().filter(|held| held.is_deletion() && replaces) {
+            let remove = Command::Remove { key: held.key.clone(), expected: Expected::Anything };
+            self.node.decide(remove, until.saturating_duration_since(Instant::now())).await?;
+        }
         // They were written in another spelling of the same JSON.
         let read = |text: &str| from_json::<Value>(text).ok();
         chosen.retain(|held| {
             let known =
                 self.node.directory().agreement().look(|agreed| agreed.record(&held.key).cloned());
-            known.is_some_and(|known| read(&known.value) == read(&held.value))
+            known
+                .map_or_else(|| held.is_deletion(), |known| read(&known.value) == read(&held.value))
         });
         self.forget(chosen, until).await
     }
@@ -107,10 +113,16 @@ impl Voters {
         choice: &HeldChoice,
         time: Duration,
     ) -> Result<HeldOutcome, OperationError> {
-        self.forget(self.chosen(choice)?, Instant::now() + time).await
+        let until = Instant::now() + time;
+        self.forget(self.chosen(choice, time / 2).await?, until).await
     }
 
-    fn chosen(&self, choice: &HeldChoice) -> Result<Vec<HeldRecord>, OperationError> {
+    async fn chosen(
+        &self,
+        choice: &HeldChoice,
+        time: Duration,
+    ) -> Result<Vec<HeldRecord>, OperationError> {
+        self.node.confirm_copy(time).await?;
         let mut held: Vec<HeldRecord> =
             self.node.directory().agreement().look(|agreed| agreed.held_after("").collect());
         if let HeldChoice::Ids(ids) = choice {

@@ -9,7 +9,7 @@ use arsenal_access::{
 };
 use arsenal_core::{
     answer::Shortfall,
-    error::{Code, Failure},
+    error::{Code, Failure, Violation},
     lean::SharedSort as _,
     prelude::*,
     principal::{Grant, TokenRole},
@@ -74,8 +74,13 @@ async fn prepare(
     ttl: Option<String>,
 ) -> Result<TokenRequest, OperationError> {
     // With commas, as `token list` prints them.
-    let scopes = grant.scopes.iter().flat_map(|it| it.splitn(SCOPES_MAX, ','));
-    grant.scopes = scopes.map(|it| it.trim().to_owned()).collect();
+    let scopes = grant.scopes.iter().flat_map(|item| item.split(','));
+    grant.scopes = scopes.take(SCOPES_MAX + 1).map(|scope| scope.trim().to_owned()).collect();
+    if grant.scopes.len() > SCOPES_MAX {
+        let message =
+            format!("must have at most {SCOPES_MAX} items, counting those between commas");
+        return Err(OperationError::invalid_input([Violation::of_body("scopes", message)]));
+    }
     grant.scopes.shared_sort();
     grant.scopes.dedup();
     let request = TokenRequest::checked(
@@ -141,7 +146,7 @@ async fn list(
 struct RevokedTokens {
     /// The token and those that stem from it, unless they were revoked before.
     revoked: Vec<String>,
-    /// The servers that did not confirm it. They accept the tokens until they are reached again.
+    /// The servers that did not confirm it, also those that were stopped lately. They accept the tokens until they are reached again.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(transform = Shortfall::Unanswered)]
     unanswered: Vec<String>,
@@ -161,7 +166,14 @@ async fn revoke(
     access.catch_up(CAUGHT_UP_WITHIN).await?;
     let id = access.tokens.id_for(&name, context.principal())?;
     let revoked = access.tokens.revoke(&id).await?;
-    Ok(RevokedTokens { revoked, unanswered: spread(&context).await })
+    let mut unanswered = spread(&context).await;
+    // They are not asked, but may start again where they reach no other node.
+    let view = context.membership();
+    let left = view.left.iter().filter(|node| node.sandbox_host().is_none());
+    unanswered.extend(left.map(ToString::to_string));
+    unanswered.shared_sort();
+    unanswered.dedup();
+    Ok(RevokedTokens { revoked, unanswered })
 }
 
 /// Waits until all nodes have the current tokens. Returns those that do not confirm it.

@@ -139,12 +139,11 @@ impl Leaving {
                 }
             }
             Ok(DirectAnswer::Taken(Err(why))) => Moved::stayed(why),
-            Ok(DirectAnswer::Has(_)) => Moved::stayed(String::from("unexpected answer")),
             Err(error) if error.ran() == Ran::No => {
                 Moved::stayed(format!("node `{}` does not answer", self.to))
             }
             // Taken or not: after the deadline, it will not be taken any more.
-            Err(_) => self.find_out(&peer, asked_at).await,
+            Ok(DirectAnswer::Has(_)) | Err(_) => self.find_out(&peer, asked_at).await,
         }
     }
 

@@ -124,13 +124,10 @@ impl Supervisor {
             watcher.changed(until).await;
         }
         let key = RecordKey::new(CHILD, name.as_str());
-        let is_unknown =
-            self.node.directory().agreement().look(|agreed| agreed.record(&key).is_none());
-        if is_unknown && self.check_majority().is_ok() {
-            // Another node may have acknowledged its start a moment ago.
-            self.node.catch_up_with_voters(until.saturating_duration_since(Instant::now())).await?;
-        }
-        Ok(())
+        let agreement = self.node.directory().agreement();
+        let find = || agreement.look(|agreed| agreed.record(&key).map(drop));
+        let time = until.saturating_duration_since(Instant::now());
+        self.node.look_up(time, find).await.map(drop)
     }
 
     /// Changes a child, as one step.

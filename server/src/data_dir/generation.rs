@@ -1,6 +1,6 @@
 //! The generation of a node: a number that increases with every start, even if the clock goes back.
 
-use std::{path::Path, time::SystemTime};
+use std::{io, path::Path, time::SystemTime};
 
 use arsenal_access::files::replace;
 use arsenal_core::duration;
@@ -14,7 +14,7 @@ const EXPECTED: &str = "the generation of the last start";
 
 impl DataDir {
     /// Returns the generation of this start: the time in ms since 1970, or the last generation plus
-    /// one if the clock went back. The number is written to disk before it is used.
+    /// one if the clock went back. The number is written to disk before it is used, unless the disk is full.
     pub(crate) fn next_generation(&self, now: SystemTime) -> Result<u64, DataDirError> {
         let path = self.path().join("generation");
         let last = read(&path)?;
@@ -22,10 +22,20 @@ impl DataDir {
             return Err(DataDirError::Corrupt { path, expected: EXPECTED });
         };
         let next = since_1970_ms(now).max(after);
-        replace(&path, &next.to_string())
-            .map_err(|cause| DataDirError::Unusable { path, cause })?;
-        Ok(next)
+        match replace(&path, &next.to_string()) {
+            Ok(()) => Ok(next),
+            // While the clock is ahead of the file, the next start gets a higher number without it.
+            Err(cause) if is_full(&cause) && next > after => {
+                tracing::warn!(%cause, "cannot write {}; the node starts nevertheless", path.display());
+                Ok(next)
+            }
+            Err(cause) => Err(DataDirError::Unusable { path, cause }),
+        }
     }
+}
+
+fn is_full(error: &io::Error) -> bool {
+    matches!(error.kind(), io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded)
 }
 
 /// Reads the last generation; 0 before the first start.
@@ -33,7 +43,7 @@ fn read(path: &Path) -> Result<u64, DataDirError> {
     let path = path.to_owned();
     let text = match std::fs::read_to_string(&path) {
         Ok(text) => text,
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(0),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(0),
         Err(cause) => return Err(DataDirError::Unusable { path, cause }),
     };
     let Ok(last) = text.trim().parse() else {

@@ -103,6 +103,7 @@ const OURS: [(&str, &[&str]); 49] = [
     (
         "arsenal-operations",
         &[
+            "arsenal-access",
             "arsenal-experiments",
             "arsenal-fleet",
             "arsenal-remedies",

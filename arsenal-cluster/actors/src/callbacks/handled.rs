@@ -26,7 +26,7 @@ pub(crate) trait Given: Sized {
     fn show_state(&mut self, record: &Record);
 
     /// Returns the message if the actor may still handle it.
-    fn screened(self, record: &Record) -> Option<Self>;
+    fn screened(self, record: &Record, carried: Option<&Carried>) -> Option<Self>;
 }
 
 pin_project! {
@@ -129,7 +129,8 @@ async fn prepared<G: Given, F>(
         Running::begin(record, arrival).end(None);
         return None;
     }
-    let given = if record.is(Flag::Screened) { given.screened(record)? } else { given };
+    let given =
+        if record.is(Flag::Screened) { given.screened(record, carried.as_deref())? } else { given };
     let traced = Handling::begin(record, arrival, carried);
     let running = Running::begin(record, arrival);
     // A handler may begin its work before it is polled.

@@ -12,7 +12,10 @@ use super::waking::is_wake;
 use crate::{
     callbacks::{self, Given, handled, watched},
     library::Listed,
+    message::transit,
+    message::transit::encode_again,
     recording::{ActorQuota, Arrival, Callback, Flag, NotedTask, Record, Types, records},
+    trace::Carried,
 };
 
 /// An actor wrapper that counts messages, handlers and failures, and that lets operations pause the
@@ -100,6 +103,7 @@ impl<A: Actor> Actor for Instrumented<A> {
         arguments: A::Arguments,
     ) -> Result<A::State, ActorProcessingErr> {
         let types = Types::of::<A, A::Msg, A::State>();
+        transit::learn::<A::Msg>();
         let quota = self.counted.admit().await?;
         let record = self.counted.begin(&myself, types, quota);
         watched(Some(record), Callback::PreStart, self.actor.pre_start(myself, arguments)).await
@@ -195,9 +199,15 @@ impl<M: Message, S: 'static> Given for (ActorRef<M>, M, &mut S) {
         record.show_state(self.2);
     }
 
-    fn screened(self, record: &Record) -> Option<Self> {
-        let (myself, message, state) = self;
-        Some((myself, record.screened(message)?, state))
+    fn screened(self, record: &Record, carried: Option<&Carried>) -> Option<Self> {
+        let Some(screen) = record.refusing_screen() else { return Some(self) };
+        let (_, message, _) = self;
+        if M::serializable()
+            && let Some(encoded) = encode_again(message, carried)
+        {
+            screen.redirect(encoded);
+        }
+        None
     }
 }
 

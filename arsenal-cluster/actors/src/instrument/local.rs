@@ -9,6 +9,7 @@ use super::{instrumented::Counted, waking::is_wake};
 use crate::{
     callbacks::{handled, watched},
     library::Listed,
+    message::transit,
     recording::{Arrival, Callback, Types},
 };
 
@@ -36,6 +37,7 @@ impl<A: ThreadLocalActor<State: 'static>> ThreadLocalActor for InstrumentedLocal
         arguments: A::Arguments,
     ) -> Result<A::State, ActorProcessingErr> {
         let types = Types::of::<A, A::Msg, A::State>();
+        transit::learn::<A::Msg>();
         let quota = self.counted.admit().await?;
         let record = self.counted.begin(&myself, types, quota);
         watched(Some(record), Callback::PreStart, self.actor.pre_start(myself, arguments)).await

@@ -9,6 +9,7 @@
 mod incoming;
 mod json;
 mod replies;
+pub(crate) mod transit;
 mod wire;
 
 pub use arsenal_macros::{ActorsMessage as ArsenalMessage, ActorsState as ArsenalState};
@@ -19,7 +20,12 @@ pub use json::{JsonMessage, call, check, send};
 #[doc(hidden)]
 pub use replies::Replies;
 #[doc(hidden)]
+pub use transit::{NotEnqueued, WireRegistration, encode_for_node, enqueue};
+#[doc(hidden)]
 pub use wire::{WireReader, WireWriter, split};
+
+#[doc(hidden)]
+pub use crate::encoded::{Encoded, Signature};
 
 #[doc(inline)]
 pub use crate::specs::*;

@@ -4,8 +4,9 @@
 //! `RactorClusterMessage`.
 
 use std::{
+    any::TypeId,
     panic::{AssertUnwindSafe, catch_unwind},
-    sync::Arc,
+    sync::{Arc, LazyLock},
 };
 
 use ractor::{
@@ -14,7 +15,7 @@ use ractor::{
     message::{BoxedDowncastErr, SerializedMessage},
 };
 
-use crate::trace::ReplyWatch;
+use crate::{encoded, trace::ReplyWatch};
 
 /// Size of the length prefix of each field, in bytes.
 const LENGTH_BYTES: usize = size_of::<u64>();
@@ -25,9 +26,10 @@ const LENGTH_BYTES: usize = size_of::<u64>();
 pub struct WireWriter(Vec<u8>);
 
 impl WireWriter {
-    /// Adds a field.
+    /// Adds a field. Its name is empty in a tuple.
     #[must_use]
-    pub fn field<T: BytesConvertable>(mut self, value: T) -> Self {
+    pub fn field<T: BytesConvertable>(mut self, name: &str, value: T) -> Self {
+        encoded::note::<T>(name);
         let bytes = value.into_bytes();
         self.0.extend((bytes.len() as u64).to_be_bytes());
         self.0.extend(bytes);
@@ -45,6 +47,7 @@ impl WireWriter {
         variant: &str,
         port: RpcReplyPort<R>,
     ) -> SerializedMessage {
+        encoded::note::<R>("");
         let reply = bridge(port, from_bytes::<R>, None);
         SerializedMessage::Call { variant: variant.to_owned(), args: self.0, reply, metadata: None }
     }
@@ -81,7 +84,11 @@ impl WireReader {
     }
 
     /// Returns the next field.
-    pub fn field<T: BytesConvertable>(&mut self) -> Result<T, BoxedDowncastErr> {
+    pub fn field<T: BytesConvertable + 'static>(
+        &mut self,
+        name: &str,
+    ) -> Result<T, BoxedDowncastErr> {
+        encoded::note::<T>(name);
         let length = self.bytes(LENGTH_BYTES)?.first_chunk().ok_or(BoxedDowncastErr)?;
         let length = usize::try_from(u64::from_be_bytes(*length)).ok().ok_or(BoxedDowncastErr)?;
         let bytes = self.bytes(length)?.to_vec();
@@ -97,6 +104,7 @@ impl WireReader {
     pub fn port<R: BytesConvertable + Send + 'static>(
         &mut self,
     ) -> Result<RpcReplyPort<R>, BoxedDowncastErr> {
+        encoded::note::<R>("");
         let port = self.port.take().ok_or(BoxedDowncastErr)?;
         Ok(bridge(port, into_bytes::<R>, ReplyWatch::of_port()))
     }
@@ -145,9 +153,33 @@ async fn within<R>(limit: Option<Duration>, reply: OneshotReceiver<R>) -> Option
 }
 
 /// Converts bytes to a value. ractor's conversions panic if the bytes are not of the type.
-fn from_bytes<T: BytesConvertable>(bytes: Vec<u8>) -> Option<T> {
+fn from_bytes<T: BytesConvertable + 'static>(bytes: Vec<u8>) -> Option<T> {
+    if !has_length_of(TypeId::of::<T>(), bytes.len()) {
+        return None;
+    }
     catch_unwind(AssertUnwindSafe(|| T::from_bytes(bytes))).ok()
 }
+
+/// Returns false if so many bytes cannot be a number or a list of numbers of this type. ractor would read the first ones,
+/// and so a `u64` as a `u32` of zero.
+fn has_length_of(type_id: TypeId, length: usize) -> bool {
+    macro_rules! check {
+        ($($number:ty),*) => {$(
+            if type_id == TypeId::of::<$number>() {
+                return length == size_of::<$number>() || !*HAS_PLAIN_NUMBERS;
+            }
+            if type_id == TypeId::of::<Vec<$number>>() {
+                return length.is_multiple_of(size_of::<$number>()) || !*HAS_PLAIN_NUMBERS;
+            }
+        )*};
+    }
+    check!(u8, u16, u32, u64, u128, i8, i16, i32, i64, i128, f32, f64, bool, char);
+    true
+}
+
+/// False if ractor has its feature `blanket_serde`, whose bytes describe themselves.
+static HAS_PLAIN_NUMBERS: LazyLock<bool> =
+    LazyLock::new(|| BytesConvertable::into_bytes(1_u16) == [0, 1]);
 
 fn into_bytes<T: BytesConvertable>(value: T) -> Option<Vec<u8>> {
     catch_unwind(AssertUnwindSafe(|| value.into_bytes())).ok()

@@ -9,6 +9,7 @@ use crate::{
     callbacks::{Failure, Given, handled, unrecorded},
     library::Library,
     recording::{Arrival, Record, Types, records},
+    trace::Carried,
 };
 
 /// Stands in for the record of an actor that has none. Nothing is written to it.
@@ -94,12 +95,12 @@ impl<F> Given for Body<F> {
 
     /// Drops the message if the actor has lost its name. It cannot be sent on from here.
     #[cfg(feature = "ractor")]
-    fn screened(self, record: &Record) -> Option<Self> {
+    fn screened(self, record: &Record, _: Option<&Carried>) -> Option<Self> {
         (!record.is_screened_off()).then_some(self)
     }
 
     #[cfg(not(feature = "ractor"))]
-    fn screened(self, _: &Record) -> Option<Self> {
+    fn screened(self, _: &Record, _: Option<&Carried>) -> Option<Self> {
         Some(self)
     }
 }

@@ -1,8 +1,7 @@
 //! Decides before each message of an actor if the actor may still handle it.
 
-use ractor::{Message, message::SerializedMessage};
-
 use super::record::{Flag, Record};
+use crate::encoded::Encoded;
 
 /// The rule for an actor that may lose the right to act: it has moved to another node, or owns a name that
 /// only one process may have at any moment.
@@ -19,7 +18,7 @@ pub trait Screen: Send + Sync + 'static {
 
     /// Takes a message that the actor may not handle, to send it to whoever may. A message that cannot
     /// be sent to other nodes is dropped instead.
-    fn redirect(&self, message: SerializedMessage);
+    fn redirect(&self, message: Encoded);
 }
 
 impl Record {
@@ -49,19 +48,11 @@ impl Record {
     /// True if the screen of the actor lets it handle no message now.
     #[doc(hidden)]
     pub fn is_screened_off(&self) -> bool {
-        self.screen.get().is_some_and(|screen| !screen.may_handle())
+        self.refusing_screen().is_some()
     }
 
-    /// Returns the message if the actor may handle it. Otherwise redirects it.
-    pub(crate) fn screened<M: Message>(&self, message: M) -> Option<M> {
-        let Some(screen) = self.screen.get().filter(|screen| !screen.may_handle()) else {
-            return Some(message);
-        };
-        if M::serializable()
-            && let Ok(serialized) = message.serialize()
-        {
-            screen.redirect(serialized);
-        }
-        None
+    /// Returns the screen of the actor, if it lets the actor handle no message now.
+    pub(crate) fn refusing_screen(&self) -> Option<&dyn Screen> {
+        self.screen.get().map(Box::as_ref).filter(|screen| !screen.may_handle())
     }
 }

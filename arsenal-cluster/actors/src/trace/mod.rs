@@ -65,7 +65,7 @@ pub(crate) use self::{
 #[cfg(feature = "ractor")]
 pub(crate) use self::{
     reply::ReplyWatch,
-    sending::{arrived, context_of, sent, serialized},
+    sending::{arrived, arriving, context_of, sent, serialized},
 };
 
 /// Number of sessions for which this operating system process inspects messages: running sessions,

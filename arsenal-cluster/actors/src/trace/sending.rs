@@ -1,6 +1,6 @@
 //! Tracing of messages when they are sent, while any session is active.
 
-use std::{any::TypeId, sync::Arc};
+use std::{any::TypeId, cell::Cell, sync::Arc};
 
 use ractor::{ActorId, message::SerializedMessage};
 
@@ -16,10 +16,29 @@ use crate::{
     specs::{ArsenalMessage, secrets},
 };
 
+/// A message of another node that is being put into a mailbox.
+#[derive(Clone, Copy)]
+struct Arriving(Option<Context>);
+
+thread_local! {
+    static ARRIVING: Cell<Option<Arriving>> = const { Cell::new(None) };
+}
+
+/// Runs `enqueue`, which puts a decoded message of another node into a mailbox. That is no new step of its trace.
+pub(crate) fn arriving<T>(context: Option<Context>, enqueue: impl FnOnce() -> T) -> T {
+    ARRIVING.set(Some(Arriving(context)));
+    let enqueued = enqueue();
+    ARRIVING.set(None);
+    enqueued
+}
+
 /// Records that a message is about to be sent. Returns the context for the message; `None` if
 /// neither its receiver nor the work of this thread is traced.
 #[cold]
 pub(crate) fn sent<M: ArsenalMessage>(message: &M, to: &ActorId) -> Option<Box<Carried>> {
+    if let Some(Arriving(context)) = ARRIVING.take() {
+        return arrived(message, context);
+    }
     let reply = ReplyWatch::of_last();
     let current = current();
     if current.is_none() && !is_running() {

@@ -21,9 +21,14 @@ pub(super) const fn era_of(revision: Revision) -> u16 {
     (revision >> INDEX_BITS) as u16
 }
 
+/// Returns the index of a revision in the log of its era.
+pub(super) const fn index_of(revision: Revision) -> u64 {
+    revision & ((1 << INDEX_BITS) - 1)
+}
+
 /// Returns the revision of an index in the log of an era.
 pub(super) const fn revision(era: u16, index: u64) -> Revision {
-    ((era as u64) << INDEX_BITS) | (index & ((1 << INDEX_BITS) - 1))
+    ((era as u64) << INDEX_BITS) | index_of(index)
 }
 
 /// One period in which a node may own strict names: the revision at which it began.

@@ -9,12 +9,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
-use super::{
-    Agreement,
-    command::Revision,
-    formation::{VoterCard, can_decide},
-    voter::Voter,
-};
+use super::{Agreement, VoterCard, change::can_decide, command::Revision, voter::Voter};
 
 /// The time for which an entry may wait until that is a problem.
 const STALLED_AFTER: Duration = Duration::from_secs(5);

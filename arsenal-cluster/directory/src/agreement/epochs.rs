@@ -72,9 +72,23 @@ fn raise(agreed: &Agreed, revision: Revision, bound: u64, now_ms: i64) -> Option
     }
     let micros = u64::try_from(now_ms).unwrap_or_default().saturating_mul(1_000);
     let floor = bound.max(CLOCK_BASE.saturating_add(micros)).min(RESTORED_EPOCH_MAX);
-    let offset = floor.saturating_sub(revision).to_string();
+    Some(set_offset(floor.saturating_sub(revision)))
+}
+
+/// Returns the lowest epoch that a log can give after a revision.
+pub(super) fn next_after(agreed: &Agreed, revision: Revision) -> u64 {
+    epoch(agreed, revision + 1)
+}
+
+/// Returns the command after which new epochs are at least this number; `None` if they already are.
+pub(super) fn raise_to(agreed: &Agreed, revision: Revision, lowest: u64) -> Option<Command> {
+    (next_after(agreed, revision) < lowest).then(|| set_offset(lowest.saturating_sub(revision)))
+}
+
+fn set_offset(offset: u64) -> Command {
+    let offset = offset.to_string();
     let key = RecordKey::new(KIND, &offset);
-    Some(Command::Put { key, value: offset.into(), expected: Expected::Nothing })
+    Command::Put { key, value: offset.into(), expected: Expected::Nothing }
 }
 
 #[cfg(test)]

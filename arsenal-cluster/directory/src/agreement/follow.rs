@@ -77,6 +77,25 @@ pub(super) struct CopyInUse {
     asked_at: Instant,
 }
 
+impl CopyInUse {
+    /// Takes the bytes, and the number by which their readers ask for further parts.
+    pub(super) fn new(revision: Revision, bytes: Vec<u8>) -> Self {
+        Self { revision, bytes, asked_at: Instant::now() }
+    }
+
+    /// Returns the part at a position, unless the reader has begun with another copy.
+    pub(super) fn part(&mut self, begun_with: Option<Revision>, offset: u64) -> Copied {
+        if begun_with.is_some_and(|revision| revision != self.revision) {
+            return None;
+        }
+        self.asked_at = Instant::now();
+        let rest = self.bytes.get(usize::try_from(offset).ok()?..)?;
+        let part = rest.get(..MESSAGE_BYTES).unwrap_or(rest);
+        let is_last = part.len() == rest.len();
+        Some(CopyPart { revision: self.revision, part: part.to_vec(), is_last })
+    }
+}
+
 impl Agreement {
     /// Returns the leader that this voter hears, if the log of its era is settled.
     fn leader_to_follow(&self) -> Option<NodeName> {
@@ -124,20 +143,16 @@ impl Agreement {
                 return None;
             }
             let (revision, agreed) = self.shared.copy();
-            let bytes = encode(&*agreed);
-            *in_use = Some(CopyInUse { revision, bytes, asked_at: Instant::now() });
+            *in_use = Some(CopyInUse::new(revision, encode(&*agreed)));
         }
-        let copy = in_use.as_mut()?;
-        copy.asked_at = Instant::now();
-        let rest = copy.bytes.get(usize::try_from(offset).ok()?..)?;
-        let part = rest.get(..MESSAGE_BYTES).unwrap_or(rest);
-        let is_last = part.len() == rest.len();
-        Some(CopyPart { revision: copy.revision, part: part.to_vec(), is_last })
+        in_use.as_mut()?.part(revision, offset)
     }
 
-    /// Drops the copy if nobody has read it lately.
+    /// Drops the copies that nobody has read lately.
     pub(super) fn drop_unused_copy(&self) {
-        self.copy.lock().ignore_poison().take_if(|copy| copy.asked_at.elapsed() > UNUSED_AFTER);
+        for in_use in [&self.copy, &self.last_copy] {
+            in_use.lock().ignore_poison().take_if(|copy| copy.asked_at.elapsed() > UNUSED_AFTER);
+        }
     }
 
     /// Follows the voters for as long as this node is not one of them.
@@ -145,16 +160,19 @@ impl Agreement {
     pub(super) async fn follow(&self, host: &dyn Host) {
         let mut turn = 0_usize;
         loop {
+            let nodes = self.voter().is_none().then(|| self.nodes_to_follow(host));
             let voters: Vec<_> =
-                host.voters().nodes.iter().filter_map(|voter| host.peer(voter)).collect();
-            let voter = voters.get(turn.checked_rem(voters.len()).unwrap_or_default());
-            let Some(voter) = voter.filter(|_| self.voter().is_none()) else {
+                nodes.iter().flatten().filter_map(|node| host.peer(node)).collect();
+            let Some(voter) = voters.get(turn.checked_rem(voters.len()).unwrap_or_default()) else {
                 sleep(RETRY_AFTER).await;
                 continue;
             };
-            let request = Request::Follow { after: self.shared.revision(), log: self.log() };
+            let log = self.log();
+            let request = Request::Follow { after: self.shared.revision(), log };
             let answer = wire::ask(host, voter, &request, NEWS_WITHIN + PATIENCE).await;
             match answer {
+                // This node has opened a store of another log meanwhile.
+                Ok(_) if self.log() != log => {}
                 Ok(Reply::Followed(Followed::Decisions { decisions, revision, leader })) => {
                     for (revision, command) in decisions {
                         self.shared.apply(revision, command);
@@ -180,12 +198,7 @@ impl Agreement {
         let (revision, agreed) = read_copy(host, voter).await?;
         // If this node has begun to vote meanwhile, its own log may have gone further.
         if self.voter().is_none() {
-            let before = self.log();
-            self.shared.replace(revision, agreed);
-            if before.is_some() && before != self.log() {
-                // It knows no session of this node.
-                self.lease.end();
-            }
+            self.replace_copy(revision, agreed);
         }
         Some(())
     }
@@ -193,17 +206,28 @@ impl Agreement {
 
 /// Reads a copy of the agreed state from a voter.
 pub(super) async fn read_copy(host: &dyn Host, voter: &PeerId) -> Option<(Revision, Agreed)> {
+    let request = |revision, offset| Request::Copy { revision, offset };
+    let (revision, bytes) = read_parts(host, voter, request).await?;
+    Some((revision, decode(&bytes).ok()?))
+}
+
+/// Reads all parts of a copy. `request` asks for the part at a position, of the copy that the first answer named.
+pub(super) async fn read_parts(
+    host: &dyn Host,
+    peer: &PeerId,
+    request: impl Fn(Option<Revision>, u64) -> Request,
+) -> Option<(Revision, Vec<u8>)> {
     let (mut revision, mut bytes) = (None, Vec::new());
     loop {
-        let request = Request::Copy { revision, offset: bytes.len() as u64 };
-        let Ok(Reply::Copied(Some(copied))) = wire::ask(host, voter, &request, PART_WITHIN).await
+        let request = request(revision, bytes.len() as u64);
+        let Ok(Reply::Copied(Some(copied))) = wire::ask(host, peer, &request, PART_WITHIN).await
         else {
             return None;
         };
         revision = Some(copied.revision);
         bytes.extend(copied.part);
         if copied.is_last {
-            return Some((copied.revision, decode(&bytes).ok()?));
+            return Some((copied.revision, bytes));
         }
     }
 }

@@ -5,18 +5,16 @@
 //! node needs a session with a lease, which ends on the node before the voters give its names away.
 
 mod answering;
+mod change;
 mod command;
 mod condition;
 mod digest;
 mod election;
 mod epochs;
 mod follow;
-mod formation;
 mod hearing;
 mod lease;
-mod leftover;
 mod log_facts;
-mod membership;
 mod raft;
 mod repair;
 mod session;
@@ -45,43 +43,47 @@ use arsenal_core::{
     process::ProcessName,
 };
 use arsenal_network::{PeerId, uptime::Uptime};
+use futures_util::FutureExt as _;
 use serde::{Deserialize, Serialize};
 use tokio::{
     sync::{Semaphore, watch},
     time::{Instant, sleep, timeout, timeout_at},
 };
 
+#[doc(hidden)]
+pub use self::change::Choice;
+pub(crate) use self::{
+    change::Surveyed,
+    follow::{Copied, Followed},
+    repair::Repaired,
+};
+use self::{
+    change::{LOST_AFTER, Leftovers},
+    condition::StoreFailure,
+    follow::{CopyInUse, NEWS_WITHIN},
+    lease::OwnLease,
+    raft::format::VoterAnswer,
+    shared::{Decided, Shared},
+    voter::Voter,
+};
 pub use self::{
     command::{Answer, COMMAND_BYTES_MAX, Command, Expected, RecordKey, Revision, Session},
     condition::{CopyCondition, CopyRole, CopyTrouble},
     epochs::RESTORED_EPOCH_MAX,
-    formation::VoterCard,
     lease::{LEASE, ROUND_TRIP_MAX},
     raft::VoterId,
     repair::{DifferingRecord, HeldRecord, Repair},
     state::{Agreed, Owner, Record, SessionNode},
     storage::{DiskImage, LocalStore, SimulatedDisk, Storage},
 };
-use self::{
-    condition::StoreFailure,
-    follow::{CopyInUse, NEWS_WITHIN},
-    formation::LOST_AFTER,
-    lease::OwnLease,
-    raft::format::VoterAnswer,
-    shared::{Decided, Shared},
-    voter::Voter,
-};
-pub(crate) use self::{
-    follow::{Copied, Followed},
-    repair::Repaired,
-};
+pub use crate::card::VoterCard;
 use crate::{
     Host, Scope,
     wire::{self, AskError},
 };
 
 pub(crate) type Request = wire::Request<ToLeader>;
-pub(crate) type Reply = wire::Reply<LeaderAnswer, Followed, Copied, Repaired>;
+pub(crate) type Reply = wire::Reply<LeaderAnswer, Followed, Copied, Repaired, Surveyed>;
 
 /// The interval at which a leader looks for silent sessions.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
@@ -163,13 +165,17 @@ pub struct Agreement {
     deciding: Semaphore,
     /// The leader that a voter told this node, and the time of its answer.
     told: Mutex<Option<(Option<NodeName>, Instant)>>,
+    /// The copy that nodes read to follow this voter.
     copy: Mutex<Option<CopyInUse>>,
+    /// The copy that a recovery reads.
+    last_copy: Mutex<Option<CopyInUse>>,
     /// The last time at which this node knew that the voters have a leader.
     led_at: Mutex<Instant>,
+    /// True while the leader that this node hears says that it has lost its majority.
+    is_leader_lost: AtomicBool,
     /// True once this node is about to end.
     is_leaving: AtomicBool,
-    /// True once the cluster has the records of all stores that this node no longer uses.
-    has_taken_along: AtomicBool,
+    leftovers: Mutex<Leftovers>,
 }
 
 impl Agreement {
@@ -186,16 +192,19 @@ impl Agreement {
             deciding: Semaphore::new(DECIDING_BYTES_MAX),
             told: Mutex::default(),
             copy: Mutex::default(),
+            last_copy: Mutex::default(),
             led_at: Mutex::new(Instant::now()),
+            is_leader_lost: AtomicBool::new(false),
             is_leaving: AtomicBool::new(false),
-            has_taken_along: AtomicBool::new(false),
+            leftovers: Mutex::default(),
         }
     }
 
     /// Takes part until the node ends.
     pub async fn run(&self, host: &Arc<dyn Host>) {
         futures_util::future::join5(
-            self.keep_membership(host),
+            // Its futures are nested so deeply that the compiler could not lay out those of the callers.
+            self.keep_membership(host).boxed(),
             self.tend_voter(&**host),
             self.keep_session(&**host),
             self.end_silent_sessions(),
@@ -264,10 +273,18 @@ impl Agreement {
 
     fn leaderless(&self) -> Duration {
         let mut led_at = self.led_at.lock().ignore_poison();
-        if self.is_current() {
+        if self.is_current() && !self.is_leader_lost.load(Ordering::Relaxed) {
             *led_at = Instant::now();
         }
         led_at.elapsed()
+    }
+
+    /// Notes if the leader can still decide. One that has lost its majority goes on sending its log to the others.
+    fn look_at_leader(&self, host: &dyn Host) {
+        let card = self.leader().and_then(|leader| host.voter_cards().remove(&leader));
+        self.is_leader_lost.store(card.is_some_and(|card| !card.is_led), Ordering::Relaxed);
+        // Also on nodes that do not vote: the time is that since the last look.
+        self.leaderless();
     }
 
     /// Lets the voters decide on a command. The command is repeated until the time is over; all commands
@@ -399,20 +416,28 @@ impl Agreement {
         request: ToLeader,
         within: Duration,
     ) -> Result<LeaderAnswer, CallError> {
-        let leader = self.leader().ok_or(CallError::Unavailable)?;
-        if leader == self.me.name {
-            return Ok(self.answer_leader(&self.me, request).await);
-        }
-        let peer = host.peer(&leader).ok_or(CallError::Unavailable)?;
-        match wire::ask(host, &peer, &Request::Leader(request), within).await {
-            Ok(Reply::Leader(answer)) => Ok(answer),
-            Ok(_) | Err(AskError::NoDirectory) => Err(CallError::Unavailable),
-            Err(AskError::Call(error)) => Err(error),
-        }
+        let (leader, log) = (self.leader().ok_or(CallError::Unavailable)?, self.log());
+        let answer = if leader == self.me.name {
+            self.answer_leader(&self.me, request).await
+        } else {
+            let peer = host.peer(&leader).ok_or(CallError::Unavailable)?;
+            match wire::ask(host, &peer, &Request::Leader(request), within).await {
+                Ok(Reply::Leader(answer)) => answer,
+                // An answer that cannot be read does not show that nothing was decided.
+                Ok(_) | Err(AskError::NoDirectory) => return Err(CallError::Lost),
+                Err(AskError::Call(error)) => return Err(error),
+            }
+        };
+        // A session or a revision means nothing in the log that this node has turned to meanwhile.
+        if log.is_some() && log != self.log() { Err(CallError::Lost) } else { Ok(answer) }
     }
 
     fn heard(&self, leader: Option<NodeName>) {
         *self.told.lock().ignore_poison() = Some((leader, Instant::now()));
+    }
+
+    fn forget_leader(&self) {
+        *self.told.lock().ignore_poison() = None;
     }
 
     fn told(&self) -> Option<(Option<NodeName>, Instant)> {

@@ -137,11 +137,13 @@ impl Agreed {
         self.digest.get()
     }
 
-    /// Returns the state at the beginning of a new log, without sessions and names.
+    /// Returns the state at the beginning of a new log, without sessions and names. No record keeps a revision before
+    /// this one: a record of another log could have the same.
     #[must_use]
     pub(super) fn only_records(mut self, revision: Revision) -> Self {
-        // Else a record of another log could have the same revision.
-        self.records.values_mut().for_each(|record| record.revision = revision);
+        for record in self.records.values_mut() {
+            record.revision = record.revision.max(revision);
+        }
         Self { records: self.records, ..Self::default() }.indexed()
     }
 

@@ -81,7 +81,7 @@ async fn a_vote_is_given_once_even_across_a_restart() {
     drop((log, machine));
     let (mut log, _) = open(store(folder.path()).await.unwrap()).unwrap();
     assert_eq!(openraft::RaftLogReader::read_vote(&mut log).await.unwrap(), Some(vote));
-    assert!(!log.is_blank());
+    assert!(log.is_blank(), "a vote is no part of a log");
 }
 
 #[tokio::test]

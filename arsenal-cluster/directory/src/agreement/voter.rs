@@ -10,10 +10,15 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _, name::NodeName};
+use arsenal_core::{
+    defect::Defect,
+    lean::{CollectInserting as _, inserted},
+    locks::IgnorePoison as _,
+    name::NodeName,
+};
 use arsenal_network::uptime::Uptime;
 use openraft::{
-    EmptyNode,
+    ChangeMembers, EmptyNode,
     async_runtime::watch::WatchReceiver as _,
     errors::{ClientWriteError, RaftError},
 };
@@ -25,16 +30,15 @@ use tokio::{
 use super::{
     LeaderAnswer, VoterId,
     answering::IncomingSnapshot,
-    command::{Command, NOTHING, revision},
+    change::{Group, LogCopy, Position},
+    command::{Command, Expected, NOTHING, Revision, era_of, index_of, revision},
     condition::Progress,
     election::HeardLeader,
-    formation::Group,
     hearing::Hearing,
     lease::{LEADER_LEASE, LEASE, MARGIN},
-    log_facts::LogFacts,
+    log_facts::{CONFIGURED, LogFacts},
     raft::{Log, Machine, Peers, Raft, config},
     shared::Shared,
-    state::Agreed,
     storage::{FIRST_ERA, Opened},
 };
 use crate::Host;
@@ -42,8 +46,11 @@ use crate::Host;
 /// The length of the log from which on it is replaced by a snapshot, however few entries it has.
 const LOG_BYTES_MAX: usize = 64 << 20;
 
-/// Maximum time for a new voter to catch up before other steps are considered.
-const TAUGHT_WITHIN: Duration = Duration::from_secs(5);
+/// Maximum time for a change of the group before other steps are considered.
+const CHANGED_WITHIN: Duration = Duration::from_secs(5);
+
+/// The time from reading a copy for a recovery until the new log is known everywhere. Later decisions are held back.
+const PAUSED_FOR: Duration = Duration::from_secs(5);
 
 /// The time for which a leader counts after its last message: several of its heartbeats.
 const HEARD_WITHIN: Duration = Duration::from_secs(1);
@@ -73,8 +80,12 @@ pub(super) struct Voter {
     pub(super) is_repairing: AtomicBool,
     /// The time since which this voter knows that the log of its era is settled.
     settled_at: Mutex<Option<Instant>>,
-    /// True while this voter takes its records to another log.
-    is_finishing: AtomicBool,
+    /// True once this voter has seen that its log takes clients.
+    is_settled: AtomicBool,
+    /// The time until which it refuses clients, because a recovery has read its copy.
+    paused_until: Mutex<Option<Instant>>,
+    /// The version of the list that the group is to have, and the time since which this voter knows it.
+    goal: Mutex<(u64, Instant)>,
     _writing: JoinSet<()>,
 }
 
@@ -124,7 +135,9 @@ impl Voter {
             is_caught_up: AtomicBool::new(false),
             is_repairing: AtomicBool::new(false),
             settled_at: Mutex::default(),
-            is_finishing: AtomicBool::new(false),
+            is_settled: AtomicBool::new(false),
+            paused_until: Mutex::default(),
+            goal: Mutex::new((0, Instant::now())),
             _writing: opened.writing,
         })
     }
@@ -137,7 +150,7 @@ impl Voter {
         self.id.store
     }
 
-    /// True if the store of this voter was never used.
+    /// True if the store of this voter has nothing of a log. It may have a vote.
     pub(super) fn is_blank(&self) -> bool {
         self.log.is_blank()
     }
@@ -197,30 +210,68 @@ impl Voter {
         });
     }
 
-    /// Decides on nothing more, and returns the records of all decisions so far. Entries that nobody has confirmed to
-    /// this voter count, too.
-    pub(super) async fn finish(&self) -> Result<Agreed, String> {
-        self.is_finishing.store(true, Ordering::Relaxed);
-        if self.leads().is_some() {
-            // Answered after all earlier commands.
-            let last = self.raft.client_write(NOTHING);
-            let written = timeout(TAUGHT_WITHIN, last).await;
-            if !matches!(written, Ok(Ok(_))) {
-                self.go_on();
-                return Err(String::from("the other voters do not answer"));
-            }
+    /// Returns all that this voter has of its log.
+    pub(super) fn copy(&self) -> LogCopy {
+        let (confirmed, agreed) = self.shared.copy();
+        if self.is_blank() {
+            return LogCopy::default();
         }
-        let (_, agreed) = self.shared.copy();
-        let mut agreed = Agreed::clone(&agreed);
-        for (index, command) in self.log.commands_after(self.machine.applied_index()) {
-            agreed.apply(revision(self.era, index), &command);
-        }
-        Ok(agreed)
+        // Until the snapshot of its era has arrived, the node still has the state of an earlier one.
+        let (confirmed, agreed) = if era_of(confirmed) == self.era {
+            (confirmed, agreed)
+        } else {
+            (revision(self.era, 0), Arc::default())
+        };
+        let commands = self.log.commands_after(Some(index_of(confirmed))).into_iter();
+        let unconfirmed = commands.map(|(index, command)| (revision(self.era, index), command));
+        let metrics = self.raft.metrics();
+        let group = metrics.borrow_watched().membership_config.get_joint_config().clone();
+        let position = Position { confirmed, last_entry: Some(self.last_entry()) };
+        LogCopy { position, agreed, unconfirmed: unconfirmed.collect(), group }
     }
 
-    /// Decides again.
-    pub(super) fn go_on(&self) {
-        self.is_finishing.store(false, Ordering::Relaxed);
+    /// Refuses clients for the time in which a new log takes the place of this one, and waits for their earlier commands.
+    pub(super) async fn pause(&self) {
+        *self.paused_until.lock().ignore_poison() = Some(Instant::now() + PAUSED_FOR);
+        if self.leads().is_some() {
+            // Without an answer, the entries are in the copy all the same.
+            let _written = timeout(LEADER_LEASE, self.raft.client_write(NOTHING)).await.map(drop);
+        }
+    }
+
+    /// Returns the time for which the list with this version has been the goal of this voter.
+    pub(super) fn time_with_goal(&self, version: u64) -> Duration {
+        let (known, since) = &mut *self.goal.lock().ignore_poison();
+        if std::mem::replace(known, version) != version {
+            *since = Instant::now();
+        }
+        since.elapsed()
+    }
+
+    /// Lets the log say who began it, and for which list its group is complete.
+    pub(super) async fn write_facts(&self, list: u64) -> Result<(), String> {
+        let (facts, expected) = match self.shared.look(LogFacts::read) {
+            Some(known) => (LogFacts { list: known.list.max(list), ..known }, Expected::Anything),
+            // An earlier leader may have written them in an entry that is not applied yet.
+            None => (LogFacts { begun_by: self.store(), list, begun_for: 0 }, Expected::Nothing),
+        };
+        let put = Command::Put { key: LogFacts::key(), value: facts.to_text(), expected };
+        self.raft.client_write(put).await.map(drop).map_err(|error| error.to_string())
+    }
+
+    /// Returns true if the log can be told from others, and a majority of its voters has it. Before that, a decision
+    /// could be lost with one disk, or in a recovery.
+    async fn takes_clients(&self) -> bool {
+        if self.is_settled.load(Ordering::Relaxed) {
+            return true;
+        }
+        if self.shared.look(LogFacts::read).is_none() && self.write_facts(CONFIGURED).await.is_err()
+        {
+            return false;
+        }
+        let is_settled = self.shared.look(LogFacts::is_settled);
+        self.is_settled.store(is_settled, Ordering::Relaxed);
+        is_settled
     }
 
     /// True if names can be granted: owners of an earlier log do not act any more.
@@ -234,11 +285,26 @@ impl Voter {
         self.era == FIRST_ERA || settled_at.elapsed() > LEADER_LEASE + LEASE + MARGIN
     }
 
-    /// Returns the members of the group, if this voter leads it.
-    pub(super) fn leads_group(&self) -> Option<Group> {
+    /// Returns the members of the group, if this voter leads it. `choice` is the revision of the last choice of voters.
+    pub(super) fn leads_group(&self, choice: Revision) -> Option<Group> {
         self.leads()?;
-        let voters = self.raft.voter_ids().collect_inserting();
-        Some(Group { voters, learners: self.raft.learner_ids().collect_inserting() })
+        let metrics = self.raft.metrics();
+        let metrics = metrics.borrow_watched();
+        let membership = &metrics.membership_config;
+        let mut sets = membership.get_joint_config().clone();
+        if Defect::JointKept.is_present() {
+            sets = vec![membership.voter_ids().collect_inserting()];
+        }
+        let changed_at = membership.log_id().map(|id| id.index);
+        let needed = changed_at.max(Some(index_of(choice)));
+        let progress = metrics.replication.iter().flatten();
+        let caught_up = progress.filter(|(_, matched)| matched.map(|id| id.index) >= needed);
+        Some(Group {
+            is_joint: sets.len() > 1,
+            voters: sets.pop()?,
+            learners: membership.membership().learner_ids().collect_inserting(),
+            caught_up: caught_up.map(|(id, _)| id.clone()).collect_inserting(),
+        })
     }
 
     /// Returns the reason for which the library has given up, usually an error of the disk.
@@ -253,19 +319,24 @@ impl Voter {
 
     /// Adds a voter that learns first.
     pub(super) async fn teach(&self, new: VoterId) -> Result<(), String> {
-        let taught = self.raft.add_learner(new, EmptyNode {}, true);
-        match timeout(TAUGHT_WITHIN, taught).await {
-            Ok(result) => result.map(drop).map_err(|error| error.to_string()),
-            Err(_elapsed) => Err(String::from("it has not caught up yet")),
-        }
+        let learners = inserted([(new, EmptyNode {})]);
+        self.change_group(ChangeMembers::AddNodes(learners)).await
+    }
+
+    /// Removes a learner.
+    pub(super) async fn dismiss(&self, learner: VoterId) -> Result<(), String> {
+        self.change_group(ChangeMembers::RemoveNodes(inserted([learner]))).await
     }
 
     /// Replaces the voters of the group.
     pub(super) async fn replace(&self, voters: BTreeSet<VoterId>) -> Result<(), String> {
-        let changed = self.raft.change_membership(voters, false);
-        match timeout(TAUGHT_WITHIN, changed).await {
+        self.change_group(ChangeMembers::ReplaceAllVoters(voters)).await
+    }
+
+    async fn change_group(&self, change: ChangeMembers<VoterId, EmptyNode>) -> Result<(), String> {
+        match timeout(CHANGED_WITHIN, self.raft.change_membership(change, false)).await {
             Ok(result) => result.map(drop).map_err(|error| error.to_string()),
-            Err(_elapsed) => Err(String::from("the new voters do not answer")),
+            Err(_elapsed) => Err(String::from("too few voters answer")),
         }
     }
 
@@ -298,10 +369,11 @@ impl Voter {
 
     /// Decides on a command, if this voter leads.
     pub(super) async fn decide(&self, command: Command) -> LeaderAnswer {
-        let is_refused = self.is_finishing.load(Ordering::Relaxed)
+        let paused_until = *self.paused_until.lock().ignore_poison();
+        let is_refused = paused_until.is_some_and(|until| Instant::now() < until)
             || self.is_repairing.load(Ordering::Relaxed)
             || (matches!(command, Command::Claim { .. }) && !self.may_grant());
-        if is_refused {
+        if is_refused || !self.takes_clients().await {
             return LeaderAnswer::NotLeader(None);
         }
         // A node of an earlier release does not check this. The entry would stop all later ones.

@@ -14,7 +14,7 @@ use crate::{
     VoterList,
     agreement::{
         VoterCard,
-        raft::format::Position,
+        raft::format,
         storage::{SimulatedDisk, Storage},
     },
     names::LostName,
@@ -64,7 +64,7 @@ async fn append(
     indexes: Option<RangeInclusive<u64>>,
     committed: u64,
 ) -> bool {
-    let id = |(term, index)| Position { term, index }.into();
+    let id = |(term, index)| format::Position { term, index }.into();
     let entries =
         indexes.into_iter().flatten().map(|index| RaftEntry::new_blank(id((term, index))));
     let request = AppendEntriesRequest {

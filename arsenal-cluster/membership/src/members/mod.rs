@@ -201,17 +201,37 @@ impl Members {
     /// Applies the voters that an operator chose. Returns the new list, which replaces all known
     /// lists.
     pub fn elect(&mut self, voters: BTreeSet<NodeName>, now: Instant) -> Electorate {
-        let version = self.next_version();
+        let list = self.draft(self.next_version(), voters, None);
+        self.adopt(list.clone(), now);
+        list
+    }
+
+    /// Returns a list that would replace all known lists, and one that the voters have recorded.
+    #[doc(hidden)]
+    pub fn draft(
+        &self,
+        version: u64,
+        voters: BTreeSet<NodeName>,
+        recorded: Option<&Electorate>,
+    ) -> Electorate {
         let told = self.others.values().filter_map(|state| state.facts.as_ref());
         let told = told.map(|(facts, _)| &facts.electorate);
         let seen = self.split.iter().filter_map(|split| split.theirs.as_ref());
-        let known: Vec<&Electorate> = told.chain(seen).chain([&self.adopted]).collect();
-        self.adopted = Electorate::in_place_of(version, voters, &known);
-        self.live_voters_changed_at = now;
-        let (version, voters) = (version, self.adopted.voters.clone());
-        self.changes.push(Change::Voters { version, voters });
+        let known: Vec<&Electorate> =
+            told.chain(seen).chain(recorded).chain([&self.adopted]).collect();
+        Electorate::in_place_of(version, voters, &known)
+    }
+
+    /// Uses a list from now on, if it replaces the present one.
+    #[doc(hidden)]
+    pub fn adopt(&mut self, list: Electorate, now: Instant) {
+        if list.succeeds(&self.adopted) {
+            self.changes
+                .push(Change::Voters { version: list.version, voters: list.voters.clone() });
+            self.adopted = list;
+            self.live_voters_changed_at = now;
+        }
         self.judge(now);
-        self.adopted.clone()
     }
 
     /// The same as [`Self::take_all_changes`], without the changes that the released type cannot hold.

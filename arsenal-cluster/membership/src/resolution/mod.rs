@@ -7,7 +7,10 @@
 mod model;
 pub mod plan;
 mod warnings;
+mod way;
 
 pub use model::{Resolution, VoterList};
 pub use plan::VotersRefused;
 pub use plan::{Plan, plan, refused};
+#[doc(hidden)]
+pub use way::Way;

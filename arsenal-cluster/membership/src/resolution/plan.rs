@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use arsenal_core::{lean::CollectInserting as _, membership::NodeStatus, name::NodeName};
 
 use super::{
-    Resolution, VoterList,
+    Resolution, VoterList, Way,
     warnings::{effects, warnings},
 };
 use crate::{
-    Evidence,
+    Electorate, Evidence,
     partitions::{Known, PartitionSide, looks, sides},
 };
 
@@ -25,8 +25,14 @@ pub struct Plan<'a> {
     pub voters: &'a BTreeSet<NodeName>,
     /// The version of the new list.
     pub version: u64,
-    /// True if the voters have decided on nothing for a while.
+    /// True if no voter that answers has had a leader for a while.
     pub is_stuck: bool,
+    /// True if a new log has begun, which a majority has not joined yet.
+    pub is_recovering: bool,
+    /// The list that the voters have decided on, and that their log has not moved to yet.
+    pub pending: Option<&'a Electorate>,
+    /// The nodes that answer, and run an earlier release.
+    pub earlier_releases: &'a BTreeSet<NodeName>,
 }
 
 /// The reason why a name cannot be a voter.
@@ -44,32 +50,29 @@ pub enum VotersRefused {
 #[doc(hidden)]
 pub fn plan(plan: Plan<'_>) -> Resolution {
     let Known { own, others, quorum, .. } = plan.known;
-    // A node that is alive to other nodes receives the list from them.
-    let with_status = |is_meant: fn(NodeStatus) -> bool| {
-        let meant = others.iter().filter(move |(_, state)| is_meant(state.status));
-        meant.map(|(name, _)| name.clone())
-    };
-    let reached = with_status(|status| !matches!(status, NodeStatus::Down | NodeStatus::Left));
-    let asked: BTreeSet<NodeName> = reached.chain([own.name.clone()]).collect_inserting();
+    let asked = plan.reached();
+    let down = others.iter().filter(|(_, state)| state.status == NodeStatus::Down);
     let deciding_side = deciding_side(plan);
     let before = VoterList::from(own.electorate.clone());
-    // Undisputed voters that decide already need no new version.
-    let is_change =
-        before.voters != *plan.voters || !plan.known.evidence.is_empty() || plan.is_stuck;
-    let version = if is_change { plan.version } else { before.version };
+    let repeated = plan.pending.filter(|pending| pending.voters == *plan.voters);
+    let version = match plan.way() {
+        Way::Unchanged => before.version,
+        Way::ByLog => repeated.map_or(plan.version, |pending| pending.version),
+        Way::Recovery => plan.version,
+    };
     Resolution {
         is_done: false,
         node: own.name.clone(),
         verdict_before: quorum.verdict,
         after: VoterList { version, voters: plan.voters.clone() },
         decides_here: deciding_side.as_ref().is_some_and(|side| side.contains(&own.name)),
-        effects: effects(plan, &asked, deciding_side.as_ref(), is_change),
+        effects: effects(plan, &asked, deciding_side.as_ref(), version),
         warnings: warnings(plan, &asked, deciding_side.as_ref()),
         deciding_side: deciding_side
             .map(|side| PartitionSide { members: side.into_iter().collect() }),
         before,
         asked,
-        unreached: with_status(|status| status == NodeStatus::Down).collect_inserting(),
+        unreached: down.map(|(name, _)| name.clone()).collect_inserting(),
         adopted: None,
         pending: None,
         is_kept: None,

@@ -5,7 +5,7 @@ use tokio::time::Instant;
 
 use super::*;
 use crate::{
-    Electorate, MemberState, NodeFacts,
+    MemberState, NodeFacts,
     samples::{facts, name, names, reached, stranger},
 };
 
@@ -17,6 +17,8 @@ struct Scene {
     evidence: Vec<Evidence>,
     duplicates: BTreeMap<NodeName, BTreeSet<u64>>,
     is_stuck: bool,
+    pending: Option<Electorate>,
+    earlier_releases: BTreeSet<NodeName>,
 }
 
 /// Creates node `a` with these voters. It is connected to `live`, and `gone` are down.
@@ -41,7 +43,9 @@ fn scene(verdict: Verdict, voters: &str, live: &str, gone: &str) -> Scene {
         quorum,
         evidence: Vec::new(),
         duplicates: BTreeMap::new(),
-        is_stuck: false,
+        is_stuck: verdict == Verdict::Minority,
+        pending: None,
+        earlier_releases: BTreeSet::new(),
     }
 }
 
@@ -55,7 +59,16 @@ impl Scene {
     fn plan(&self, voters: &str) -> Resolution {
         let voters = names(voters);
         let (known, duplicates) = (self.known(), &self.duplicates);
-        plan(Plan { known, duplicates, voters: &voters, version: 2, is_stuck: self.is_stuck })
+        plan(Plan {
+            known,
+            duplicates,
+            voters: &voters,
+            version: 2 + u64::from(self.pending.is_some()),
+            is_stuck: self.is_stuck,
+            is_recovering: false,
+            pending: self.pending.as_ref(),
+            earlier_releases: &self.earlier_releases,
+        })
     }
 }
 
@@ -96,6 +109,32 @@ fn voters_that_are_lost_for_good_are_replaced_with_a_warning() {
     assert_eq!((side(&still_lost), still_lost.decides_here), (None, false));
     assert!(warns(&still_lost, "the new voters b, c are unreachable"), "{still_lost:?}");
     assert!(warns(&still_lost, "no side"), "{still_lost:?}");
+    assert!(!warns(&plan, "refused"), "{plan:?}");
+    assert!(warns(&scene.plan("a b d"), "a new log needs all of the chosen voters: start b"));
+}
+
+#[test]
+fn voters_that_decide_hand_over_only_to_a_majority_that_answers() {
+    let scene = scene(Verdict::Majority, "a b c", "b d", "c");
+    assert!(!warns(&scene.plan("a c d"), "refused"));
+    assert!(warns(&scene.plan("c d"), "most of the chosen voters do not answer: start c"));
+}
+
+#[test]
+fn the_voters_do_not_change_during_an_upgrade() {
+    let scene = Scene { earlier_releases: names("b"), ..scene(Verdict::Whole, "a", "b", "") };
+    assert!(warns(&scene.plan("a b"), "runs on b: upgrade or stop"));
+    assert!(!warns(&scene.plan("a"), "refused"), "nothing changes");
+}
+
+#[test]
+fn a_change_that_is_under_way_is_repeated_or_replaced() {
+    let pending = Some(Electorate::new(2, names("b")));
+    let scene = Scene { pending, ..scene(Verdict::Whole, "a", "b", "") };
+    assert_eq!(scene.plan("b").after.version, 2);
+    let back = scene.plan("a");
+    assert_eq!(back.after.version, 3);
+    assert!(warns(&back, "a change to b that has not finished"), "{back:?}");
 }
 
 #[test]

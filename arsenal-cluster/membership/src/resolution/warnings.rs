@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use arsenal_core::{lean::CollectInserting as _, name::NodeName};
 
-use super::plan::Plan;
+use super::{Plan, Way};
 use crate::STABLE_AFTER;
 
 /// Returns the effects of the plan.
@@ -12,9 +12,9 @@ pub(super) fn effects(
     plan: Plan<'_>,
     asked: &BTreeSet<NodeName>,
     deciding_side: Option<&BTreeSet<NodeName>>,
-    is_change: bool,
+    version: u64,
 ) -> Vec<String> {
-    if !is_change {
+    if plan.way() == Way::Unchanged {
         return vec![String::from(
             "nothing: these voters decide already, and no reachable node uses another list",
         )];
@@ -31,17 +31,21 @@ pub(super) fn effects(
         None => String::from("no node can decide until more than half of these voters connect"),
     };
     let records = if plan.is_stuck {
-        "the children and sandboxes of the newest copy among these voters are kept; strict processes \
-         start again"
+        "a new log begins, which needs all of these voters, from the best copy that any reachable node \
+         has; what other copies have more is held back; strict processes start again"
+    } else if plan.may_need_new_log() {
+        "if the sides kept logs of their own, a new log begins, which needs all of these voters, and \
+         strict processes start again. It continues the log that most of these voters have. The records of \
+         a separate cluster are merged; those whose names are taken, and those of a side that split off, \
+         are held back"
     } else {
-        "no process is stopped or started, unless the voters kept separate children and sandboxes: \
-         those are merged, and strict processes start again"
+        "the present voters decide until the new ones have the log; nothing is lost"
     };
     vec![
         format!(
             "{} use version {} of the voter list: {}",
             NodeName::listed(asked),
-            plan.version,
+            version,
             NodeName::listed(plan.voters)
         ),
         decides,
@@ -71,8 +75,14 @@ pub(super) fn warnings(
             )
         })
         .collect();
+    warnings.extend(plan.obstacle().map(|obstacle| format!("refused for now: {obstacle}")));
+    if let Some(pending) = plan.pending.filter(|pending| pending.voters != *plan.voters) {
+        let voters = NodeName::listed(&pending.voters);
+        warnings
+            .push(format!("this takes the place of a change to {voters} that has not finished"));
+    }
     let unreached: BTreeSet<NodeName> = before.difference(asked).cloned().collect_inserting();
-    if unreached.len() * 2 > before.len() {
+    if plan.way() == Way::Recovery && unreached.len() * 2 > before.len() {
         warnings.push(format!(
             "{} vote by the old list and are unreachable from here: if they run, they can decide \
              without this side until they receive the new list. Make sure that they do not run",

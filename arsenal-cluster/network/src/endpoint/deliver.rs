@@ -23,8 +23,9 @@ use super::{
 };
 use crate::{Down, FRAME_BYTES_MAX, Peer, PeerId, Sink};
 
-/// The maximum length of a reply body.
-const REPLY_BYTES_MAX: usize = FRAME_BYTES_MAX - HEAD_BYTES;
+/// The maximum length of the body of a request or a reply.
+#[doc(hidden)]
+pub const BODY_BYTES_MAX: usize = FRAME_BYTES_MAX - HEAD_BYTES;
 
 /// The sink of an endpoint. Its reference is weak, so it does not keep the endpoint alive.
 pub(super) struct Deliver(pub(super) Weak<Endpoint>);
@@ -155,10 +156,13 @@ fn time_left(endpoint: &Endpoint, path: &Path, clock: u64, timeout_ms: u32) -> O
 /// frozen to all peers. In a task, the operation blocks only one thread of the runtime.
 fn serve(endpoint: &Arc<Endpoint>, path: &Arc<Path>, id: u64, body: Bytes, time_left: Duration) {
     let from = &path.peer().id;
+    // First: an urgent request takes effect as soon as the handler sees it, and a refusal says that it did not run.
+    let Some(permit) = path.served().permit(id, Priority::Urgent) else {
+        return endpoint.refuse(from, id, Refusal::Overloaded);
+    };
     let urgent = catch_unwind(AssertUnwindSafe(|| endpoint.handler.urgent(from, &body, time_left)));
     let Ok(urgent) = urgent else { return endpoint.refuse(from, id, Refusal::Crashed) };
-    let priority = if urgent.is_some() { Priority::Urgent } else { Priority::Usual };
-    let Some(permit) = path.served().permit(id, priority) else {
+    let Some(permit) = (if urgent.is_some() { Some(permit) } else { permit.into_usual() }) else {
         return endpoint.refuse(from, id, Refusal::Overloaded);
     };
     let deadline = Instant::now() + time_left;
@@ -198,7 +202,7 @@ async fn run(
 impl Endpoint {
     fn reply(&self, path: &Path, id: u64, outcome: Result<Bytes, Refusal>) {
         let frame = match outcome {
-            Ok(body) if body.len() > REPLY_BYTES_MAX => {
+            Ok(body) if body.len() > BODY_BYTES_MAX => {
                 Frame::Reply { id, body: self.handler.reply_too_large() }
             }
             Ok(body) => Frame::Reply { id, body },

@@ -83,6 +83,15 @@ pub(super) enum Refusal {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Malformed;
 
+/// Returns the body of a request or of a reply; `None` for other frames.
+pub(crate) fn body_of_call(frame: Bytes) -> Option<Bytes> {
+    let (Frame::Request { body, .. } | Frame::Reply { body, .. }) = Frame::decode(frame).ok()?
+    else {
+        return None;
+    };
+    Some(body)
+}
+
 impl Frame {
     pub(super) fn encode(&self) -> Bytes {
         static EMPTY: Bytes = Bytes::new();

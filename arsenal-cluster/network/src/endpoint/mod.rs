@@ -34,10 +34,15 @@ use std::{
 };
 
 use arsenal_core::{defect::Defect, envelope::READS_UP_TO, locks::IgnorePoison as _};
-use tokio::{runtime::Handle, task::JoinSet, time::MissedTickBehavior};
+use tokio::{
+    runtime::Handle,
+    task::JoinSet,
+    time::{MissedTickBehavior, sleep},
+};
 
-use self::{deliver::Deliver, frame::Frame, path::Path, served::Served};
+pub(crate) use self::frame::body_of_call;
 pub use self::{
+    deliver::BODY_BYTES_MAX,
     handler::Handler,
     in_flight_bytes::UNREAD_BYTES_MAX,
     incoming::Incoming,
@@ -47,7 +52,16 @@ pub use self::{
     served::{Priority, SERVED_MAX, URGENT_MAX},
     window::{STREAM_BYTES_MAX, STREAM_ITEMS_MAX},
 };
+use self::{
+    deliver::Deliver,
+    frame::Frame,
+    path::Path,
+    served::{Served, UsualRequests},
+};
 use crate::{Network, PeerId, uptime::Uptime};
+
+/// The time without requests, on top of a round trip, after which a node that has left may end.
+const QUIET_FOR: Duration = Duration::from_millis(50);
 
 /// The heartbeat interval: each peer is pinged this often, whether or not the last ping was
 /// answered.
@@ -163,6 +177,22 @@ impl Endpoint {
         let paths = std::mem::take(&mut *self.paths());
         for path in paths.values() {
             path.lose_all();
+        }
+    }
+
+    /// Waits until no operation has run for a peer for a moment. In that moment, the last replies are written, and
+    /// requests that were already on their way arrive.
+    #[doc(hidden)]
+    pub async fn finish_requests(&self) {
+        let mut last = None;
+        loop {
+            let UsualRequests { begun, running } = self.served.usual_requests();
+            if running == 0 && last == Some(begun) {
+                return;
+            }
+            last = (running == 0).then_some(begun);
+            let round_trips = self.peers().into_iter().filter_map(|peer| peer.rtt);
+            sleep(QUIET_FOR + round_trips.max().unwrap_or_default()).await;
         }
     }
 

@@ -2,7 +2,10 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{Arc, Mutex, MutexGuard},
+    sync::{
+        Arc, Mutex, MutexGuard,
+        atomic::{AtomicU64, Ordering},
+    },
 };
 
 use arsenal_core::locks::IgnorePoison as _;
@@ -29,6 +32,16 @@ pub(super) struct Served {
     runtime: Handle,
     /// The runtime for urgent requests.
     urgent: Handle,
+    /// Number of usual requests that have begun.
+    begun: AtomicU64,
+    /// Each usual request that runs holds a clone.
+    running: Arc<()>,
+}
+
+/// The numbers of the requests that are not urgent.
+pub(super) struct UsualRequests {
+    pub(super) begun: u64,
+    pub(super) running: usize,
 }
 
 /// The running requests of one peer, by their ids. They outlive paths: when a peer reconnects, the
@@ -60,6 +73,17 @@ pub(super) struct Permit {
     peer: Arc<ServedPeer>,
     id: u64,
     priority: Priority,
+    /// Counts a usual request while it runs.
+    counted: Option<Arc<()>>,
+}
+
+impl Permit {
+    /// Converts the permit of a request that is not urgent after all. Returns `None` if usual ones have no room.
+    pub(super) fn into_usual(mut self) -> Option<Self> {
+        self.priority = Priority::Usual;
+        let has_room = self.peer.running().len() <= SERVED_MAX;
+        has_room.then_some(self)
+    }
 }
 
 impl ServedPeer {
@@ -71,7 +95,7 @@ impl ServedPeer {
             return None;
         }
         running.insert(id, None);
-        Some(Permit { peer: Arc::clone(self), id, priority })
+        Some(Permit { peer: Arc::clone(self), id, priority, counted: None })
     }
 
     /// Cancels a request at its next await point, because the caller no longer waits for the reply.
@@ -91,7 +115,13 @@ impl Served {
     /// Creates the table. Urgent requests run on the current runtime.
     pub(super) fn new(runtime: Handle) -> Self {
         let urgent = Handle::current();
-        Self { peers: Mutex::default(), streams: Mutex::default(), runtime, urgent }
+        let (begun, running) = (AtomicU64::new(0), Arc::default());
+        Self { peers: Mutex::default(), streams: Mutex::default(), runtime, urgent, begun, running }
+    }
+
+    pub(super) fn usual_requests(&self) -> UsualRequests {
+        let running = Arc::strong_count(&self.running) - 1;
+        UsualRequests { begun: self.begun.load(Ordering::Relaxed), running }
     }
 
     /// Returns the requests of a peer, for its new path.
@@ -104,13 +134,17 @@ impl Served {
 
     /// Runs a request. The request receives its permit, and drops it when it no longer needs it.
     /// The request must end by itself at its deadline.
-    pub(super) fn run<F>(&self, permit: Permit, request: impl FnOnce(Permit) -> F)
+    pub(super) fn run<F>(&self, mut permit: Permit, request: impl FnOnce(Permit) -> F)
     where
         F: Future<Output = ()> + Send + 'static,
     {
         let (peer, id) = (Arc::clone(&permit.peer), permit.id);
         let runtime = match permit.priority {
-            Priority::Usual => &self.runtime,
+            Priority::Usual => {
+                self.begun.fetch_add(1, Ordering::Relaxed);
+                permit.counted = Some(Arc::clone(&self.running));
+                &self.runtime
+            }
             Priority::Urgent => &self.urgent,
         };
         let task = runtime.spawn(request(permit)).abort_handle();

@@ -10,6 +10,7 @@ use super::{
     link::{Fate, Link, LinkConditions},
     parcel::SimParcel,
 };
+use crate::endpoint::body_of_call;
 
 /// The maximum number of datagrams that wait for a node that does not read, like the buffer of a
 /// socket.
@@ -18,6 +19,9 @@ const DATAGRAMS_WAITING_MAX: usize = 4_096;
 /// The maximum number of connections that wait for a node that does not read, like the backlog of a
 /// listening socket. A further connection gets no answer.
 const CONNECTIONS_WAITING_MAX: usize = 4_096;
+
+/// Gets the sender, the receiver and the body of each request and each reply.
+pub(super) type Listener = Box<dyn FnMut(usize, usize, &[u8]) + Send>;
 
 /// The simulated network of a world. Nodes are numbered, and the address of a node never changes.
 pub(super) struct Wire {
@@ -29,6 +33,7 @@ pub(super) struct Wire {
     seed: u64,
     sequence: u64,
     traffic: Traffic,
+    pub(super) listener: Option<Listener>,
 }
 
 #[derive(Default)]
@@ -65,6 +70,7 @@ impl Wire {
             seed,
             sequence: 0,
             traffic: Traffic { fingerprint: Fnv::new().get(), ..Traffic::default() },
+            listener: None,
         }
     }
 
@@ -88,6 +94,11 @@ impl Wire {
 
     pub(super) fn send(&mut self, now: Duration, from: usize, to: usize, parcel: &SimParcel) {
         self.note(now, from, to, parcel);
+        if let (Some(listener), SimParcel::Frame { bytes, .. }) = (&mut self.listener, parcel)
+            && let Some(body) = body_of_call(bytes.clone())
+        {
+            listener(from, to, &body);
+        }
         match self.link(from, to).send(now, parcel) {
             Fate::Arrives(times) => {
                 for at in times {

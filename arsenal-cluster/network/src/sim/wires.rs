@@ -120,6 +120,12 @@ impl Wires {
         self.wire().traffic()
     }
 
+    /// Shows each request and each reply to a function when it is sent, after the numbers of its sender and its receiver.
+    #[doc(hidden)]
+    pub fn listen(&self, listener: impl FnMut(usize, usize, &[u8]) + Send + 'static) {
+        self.wire().listener = Some(Box::new(listener));
+    }
+
     fn wire(&self) -> MutexGuard<'_, Wire> {
         self.0.lock().ignore_poison()
     }

@@ -1,15 +1,30 @@
 //! Messages to processes of another node, as they are sent, and their delivery there.
+//!
+//! The request and the answer are those of the last release, each followed by a second value. A node that does not know
+//! that value ignores it.
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_core::process::ProcessAddress;
-use futures_util::future::{BoxFuture, ready};
-use ractor::{ActorCell, RpcReplyPort, concurrency::oneshot, message::SerializedMessage};
+use arsenal_actors::message::{Encoded, NotEnqueued, Signature, enqueue};
+use arsenal_core::{process::ProcessAddress, request_id::RequestId, telemetry::span_of_message};
+use arsenal_network::endpoint::BODY_BYTES_MAX;
+use bytes::Bytes;
+use futures_util::{
+    FutureExt as _,
+    future::{BoxFuture, ready},
+};
+use ractor::{ActorCell, concurrency::oneshot, message::SerializedMessage};
 use serde::{Deserialize, Serialize};
 use tokio::time::timeout;
 
 use super::Recipient;
-use crate::node::ClusterNode;
+use crate::node::{
+    ClusterNode,
+    direct::{DirectAnswer, decode_both, encode},
+};
+
+/// The largest reply to another node: a frame, less the bytes around the reply.
+pub(super) const REPLY_BYTES_MAX: usize = BODY_BYTES_MAX - 7;
 
 /// A message to a process of another node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,6 +35,15 @@ pub(crate) struct Delivery {
     pub(super) is_call: bool,
 }
 
+/// What follows a [`Delivery`].
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Attached {
+    pub(super) signature: Signature,
+    /// That of ractor, which has the context of a trace.
+    pub(super) metadata: Option<Vec<u8>>,
+    pub(super) request: Option<RequestId>,
+}
+
 /// The fate of the message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Delivered {
@@ -27,42 +51,87 @@ pub(crate) enum Delivered {
     Accepted,
     /// The reply to a call.
     Reply(Vec<u8>),
-    /// The process dropped the reply port, or ended.
+    /// The process dropped the reply port, or ended, unless a [`Failure`] follows.
     NoReply,
     /// The process is not on this node.
     NotHere,
 }
 
+/// What follows [`Delivered::NoReply`]. After that answer, no release sends the message again.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum Failure {
+    /// The message is not in the mailbox, for this reason.
+    Unreadable(String),
+    /// The reply has so many bytes.
+    ReplyTooLarge(usize),
+}
+
+pub(super) type Outcome = Result<Delivered, Failure>;
+
+/// Reads the answer of another node; `None` if it is none to a delivery.
+pub(super) fn read_outcome(answer: &[u8]) -> Option<Outcome> {
+    let (DirectAnswer::Delivered(delivered), failure) = decode_both(answer)? else { return None };
+    Some(failure.map_or(Ok(delivered), Err))
+}
+
 impl ClusterNode {
-    /// Puts a message into the mailbox of a process of this node, before this function returns. The future
-    /// waits for the reply.
-    pub(crate) fn deliver(
+    /// Delivers a message of another node before this function returns. The future returns the answer.
+    pub(crate) fn answer_delivery(
         self: &Arc<Self>,
         delivery: Delivery,
+        attached: Attached,
         time_left: Duration,
-    ) -> BoxFuture<'static, Delivered> {
-        let Some(cell) = self.recipient_here(&delivery.to) else {
-            return Box::pin(ready(Delivered::NotHere));
+    ) -> BoxFuture<'static, Option<Bytes>> {
+        let recipient = delivery.to.clone();
+        let answer = move |outcome: Outcome| {
+            let failure = match outcome {
+                Ok(Delivered::Reply(reply)) if reply.len() > REPLY_BYTES_MAX => {
+                    let (bytes, limit) = (reply.len(), REPLY_BYTES_MAX);
+                    tracing::warn!(%recipient, bytes, limit, "a reply is too large for another node");
+                    Failure::ReplyTooLarge(bytes)
+                }
+                Ok(delivered) => return Some(encode(&DirectAnswer::Delivered(delivered))),
+                Err(failure) => failure,
+            };
+            Some(encode(&(DirectAnswer::Delivered(Delivered::NoReply), failure)))
         };
-        let Delivery { variant, arguments: args, is_call, .. } = delivery;
-        if !is_call {
-            let message = SerializedMessage::Cast { variant, args, metadata: None };
-            let sent = cell.send_serialized(message);
-            let delivered = sent.map_or(Delivered::NotHere, |()| Delivered::Accepted);
-            return Box::pin(ready(delivered));
-        }
-        let (port, reply) = oneshot::<Vec<u8>>();
-        let reply_port: RpcReplyPort<Vec<u8>> = (port, time_left).into();
-        let message = SerializedMessage::Call { variant, args, reply: reply_port, metadata: None };
-        if cell.send_serialized(message).is_err() {
-            return Box::pin(ready(Delivered::NotHere));
-        }
-        Box::pin(async move {
-            match timeout(time_left, reply).await {
-                Ok(Ok(reply)) => Delivered::Reply(reply),
-                Ok(Err(_)) | Err(_) => Delivered::NoReply,
+        self.deliver(delivery, attached, time_left).map(answer).boxed()
+    }
+
+    /// Puts a message into the mailbox of a process of this node, before this function returns. The future
+    /// waits for the reply.
+    pub(super) fn deliver(
+        self: &Arc<Self>,
+        Delivery { to, variant, arguments: args, is_call }: Delivery,
+        Attached { signature, metadata, request }: Attached,
+        time_left: Duration,
+    ) -> BoxFuture<'static, Outcome> {
+        let Some(cell) = self.recipient_here(&to) else {
+            return Box::pin(ready(Ok(Delivered::NotHere)));
+        };
+        let (message, reply) = if is_call {
+            let (port, reply) = oneshot::<Vec<u8>>();
+            let port = (port, time_left).into();
+            (SerializedMessage::Call { variant, args, reply: port, metadata }, Some(reply))
+        } else {
+            (SerializedMessage::Cast { variant, args, metadata }, None)
+        };
+        let _in_request = request.map(|request| span_of_message(&request).entered());
+        let outcome = match (enqueue(&cell, Encoded { message, signature }), reply) {
+            (Ok(()), Some(reply)) => {
+                return Box::pin(async move {
+                    let reply = timeout(time_left, reply).await.ok().and_then(Result::ok);
+                    Ok(reply.map_or(Delivered::NoReply, Delivered::Reply))
+                });
             }
-        })
+            (Ok(()), None) => Ok(Delivered::Accepted),
+            (Err(NotEnqueued::Closed), _) => Ok(Delivered::NotHere),
+            (Err(NotEnqueued::Unreadable(why)), _) => {
+                tracing::warn!(recipient = %to, why, "a message of another node was refused");
+                Err(Failure::Unreadable(why))
+            }
+        };
+        Box::pin(ready(outcome))
     }
 
     /// Returns a process of this node.
@@ -73,11 +142,26 @@ impl ClusterNode {
         };
         self.processes().find(&ProcessAddress::Id(id)).ok()
     }
+}
 
-    /// Sends a message on to whoever has the name of a process now, because this node no longer does.
-    pub(crate) async fn forward(self: Arc<Self>, recipient: Recipient, message: SerializedMessage) {
-        if let Err(error) = self.transmit(&recipient, message, None, true).await {
-            tracing::warn!(%recipient, %error, "a message to a process that has moved was lost");
-        }
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::node::direct::decode;
+
+    #[test]
+    fn the_largest_reply_fits_into_a_frame() {
+        let answer = DirectAnswer::Delivered(Delivered::Reply(vec![0; REPLY_BYTES_MAX]));
+        assert!(encode(&answer).len() <= BODY_BYTES_MAX);
+    }
+
+    #[test]
+    fn the_last_release_reads_a_failure_as_no_reply() {
+        let failure = Failure::ReplyTooLarge(7);
+        let answer = encode(&(DirectAnswer::Delivered(Delivered::NoReply), &failure));
+        assert!(matches!(decode(&answer), Some(DirectAnswer::Delivered(Delivered::NoReply))));
+        assert_eq!(read_outcome(&answer), Some(Err(failure)));
+        let plain = encode(&DirectAnswer::Delivered(Delivered::NoReply));
+        assert_eq!(read_outcome(&plain), Some(Ok(Delivered::NoReply)));
     }
 }

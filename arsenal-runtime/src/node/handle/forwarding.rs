@@ -2,19 +2,20 @@
 
 use std::sync::Arc;
 
-use arsenal_core::context::NodeParts;
+use arsenal_actors::message::Encoded;
+use arsenal_core::{context::NodeParts, telemetry::current_request};
 use arsenal_node::component::{Component, ComponentError};
 use async_trait::async_trait;
 use futures_util::{
     FutureExt as _, StreamExt as _, future::poll_immediate, stream::FuturesUnordered,
 };
-use ractor::message::SerializedMessage;
 use tokio::sync::{Mutex, mpsc, watch};
 
-use crate::node::{ClusterNode, handle::Recipient};
+use super::{Recipient, transmit::Outgoing};
+use crate::node::ClusterNode;
 
 /// A message for a process that has moved.
-type Late = (Recipient, SerializedMessage, watch::Receiver<()>);
+type Late = (Outgoing, watch::Receiver<()>);
 
 /// The messages that this node has to send on.
 #[derive(Debug)]
@@ -41,8 +42,8 @@ impl Forwarding {
                 biased;
                 Some(()) = waiting.next() => {}
                 late = incoming.recv() => {
-                    let Some((to, message, under_way)) = late else { return };
-                    let forward = Arc::clone(runtime).forward(to, message);
+                    let Some((outgoing, under_way)) = late else { return };
+                    let forward = Arc::clone(runtime).forward(outgoing);
                     let mut forward = forward.map(|()| drop(under_way)).boxed();
                     // Sent with the first poll. Only the replies are waited for together.
                     if poll_immediate(&mut forward).await.is_none() {
@@ -77,9 +78,17 @@ impl ClusterNode {
     }
 
     /// Sends a message on to whoever has a name now, because the process that got it may not handle it.
-    pub(crate) fn redirect(&self, to: Recipient, message: SerializedMessage) {
+    pub(crate) fn redirect(&self, to: Recipient, encoded: Encoded) {
         let forwarding = &self.forwarding;
+        let outgoing = Outgoing { to, encoded, request: current_request(), is_passed_on: true };
         // The node may be ending.
-        let _gone = forwarding.late.send((to, message, forwarding.under_way.subscribe()));
+        let _gone = forwarding.late.send((outgoing, forwarding.under_way.subscribe()));
+    }
+
+    async fn forward(self: Arc<Self>, outgoing: Outgoing) {
+        let recipient = outgoing.to.clone();
+        if let Err(error) = self.transmit(outgoing, None).await {
+            tracing::warn!(%recipient, %error, "a message to a process that has moved may be lost");
+        }
     }
 }

@@ -3,8 +3,11 @@
 //! A [`Handle`] names a process. Messages go to wherever the process is at that moment: into its mailbox on
 //! the same node, over the network otherwise. A handle can be part of a message, and stays valid when the
 //! process is restarted or moves.
+//!
+//! A message is handled at most once: it is sent again only after an answer which shows that it was not delivered.
 
 mod delivery;
+mod error;
 mod forwarding;
 mod screens;
 mod transmit;
@@ -18,16 +21,21 @@ use arsenal_directory::Scope;
 use ractor::{BytesConvertable, Message, RpcReplyPort};
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Serialize};
-use tokio::time::{Duration, timeout};
+use tokio::time::{Duration, Instant, timeout};
 
+use self::transmit::Sent;
 pub(crate) use self::{
-    delivery::{Delivered, Delivery},
+    delivery::{Attached, Delivered, Delivery},
     forwarding::Forwarding,
 };
 pub use self::{
+    error::{HandleError, HandleErrorCause, Unreached},
     screens::{Fence, MovedAway},
     watch::{Watch, Watched},
 };
+
+/// The time by which a limit can end earlier on another node: frames carry whole milliseconds.
+const TIMERS_DIFFER_BY: Duration = Duration::from_millis(3);
 
 /// A process, by name or by id.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
@@ -43,29 +51,6 @@ pub enum Recipient {
 pub struct Handle<M> {
     recipient: Recipient,
     message: PhantomData<fn(M)>,
-}
-
-/// The reason why a message has not arrived, or has no reply.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Unreached {
-    /// There is no such process. The message was not delivered.
-    #[error("there is no process `{0}`")]
-    NoProcess(Recipient),
-    /// The process takes other messages, or its messages cannot be sent to other nodes.
-    #[error("{0}")]
-    WrongMessage(String),
-    /// The node of the process does not answer. The message may have arrived.
-    #[error("the node of `{0}` does not answer")]
-    NoAnswer(Recipient),
-    /// The process got the message, but there is no reply: it dropped the reply port, or ended.
-    #[error("`{0}` did not reply")]
-    NoReply(Recipient),
-    /// There is no reply in time.
-    #[error("no reply within {} ms", .0.as_millis())]
-    TimedOut(Duration),
-    /// The program has no running node.
-    #[error("there is no node in this program, or it has ended")]
-    NoNode,
 }
 
 impl<M: Message> Handle<M> {
@@ -90,12 +75,59 @@ impl<M: Message> Handle<M> {
     ///
     /// # Errors
     ///
-    /// The message was not delivered, as far as is known.
-    pub async fn send(&self, message: M) -> Result<(), Unreached> {
-        transmit::send(&self.recipient, message, None).await
+    /// The message is not known to be in the mailbox. [`HandleError::ran`] says if it may be.
+    pub async fn tell(&self, message: M) -> Result<(), HandleError> {
+        transmit::send(&self.recipient, message, None)
+            .await
+            .map(drop)
+            .map_err(|cause| self.error(cause))
     }
 
     /// Sends a message with a reply port, and waits for the reply.
+    ///
+    /// # Errors
+    ///
+    /// There is no reply. [`HandleError::ran`] says if the process has handled the message.
+    pub async fn ask<R: Send + 'static>(
+        &self,
+        message: impl FnOnce(RpcReplyPort<R>) -> M,
+        within: Duration,
+    ) -> Result<R, HandleError> {
+        let (port, reply) = ractor::concurrency::oneshot::<R>();
+        let message = message((port, within).into());
+        let began_at = Instant::now();
+        let replied = Calling::new(self.recipient.line(), async {
+            let sent = transmit::send(&self.recipient, message, Some(within)).await?;
+            reply.await.map_err(|_dropped| match sent {
+                Sent::Enqueued => HandleErrorCause::NoReply,
+                Sent::Replied => HandleErrorCause::UnreadableReply,
+            })
+        });
+        let timed_out = HandleErrorCause::TimedOut(within);
+        let cause = match timeout(within, replied).await {
+            Ok(Ok(reply)) => return Ok(reply),
+            // The ports on the way have the same limit, and one of them may close first.
+            Ok(Err(HandleErrorCause::NoReply | HandleErrorCause::UnreadableReply))
+                if began_at.elapsed() + TIMERS_DIFFER_BY >= within =>
+            {
+                timed_out
+            }
+            Ok(Err(HandleErrorCause::TimedOut(_))) | Err(_) => timed_out,
+            Ok(Err(cause)) => cause,
+        };
+        Err(self.error(cause))
+    }
+
+    /// The same as [`tell`](Self::tell), with an error that has fewer cases.
+    ///
+    /// # Errors
+    ///
+    /// The message was not delivered, as far as is known.
+    pub async fn send(&self, message: M) -> Result<(), Unreached> {
+        Ok(self.tell(message).await?)
+    }
+
+    /// The same as [`ask`](Self::ask), with an error that has fewer cases.
     ///
     /// # Errors
     ///
@@ -105,13 +137,11 @@ impl<M: Message> Handle<M> {
         message: impl FnOnce(RpcReplyPort<R>) -> M,
         within: Duration,
     ) -> Result<R, Unreached> {
-        let (port, reply) = ractor::concurrency::oneshot::<R>();
-        let message = message((port, within).into());
-        let replied = Calling::new(self.recipient.line(), async {
-            transmit::send(&self.recipient, message, Some(within)).await?;
-            reply.await.map_err(|_dropped| Unreached::NoReply(self.recipient.clone()))
-        });
-        timeout(within, replied).await.unwrap_or(Err(Unreached::TimedOut(within)))
+        Ok(self.ask(message, within).await?)
+    }
+
+    fn error(&self, cause: HandleErrorCause) -> HandleError {
+        HandleError { recipient: self.recipient.clone(), cause }
     }
 
     /// Follows the process: when it ends, moves, or can no longer be reached.

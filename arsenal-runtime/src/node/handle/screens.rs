@@ -5,10 +5,9 @@ use std::sync::{
     atomic::{AtomicBool, AtomicU64, Ordering},
 };
 
-use arsenal_actors::instrument::Screen;
+use arsenal_actors::{instrument::Screen, message::Encoded};
 use arsenal_core::process::ProcessName;
 use arsenal_directory::{Scope, agreement::Revision};
-use ractor::message::SerializedMessage;
 
 use super::Recipient;
 use crate::node::{ClusterNode, children_scope};
@@ -29,7 +28,7 @@ impl Screen for MovedAway {
 
     fn close(&self) {}
 
-    fn redirect(&self, message: SerializedMessage) {
+    fn redirect(&self, message: Encoded) {
         redirect(&self.runtime, Scope::default(), &self.name, message);
     }
 }
@@ -92,18 +91,13 @@ impl Screen for Fence {
         self.epoch_of_child.store(epoch, Ordering::Relaxed);
     }
 
-    fn redirect(&self, message: SerializedMessage) {
+    fn redirect(&self, message: Encoded) {
         let (scope, name) = &self.found_as;
         redirect(&self.runtime, scope.clone(), name, message);
     }
 }
 
-fn redirect(
-    runtime: &Weak<ClusterNode>,
-    scope: Scope,
-    name: &ProcessName,
-    message: SerializedMessage,
-) {
+fn redirect(runtime: &Weak<ClusterNode>, scope: Scope, name: &ProcessName, message: Encoded) {
     if let Some(runtime) = runtime.upgrade() {
         runtime.redirect(Recipient::Name(scope, name.clone()), message);
     }

@@ -1,21 +1,31 @@
 //! Finds the process of a message, and sends the message there.
 
-use std::{sync::Arc, time::Duration};
+use std::{any::type_name, sync::Arc, time::Duration};
 
-use arsenal_actors::instrument::records;
+use arsenal_actors::{
+    instrument::records,
+    message::{Encoded, encode_for_node},
+};
 use arsenal_core::{
     defect::Defect,
-    membership::Ran,
+    membership::CallError,
     process::{ProcessAddress, ProcessId},
+    request_id::RequestId,
+    telemetry::current_request,
 };
 use arsenal_directory::Scope;
+use arsenal_network::endpoint::BODY_BYTES_MAX;
+use bytes::Bytes;
 use ractor::{Message, MessagingErr, message::SerializedMessage};
 use tokio::time::{Instant, sleep};
 
-use super::{Delivered, Delivery, Recipient, Unreached};
+use super::{
+    Attached, Delivered, Delivery, HandleErrorCause as Cause, Recipient,
+    delivery::{Failure, Outcome, REPLY_BYTES_MAX, read_outcome},
+};
 use crate::node::{
     ClusterNode,
-    direct::{DirectAnswer, DirectRequest},
+    direct::{DirectRequest, Unread, encode},
 };
 
 /// The time for which a process that moves, or is being restarted, is looked for.
@@ -27,34 +37,59 @@ const LOOK_AGAIN: Duration = Duration::from_millis(20);
 /// The longest time for another node to accept a message without a reply.
 const ACCEPTED_WITHIN: Duration = Duration::from_secs(5);
 
+/// How far a message has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Sent {
+    /// It is in the mailbox.
+    Enqueued,
+    /// Another node has sent the reply, which is on its way to the port.
+    Replied,
+}
+
+/// An encoded message that is about to leave this node.
+#[derive(Debug)]
+pub(super) struct Outgoing {
+    pub(super) to: Recipient,
+    pub(super) encoded: Encoded,
+    /// The request on whose behalf it was sent.
+    pub(super) request: Option<RequestId>,
+    /// True if a process that has moved took it from its mailbox.
+    pub(super) is_passed_on: bool,
+}
+
+/// A message as another node gets it, and as this one does if the process has moved here meanwhile.
+struct Packed {
+    request: DirectRequest,
+    attached: Attached,
+    body: Bytes,
+}
+
 /// Sends a message to a process on any node.
 pub(super) async fn send<M: Message>(
     recipient: &Recipient,
     message: M,
     reply_within: Option<Duration>,
-) -> Result<(), Unreached> {
-    let runtime = ClusterNode::current().ok_or(Unreached::NoNode)?;
+) -> Result<Sent, Cause> {
+    let runtime = ClusterNode::current().ok_or(Cause::NoNode)?;
     let in_sandbox = runtime.in_sandbox(recipient);
     let recipient = in_sandbox.as_ref().unwrap_or(recipient);
     let process = runtime.locate(recipient, false).await?;
     if process.node != runtime.me().id.name {
-        let serialized = message.serialize().map_err(|_error| {
-            let name = std::any::type_name::<M>();
-            Unreached::WrongMessage(format!("`{name}` cannot be sent to other nodes"))
+        let encoded = encode_for_node(message).ok_or_else(|| {
+            Cause::WrongMessage(format!("`{}` cannot be sent to other nodes", type_name::<M>()))
         })?;
-        return runtime.transmit(recipient, serialized, reply_within, false).await;
+        let (to, request) = (recipient.clone(), current_request());
+        let outgoing = Outgoing { to, encoded, request, is_passed_on: false };
+        return runtime.transmit(outgoing, reply_within).await;
     }
     let cell = runtime.processes().find(&ProcessAddress::Id(process));
-    let cell = cell.map_err(|_gone| Unreached::NoProcess(recipient.clone()))?;
-    cell.send_message(message).map_err(|error| match error {
-        MessagingErr::InvalidActorType => {
-            let name = std::any::type_name::<M>();
-            Unreached::WrongMessage(format!("`{recipient}` takes no `{name}`"))
+    match cell.map_err(|_gone| Cause::NoProcess)?.send_message(message) {
+        Ok(()) => Ok(Sent::Enqueued),
+        Err(MessagingErr::InvalidActorType) => {
+            Err(Cause::WrongMessage(format!("it takes no `{}`", type_name::<M>())))
         }
-        MessagingErr::ChannelClosed | MessagingErr::SendErr(_) => {
-            Unreached::NoProcess(recipient.clone())
-        }
-    })
+        Err(MessagingErr::ChannelClosed | MessagingErr::SendErr(_)) => Err(Cause::NoProcess),
+    }
 }
 
 /// Returns the time for which a process is looked for. A message that is passed on has no sender who could repeat it.
@@ -76,11 +111,7 @@ impl ClusterNode {
 
     /// Returns the process of a recipient. A name without a process may get one in a moment.
     /// `is_passed_on` leaves out the processes of this node that refuse messages.
-    async fn locate(
-        &self,
-        recipient: &Recipient,
-        is_passed_on: bool,
-    ) -> Result<ProcessId, Unreached> {
+    async fn locate(&self, recipient: &Recipient, is_passed_on: bool) -> Result<ProcessId, Cause> {
         let (scope, name) = match recipient {
             Recipient::Process(id) => return Ok(id.clone()),
             Recipient::Name(scope, name) => (scope, name),
@@ -103,7 +134,7 @@ impl ClusterNode {
                 }
             }
             if !self.is_expected(name) || Instant::now() >= until {
-                return Err(Unreached::NoProcess(recipient.clone()));
+                return Err(Cause::NoProcess);
             }
             sleep(LOOK_AGAIN).await;
         }
@@ -112,63 +143,100 @@ impl ClusterNode {
     /// Sends an encoded message to a process on any node. Passes a reply to the port in the message.
     pub(super) async fn transmit(
         self: &Arc<Self>,
-        recipient: &Recipient,
-        message: SerializedMessage,
+        Outgoing { to, encoded, request, is_passed_on }: Outgoing,
         reply_within: Option<Duration>,
-        is_passed_on: bool,
-    ) -> Result<(), Unreached> {
-        let (variant, arguments, port) = match message {
-            SerializedMessage::Cast { variant, args, .. } => (variant, args, None),
-            SerializedMessage::Call { variant, args, reply, .. } => (variant, args, Some(reply)),
-            SerializedMessage::CallReply(..) => return Ok(()),
+    ) -> Result<Sent, Cause> {
+        let (variant, arguments, metadata, port) = match encoded.message {
+            SerializedMessage::Cast { variant, args, metadata } => (variant, args, metadata, None),
+            SerializedMessage::Call { variant, args, reply, metadata } => {
+                (variant, args, metadata, Some(reply))
+            }
+            SerializedMessage::CallReply(..) => return Ok(Sent::Enqueued),
         };
-        let is_call = port.is_some();
-        let delivery = Delivery { to: recipient.clone(), variant, arguments, is_call };
-        let request = DirectRequest::Deliver(delivery);
+        let delivery = Delivery { to: to.clone(), variant, arguments, is_call: port.is_some() };
+        let packed = pack(delivery, Attached { signature: encoded.signature, metadata, request })?;
         let within = reply_within.or_else(|| port.as_ref()?.get_timeout());
         let within = within.unwrap_or(ACCEPTED_WITHIN);
-        let until = Instant::now() + within.min(looked_for(is_passed_on));
+        let began_at = Instant::now();
         loop {
-            let process = self.locate(recipient, is_passed_on).await?;
-            match self.deliver_to(&process, recipient, &request, within).await? {
-                Delivered::Accepted => return Ok(()),
-                Delivered::Reply(reply) => {
+            let process = self.locate(&to, is_passed_on).await?;
+            let time_left = within.saturating_sub(began_at.elapsed());
+            let undelivered = match self.deliver_to(&process, &packed, time_left).await {
+                Ok(Delivered::Accepted) => return Ok(Sent::Enqueued),
+                Ok(Delivered::Reply(reply)) => {
                     // The caller may have given up.
                     let _gone = port.map(|port| port.send(reply));
-                    return Ok(());
+                    return Ok(Sent::Replied);
                 }
-                Delivered::NoReply => return Err(Unreached::NoReply(recipient.clone())),
-                // Its name has not arrived here yet, or the process has just ended.
-                Delivered::NotHere if Instant::now() < until => sleep(LOOK_AGAIN).await,
-                Delivered::NotHere => return Err(Unreached::NoProcess(recipient.clone())),
+                Ok(Delivered::NoReply) => return Err(Cause::NoReply),
+                // Its name has not arrived there yet, or the process has just ended.
+                Ok(Delivered::NotHere) => Cause::NoProcess,
+                // The node is busy, or about to be down, and the process to run somewhere else.
+                Err(Cause::NodeUnavailable) => Cause::NodeUnavailable,
+                Err(Cause::TimedOut(_)) => return Err(Cause::TimedOut(within)),
+                Err(cause) => return Err(cause),
+            };
+            if began_at.elapsed() >= within {
+                return Err(Cause::TimedOut(within));
             }
+            if began_at.elapsed() >= looked_for(is_passed_on) {
+                return Err(undelivered);
+            }
+            sleep(LOOK_AGAIN).await;
         }
     }
 
     async fn deliver_to(
         self: &Arc<Self>,
         process: &ProcessId,
-        recipient: &Recipient,
-        request: &DirectRequest,
+        Packed { request, attached, body }: &Packed,
         within: Duration,
-    ) -> Result<Delivered, Unreached> {
+    ) -> Result<Delivered, Cause> {
         if process.node == self.me().id.name
             && let DirectRequest::Deliver(delivery) = request
         {
-            return Ok(self.deliver(delivery.clone(), within).await);
+            return delivered(self.deliver(delivery.clone(), attached.clone(), within).await);
         }
-        let no_answer = || Unreached::NoAnswer(recipient.clone());
-        let peer = self.directory_host().peer(&process.node).ok_or_else(no_answer)?;
-        let mut answer = self.ask_node(&peer, request, within).await;
+        let peer = self.directory_host().peer(&process.node).ok_or(Cause::NodeUnavailable)?;
+        let mut answer = self.send_message_to(&peer, body.clone(), within).await;
         while answer.is_err() && Defect::RepeatedMessage.is_present() {
             sleep(LOOK_AGAIN).await;
-            answer = self.ask_node(&peer, request, within).await;
+            answer = self.send_message_to(&peer, body.clone(), within).await;
         }
-        match answer {
-            Ok(DirectAnswer::Delivered(delivered)) => Ok(delivered),
-            // The node is about to be down, and the process to run somewhere else.
-            Err(error) if error.ran() == Ran::No => Ok(Delivered::NotHere),
-            Ok(_) | Err(_) => Err(no_answer()),
+        let answer = answer.map_err(|error| match error {
+            CallError::Unavailable
+            | CallError::Overloaded
+            | CallError::TooLarge
+            | CallError::Late => Cause::NodeUnavailable,
+            CallError::Lost => Cause::NoAnswer,
+            CallError::TimedOut => Cause::TimedOut(within),
+        })?;
+        match read_outcome(&answer) {
+            Some(outcome) => delivered(outcome),
+            None => Err(match Unread::of(answer) {
+                Unread::UnknownRequest => Cause::NodeUnavailable,
+                Unread::TooLarge => Cause::ReplyTooLarge { bytes: None, limit: REPLY_BYTES_MAX },
+                Unread::Other => Cause::NoAnswer,
+            }),
         }
     }
+}
+
+fn pack(delivery: Delivery, attached: Attached) -> Result<Packed, Cause> {
+    let bytes = delivery.arguments.len();
+    let request = DirectRequest::Deliver(delivery);
+    let body = encode(&(&request, &attached));
+    match body.len().saturating_sub(BODY_BYTES_MAX) {
+        0 => Ok(Packed { request, attached, body }),
+        excess => Err(Cause::MessageTooLarge { bytes, limit: bytes.saturating_sub(excess) }),
+    }
+}
+
+fn delivered(outcome: Outcome) -> Result<Delivered, Cause> {
+    outcome.map_err(|failure| match failure {
+        Failure::Unreadable(why) => Cause::WrongMessage(why),
+        Failure::ReplyTooLarge(bytes) => {
+            Cause::ReplyTooLarge { bytes: Some(bytes), limit: REPLY_BYTES_MAX }
+        }
+    })
 }

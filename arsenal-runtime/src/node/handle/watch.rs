@@ -132,7 +132,7 @@ impl Watch {
         let wait = if self.is_cut_off { Duration::ZERO } else { STILL_RUNS_AFTER };
         let wait_ms = u32::try_from(wait.as_millis()).unwrap_or(u32::MAX);
         let request = DirectRequest::AwaitEnd { process: self.process.clone(), wait_ms };
-        match self.runtime.ask_node(&peer, &request, wait + PATIENCE).await {
+        match self.runtime.watch_at(&peer, &request, wait + PATIENCE).await {
             Ok(DirectAnswer::End(end)) => seen(end),
             Ok(_) | Err(_) => {
                 // The path may have been closed because the node has ended.

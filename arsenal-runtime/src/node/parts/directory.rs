@@ -13,12 +13,13 @@ use arsenal_core::{
     error::OperationError,
     health::Health,
     lean::CollectInserting as _,
-    membership::{CallError, NodeStatus},
+    membership::{CallError, Cluster as _, NodeStatus},
     name::NodeName,
+    partition::{is_stale, refusal},
     process::{ProcessId, ProcessName},
 };
 use arsenal_directory::{
-    Directory, Host, Scope, Told, VoterList,
+    Directory, Host, Scope, Told, ToldOfLog, VoterList,
     agreement::{Answer, Command, Storage, Undecided, VoterCard},
     names::{LostName, NO_PROCESS, NameClass, NameEntry, Names, NewName},
     wire,
@@ -201,6 +202,36 @@ impl ClusterNode {
         self.directory().agreement().catch_up(&**self.directory_host(), time).await
     }
 
+    /// Looks for a record in the copy of this node. Returns `None` only if the voters have confirmed that the copy is
+    /// current: another node may have acknowledged the record a moment ago, or behind a cut.
+    ///
+    /// # Errors
+    ///
+    /// The copy lacks the record, and the voters do not answer.
+    pub async fn look_up<T>(
+        self: &Arc<Self>,
+        time: Duration,
+        find: impl Fn() -> Option<T> + Send,
+    ) -> Result<Option<T>, OperationError> {
+        if let Some(found) = find() {
+            return Ok(Some(found));
+        }
+        self.confirm_copy(time).await?;
+        Ok(find())
+    }
+
+    /// Like [`catch_up_with_voters`](Self::catch_up_with_voters), but refuses at once where they cannot answer.
+    pub(crate) async fn confirm_copy(
+        self: &Arc<Self>,
+        time: Duration,
+    ) -> Result<(), OperationError> {
+        let view = self.view();
+        if let Some(refused) = refusal(&view.quorum).filter(|_| is_stale(&view.quorum)) {
+            return Err(refused);
+        }
+        Ok(self.catch_up_with_voters(time).await?)
+    }
+
     /// Returns what the nodes that answer, and use the same list of voters, have told about their stores.
     pub(crate) fn voter_cards(&self) -> BTreeMap<NodeName, VoterCard> {
         let members = self.members();
@@ -303,6 +334,29 @@ impl Host for RuntimeHost {
 
     fn voter_cards(&self) -> BTreeMap<NodeName, VoterCard> {
         self.runtime().map(|runtime| runtime.voter_cards()).unwrap_or_default()
+    }
+
+    fn lists_of_logs(&self) -> BTreeMap<NodeName, u64> {
+        let Some(runtime) = self.runtime() else { return BTreeMap::new() };
+        let members = runtime.members();
+        let answering = members.others().iter().filter(|(_, state)| state.path.is_some());
+        let lists = answering.filter_map(|(node, state)| {
+            let (facts, _) = state.facts.as_ref()?;
+            Some((node.clone(), ToldOfLog::read(facts.directory.as_deref()?)?.list_of_log))
+        });
+        lists.collect_inserting()
+    }
+
+    fn would_adopt(&self, choice: &str) -> bool {
+        self.runtime().is_some_and(|runtime| runtime.pending_list(choice).is_some())
+    }
+
+    fn adopt(&self, choice: &str) {
+        if let Some(runtime) = self.runtime()
+            && let Some(list) = runtime.pending_list(choice)
+        {
+            runtime.change(|members, now| members.adopt(list, now));
+        }
     }
 
     fn changes(&self) -> watch::Receiver<()> {

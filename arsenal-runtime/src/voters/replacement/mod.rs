@@ -1,14 +1,12 @@
-//! Replaces a lost voter in two steps of one node each, so that the majorities of neighbouring lists overlap.
+//! Replaces a lost voter: checks that it is lost, finds a spare, and lets the voters choose the list with it.
 //!
-//! The voter list travels by gossip, which orders nothing. So the voters record each step before it is published: a
-//! minority cannot take it, and whoever goes on after an interruption comes to the same lists.
+//! It is never a recovery, so a rule can do it unattended: a minority cannot take the step.
 
+mod spare;
 mod standing;
-mod steps;
 
 use std::{collections::BTreeSet, time::Duration};
 
-use arsenal_access::settings::Change;
 use arsenal_core::{
     context::NodeContext,
     error::{Code, OperationError},
@@ -16,24 +14,18 @@ use arsenal_core::{
     membership::NodeStatus,
     name::NodeName,
 };
+use arsenal_membership::resolution::Way;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use tokio::time::sleep;
 
-use self::{
-    standing::call_share_standing,
-    steps::{Situation, Step},
-};
-use crate::node::ClusterNode;
+use self::{spare::Situation, standing::call_share_standing};
+use crate::node::{ClusterNode, Election, NotBegun};
 
-/// The kind and the name of the record with the last step.
-const RECORD: (&str, &str) = ("replacement", "voter");
+/// The kind and the name of the record in which the last release noted the steps of a replacement.
+const EARLIER_STEP: (&str, &str) = ("replacement", "voter");
 
 /// The time for one answer of the voters.
 const DECIDED_WITHIN: Duration = Duration::from_secs(3);
-
-/// The interval at which the nodes are asked if they have followed a step.
-const ASK_EVERY: Duration = Duration::from_millis(200);
 
 /// The replacement of a voter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -52,104 +44,80 @@ pub async fn plan_replacement(
     lost: &NodeName,
     spare: Option<&NodeName>,
 ) -> Result<VoterReplacement, OperationError> {
-    Ok(result(first_step(context, lost, spare).await?.1))
+    Ok(plan(context, lost, spare).await?.0)
 }
 
-/// Replaces a voter that is down. After an error, a second call goes on where this one has ended.
+/// Replaces a voter that is down. Once the voters have decided on it, the replacement goes on by itself.
 pub async fn replace_voter(
     context: &NodeContext,
     lost: &NodeName,
     spare: Option<&NodeName>,
 ) -> Result<VoterReplacement, OperationError> {
-    let (recorded, mut step) = first_step(context, lost, spare).await?;
-    take(context, recorded.as_ref(), &step).await?;
-    if !step.is_last {
-        let last = once_followed(context, &step, |now| now.next(lost, None)).await?;
-        take(context, Some(&step), &last).await?;
-        step = last;
+    let node = ClusterNode::of(context)?;
+    let (replacement, election) = plan(context, lost, spare).await?;
+    let begun = node.record(election).await.map_err(|why| match why {
+        NotBegun::NotElected(_) => overtaken(),
+        NotBegun::Obstacle(obstacle) => OperationError::conflict(obstacle),
+        NotBegun::Undecided(undecided) => undecided.into(),
+    })?;
+    let version = begun.list.version;
+    let time = context.time_left().saturating_sub(DECIDED_WITHIN);
+    if node.finish_election(begun, time).await.is_done {
+        return Ok(replacement);
     }
-    once_followed(context, &step, |now| now.check_in_step(lost)).await?;
-    Ok(result(step))
+    if node.electorate().version > version {
+        return Err(overtaken());
+    }
+    let voters = NodeName::listed(&replacement.voters);
+    let detail = format!("the change to the voters {voters} has begun, but is not complete");
+    Err(OperationError::new(Code::DistributedTimeout, detail).suggest("it goes on by itself"))
 }
 
-fn result(Step { mut voters, lost, spare, .. }: Step) -> VoterReplacement {
-    voters.remove(&lost);
-    VoterReplacement { removed: lost, added: spare, voters }
-}
-
-/// Returns the recorded step, and the one that follows it.
-async fn first_step(
+async fn plan(
     context: &NodeContext,
     lost: &NodeName,
     spare: Option<&NodeName>,
-) -> Result<(Option<Step>, Step), OperationError> {
-    ClusterNode::of(context)?.catch_up_with_voters(DECIDED_WITHIN).await?;
-    let now = situation(context).await?;
-    let step = now.check_lost(lost).and_then(|()| now.next(lost, spare));
-    Ok((now.recorded, step.map_err(OperationError::conflict)?))
-}
-
-async fn situation(context: &NodeContext) -> Result<Situation, OperationError> {
-    let (node, view) = (ClusterNode::of(context)?, context.membership());
-    let nodes = call_share_standing(context).await?.data;
-    let alive = view.members.iter().filter(|it| it.status != NodeStatus::Down).map(|it| &it.name);
-    if let Some(silent) =
-        alive.filter(|it| view.quorum.expected.contains(*it)).find(|it| !nodes.contains_key(*it))
-    {
-        return Err(OperationError::conflict(format!(
-            "the voter `{silent}` is not down, but does not answer or runs an earlier release"
-        )));
-    }
-    let recorded = node.base.settings().get(RECORD.0, RECORD.1).and_then(|it| from_json(&it).ok());
-    Ok(Situation { list: node.electorate(), recorded, nodes })
-}
-
-/// Records a step, and publishes it.
-async fn take(
-    context: &NodeContext,
-    recorded: Option<&Step>,
-    step: &Step,
-) -> Result<(), OperationError> {
+) -> Result<(VoterReplacement, Election), OperationError> {
     let node = ClusterNode::of(context)?;
-    let text = |step| serde_json::to_string(step).expect("it has only text keys");
-    let change =
-        Change::set(RECORD.0, RECORD.1, Some(text(step))).only_if(recorded.map(text).as_deref());
-    if !node.base.settings().change(change, DECIDED_WITHIN).await? {
+    node.catch_up_with_voters(DECIDED_WITHIN).await?;
+    // Read first: the voters refuse the new choice if they have decided on another one since.
+    let last_choice = node.directory().agreement().choice();
+    let pending = last_choice.as_ref().and_then(|choice| node.pending_list(&choice.text));
+    let list = node.electorate();
+    let situation = Situation {
+        nodes: standings(context).await?,
+        pending: pending.map(|pending| pending.voters),
+        earlier_step: earlier_step(node),
+        list,
+    };
+    let replacement = situation.replacement(lost, spare).map_err(OperationError::conflict)?;
+    let election = node.election(&replacement.voters, last_choice).map_err(|_gone| overtaken())?;
+    if let Some(obstacle) = election.obstacle {
+        return Err(OperationError::conflict(obstacle));
+    }
+    if election.way != Way::ByLog || election.plan.before.version != situation.list.version {
         return Err(overtaken());
     }
-    let elected = node.elect(step.voters.clone(), Some(step.version), DECIDED_WITHIN).await;
-    elected.map(drop).map_err(|_not_elected| overtaken())
+    Ok((replacement, election))
 }
 
-/// Waits until the nodes have followed a step, as `check` judges it.
-async fn once_followed<T>(
-    context: &NodeContext,
-    step: &Step,
-    check: impl Fn(&Situation) -> Result<T, String>,
-) -> Result<T, OperationError> {
-    loop {
-        let checked = match situation(context).await {
-            Ok(now) if now.list.version != step.version || now.list.voters != step.voters => {
-                return Err(overtaken());
-            }
-            Ok(now) => check(&now),
-            Err(error) => Err(error.detail().to_owned()),
-        };
-        match checked {
-            Ok(found) => return Ok(found),
-            Err(why) if context.time_left() < DECIDED_WITHIN => {
-                let detail =
-                    format!("the voters are now {}, but {why}", NodeName::listed(&step.voters));
-                let next = if step.is_last {
-                    "they follow by themselves"
-                } else {
-                    "repeat the request to finish"
-                };
-                return Err(OperationError::new(Code::DistributedTimeout, detail).suggest(next));
-            }
-            Err(_) => sleep(ASK_EVERY).await,
-        }
+/// Asks all nodes. Each voter that is not down must answer.
+async fn standings(context: &NodeContext) -> Result<spare::Standings, OperationError> {
+    let (view, nodes) = (context.membership(), call_share_standing(context).await?.data);
+    let alive = view.members.iter().filter(|member| member.status != NodeStatus::Down);
+    let mut voters =
+        alive.map(|member| &member.name).filter(|name| view.quorum.expected.contains(*name));
+    match voters.find(|name| !nodes.contains_key(*name)) {
+        Some(silent) => Err(OperationError::conflict(format!(
+            "the voter `{silent}` is not down, but does not answer or runs an earlier release"
+        ))),
+        None => Ok(nodes),
     }
+}
+
+fn earlier_step(node: &ClusterNode) -> Option<spare::EarlierStep> {
+    let (kind, name) = EARLIER_STEP;
+    from_json(&node.base.settings().get(kind, name)?).ok()
 }
 
 fn overtaken() -> OperationError {

@@ -13,9 +13,9 @@ use crate::node::ClusterNode;
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "VoterStanding")]
 pub(super) struct Standing {
-    /// The version of its voter list; absent if a restart would forget that list.
+    /// For nodes of the last release: the version of its voter list; absent if a restart would forget that list.
     pub(super) kept_version: Option<u64>,
-    /// The nodes that vote in its log.
+    /// For nodes of the last release: the nodes that vote in its log.
     pub(super) voting: BTreeSet<NodeName>,
     /// The voters of which it has a sign of life.
     pub(super) alive: BTreeSet<NodeName>,

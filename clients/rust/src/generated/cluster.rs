@@ -106,11 +106,11 @@ impl Client {
 
     /// Replaces the voter list of the cluster.
     ///
-    /// Use it after a split brain, or if voters are lost for good. Without `confirm`, nothing
-    /// changes, and the response shows the result that the change would have. With `confirm`, every
-    /// node that receives the new list adopts it, also after a restart. The response lists the
-    /// nodes that did so within three seconds. Run it on one side of a network partition only: this
-    /// node cannot know if nodes that it does not see still decide by the old list.
+    /// Use it to add or remove voters, after a split brain, or if voters are lost for good. Without
+    /// `confirm`, nothing changes, and the response shows the result that the change would have.
+    /// With `confirm`, the response comes once the new voters have the log, and lists the nodes
+    /// that have adopted the list. Run it on one side of a network partition only: this node cannot
+    /// know if nodes that it does not see still decide by the old list.
     ///
     /// `POST /api/v1/cluster/partitions/resolve`
     #[inline]
@@ -883,8 +883,8 @@ pub struct Resolution {
     pub deciding_side: Option<PartitionSide>,
     /// The effects of the change, as text.
     pub effects: Vec<String>,
-    /// True if the change was applied. If false, nothing was changed: send the same request with
-    /// `confirm: true`.
+    /// True if the new voters have the log and decide. If false, this is a plan: send the same
+    /// request with `confirm: true`.
     pub is_done: bool,
     /// True if this node keeps the list across restarts; absent in a plan.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -422,6 +422,8 @@ pub enum FindingCode {
     LinkCut,
     /// A node has just stopped answering.
     NodeSilent,
+    /// A node starts again and again without having left.
+    NodeRestarting,
     /// The clock of a node is wrong.
     ClockSkew,
     /// Gossip of a node does not arrive.
@@ -434,7 +436,7 @@ pub enum FindingCode {
     VoterBehind,
     /// A record of the voters cannot be read.
     RecordUnreadable,
-    /// A repair has held records back, which wait for an operator.
+    /// A repair or a recovery has held records back, which wait for an operator.
     RecordsHeld,
     /// A component of a node failed too often and stays down.
     ToolFailed,
@@ -496,16 +498,17 @@ texts! {
     FindingCode { SplitBrain = "split_brain", Minority = "minority", NoLeader =
     "no_leader", LeaderStalled = "leader_stalled", CopiesDiffer = "copies_differ",
     Partition = "partition", NodeDown = "node_down", NodeCutOff = "node_cut_off", LinkCut
-    = "link_cut", NodeSilent = "node_silent", ClockSkew = "clock_skew", GossipFailing =
-    "gossip_failing", VotersTooFar = "voters_too_far", StoreFailing = "store_failing",
-    VoterBehind = "voter_behind", RecordUnreadable = "record_unreadable", RecordsHeld =
-    "records_held", ToolFailed = "tool_failed", MemoryShort = "memory_short", FilesShort
-    = "files_short", DiskShort = "disk_short", Deadlock = "deadlock", NamesInConflict =
-    "names_in_conflict", ChildMissing = "child_missing", StuckHandler = "stuck_handler",
-    MailboxGrowth = "mailbox_growth", FailingTree = "failing_tree", CrashLoop =
-    "crash_loop", OperationFailing = "operation_failing", OperationSlow =
-    "operation_slow", RestartsShort = "restarts_short", ProcessUnwell = "process_unwell",
-    SandboxLost = "sandbox_lost", SandboxStopped = "sandbox_stopped", SandboxOrphaned =
+    = "link_cut", NodeSilent = "node_silent", NodeRestarting = "node_restarting",
+    ClockSkew = "clock_skew", GossipFailing = "gossip_failing", VotersTooFar =
+    "voters_too_far", StoreFailing = "store_failing", VoterBehind = "voter_behind",
+    RecordUnreadable = "record_unreadable", RecordsHeld = "records_held", ToolFailed =
+    "tool_failed", MemoryShort = "memory_short", FilesShort = "files_short", DiskShort =
+    "disk_short", Deadlock = "deadlock", NamesInConflict = "names_in_conflict",
+    ChildMissing = "child_missing", StuckHandler = "stuck_handler", MailboxGrowth =
+    "mailbox_growth", FailingTree = "failing_tree", CrashLoop = "crash_loop",
+    OperationFailing = "operation_failing", OperationSlow = "operation_slow",
+    RestartsShort = "restarts_short", ProcessUnwell = "process_unwell", SandboxLost =
+    "sandbox_lost", SandboxStopped = "sandbox_stopped", SandboxOrphaned =
     "sandbox_orphaned", ChildMisplaced = "child_misplaced", NodeDiffers = "node_differs",
     Anomaly = "anomaly", VoterMissing = "voter_missing", VersionSkew = "version_skew",
     Failures = "failures", Custom = "custom", RemedyExhausted = "remedy_exhausted", }
@@ -700,6 +703,308 @@ pub struct NotJudged {
     pub summary: String,
     /// The kind of thing: `actors`, `mailboxes`, `runtime` or `detectors`.
     pub what: String,
+}
+
+/// What a rule did, proposed or would have done.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RemedyAttempt {
+    /// The alert.
+    pub alert: String,
+    /// The caller who approved it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub approved_by: Option<String>,
+    /// The operation.
+    pub call: RemedyCall,
+    /// The time of the decision, in ms since 1970.
+    pub created_at_ms: i64,
+    /// The node that decided, and has the call in its audit.
+    pub decided_by: String,
+    /// The reason for the outcome.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub detail: Option<String>,
+    /// The time at which the call ended or must end, or the proposal expires, in ms since 1970.
+    pub ends_at_ms: i64,
+    /// The error of the call.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub error: Option<String>,
+    /// The reason for which the rule now rests for the target.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exhausted: Option<String>,
+    /// The finding just before, with the line at which the handler waited.
+    pub finding: Finding,
+    /// Its number.
+    pub id: u64,
+    /// The node of the target.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub node: Option<String>,
+    /// Its state or result.
+    pub outcome: RemedyOutcome,
+    /// The process.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub process: Option<String>,
+    /// The proposal that it comes from.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proposal: Option<u64>,
+    /// The id of the call in the audit and the log.
+    pub request_id: String,
+    /// The number of attempts in a row for the target, with this one.
+    pub round: u32,
+    /// The rule.
+    pub rule: String,
+    /// The place of the step in the rule, from 1; 0 for its `undo`.
+    pub step: u64,
+    /// What its budget counts by: a child, the actors of a type on a node, or a node.
+    pub target: String,
+}
+
+/// The limits of a rule for each target.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RemedyBudget {
+    /// Maximum number of attempts in a row.
+    pub attempts: u32,
+    /// The pause after the first attempt, in seconds. It doubles with each further one.
+    pub pause_s: u32,
+    /// The time without the finding after which the count begins again, in seconds.
+    pub period_s: u32,
+}
+
+/// A call of an operation.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RemedyCall {
+    /// Its arguments, without secrets.
+    pub arguments: BTreeMap<String, Value>,
+    /// The operation.
+    pub operation: String,
+}
+
+/// The alerts that a rule is for.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RemedyCondition {
+    /// The kind of the finding; `custom` for a detector of the program.
+    pub code: FindingCode,
+    /// The name of the detector's function.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub detector: Option<String>,
+    /// Only nodes with all these labels.
+    #[serde(default)]
+    pub labels: BTreeMap<String, String>,
+    /// Only actors of this type, without its modules.
+    #[serde(rename = "type")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub type_: Option<String>,
+}
+
+/// The alerts that a rule is for.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RemedyConditionInput {
+    /// The kind of the finding; `custom` for a detector of the program.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<FindingCode>,
+    /// The name of the detector's function.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub detector: Option<String>,
+    /// Only nodes with all these labels.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub labels: BTreeMap<String, String>,
+    /// Only actors of this type, without its modules.
+    #[serde(rename = "type")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub type_: Option<String>,
+}
+
+/// A guard that a rule can do without.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RemedyGuard {
+    /// Nothing is done if more than a third of the nodes, or of the actors of a type, is affected.
+    CommonCause,
+    /// Nothing is done while versions differ, nor for two minutes after a node has left or started.
+    Upgrade,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    RemedyGuard { CommonCause = "common_cause", Upgrade = "upgrade", }
+}
+
+/// What a rule does when it is due.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RemedyMode {
+    /// Nothing.
+    Off,
+    /// Records what it would have done.
+    Observe,
+    /// Makes a proposal, which somebody can approve.
+    Ask,
+    /// Calls the operation.
+    Act,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    RemedyMode { Off = "off", Observe = "observe", Ask = "ask", Act = "act", }
+}
+
+/// The state or the result of an attempt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RemedyOutcome {
+    /// The rule only observes.
+    WouldHave,
+    /// It waits for an approval.
+    Proposed,
+    /// The proposal has become an attempt.
+    Approved,
+    /// Somebody has rejected the proposal.
+    Rejected,
+    /// The proposal has expired, or no longer fits.
+    Withdrawn,
+    /// It is claimed, and the call has not ended.
+    Running,
+    /// The call has ended, and the finding is watched.
+    Proving,
+    /// The finding has stayed away.
+    Helped,
+    /// The finding has stayed, or come back.
+    NotHelped,
+    /// The finding could not be watched.
+    Unproven,
+    /// The operation has answered with an error.
+    Failed,
+    /// The call was refused before it ran.
+    NotRun,
+    /// The `undo` of the rule has run.
+    Undone,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    RemedyOutcome { WouldHave = "would_have", Proposed = "proposed", Approved =
+    "approved", Rejected = "rejected", Withdrawn = "withdrawn", Running = "running",
+    Proving = "proving", Helped = "helped", NotHelped = "not_helped", Unproven =
+    "unproven", Failed = "failed", NotRun = "not_run", Undone = "undone", }
+}
+
+/// The rules, and what holds for all of them.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RemedyOverview {
+    /// Number of those that are left.
+    pub attempts_left: u64,
+    /// Maximum number of attempts of all rules in an hour.
+    pub attempts_per_hour: u64,
+    /// The reason for which this node can neither act nor record.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub blocked: Option<String>,
+    /// Set while all remedies are paused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paused: Option<RemedyPause>,
+    /// The rules, by name.
+    pub rules: Vec<RemedyRow>,
+}
+
+/// All remedies are paused.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RemedyPause {
+    /// The caller.
+    pub by: String,
+    /// The time, in ms since 1970.
+    pub paused_at_ms: i64,
+    /// The reason, for others.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+}
+
+/// A rule, and its last seven days.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RemedyRow {
+    /// Number of its attempts.
+    pub attempts: u64,
+    /// The caller whose rights it has; absent for a built-in rule that nobody has changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub author: Option<String>,
+    /// The reason for which it does nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub blocked: Option<String>,
+    /// The targets for which it rests.
+    pub exhausted: Vec<String>,
+    /// Number of those that have helped.
+    pub helped: u64,
+    /// The name.
+    pub name: String,
+    /// Number of its proposals.
+    pub proposals: u64,
+    /// The rule, without secrets.
+    pub rule: RemedyRule,
+    /// Its condition and its steps in one line.
+    pub summary: String,
+    /// Number of times that it would have acted.
+    pub would_have: u64,
+}
+
+/// A rule that answers alerts with operations.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RemedyRule {
+    /// The time for which the finding must have lasted, in seconds. It must be an alert, too.
+    pub after_s: u32,
+    /// The limits for each target.
+    pub budget: RemedyBudget,
+    /// The experiments on whose findings it acts, in any mode but `off`.
+    #[serde(default)]
+    pub experiments: Vec<String>,
+    /// What the rule does when it is due.
+    pub mode: RemedyMode,
+    /// The time for which the finding must stay away, in seconds.
+    pub proof_s: u32,
+    /// The operations, in the order in which they are tried. The last one is repeated until the
+    /// budget is spent.
+    pub steps: Vec<RemedyStep>,
+    /// The operation that takes the steps back, once the finding has stayed away.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub undo: Option<RemedyStep>,
+    /// The guards that are switched off.
+    #[serde(default)]
+    pub unguarded: Vec<RemedyGuard>,
+    /// The alerts that it is for.
+    pub when: RemedyCondition,
+}
+
+/// One operation of a rule.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RemedyStep {
+    /// Its parameters by name, with `$node`, `$process` and `$child` as whole values. By default,
+    /// those with which the finding offers it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub arguments: Option<BTreeMap<String, Value>>,
+    /// The operation.
+    pub call: String,
+}
+
+/// The result of restoring a backup.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Restored {
+    /// Number of records that stayed as they were.
+    pub kept: u64,
+    /// The named tokens that the restore has made valid. Revoke again those that were revoked after
+    /// the backup was taken.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub valid_tokens: Vec<String>,
+    /// Number of records that were written.
+    pub written: u64,
 }
 
 /// The rate at which a node measures itself, and the reason.
@@ -1086,6 +1391,34 @@ successor!(NodeMeasurements);
 successor!(NodeStatus);
 
 successor!(NotJudged);
+
+successor!(RemedyAttempt);
+
+successor!(RemedyBudget);
+
+successor!(RemedyCall);
+
+successor!(RemedyCondition);
+
+successor!(RemedyConditionInput);
+
+successor!(RemedyGuard);
+
+successor!(RemedyMode);
+
+successor!(RemedyOutcome);
+
+successor!(RemedyOverview);
+
+successor!(RemedyPause);
+
+successor!(RemedyRow);
+
+successor!(RemedyRule);
+
+successor!(RemedyStep);
+
+successor!(Restored);
 
 successor!(SamplingRate);
 

@@ -357,7 +357,7 @@ pub enum FindingCode {
     VoterBehind,
     /// A record of the voters cannot be read.
     RecordUnreadable,
-    /// A repair has held records back, which wait for an operator.
+    /// A repair or a recovery has held records back, which wait for an operator.
     RecordsHeld,
     /// A component of a node failed too often and stays down.
     ToolFailed,

@@ -134,7 +134,8 @@ pub struct NamedToken {
 pub struct RevokedTokens {
     /// The token and those that stem from it, unless they were revoked before.
     pub revoked: Vec<String>,
-    /// The servers that did not confirm it. They accept the tokens until they are reached again.
+    /// The servers that did not confirm it, also those that were stopped lately. They accept the
+    /// tokens until they are reached again.
     #[serde(default, skip_serializing_if = "is_default")]
     pub unanswered: Vec<String>,
 }

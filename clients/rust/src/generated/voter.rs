@@ -54,10 +54,9 @@ impl Client {
 
     /// Gives the vote of a lost node to a spare one.
     ///
-    /// The spare is added first, and the lost voter is removed once the spare has caught up, so the
-    /// list never shrinks. It needs a majority of the voters, and every node that answers must see
-    /// the voter as down or left. The dry run shows the spare. If the request is interrupted,
-    /// repeat it.
+    /// The spare catches up first, and then takes the vote in one change. It needs a majority of
+    /// the voters, and every node that answers must see the voter as down or left. The dry run
+    /// shows the spare. If the request is interrupted, repeat it.
     ///
     /// `POST /api/v1/cluster/nodes/{node}/replace-voter`
     #[inline]
@@ -162,7 +161,7 @@ pub struct HeldRow {
     pub kind: String,
     /// Its name within its kind.
     pub name: String,
-    /// Its content.
+    /// Its content; `null` if what is held back is its deletion.
     pub value: Value,
 }
 

@@ -4,24 +4,25 @@ use std::{collections::BTreeSet, time::Duration};
 
 use arsenal_cluster::{
     membership::VOTERS_MAX,
-    node::{NotElected, RuntimeExt as _},
+    node::NotElected,
     resolution::{Resolution, VotersRefused},
 };
 use arsenal_core::{
-    error::{Violation, ViolationPlace},
+    error::{Code, Violation, ViolationPlace},
     lean::CollectInserting as _,
     prelude::*,
 };
+use arsenal_runtime::node::{ClusterNode, NotBegun};
 
-/// Longest time to wait until the other nodes confirm the new voter list.
-const ADOPTION_MAX: Duration = Duration::from_secs(3);
+/// The part of the deadline that is left for the answer.
+const ANSWERED_WITHIN: Duration = Duration::from_millis(500);
 
 /// Replaces the voter list of the cluster.
 ///
-/// Use it after a split brain, or if voters are lost for good. Without `confirm`, nothing changes,
-/// and the response shows the result that the change would have. With `confirm`, every node that
-/// receives the new list adopts it, also after a restart. The response lists the nodes that did so
-/// within three seconds. Run it on one side of a network partition only: this node cannot know if
+/// Use it to add or remove voters, after a split brain, or if voters are lost for good. Without
+/// `confirm`, nothing changes, and the response shows the result that the change would have. With
+/// `confirm`, the response comes once the new voters have the log, and lists the nodes that have
+/// adopted the list. Run it on one side of a network partition only: this node cannot know if
 /// nodes that it does not see still decide by the old list.
 #[operation(
     post,
@@ -29,7 +30,7 @@ const ADOPTION_MAX: Duration = Duration::from_secs(3);
     name = "cluster.resolve_partition",
     access = admin,
     partition = any,
-    timeout = "10s"
+    timeout = "30s"
 )]
 pub async fn resolve_partition(
     context: NodeContext,
@@ -47,12 +48,28 @@ pub async fn resolve_partition(
     if chosen.len() < voters.len() {
         return Err(bad_voters([String::from("contains a node more than once")]));
     }
-    let runtime = context.runtime()?;
+    let node = ClusterNode::of(&context)?;
     if !confirm {
-        return runtime.plan_election(&chosen).map_err(|names| refused(&names));
+        return node.plan_election(&chosen).map_err(|names| refused(&names));
     }
-    let patience = ADOPTION_MAX.min(context.time_left() / 2);
-    runtime.elect(chosen, version, patience).await.map_err(not_elected)
+    let time = context.time_left().saturating_sub(ANSWERED_WITHIN);
+    let resolution = node.choose_voters(&chosen, version, time).await.map_err(not_begun)?;
+    if resolution.is_done {
+        return Ok(resolution);
+    }
+    let why = resolution.warnings.first().map_or("", String::as_str);
+    let detail = format!("the voters {} do not decide yet: {why}", NodeName::listed(&chosen));
+    Err(OperationError::new(Code::DistributedTimeout, detail).suggest(
+        "`cluster.status` shows the voters, and `cluster.findings` what is wrong; it is safe to repeat the request",
+    ))
+}
+
+fn not_begun(why: NotBegun) -> OperationError {
+    match why {
+        NotBegun::NotElected(why) => not_elected(why),
+        NotBegun::Obstacle(why) => OperationError::conflict(format!("nothing was changed: {why}")),
+        NotBegun::Undecided(undecided) => undecided.into(),
+    }
 }
 
 fn not_elected(why: NotElected) -> OperationError {

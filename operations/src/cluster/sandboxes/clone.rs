@@ -24,7 +24,7 @@ pub async fn clone_sandbox(
     #[param(length(min = 1, max = 64), pattern = r"^[^\x00-\x1f\x7f-\x9f]+$")]
     name: Option<String>,
 ) -> Result<Sandbox, OperationError> {
-    let mut definition = definition(&context, &parse_id(&context, &id)?).await?;
+    let mut definition = definition(&context, &parse_id(&context, &id).await?).await?;
     definition.name = name.unwrap_or(definition.name);
     create(&context, definition).await
 }

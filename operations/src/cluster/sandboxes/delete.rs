@@ -40,7 +40,7 @@ pub async fn delete_sandbox(
     if let Some(deleted) = delete_unreadable(&context, &id, within).await? {
         return Ok(deleted);
     }
-    let sandbox = parse_id(&context, &id)?;
+    let sandbox = parse_id(&context, &id).await?;
     if context.runtime()?.sandbox(&sandbox).is_some() {
         return delete_within(&context, &sandbox, within).await;
     }

@@ -23,7 +23,7 @@ pub(crate) async fn watch_sandbox(
     #[param(range(max = 1000), default = 0)]
     replay: u32,
 ) -> Result<impl Stream<Item = Result<Event<ClusterEvent>, OperationError>>, OperationError> {
-    let sandbox = parse_id(&context, &id)?;
+    let sandbox = parse_id(&context, &id).await?;
     if replay == 0 && context.last_event_id().is_none() {
         // Later events of a deleted one would never come.
         definition(&context, &sandbox).await?;

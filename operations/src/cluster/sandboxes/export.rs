@@ -15,5 +15,7 @@ pub async fn export_sandbox(
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<SandboxDefinition, OperationError> {
-    definition(&context, &parse_id(&context, &id)?).await.map(SandboxDefinition::without_secrets)
+    definition(&context, &parse_id(&context, &id).await?)
+        .await
+        .map(SandboxDefinition::without_secrets)
 }

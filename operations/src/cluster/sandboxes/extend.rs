@@ -30,5 +30,5 @@ pub async fn extend_sandbox(
         let message = "give either a time or `forever`";
         return Err(OperationError::invalid_input([Violation::of_body("time_to_live_s", message)]));
     }
-    extend(&context, &parse_id(&context, &id)?, time_to_live_s).await
+    extend(&context, &parse_id(&context, &id).await?, time_to_live_s).await
 }

@@ -25,7 +25,7 @@ pub async fn fault_sandbox(
     #[param(flatten)]
     fault: SandboxFault,
 ) -> Result<SandboxFaultResult, OperationError> {
-    begin_fault(&context, &parse_id(&context, &id)?, &fault).await
+    begin_fault(&context, &parse_id(&context, &id).await?, &fault).await
 }
 
 /// Ends all faults in a sandbox.
@@ -43,5 +43,5 @@ pub async fn end_faults_in_sandbox(
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<SandboxFaultResult, OperationError> {
-    end_faults(&context, &parse_id(&context, &id)?).await
+    end_faults(&context, &parse_id(&context, &id).await?).await
 }

@@ -15,5 +15,5 @@ pub async fn inspect_sandbox(
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<Sandbox, OperationError> {
-    inspect(&context, &parse_id(&context, &id)?).await
+    inspect(&context, &parse_id(&context, &id).await?).await
 }

@@ -19,7 +19,7 @@ pub async fn load_sandbox(
     #[param(flatten)]
     load: LoadRequest,
 ) -> Result<RunReport, OperationError> {
-    start_load(&context, &parse_id(&context, &id)?, load).await
+    start_load(&context, &parse_id(&context, &id).await?, load).await
 }
 
 /// Ends the loads on a sandbox.
@@ -37,5 +37,5 @@ pub async fn stop_load_on_sandbox(
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<RunReport, OperationError> {
-    stop_load(&context, &parse_id(&context, &id)?).await
+    stop_load(&context, &parse_id(&context, &id).await?).await
 }

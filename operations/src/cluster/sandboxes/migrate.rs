@@ -35,5 +35,5 @@ pub async fn migrate_sandbox(
     count: Option<u32>,
 ) -> Result<Sandbox, OperationError> {
     let request = SandboxMove { from, to, blueprint, count };
-    migrate(&context, &parse_id(&context, &id)?, &request).await
+    migrate(&context, &parse_id(&context, &id).await?, &request).await
 }

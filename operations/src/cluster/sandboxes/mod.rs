@@ -18,16 +18,22 @@ pub mod restart;
 pub mod resume;
 pub mod scale;
 
-use arsenal_cluster::{node::RuntimeExt as _, sandbox::SandboxId};
+use arsenal_cluster::sandbox::SandboxId;
 use arsenal_core::prelude::*;
+use arsenal_runtime::node::ClusterNode;
+use arsenal_sandbox::Sandboxes;
 
-/// Returns the sandbox that a user means: by its id, or by its name if no other sandbox has it.
-fn parse_id(context: &NodeContext, text: &str) -> Result<SandboxId, OperationError> {
-    let text = text.trim();
+/// Returns the sandbox that a user means: by its id, or by its name if no other sandbox has it. If this node does not know
+/// it, its copy of the records is current afterwards.
+async fn parse_id(context: &NodeContext, text: &str) -> Result<SandboxId, OperationError> {
+    let (node, sandboxes) = (ClusterNode::of(context)?, Sandboxes::of(context)?);
+    let (text, time) = (text.trim(), context.time_left() / 3);
     if let Ok(id) = text.parse() {
+        node.look_up(time, || sandboxes.sandbox(&id)).await?;
         return Ok(id);
     }
-    let named = context.runtime()?.sandboxes_named(text);
+    let find = || Some(sandboxes.sandboxes_named(text)).filter(|named| !named.is_empty());
+    let named = node.look_up(time, find).await?.unwrap_or_default();
     match named.as_slice() {
         [id] => Ok(id.clone()),
         [] => Err(OperationError::not_found(format!("no sandbox `{text}`"))),

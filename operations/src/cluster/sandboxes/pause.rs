@@ -22,5 +22,5 @@ pub async fn pause_sandbox(
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<Sandbox, OperationError> {
-    set_paused(&context, &parse_id(&context, &id)?, true).await
+    set_paused(&context, &parse_id(&context, &id).await?, true).await
 }

@@ -28,7 +28,7 @@ pub async fn reload_sandbox(
     #[param(default = false)]
     rollback: bool,
 ) -> Result<Sandbox, OperationError> {
-    let id = parse_id(&context, &id)?;
+    let id = parse_id(&context, &id).await?;
     match (rollback, program) {
         (false, program) => reload(&context, &id, program).await,
         (true, None) => roll_back(&context, &id).await,

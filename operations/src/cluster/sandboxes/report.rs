@@ -26,6 +26,6 @@ pub async fn report_sandbox(
     #[param(range(max = 50_000), default = 0)]
     wait_ms: u32,
 ) -> Result<RunReport, OperationError> {
-    let (id, wait) = (parse_id(&context, &id)?, Duration::from_millis(wait_ms.into()));
+    let (id, wait) = (parse_id(&context, &id).await?, Duration::from_millis(wait_ms.into()));
     report_run(&context, &id, run.as_deref(), baseline.as_deref(), wait).await
 }

@@ -28,5 +28,5 @@ pub async fn restart_sandbox(
     #[param(length(min = 1, max = 256))]
     only: Option<String>,
 ) -> Result<Sandbox, OperationError> {
-    restart(&context, &parse_id(&context, &id)?, node.as_ref(), only.as_deref()).await
+    restart(&context, &parse_id(&context, &id).await?, node.as_ref(), only.as_deref()).await
 }

@@ -20,5 +20,5 @@ pub async fn resume_sandbox(
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<Sandbox, OperationError> {
-    set_paused(&context, &parse_id(&context, &id)?, false).await
+    set_paused(&context, &parse_id(&context, &id).await?, false).await
 }

@@ -27,5 +27,5 @@ pub async fn scale_sandbox(
     /// The new number of processes.
     count: Count,
 ) -> Result<Sandbox, OperationError> {
-    scale(&context, &parse_id(&context, &id)?, &child, count).await
+    scale(&context, &parse_id(&context, &id).await?, &child, count).await
 }

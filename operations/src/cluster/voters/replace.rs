@@ -5,9 +5,8 @@ use arsenal_runtime::voters::{VoterReplacement, plan_replacement, replace_voter}
 
 /// Gives the vote of a lost node to a spare one.
 ///
-/// The spare is added first, and the lost voter is removed once the spare has caught up, so the list never shrinks. It
-/// needs a majority of the voters, and every node that answers must see the voter as down or left. The dry run shows the
-/// spare. If the request is interrupted, repeat it.
+/// The spare catches up first, and then takes the vote in one change. It needs a majority of the voters, and every node
+/// that answers must see the voter as down or left. The dry run shows the spare. If the request is interrupted, repeat it.
 #[operation(
     post,
     "/api/v1/cluster/nodes/{node}/replace-voter",

@@ -11,5 +11,6 @@ pub async fn attempt(
     #[param(range(min = 1, max = 1_000_000_000))]
     id: u64,
 ) -> Result<RemedyAttempt, OperationError> {
-    Remedies::of(&context)?.attempt(id)
+    let remedies = Remedies::of(&context)?;
+    remedies.look_up(|| remedies.attempt(id)).await
 }

@@ -11,5 +11,6 @@ pub async fn inspect(
     #[param(pattern = "^[a-zA-Z0-9_-]{1,64}$", example = "stuck-handler")]
     name: String,
 ) -> Result<RemedyRule, OperationError> {
-    Ok(Remedies::of(&context)?.row(&context, &name)?.rule)
+    let remedies = Remedies::of(&context)?;
+    Ok(remedies.look_up(|| remedies.row(&context, &name)).await?.rule)
 }

@@ -6,6 +6,7 @@ use arsenal_cluster::{
     supervisor::{ChildRow, DesiredChild},
 };
 use arsenal_core::prelude::*;
+use arsenal_runtime::node::ClusterNode;
 
 /// Moves a child to another node, with its state.
 ///
@@ -28,6 +29,9 @@ pub async fn relocate_child(
 ) -> Result<ChildRow, OperationError> {
     let runtime = context.runtime()?;
     if let Some(node) = &node {
+        ClusterNode::of(&context)?
+            .look_up(context.time_left() / 3, || runtime.child(&name))
+            .await?;
         runtime.check_child_node(&name, node)?;
     }
     let prefer = |child: &mut DesiredChild| child.preferred_node.clone_from(&node);

@@ -66,7 +66,7 @@ pub(in crate::agreement) fn config() -> Config {
         max_in_snapshot_log_to_keep: KEPT_AFTER_SNAPSHOT,
         // Entries become removable only with a snapshot, all at once.
         purge_batch_size: 1,
-        // Only decides when a new voter has caught up. It must exceed the distance between two snapshots.
+        // Unused: `voter.rs` says when a new voter has caught up. It must exceed the distance between two snapshots.
         replication_lag_threshold: SNAPSHOT_EVERY * 2,
         // For each part. The last one includes decoding and storing the whole state.
         install_snapshot_timeout: 20_000,

@@ -1,6 +1,6 @@
-//! The content of a store without its voter: the state in it, and a first one with an old state.
+//! The content of a store without its voter: the copy in it, and a first one with an old state.
 
-use std::io;
+use std::{io, sync::Arc};
 
 use arsenal_core::{lean::inserted, name::NodeName};
 use openraft::{EntryPayload, vote::RaftLeaderId as _};
@@ -8,12 +8,13 @@ use openraft::{EntryPayload, vote::RaftLeaderId as _};
 use super::{
     VoterId, decode, encode,
     format::{Ballot, Position, StoredEntry, decode_snapshot, encode_snapshot},
-    log::{PURGED, VOTE},
+    log::{COMMITTED, PURGED, RESCUED, VOTE},
     machine::SNAPSHOT,
     type_config::{Entry, LogId, Members, Membership, Snapshot, SnapshotMeta, Vote},
 };
 use crate::agreement::{
-    command::revision,
+    change::{self, LogCopy},
+    command::{era_of, revision},
     state::Agreed,
     storage::{Change, Content},
 };
@@ -40,21 +41,47 @@ pub(in crate::agreement) fn first_content(
     ]
 }
 
-/// Returns the state that a store has, entries that nobody has confirmed included.
-pub(in crate::agreement) fn state_of(era: u16, content: &Content) -> io::Result<Agreed> {
-    let (mut agreed, mut after) = (Agreed::default(), None);
-    if let Some(kept) = content.meta.get(SNAPSHOT) {
+/// Returns the copy that a store has.
+pub(in crate::agreement) fn copy_of(era: u16, content: &Content) -> io::Result<LogCopy> {
+    let meta = |key: &str| content.meta.get(key);
+    let (mut agreed, mut last, mut group) = (Agreed::default(), None, Vec::new());
+    if let Some(kept) = meta(SNAPSHOT) {
         let Snapshot { meta, snapshot } = decode_snapshot(kept)?;
         agreed = decode::<Agreed>(&snapshot)?.indexed();
-        after = meta.last_log_id.map(|last| last.index);
+        last = meta.last_log_id;
+        group.clone_from(meta.last_membership.membership().get_joint_config());
     }
-    for (index, entry) in &content.log {
-        if Some(*index) > after {
-            let entry = Entry::from(decode::<StoredEntry>(entry)?);
-            if let EntryPayload::Normal(command) = entry.payload {
-                agreed.apply(revision(era, *index), &command);
+    let in_snapshot = last.map(|last| last.index);
+    let mut confirmed = revision(era, in_snapshot.unwrap_or_default());
+    if let Some((rescued, state)) = meta(RESCUED).map(|bytes| decode(bytes)).transpose()?
+        && era_of(rescued) == era
+        && rescued > confirmed
+    {
+        (confirmed, agreed) = (rescued, Agreed::indexed(state));
+    }
+    let committed = meta(COMMITTED).map(|bytes| decode::<Option<Position>>(bytes)).transpose()?;
+    let committed = committed.flatten().map(|committed| committed.index);
+    let mut unconfirmed = Vec::new();
+    for (index, entry) in content.log.iter().filter(|(index, _)| Some(**index) > in_snapshot) {
+        let entry = Entry::from(decode::<StoredEntry>(entry)?);
+        let revision = revision(era, *index);
+        let is_committed = Some(*index) <= committed;
+        match entry.payload {
+            EntryPayload::Membership(members) => group.clone_from(members.get_joint_config()),
+            EntryPayload::Normal(command) if revision > confirmed && is_committed => {
+                agreed.apply(revision, &command);
             }
+            EntryPayload::Normal(command) if revision > confirmed => {
+                unconfirmed.push((revision, command));
+            }
+            EntryPayload::Normal(_) | EntryPayload::Blank => {}
         }
+        if is_committed {
+            confirmed = confirmed.max(revision);
+        }
+        last = Some(entry.log_id);
     }
-    Ok(agreed)
+    let last_entry = last.map(|last| (last.leader_id.term, last.index));
+    let position = change::Position { confirmed, last_entry };
+    Ok(LogCopy { position, agreed: Arc::new(agreed), unconfirmed, group })
 }

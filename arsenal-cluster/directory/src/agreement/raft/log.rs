@@ -28,10 +28,10 @@ use crate::agreement::{
 
 /// The keys on disk.
 pub(super) const VOTE: &str = "vote";
-const COMMITTED: &str = "committed";
+pub(super) const COMMITTED: &str = "committed";
 pub(super) const PURGED: &str = "purged";
 /// The state before a leader replaced committed entries, and its revision.
-const RESCUED: &str = "rescued";
+pub(super) const RESCUED: &str = "rescued";
 
 #[derive(Default)]
 struct State {
@@ -151,10 +151,10 @@ impl Log {
         }
     }
 
-    /// True if the store of the voter was never used.
+    /// True if the store of the voter has nothing of a log.
     pub(in crate::agreement) fn is_blank(&self) -> bool {
         let state = self.state();
-        state.entries.is_empty() && state.vote.is_none() && state.purged.is_none()
+        state.entries.is_empty() && state.purged.is_none()
     }
 
     /// Returns the id of the last entry.

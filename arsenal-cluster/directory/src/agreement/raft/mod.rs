@@ -15,7 +15,7 @@ mod type_config;
 
 pub(super) use calls::{MESSAGE_BYTES, Peers};
 pub(super) use config::config;
-pub(super) use content::{FIRST_INDEX, first_content, state_of};
+pub(super) use content::{FIRST_INDEX, copy_of, first_content};
 pub(super) use log::Log;
 pub(super) use machine::Machine;
 pub use type_config::VoterId;

@@ -7,7 +7,10 @@ use crate::agreement::{
 };
 
 /// The kind of the records that hold them. Their names are `ID:KIND:NAME`.
-pub(super) const HELD: &str = "held";
+pub(in crate::agreement) const HELD: &str = "held";
+
+/// The value that stands for the deletion of a record.
+const DELETED: &str = "null";
 
 /// A version of a record that is held back.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,6 +28,16 @@ impl HeldRecord {
     /// Describes a version of a record.
     pub fn of(key: RecordKey, value: &str) -> Self {
         Self { id: format!("{:016x}", hash(&(&key, value))), key, value: value.into() }
+    }
+
+    /// Describes the deletion of a record.
+    pub(in crate::agreement) fn deletion_of(key: RecordKey) -> Self {
+        Self::of(key, DELETED)
+    }
+
+    /// Returns true if this is the deletion of its record, and no value of it.
+    pub fn is_deletion(&self) -> bool {
+        *self.value == *DELETED
     }
 
     /// Returns the command that holds it back. It does not remove the record itself.

@@ -20,6 +20,7 @@ use arsenal_core::{
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use tokio::time::sleep;
 
+pub(super) use self::held::HELD;
 use self::plan::{Plan, plan};
 pub use self::{
     held::HeldRecord,

@@ -3,10 +3,10 @@
 //! Commits have redb's default durability: one sync, and checksums by which a commit that a crash has torn is rolled
 //! back. Nobody was told of such a commit. Two phases would only guard against forged checksums.
 
-use std::{collections::BTreeSet, fs, io, path::Path, thread};
+use std::{collections::BTreeSet, fs, io, path::Path, thread, time::Duration};
 
 use arsenal_core::lean::CollectInserting as _;
-use redb::{Database, ReadableTable as _, TableDefinition, WriteTransaction};
+use redb::{Database, DatabaseError, ReadableTable as _, TableDefinition, WriteTransaction};
 use tokio::task::JoinSet;
 
 use super::{Change, Content, Disk, Done, Opened, gather, new_store};
@@ -23,6 +23,10 @@ const STORE_KEY: &str = "store";
 
 /// The memory for pages of the file. The voter reads it only at its start; redb's default is 1 GiB.
 const CACHE_BYTES: usize = 4 << 20;
+
+/// The time in which the writer of a file ends after its last user, and the interval at which that is checked.
+const CLOSED_WITHIN: Duration = Duration::from_millis(500);
+const LOOK_AGAIN: Duration = Duration::from_millis(10);
 
 /// The extension of the files. Their names are the numbers of their eras.
 const EXTENSION: &str = "redb";
@@ -56,12 +60,7 @@ pub(super) fn retire(folder: &Path, era: u16) -> io::Result<()> {
 pub(super) fn open(folder: &Path, era: u16) -> io::Result<Opened> {
     fs::create_dir_all(folder).map_err(|error| named(folder, error))?;
     let path = folder.join(format!("{era}.{EXTENSION}"));
-    // After a clean shutdown, redb would trust the file without comparing its checksums.
-    let created = Database::builder()
-        .set_cache_size(CACHE_BYTES)
-        .set_check_integrity_on_open(true)
-        .create(&path);
-    let mut database = created.map_err(|error| named(&path, plain(error)))?;
+    let mut database = create(&path).map_err(|error| named(&path, plain(error)))?;
     let (content, store) = read(&database).map_err(|error| named(&path, error))?;
     // Otherwise a loss of power could take a new file away, with all that was synced in it.
     for folder in folder.ancestors().take(2).filter(|folder| folder.is_dir()) {
@@ -91,6 +90,21 @@ pub(super) fn open(folder: &Path, era: u16) -> io::Result<Opened> {
     };
     thread::Builder::new().name(String::from("directory-disk")).spawn(write)?;
     Ok(Opened { disk, content, store, writing: JoinSet::new() })
+}
+
+/// Opens or creates a file. If it was closed a moment ago, this waits until its writer has ended.
+#[expect(clippy::disallowed_methods, reason = "files are opened on a thread that may block")]
+fn create(path: &Path) -> Result<Database, DatabaseError> {
+    let mut builder = Database::builder();
+    // After a clean shutdown, redb would trust the file without comparing its checksums.
+    builder.set_cache_size(CACHE_BYTES).set_check_integrity_on_open(true);
+    for _ in 0..CLOSED_WITHIN.as_millis() / LOOK_AGAIN.as_millis() {
+        match builder.create(path) {
+            Err(DatabaseError::DatabaseAlreadyOpen) => thread::sleep(LOOK_AGAIN),
+            created => return created,
+        }
+    }
+    builder.create(path)
 }
 
 /// Reads a file, and writes its content again. A new one gets its format and its store number first.

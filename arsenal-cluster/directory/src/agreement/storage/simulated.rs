@@ -36,6 +36,7 @@ struct Drive {
     fails_next_sync: bool,
     /// Number of random choices so far.
     choices: u64,
+    writes: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -83,12 +84,22 @@ impl SimulatedDisk {
         self.drive().fails_next_sync = true;
     }
 
-    pub(super) fn eras(&self) -> BTreeSet<u16> {
+    /// Returns how often a store was created, written or put aside so far.
+    #[doc(hidden)]
+    pub fn writes(&self) -> u64 {
+        self.drive().writes
+    }
+
+    /// Returns the eras of the stores that are not put aside.
+    #[doc(hidden)]
+    pub fn eras(&self) -> BTreeSet<u16> {
         self.drive().stores.keys().copied().collect_inserting()
     }
 
     pub(super) fn retire(&self, era: u16) {
-        self.drive().stores.remove(&era);
+        let mut drive = self.drive();
+        drive.stores.remove(&era);
+        drive.writes += 1;
     }
 
     pub(super) fn open(&self, era: u16) -> io::Result<Opened> {
@@ -97,6 +108,7 @@ impl SimulatedDisk {
             return Err(io::ErrorKind::StorageFull.into());
         }
         let new = Stored { store: new_store()?, content: Content::default() };
+        self.drive().writes += 1;
         let Stored { store, content } = self.drive().stores.entry(era).or_insert(new).clone();
         let ((disk, jobs), mut writing) = (Disk::new(), JoinSet::new());
         writing.spawn(self.clone().write(era, jobs).boxed());
@@ -164,6 +176,7 @@ impl Drive {
     }
 
     fn apply(&mut self, era: u16, changes: impl Iterator<Item = Change>) {
+        self.writes += 1;
         if let Some(stored) = self.stores.get_mut(&era) {
             changes.for_each(|change| stored.content.apply(change));
         }

@@ -41,7 +41,7 @@ impl Wire {
     /// Returns the frames sent since the last call, once all requests that are ready at once have
     /// run.
     async fn replies(&self) -> Vec<Frame> {
-        tokio::time::sleep(Duration::from_millis(1)).await;
+        sleep(Duration::from_millis(1)).await;
         self.sent()
     }
     /// Returns the frames sent since the last call.
@@ -78,7 +78,7 @@ struct Echo(Arc<streams::Numbers>);
 impl Handler for Echo {
     fn call(&self, _: &PeerId, body: Bytes, _: Duration) -> BoxFuture<'static, Bytes> {
         if body == "slow" {
-            tokio::time::sleep(Duration::from_secs(1)).map(|()| body).boxed()
+            sleep(Duration::from_secs(1)).map(|()| body).boxed()
         } else {
             std::future::ready(body).boxed()
         }
@@ -134,7 +134,7 @@ async fn a_silent_peer_is_reset_after_its_beats_and_not_before() {
     let begun = Instant::now();
     while wire.resets.load(Ordering::Relaxed) == 0 {
         assert!(begun.elapsed() < Duration::from_secs(3));
-        tokio::time::sleep(Duration::from_millis(10)).await;
+        sleep(Duration::from_millis(10)).await;
     }
     assert!(begun.elapsed() >= PING_EVERY * (MISSED_MAX - 1), "{:?}", begun.elapsed());
     assert!(endpoint.peers().is_empty());
@@ -144,7 +144,7 @@ async fn a_silent_peer_is_reset_after_its_beats_and_not_before() {
 async fn a_peer_that_answers_stays_and_its_round_trip_is_known() {
     let (endpoint, wire) = connected();
     for _ in 0..100 {
-        tokio::time::sleep(Duration::from_millis(100)).await;
+        sleep(Duration::from_millis(100)).await;
         wire.answer_pings();
     }
     assert_eq!(wire.resets.load(Ordering::Relaxed), 0);
@@ -213,7 +213,7 @@ async fn a_call_on_a_new_path_waits_until_the_peer_knows_our_clock() {
     let id = b().id;
     let call = endpoint.call(&id, Bytes::new(), Duration::from_secs(1));
     let answer = async {
-        tokio::time::sleep(Duration::from_millis(400)).await;
+        sleep(Duration::from_millis(400)).await;
         wire.answer_pings();
         tokio::task::yield_now().await;
         let sent = wire.sent();
@@ -261,11 +261,11 @@ async fn what_is_served_ends_at_its_deadline_and_frees_its_place() {
     }
     let overloaded = Frame::Refusal { id: SERVED_MAX as u64, why: Refusal::Overloaded };
     assert_eq!(wire.sent().last(), Some(&overloaded));
-    tokio::time::sleep(Duration::from_millis(400)).await;
+    sleep(Duration::from_millis(400)).await;
     wire.sent();
     wire.deliver(&request(999, 400_000, "fast"));
     assert_eq!(wire.replies().await, [Frame::Reply { id: 999, body: "fast".into() }]);
-    tokio::time::sleep(Duration::from_secs(1)).await;
+    sleep(Duration::from_secs(1)).await;
     assert!(wire.sent().iter().all(|frame| matches!(frame, Frame::Ping { .. })), "no late reply");
     endpoint.close();
 }
@@ -329,7 +329,7 @@ async fn a_closed_endpoint_loses_its_calls_and_hears_nothing() {
     assert_eq!(tokio::join!(call, close).0, Err(CallError::Lost));
     wire.sent();
     wire.deliver(&request(1, 0, "unheard"));
-    tokio::time::sleep(Duration::from_secs(5)).await;
+    sleep(Duration::from_secs(5)).await;
     assert_eq!(wire.sent(), []);
 }
 
@@ -379,7 +379,7 @@ async fn bytes_that_a_peer_does_not_read_are_bounded_until_it_answers() {
     wire.deliver(&request(1, 0, "fast"));
     assert_eq!(wire.sent(), [Frame::Refusal { id: 1, why: Refusal::Overloaded }]);
     // The pong to a later ping confirms that all earlier bytes were read.
-    tokio::time::sleep(PING_EVERY).await;
+    sleep(PING_EVERY).await;
     wire.answer_pings();
     assert!(endpoint.peers()[0].unread_bytes < 100, "{:?}", endpoint.peers());
     assert_eq!(calls_until_full(&endpoint).await.0, 63);

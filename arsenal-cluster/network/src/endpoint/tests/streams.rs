@@ -77,7 +77,7 @@ impl Wire {
     /// Returns the stream frames sent since the last call, once all tasks that are ready at once
     /// have run.
     async fn of_streams(&self) -> Vec<Frame> {
-        tokio::time::sleep(Duration::from_millis(1)).await;
+        sleep(Duration::from_millis(1)).await;
         self.sent_of_streams()
     }
 
@@ -338,7 +338,7 @@ async fn the_deadline_of_a_stream_ends_with_its_first_item() {
     let (endpoint, wire) = connected();
     wire.deliver(&open(1, "1 wait"));
     wire.deliver(&open(2, "0 wait"));
-    tokio::time::sleep(Duration::from_millis(400)).await;
+    sleep(Duration::from_millis(400)).await;
     assert_eq!((tables(&endpoint), wire.numbers.live()), ((0, 1), 1));
     assert_eq!(wire.of_streams().await, [Frame::Opened { id: 1 }, item(1, 0)]);
     let body = Bytes::from_static(b"1");

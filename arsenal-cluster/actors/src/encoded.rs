@@ -1,0 +1,127 @@
+//! A message for another node, and what the two nodes compare before one reads it.
+//!
+//! The bytes of a field do not show its type: those of an `f32` are a valid `u32`. So a message goes with the types of its
+//! fields and of its reply, as the compiler names them. Modules are left out, so that a type can move.
+
+use std::{any::type_name, cell::RefCell, fmt};
+
+use ractor::message::SerializedMessage;
+use serde::{Deserialize, Serialize};
+
+/// A message for another node.
+#[derive(Debug)]
+pub struct Encoded {
+    /// The message, with the context of its trace.
+    pub message: SerializedMessage,
+    /// The types of its fields.
+    pub signature: Signature,
+}
+
+/// The fields of one variant of a message, in their order, and last its reply if it has one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Signature(Vec<Part>);
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Part {
+    /// Empty for a field of a tuple, and for the reply.
+    name: String,
+    type_name: String,
+}
+
+thread_local! {
+    /// The parts that the derived code has written or read so far; `None` unless somebody wants them.
+    static NOTED: RefCell<Option<Vec<Part>>> = const { RefCell::new(None) };
+}
+
+impl Signature {
+    /// Encodes or decodes a message, and returns its signature, too. That is empty unless the type derives
+    /// `ArsenalMessage`.
+    pub(crate) fn noting<T>(work: impl FnOnce() -> T) -> (T, Self) {
+        let outer = NOTED.replace(Some(Vec::new()));
+        let done = work();
+        (done, Self(NOTED.replace(outer).unwrap_or_default()))
+    }
+
+    /// Returns the signature of a message that is a single value.
+    pub(crate) fn of_value<T>() -> Self {
+        Self(vec![Part::of::<T>("")])
+    }
+
+    /// Returns false if a message with this signature would be read as other values by a type with that one.
+    pub(crate) fn fits(&self, other: &Self) -> bool {
+        if self.0.is_empty() || other.0.is_empty() {
+            return true;
+        }
+        // A field may get a new name, but not that of another one.
+        let has_moved = |part: &Part, instead: &Part| {
+            part.name != instead.name
+                && !part.name.is_empty()
+                && other.0.iter().any(|known| known.name == part.name)
+        };
+        let is_same = |(own, others): (&Part, &Part)| {
+            own.type_name == others.type_name && !has_moved(own, others)
+        };
+        self.0.len() == other.0.len() && self.0.iter().zip(&other.0).all(is_same)
+    }
+
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+/// Adds a field or a reply to the signature that is being noted.
+pub(crate) fn note<T>(name: &str) {
+    NOTED.with_borrow_mut(|noted| {
+        if let Some(parts) = noted {
+            parts.push(Part::of::<T>(name));
+        }
+    });
+}
+
+impl Part {
+    fn of<T>(name: &str) -> Self {
+        Self { name: name.to_owned(), type_name: without_modules(type_name::<T>()) }
+    }
+}
+
+fn without_modules(type_name: &str) -> String {
+    let is_of_name = |character: char| character.is_alphanumeric() || character == '_';
+    let mut short = String::new();
+    for piece in type_name.split("::") {
+        short.truncate(short.trim_end_matches(is_of_name).len());
+        short.push_str(piece);
+    }
+    short
+}
+
+impl fmt::Display for Signature {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let shown = self.0.iter().map(|Part { name, type_name }| match name.as_str() {
+            "" => type_name.clone(),
+            name => format!("{name}: {type_name}"),
+        });
+        write!(formatter, "({})", shown.collect::<Vec<_>>().join(", "))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn types_are_named_without_their_modules() {
+        let name = "alloc::vec::Vec<(shop::cart_2::Item, core::option::Option<u32>)>";
+        assert_eq!(without_modules(name), "Vec<(Item, Option<u32>)>");
+    }
+
+    #[test]
+    fn a_field_may_be_renamed_but_neither_retyped_nor_moved() {
+        let pair = |first: Part, second: Part| Signature(vec![first, second]);
+        let sent = pair(Part::of::<u32>("from"), Part::of::<u32>("to"));
+        assert!(sent.fits(&pair(Part::of::<u32>("source"), Part::of::<u32>("to"))));
+        assert!(sent.fits(&pair(Part::of::<u32>(""), Part::of::<u32>(""))));
+        assert!(!sent.fits(&pair(Part::of::<u32>("to"), Part::of::<u32>("from"))));
+        assert!(!sent.fits(&pair(Part::of::<f32>("from"), Part::of::<u32>("to"))));
+        assert!(sent.fits(&Signature::default()), "the other node does not know its types");
+    }
+}

@@ -1,0 +1,85 @@
+//! The way by which a choice of voters takes effect, and what stands against it. Pure.
+
+use std::collections::BTreeSet;
+
+use arsenal_core::{lean::CollectInserting as _, membership::NodeStatus, name::NodeName};
+
+use super::Plan;
+
+/// The way by which a choice takes effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum Way {
+    /// These are the voters already.
+    Unchanged,
+    /// The present voters decide on it, and the list follows their log.
+    ByLog,
+    /// The list is published first, and a new log follows it.
+    Recovery,
+}
+
+impl Plan<'_> {
+    /// Returns the way by which the choice would take effect.
+    pub fn way(&self) -> Way {
+        let is_new = self.known.own.electorate.voters != *self.voters
+            || !self.known.evidence.is_empty()
+            || self.pending.is_some();
+        // Such a node takes no part in the log before it has the new list.
+        let has_foreign_voter = !self.disputing().is_disjoint(self.voters);
+        if self.is_stuck || has_foreign_voter || (is_new && self.is_recovering) {
+            Way::Recovery
+        } else if is_new {
+            Way::ByLog
+        } else {
+            Way::Unchanged
+        }
+    }
+
+    /// Returns the reason for which the choice cannot take effect now, with the way out.
+    pub fn obstacle(&self) -> Option<String> {
+        let way = self.way();
+        if way == Way::Unchanged {
+            return None;
+        }
+        if !self.earlier_releases.is_empty() {
+            return Some(format!(
+                "an earlier release, which can lose changes while the voters change, runs on {}: upgrade or stop \
+                 these nodes first",
+                NodeName::listed(self.earlier_releases)
+            ));
+        }
+        let present: BTreeSet<NodeName> =
+            self.voters.intersection(&self.reached()).cloned().collect_inserting();
+        let absent: BTreeSet<NodeName> =
+            self.voters.difference(&present).cloned().collect_inserting();
+        let way_out =
+            format!("start {}, or choose voters that are there", NodeName::listed(&absent));
+        if self.may_need_new_log() && !absent.is_empty() {
+            return Some(format!("a new log needs all of the chosen voters: {way_out}"));
+        }
+        let is_majority = present.len() * 2 > self.voters.len();
+        (!is_majority).then(|| format!("most of the chosen voters do not answer: {way_out}"))
+    }
+
+    /// Returns true if the voters have no log that can decide, or nodes with another list may have a second one.
+    pub(super) fn may_need_new_log(&self) -> bool {
+        self.way() == Way::Recovery || !self.disputing().is_empty()
+    }
+
+    /// Returns this node and those that are alive. A node without a path gets the list from others.
+    pub(super) fn reached(&self) -> BTreeSet<NodeName> {
+        let others = self.known.others.iter();
+        let alive = others
+            .filter(|(_, state)| !matches!(state.status, NodeStatus::Down | NodeStatus::Left));
+        alive.map(|(name, _)| name).chain([&self.known.own.name]).cloned().collect_inserting()
+    }
+
+    /// Returns the nodes that are alive, and use a list that disputes that of this node.
+    fn disputing(&self) -> BTreeSet<NodeName> {
+        let disputes = |name: &NodeName| {
+            let told = self.known.others.get(name).and_then(|state| state.facts.as_ref());
+            told.is_some_and(|(facts, _)| facts.electorate.disputes(&self.known.own.electorate))
+        };
+        self.reached().into_iter().filter(disputes).collect_inserting()
+    }
+}

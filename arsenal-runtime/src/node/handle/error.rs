@@ -1,0 +1,129 @@
+//! The reasons why a message has not arrived, or has no reply.
+
+use std::time::Duration;
+
+use arsenal_core::membership::Ran;
+
+use super::Recipient;
+
+/// The error of [`Handle::tell`](super::Handle::tell) and [`Handle::ask`](super::Handle::ask).
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("`{recipient}`: {cause}")]
+#[non_exhaustive]
+pub struct HandleError {
+    /// The process that the message was for.
+    pub recipient: Recipient,
+    /// The reason.
+    pub cause: HandleErrorCause,
+}
+
+/// The reason of a [`HandleError`].
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum HandleErrorCause {
+    /// The program has no running node.
+    #[error("there is no node in this program, or it has ended")]
+    NoNode,
+    /// There is no such process.
+    #[error("there is no such process")]
+    NoProcess,
+    /// The process takes other messages or cannot read this one, or the message cannot be sent to other nodes.
+    #[error("{0}")]
+    WrongMessage(String),
+    /// The message does not fit into a frame between nodes.
+    #[error("the message has {bytes} bytes, and {limit} can be sent to another node")]
+    #[non_exhaustive]
+    MessageTooLarge {
+        /// The size of its encoded fields.
+        bytes: usize,
+        /// The largest size that fits.
+        limit: usize,
+    },
+    /// The node of the process cannot be reached, or takes no more messages at the moment.
+    #[error("its node does not take the message")]
+    NodeUnavailable,
+    /// The connection was lost after the message was sent, or the answer of the node cannot be read.
+    #[error("its node does not answer")]
+    NoAnswer,
+    /// The time limit is over.
+    #[error("no reply within {} ms", .0.as_millis())]
+    TimedOut(Duration),
+    /// The message was in the mailbox, but the process dropped the reply port, or ended.
+    #[error("the process did not reply")]
+    NoReply,
+    /// The reply does not fit into a frame between nodes.
+    #[error("the reply has {} the {limit} bytes that can be sent to another node", more_than(*.bytes))]
+    #[non_exhaustive]
+    ReplyTooLarge {
+        /// Its encoded size; `None` from a node of an earlier release.
+        bytes: Option<usize>,
+        /// The largest size that fits.
+        limit: usize,
+    },
+    /// The reply is no value of the type that the caller expects.
+    #[error("the reply cannot be read")]
+    UnreadableReply,
+}
+
+fn more_than(bytes: Option<usize>) -> String {
+    bytes.map_or_else(|| String::from("more than"), |bytes| format!("{bytes} bytes, more than"))
+}
+
+impl HandleError {
+    /// Returns whether a handler got the message. After `No`, none ever will, so it is safe to send it again.
+    pub const fn ran(&self) -> Ran {
+        use HandleErrorCause as Cause;
+        match self.cause {
+            Cause::NoNode
+            | Cause::NoProcess
+            | Cause::WrongMessage(_)
+            | Cause::MessageTooLarge { .. }
+            | Cause::NodeUnavailable => Ran::No,
+            Cause::NoAnswer | Cause::TimedOut(_) | Cause::NoReply => Ran::Unknown,
+            Cause::ReplyTooLarge { .. } | Cause::UnreadableReply => Ran::Yes,
+        }
+    }
+}
+
+/// The reason why a message has not arrived, or has no reply. [`HandleError`] tells more.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Unreached {
+    /// There is no such process. The message was not delivered.
+    #[error("there is no process `{0}`")]
+    NoProcess(Recipient),
+    /// The process takes other messages or cannot read this one, or the message is too large or cannot be sent to other
+    /// nodes. It was not delivered.
+    #[error("{0}")]
+    WrongMessage(String),
+    /// The node of the process does not answer. The message may have arrived.
+    #[error("the node of `{0}` does not answer")]
+    NoAnswer(Recipient),
+    /// The process got the message, but there is no reply: it dropped the reply port or ended, or its reply is too large
+    /// or cannot be read.
+    #[error("`{0}` did not reply")]
+    NoReply(Recipient),
+    /// There is no reply in time. The message may have arrived.
+    #[error("no reply within {} ms", .0.as_millis())]
+    TimedOut(Duration),
+    /// The program has no running node.
+    #[error("there is no node in this program, or it has ended")]
+    NoNode,
+}
+
+impl From<HandleError> for Unreached {
+    fn from(error: HandleError) -> Self {
+        use HandleErrorCause as Cause;
+        match error.cause {
+            Cause::NoNode => Self::NoNode,
+            Cause::NoProcess => Self::NoProcess(error.recipient),
+            Cause::WrongMessage(_) | Cause::MessageTooLarge { .. } => {
+                Self::WrongMessage(error.to_string())
+            }
+            Cause::NodeUnavailable | Cause::NoAnswer => Self::NoAnswer(error.recipient),
+            Cause::TimedOut(limit) => Self::TimedOut(limit),
+            Cause::NoReply | Cause::ReplyTooLarge { .. } | Cause::UnreadableReply => {
+                Self::NoReply(error.recipient)
+            }
+        }
+    }
+}
