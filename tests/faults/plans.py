@@ -19,6 +19,7 @@ UNITS = Job("checker", [sys.executable, "-m", "unittest", "discover", "-s", HERE
 HEAVY_TESTS = "cargo test --workspace --features arsenal-tests/heavy --profile heavy"
 SIMULATOR = f"{HEAVY_TESTS} --no-fail-fast --test seeds --test splits"
 SCENARIOS = f"{HEAVY_TESTS} --test scenarios real_processes_show_the_same"
+MESSAGES = f"{HEAVY_TESTS} --test cluster numbered_messages -- --nocapture"
 DISK_FAULTS = "disk-syncs disk-full disk-once disk-kill old-copy"
 
 
@@ -53,6 +54,8 @@ def long(options: Namespace) -> bool:
         suite.run([Job("simulator, all seeds", command, False)], 1)
         command = ["env", "-C", str(ROOT), "ARSENAL_SCENARIO=all", *SCENARIOS.split()]
         suite.run([Job("all scenarios, simulated and real", command, False)], 1)
+        command = ["env", "-C", str(ROOT), "ARSENAL_MESSAGES=100000", *MESSAGES.split()]
+        suite.run([Job("100,000 messages", command, False)], 1)
         suite.run([Job("the whole budget", [ROOT / "benches/budget/budget.py"], False)], 1)
 
     shapes = {

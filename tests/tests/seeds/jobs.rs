@@ -1,6 +1,6 @@
 //! The seeds of these tests as jobs for the processes of `arsenal-search`.
 
-use std::ops::{ControlFlow, Range};
+use std::ops::ControlFlow;
 
 use arsenal_core::defect::Defect;
 use arsenal_search::{
@@ -75,11 +75,12 @@ impl Seeds {
     }
 
     /// Runs these seeds, or only `ARSENAL_SEED` with its whole log and `ARSENAL_DEFECT`.
-    pub(crate) fn assert_green(&self, seeds: Range<u64>) {
+    pub(crate) fn assert_green(&self, seeds: impl Iterator<Item = u64>) {
         let only = std::env::var("ARSENAL_SEED").ok().map(|it| it.parse().expect("a number"));
         let defect = std::env::var("ARSENAL_DEFECT").ok().and_then(|name| Defect::named(&name));
         let options = Options { defect, prints_log: only.is_some(), ..Options::default() };
-        let reports = in_parallel(processors(), only.map_or(seeds, |it| it..it + 1), |seed| {
+        let seeds: Vec<u64> = only.map_or_else(|| seeds.collect(), |seed| vec![seed]);
+        let reports = in_parallel(processors(), seeds.into_iter(), |seed| {
             let report = self.run(seed, options);
             println!("{}\nseed {seed}: {}", report.text, report.summary);
             ControlFlow::Continue(report)
@@ -89,9 +90,10 @@ impl Seeds {
     }
 
     /// Asserts that each defect turns one of these seeds red.
-    pub(crate) fn assert_detected(&self, seeds: Range<u64>, defects: &[Defect]) {
+    pub(crate) fn assert_detected(&self, seeds: impl Iterator<Item = u64>, defects: &[Defect]) {
+        let seeds: Vec<u64> = seeds.collect();
         for defect in defects.iter().copied() {
-            let mut reports = in_parallel(processors(), seeds.clone(), |seed| {
+            let mut reports = in_parallel(processors(), seeds.iter().copied(), |seed| {
                 let report = self.run(seed, Options { defect: Some(defect), ..Options::default() });
                 if report.is_green {
                     ControlFlow::Continue(None)

@@ -32,6 +32,8 @@ pub(crate) struct Event {
     pub(crate) child: String,
     /// A number that no other process has.
     pub(crate) process: u64,
+    /// The epoch with which a strict child has started.
+    pub(crate) epoch: Option<u64>,
     pub(crate) deed: Deed,
 }
 
@@ -93,12 +95,15 @@ pub(crate) struct Counted {
     child: String,
     #[serde(skip)]
     process: u64,
+    #[serde(skip)]
+    epoch: Option<u64>,
     total: u64,
 }
 
 impl Counted {
     fn report(&self, deed: Deed) {
-        let event = Event { at: time(), child: self.child.clone(), process: self.process, deed };
+        let Self { process, epoch, .. } = *self;
+        let event = Event { at: time(), child: self.child.clone(), process, epoch, deed };
         LOG.lock().unwrap().push(event);
     }
 }
@@ -156,13 +161,14 @@ fn reporter(
     padding: Option<String>,
 ) -> Result<Child, OperationError> {
     drop(padding);
-    let moved = ChildStart::current().state::<Counted>()?;
-    Ok(Child::actor(Counter, moved.unwrap_or(Counted { child, process: 0, total: 0 })))
+    let start = ChildStart::current();
+    let total = start.state::<Counted>()?.map_or(0, |moved| moved.total);
+    Ok(Child::actor(Counter, Counted { child, process: 0, epoch: start.epoch, total }))
 }
 
 impl fmt::Display for Event {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { at, child, process, deed } = self;
+        let Self { at, child, process, deed, .. } = self;
         write!(formatter, "{:>9.3} {child} #{process} {deed:?}", at.as_secs_f64())
     }
 }

@@ -46,6 +46,7 @@ pub(crate) fn judge(outcome: &Outcome, log: &[Event]) -> Vec<Violation> {
     let mut violations: Vec<Violation> =
         at_the_end.map(|what| Violation { at: outcome.ended_at, what }).collect();
     violations.extend(outcome.strict.iter().flat_map(|child| one_at_a_time(child, log)));
+    violations.extend(outcome.strict.iter().filter_map(|child| epochs_never_fall(child, log)));
     violations.extend(counted_once(outcome));
     violations.sort_by_key(|violation| violation.at);
     violations
@@ -93,6 +94,15 @@ fn one_at_a_time(child: &str, log: &[Event]) -> Vec<Violation> {
         last = Some(event);
     }
     violations
+}
+
+/// No process of a strict child acts with a lower epoch than one that acted before it.
+fn epochs_never_fall(child: &str, log: &[Event]) -> Option<Violation> {
+    let acts = log.iter().filter(|event| event.child == child && event.deed == Deed::Handled);
+    let mut pairs = acts.clone().zip(acts.skip(1));
+    let (earlier, later) = pairs.find(|(earlier, later)| later.epoch < earlier.epoch)?;
+    let what = format!("{child}: the epoch falls from {:?} to {:?}", earlier.epoch, later.epoch);
+    Some(Violation { at: later.at, what })
 }
 
 /// No message was handled twice.

@@ -1,5 +1,6 @@
 //! Runs clusters with children on virtual time, and judges what ran: through network partitions ([`story`]), and through
-//! faults of nodes, disks and clocks ([`ledger`]). [`remedies`] does the same for rules that act.
+//! faults of nodes, disks and clocks ([`ledger`]). [`remedies`] does the same for rules that act, and
+//! [`changes`] for each step of a change of the voters.
 //!
 //! A seed determines the kind of cluster and of its children, the faults and all randomness. The checks in
 //! [`judge`] see only what the processes themselves reported.
@@ -16,6 +17,8 @@
 #[cfg(test)]
 use arsenal_operations as _;
 
+#[cfg(test)]
+mod changes;
 #[cfg(test)]
 #[path = "../seeds/chosen.rs"]
 mod chosen;
@@ -87,7 +90,7 @@ mod tests {
         Seeds::of(remedies::run).assert_detected(SEEDS_FOR_DEFECTS, &Defect::OF_REMEDIES);
     }
 
-    fn report(run: fn(u64) -> Outcome, seed: u64, prints_log: bool) -> Report {
+    pub(crate) fn report(run: fn(u64) -> Outcome, seed: u64, prints_log: bool) -> Report {
         if prints_log {
             let filter = env::var("RUST_LOG").unwrap_or_else(|_| String::from("info,openraft=off"));
             let time: fn(&mut Writer<'_>) -> fmt::Result =
