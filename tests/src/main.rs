@@ -26,6 +26,7 @@ mod relay;
 mod shop;
 mod slow;
 mod stubborn;
+mod tally;
 mod ticks;
 mod unruly;
 mod vault;

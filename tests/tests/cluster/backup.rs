@@ -6,7 +6,7 @@ use std::{
     process::Stdio,
 };
 
-use arsenal_test_support::released_state;
+use arsenal_test_support::{LAST_RELEASE, released_state};
 use serde_json::{Value, json};
 
 use crate::{
@@ -123,7 +123,11 @@ fn backups_and_unreadable_records_of_earlier_releases() {
         let count = backup.matches("\"kind\"").count();
         let new = Cluster::start(1);
         save(&new, &backup);
-        assert_eq!(restored(&new, ""), json!({ "written": count, "kept": 0 }));
+        let mut expected = json!({ "written": count, "kept": 0 });
+        if state.ends_with(LAST_RELEASE) {
+            expected["valid_tokens"] = json!(["valid"]);
+        }
+        assert_eq!(restored(&new, ""), expected);
         until("a strict child has an epoch above those of that release", || {
             let names = new.node("a").get("/api/v1/registry?name=kept-1").ok(200);
             let epoch = names["data"]["items"][0]["epoch"].as_u64();

@@ -74,6 +74,35 @@ fn nobody_else_refuses_a_change_while_a_node_leaves() {
 }
 
 #[test]
+fn a_node_that_is_terminated_answers_the_calls_that_it_has_accepted() {
+    let mut cluster = Cluster::start(3);
+    let a = cluster.node("a").clone();
+    for _ in 0..3 {
+        let has_left = AtomicBool::new(false);
+        let answers = thread::scope(|scope| {
+            let changing = scope.spawn(|| {
+                let mut answers = Vec::new();
+                while !has_left.load(Ordering::Relaxed) {
+                    let created = post_counters(&a, 3, &[]);
+                    let id = created.json()["id"].as_str().map(str::to_owned);
+                    answers.push(created.text());
+                    answers.extend(id.map(|id| a.delete(&format!("{SANDBOXES}/{id}")).text()));
+                }
+                answers
+            });
+            cluster.terminate("c");
+            has_left.store(true, Ordering::Relaxed);
+            changing.join().unwrap()
+        });
+        let broken_off: Vec<_> =
+            answers.iter().filter(|text| text.contains("distributed_exit")).collect();
+        assert!(!answers.is_empty() && broken_off.is_empty(), "{broken_off:?}");
+        cluster.start_node("c");
+        cluster.until_whole();
+    }
+}
+
+#[test]
 fn a_drained_node_ends_its_processes_and_names_another() {
     let cluster = Cluster::start(3);
     let [a, c] = ["a", "c"].map(|name| cluster.node(name));

@@ -67,6 +67,8 @@ mod mcp;
 #[cfg(test)]
 mod mcp_runs;
 #[cfg(test)]
+mod messages;
+#[cfg(test)]
 mod metrics;
 #[cfg(test)]
 mod moved;

@@ -72,3 +72,27 @@ fn assert_quorum(quorum: &Value, verdict: &str, live: &Value, missing: &Value) {
     assert_eq!(quorum["expected"], json!(["a", "b", "c"]), "{quorum}");
     assert!(quorum["since"].is_string(), "{quorum}");
 }
+
+#[test]
+fn a_node_whose_copy_may_be_old_does_not_say_that_something_does_not_exist() {
+    let mut cluster = Cluster::start(3);
+    cluster.kill("c");
+    cluster.until_seen("a", "c", &["down"]);
+    let child = json!({ "name": "new", "blueprint": "counter", "class": "strict" });
+    until("the child is started", || {
+        let answer = cluster.node("a").post("/api/v1/supervisor/children", &child);
+        if [201, 409].contains(&answer.status) { Ok(()) } else { Err(answer.text()) }
+    });
+    cluster.kill("a");
+    cluster.kill("b");
+    cluster.start_node("c");
+    let c = cluster.node("c");
+    until("c serves HTTP", || {
+        c.request("GET", "/healthz").try_send().map(drop).map_err(|error| error.to_string())
+    });
+    let path = "/api/v1/supervisor/children/new";
+    let moved = c.post(&format!("{path}/move"), &json!({ "node": "c" }));
+    for answer in [c.read(path), c.delete(path), moved, c.read(&format!("{SANDBOXES}/new"))] {
+        assert_eq!(answer.status, 503, "{}", answer.text());
+    }
+}

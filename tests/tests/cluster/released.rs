@@ -238,3 +238,24 @@ fn commands_of_a_release_still_take_their_flags() {
         }
     }
 }
+
+#[test]
+fn the_voters_change_only_once_no_node_of_the_last_release_answers() {
+    let Some(state) = released_state(LAST_RELEASE) else { return };
+    let mut cluster = Cluster::planned(3);
+    let mut released = start_released(&cluster, "c", &state);
+    for node in ["a", "b"] {
+        cluster.start_node(node);
+    }
+    cluster.until_whole();
+    cluster.until_voters_work();
+    let choice = json!({ "voters": ["a"], "confirm": true });
+    let choose = || cluster.node("a").post("/api/v1/cluster/partitions/resolve", &choice);
+    let refused = choose().problem(409, "conflict");
+    assert!(refused["detail"].as_str().unwrap().contains("earlier release"), "{refused}");
+
+    released.signal("TERM");
+    assert_eq!(released.exit_code(), Some(0));
+    cluster.until_seen("a", "c", &["left"]);
+    assert_eq!(choose().ok(200)["is_done"], true);
+}

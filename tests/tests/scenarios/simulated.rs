@@ -22,7 +22,10 @@ use axum::{
 };
 use serde_json::Value;
 
-use crate::stage::{Answer, Kind, Plan, Request, Stage};
+use crate::{
+    harness::assert_documented,
+    stage::{Answer, Kind, Plan, Request, Stage},
+};
 
 /// The seed of all randomness.
 const SEED: u64 = 4;
@@ -118,10 +121,14 @@ pub(crate) fn answer(
     node: &Node,
     request: HttpRequest<Body>,
 ) -> impl Future<Output = Answer> + Send + use<> {
+    let (method, uri) = (request.method().clone(), request.uri().clone());
     let answer = http::answer_once(std::sync::Arc::clone(node.parts()), request);
     async move {
         let (head, body) = answer.await.into_parts();
         let body = to_bytes(body, BODY_BYTES_MAX).await.expect("a whole body");
+        let media_type =
+            head.headers.get("content-type").map_or("", |value| value.to_str().unwrap());
+        assert_documented((method.as_str(), uri.path()), head.status.as_u16(), media_type, &body);
         let is = |name: &str| head.headers.get(name).is_some_and(|value| value == "true");
         Answer {
             status: head.status.as_u16(),

@@ -175,3 +175,22 @@ fn token_files_and_sessions_work_throughout_an_upgrade_and_named_tokens_after_it
     let ann = create(&admin, "ann", &json!({ "role": "read" }));
     assert_eq!(cluster.node("c").using(ann.token()).read(CALLER).ok(200)["name"], "token:ann");
 }
+
+#[test]
+fn a_revocation_names_a_stopped_node_and_outlives_a_restore() {
+    let mut cluster = Cluster::start(3);
+    let admin = cluster.node("a").clone();
+    let gone = create(&admin, "gone", &json!({ "role": "admin" }));
+    let mut backup = admin.read("/api/v1/supervisor/backup").ok(200);
+    cluster.terminate("c");
+    cluster.until_seen("a", "c", &["left"]);
+    assert_eq!(revoke(&admin, "gone")["unanswered"], json!(["c"]));
+
+    backup["replace"] = json!(true);
+    let restored = admin.post("/api/v1/supervisor/restore", &backup).ok(200);
+    assert_eq!(restored["valid_tokens"], Value::Null, "{restored}");
+    std::fs::remove_dir_all(cluster.folder().join("c")).unwrap();
+    cluster.start_node("c");
+    cluster.until_whole();
+    until_told(&cluster.node("c").using(gone.token()), "was revoked");
+}

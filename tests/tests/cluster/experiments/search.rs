@@ -35,7 +35,8 @@ fn load(pid: &str, message: &Value) -> Value {
 fn a_clock_is_not_repeatable_and_a_spin_has_hung() {
     assert_search(json!({ "load": load("counter", &json!("get")) }), "", 0, &["repeated exactly"]);
     let texts = ["x: inconclusive", "not repeatable", "`process.message` on", "SystemTime::now"];
-    assert_search(json!({ "load": load("unruly", &json!("time")) }), "", 1, &texts);
+    // Between nodes, the bytes of the reply could be the first difference.
+    assert_search(json!({ "nodes": 1, "load": load("unruly", &json!("time")) }), "", 1, &texts);
     let spinning = json!({ "nodes": 1, "load": load("unruly", &json!("spin")) });
     assert_search(spinning, " --hung-after=5s", 1, &["x: failed", "hung", "Unruly"]);
 }

@@ -170,3 +170,20 @@ fn the_past_is_shown_as_it_was() {
     a.get(&format!("{FINDINGS}?at=2020-01-01T00:00:00Z")).problem(410, "gone");
     a.get(&format!("{FINDINGS}?at=yesterday")).problem(422, "invalid_input");
 }
+
+#[test]
+fn a_node_that_crashes_again_and_again_is_found_and_one_that_is_restarted_is_not() {
+    let mut cluster = Cluster::start(3);
+    for _ in 0..3 {
+        cluster.terminate("b");
+        cluster.start_node("b");
+        cluster.until_whole();
+        cluster.kill("c");
+        cluster.start_node("c");
+        cluster.until_whole();
+    }
+    let found = until_first(&cluster, "a", "node_restarting:c");
+    assert_eq!(found["numbers"]["restarts"], 3, "{found}");
+    let all = cluster.node("a").get(FINDINGS).text();
+    assert!(!all.contains("node_restarting:b"), "{all}");
+}

@@ -150,7 +150,20 @@ impl Request<'_> {
 
     /// Returns the response, or an error if the node does not respond.
     pub(crate) fn try_send(self) -> Result<Answer, ureq::Error> {
-        Answer::read(self.run()?)
+        #[cfg(feature = "heavy")]
+        let asked = self.head.method_ref().cloned().zip(self.head.uri_ref().cloned());
+        let answer = Answer::read(self.run()?)?;
+        #[cfg(feature = "heavy")]
+        if let Some((method, uri)) = asked {
+            let media_type = answer.header("content-type");
+            super::assert_documented(
+                (method.as_str(), uri.path()),
+                answer.status,
+                media_type,
+                &answer.body,
+            );
+        }
+        Ok(answer)
     }
 
     /// Returns the events of a stream. Panics if the stream does not start.

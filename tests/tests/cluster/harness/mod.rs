@@ -5,6 +5,8 @@ mod client;
 mod cluster;
 mod command;
 mod dev;
+#[cfg(feature = "heavy")]
+mod document;
 mod events;
 mod process;
 mod receiver;
@@ -17,6 +19,8 @@ pub(crate) use client::{Client, Request};
 pub(crate) use cluster::Cluster;
 pub(crate) use command::command;
 pub(crate) use dev::Dev;
+#[cfg(feature = "heavy")]
+pub(crate) use document::assert_documented;
 pub(crate) use events::{Event, Events};
 pub(crate) use process::{PROGRAM, Process, is_running, send};
 pub(crate) use receiver::Receiver;
