@@ -119,8 +119,9 @@ check_new_programs() {
 }
 
 stage_lint() {
-    # `--all-targets` leaves out the heavy tests.
-    linted in_workspace check --lib --bins --tests --benches --examples --test '*'
+    linted in_workspace check --all-targets
+    # `--all-targets` leaves out the heavy tests, and beside it cargo ignores `--test`.
+    linted in_workspace check --test '*'
 }
 
 stage_features() {
@@ -185,7 +186,7 @@ stage_heavy() {
         systemd-analyze:systemd tmux:tmux ip:iproute2 go:golang-go faketime:faketime
     build_programs
     # The deliberate defects test the simulator's checks and not the product. The long run has them.
-    heavy_tests 'not package(arsenal-compiler-tests) and not test(/^tests::every_defect_/)'
+    heavy_tests 'not package(arsenal-compiler-tests) and not test(/::every_defect_/)'
 }
 
 stage_faults() {
