@@ -36,6 +36,12 @@ const LIST_BYTES_MIN: usize = 4 * size_of::<Value>();
 /// The memory that one table or list of TOML takes while it is parsed and converted.
 const TOML_TABLE_BYTES: usize = 2 << 10;
 
+/// The same for any other word or mark, also for a line break.
+const TOML_WORD_BYTES: usize = 256;
+
+/// The key with which an object makes `serde_json` read a text as further JSON.
+const OF_NESTED_JSON: &str = "$serde_json::private::RawValue";
+
 /// Reads a file that may have at most so many bytes.
 pub fn read_file(path: &Path, bytes_max: usize) -> io::Result<Vec<u8>> {
     let file = File::open(path)?;
@@ -72,20 +78,47 @@ impl fmt::Display for TooManyValues {
     }
 }
 
-/// Checks that JSON may become a `Value`. A text that is no JSON passes: its reader stops where this one did.
+/// Checks that JSON may become a `Value`. A text that is no JSON passes, unless it has the punctuation of too many values.
 pub fn check_json(json: &[u8]) -> Result<(), TooManyValues> {
     let weight = Cell::new(0);
     let mut values = serde_json::Deserializer::from_slice(json);
     // To the end, because a file can have one value on each line.
-    while Scale(&weight).deserialize(&mut values).is_ok() {}
-    Weight(weight.get()).check()
+    let stopped_by = loop {
+        if let Err(error) = Scale(&weight).deserialize(&mut values) {
+            break error;
+        }
+    };
+    Weight(weight.get()).check()?;
+    if stopped_by.is_eof() {
+        return Ok(());
+    }
+    // A reader that skips a field gets past mistakes in it, such as a number that is out of range.
+    let bytes_after = |mark: &u8| match mark {
+        b'{' => NODE_BYTES,
+        b'[' => LIST_BYTES_MIN,
+        b',' => 2 * size_of::<Value>() + TEXT_BYTES_MIN,
+        _ => 0,
+    };
+    Weight(json.iter().map(bytes_after).fold(0, usize::saturating_add)).check()
 }
 
-/// Checks that TOML may be parsed. Each of these characters can begin a table or a list.
+/// Checks that TOML may be parsed.
 pub fn check_toml(text: &str) -> Result<(), TooManyValues> {
-    let tables = text.bytes().filter(|byte| b"[{.".contains(byte)).count();
-    let values = text.bytes().filter(|byte| b",=".contains(byte)).count();
-    Weight(tables * TOML_TABLE_BYTES + values * (TOML_TABLE_BYTES / 8)).check()
+    let weigh_line = |line: &str| {
+        let code = if line.trim_start().starts_with('#') { "" } else { line };
+        code.split(',').map(weigh_toml).fold(TOML_WORD_BYTES, usize::saturating_add)
+    };
+    Weight(text.split(['\n', '\r']).map(weigh_line).fold(0, usize::saturating_add)).check()
+}
+
+/// Weighs a piece of TOML that has neither a comma nor a line break.
+fn weigh_toml(piece: &str) -> usize {
+    // Each dot of a key begins a table.
+    let is_header = piece.trim_start().starts_with('[');
+    let keys = if is_header { piece } else { piece.rsplit_once('=').map_or("", |(keys, _)| keys) };
+    let tables = keys.matches('.').count() + piece.matches(['[', '{']).count();
+    let words = 1 + piece.matches([' ', '\t', '.', '=', ']', '}', '"', '\'']).count();
+    tables.saturating_mul(TOML_TABLE_BYTES).saturating_add(words.saturating_mul(TOML_WORD_BYTES))
 }
 
 /// The memory that a document of any format would take as a `Value`, or a little more than the limit.
@@ -155,6 +188,17 @@ impl<'de> DeserializeSeed<'de> for Scale<'_> {
     }
 }
 
+/// Weighs a key. A `Value` takes it as text, also where YAML would see a number.
+struct Key<'a>(Scale<'a>);
+
+impl<'de> DeserializeSeed<'de> for Key<'_> {
+    type Value = ();
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
+        deserializer.deserialize_string(self.0)
+    }
+}
+
 impl<'de> Visitor<'de> for Scale<'_> {
     type Value = ();
 
@@ -187,7 +231,7 @@ impl<'de> Visitor<'de> for Scale<'_> {
     }
 
     fn visit_str<E: Error>(self, text: &str) -> Result<(), E> {
-        self.add(text.len().max(TEXT_BYTES_MIN))
+        self.add(if text == OF_NESTED_JSON { usize::MAX } else { text.len().max(TEXT_BYTES_MIN) })
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
@@ -201,7 +245,7 @@ impl<'de> Visitor<'de> for Scale<'_> {
 
     fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<(), A::Error> {
         let mut count = 0_usize;
-        while fields.next_entry_seed(self, self)?.is_some() {
+        while fields.next_entry_seed(Key(self), self)?.is_some() {
             if count.is_multiple_of(FIELDS_PER_NODE) {
                 self.add(NODE_BYTES)?;
             }
@@ -225,6 +269,19 @@ mod tests {
         let unfinished = format!("[{}", r#"{"a":0},"#.repeat(200_000));
         assert_eq!(check_json(unfinished.as_bytes()), Err(TooManyValues));
         assert_eq!(check_json(b"no JSON"), Ok(()));
+        let after_mistake = format!(r#"{{"x":1e999,"id":{}}}"#, list_of(r#"{"a":0},"#, 200_000));
+        assert_eq!(check_json(after_mistake.as_bytes()), Err(TooManyValues));
+        let nested = format!(r#"{{"{OF_NESTED_JSON}":"[]"}}"#);
+        assert_eq!(check_json(nested.as_bytes()), Err(TooManyValues));
+    }
+
+    #[test]
+    fn toml_is_weighed_by_its_tables_and_lines_and_not_by_the_dots_of_its_values() {
+        assert_eq!(check_toml(&"[[a]]\n".repeat(40_000)), Err(TooManyValues));
+        assert_eq!(check_toml(&format!("{}b = 1", "a.".repeat(70_000))), Err(TooManyValues));
+        assert_eq!(check_toml(&"\n".repeat(8 << 20)), Err(TooManyValues));
+        assert_eq!(check_toml(&format!("# {}", ".".repeat(1 << 20))), Ok(()));
+        assert_eq!(check_toml(&format!("a = [{}]", "1.5, ".repeat(70_000))), Ok(()));
     }
 
     #[test]

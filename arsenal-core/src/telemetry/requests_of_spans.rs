@@ -26,7 +26,7 @@ pub fn note_requests_of_spans() {
     TABLE.get_or_init(|| (0..1 << PLACE_BITS).map(|_| Mutex::default()).collect());
 }
 
-/// Returns the request that the calling code works for, if its log lines would show one.
+/// Returns the request that the calling code works for. In a handler, only the innermost span is looked at.
 pub fn current_request() -> Option<RequestId> {
     on_demand::current_request().or_else(|| {
         let span = Span::current().id()?;

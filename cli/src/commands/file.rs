@@ -61,6 +61,12 @@ pub(super) fn document(file: &Path, details: &Details) -> Result<Content, Failur
         if let Some(content) = list.and_then(|list| long_list::read(text, list)) {
             return content;
         }
+        let may_be_yaml = !text.trim_start().starts_with(['{', '[']);
+        if let Some(content) =
+            list.filter(|_| may_be_yaml).and_then(|list| long_list::read_yaml(text, list))
+        {
+            return content;
+        }
         Ok(Content { value: parsed(text, extension, list)?, long_list: None })
     })
 }
@@ -190,14 +196,7 @@ fn rest_at<'a>(text: &'a str, error: &serde_json::Error) -> &'a str {
 }
 
 fn yaml(text: &str) -> Result<Value, String> {
-    // As in YAML 1.2: `no` is a text, and so is `007`.
-    let options = || {
-        serde_saphyr::options! {
-            strict_booleans: true,
-            leading_zero_numbers_as_strings: true,
-            budget: Some(yaml_budget(text.len())),
-        }
-    };
+    let options = || yaml_options(text.len());
     let weights = serde_saphyr::from_str_multiple_with_options::<Weight, Vec<_>>(text, options());
     let weights = weights.map_err(|error| about_yaml(&error))?;
     Weight(weights.iter().map(|weight| weight.0).sum()).check().map_err(too_many)?;
@@ -232,6 +231,15 @@ fn about_yaml(error: &YamlError) -> String {
         return too_many(TooManyValues);
     }
     format!("not valid YAML: {}", message.lines().next().unwrap_or_default())
+}
+
+/// Returns the rules for a text of so many bytes. As in YAML 1.2, `no` is a text, and so is `007`.
+pub(super) fn yaml_options(bytes: usize) -> serde_saphyr::Options {
+    serde_saphyr::options! {
+        strict_booleans: true,
+        leading_zero_numbers_as_strings: true,
+        budget: Some(yaml_budget(bytes)),
+    }
 }
 
 /// Returns limits that grow with the file, so that a large backup fits. Those on aliases stay.
@@ -318,8 +326,9 @@ mod tests {
         assert!(read("{\"id\":1}\n{\"id\"").unwrap_err().contains("line 2"));
         assert!(read("\n").unwrap_err().contains("empty"));
         let count = serde_saphyr::Budget::default().max_nodes;
-        let yaml = read(&format!("rows:\n{}", "- 1\n".repeat(count))).unwrap();
-        assert_eq!(yaml["rows"].as_array().unwrap().len(), count);
+        fs::write(&file, format!("rows:\n{}", "- 1\n".repeat(count))).unwrap();
+        let details = Details { parameters: vec![list.clone()], ..Details::default() };
+        assert_eq!(document(&file, &details).unwrap().long_list.unwrap().len(), count);
     }
 
     #[test]
@@ -390,6 +399,7 @@ mod tests {
             let refusal = parsed(text, extension, None).unwrap_err();
             assert!(refusal.contains(expected), "{text}: {refusal}");
         }
+        assert_eq!(parsed("1e999: 1", "yaml", None), Ok(json!({ "1e999": 1 })));
         for text in ["---\na: 1\n---\n", "a: 1\n---\n# end\n", "---\n---\na: 1\n...\n", "{a: 1}"] {
             assert_eq!(parsed(text, "", None), Ok(json!({ "a": 1 })), "{text}");
         }

@@ -1,17 +1,20 @@
-//! Reads a long list of JSON that is sent in batches. Its items stay text: as values, they would take ten times the memory.
+//! Reads a long list that is sent in batches. Its items stay text: as values, they would take ten times the memory.
 
 use std::fmt;
 
-use arsenal_core::sizes::check_json;
+use arsenal_core::sizes::{Weight, check_json};
 use serde::{
-    Deserializer as _,
-    de::{DeserializeSeed, Error as _, MapAccess, SeqAccess, Visitor},
+    Deserialize, Deserializer,
+    de::{DeserializeOwned, DeserializeSeed, Error as _, MapAccess, SeqAccess, Visitor},
 };
-use serde_json::{Map, Value, value::RawValue};
+use serde_json::{
+    Map, Value,
+    value::{RawValue, to_raw_value},
+};
 
 use super::{
     exact,
-    file::{Content, is_item},
+    file::{Content, is_item, yaml_options},
 };
 use crate::catalogue::Parameter;
 
@@ -54,51 +57,91 @@ pub(super) fn value_of(json: &RawValue) -> Result<Value, String> {
     exact::json(json.get()).map_err(|error| error.to_string())
 }
 
-/// The parts of the file.
-struct Found<'a> {
-    list: &'a str,
-    fields: Vec<(String, &'a RawValue)>,
-    items: Vec<&'a RawValue>,
+/// Reads an object with the list in one document of YAML. Returns `None` for a short text, and for one that is something
+/// else, has a mistake, or has too large an item.
+pub(super) fn read_yaml(text: &str, list: &Parameter) -> Option<Result<Content, String>> {
+    if text.len() < LONG_FROM {
+        return None;
+    }
+    let weighed: Found<'_, Weight> = found_in_yaml(text, list)?;
+    Weight(weighed.fields.iter().map(|(_, weight)| weight.0).sum()).check().ok()?;
+    let Found { list, fields, items } = found_in_yaml::<Compact>(text, list)?;
+    let fields = fields.iter().map(|(name, Compact(json))| (name.clone(), &**json)).collect();
+    let long_list = Some(items.into_iter().map(|Compact(json)| json).collect());
+    Some(other_fields(list, fields).map(|value| Content { value, long_list }))
 }
 
-impl<'a> Found<'a> {
-    fn add<E: serde::de::Error>(&mut self, item: &'a RawValue) -> Result<(), E> {
+fn found_in_yaml<'a, T: DeserializeOwned>(text: &str, list: &'a Parameter) -> Option<Found<'a, T>> {
+    let mut found = Found { list: &list.name, fields: Vec::new(), items: Vec::new() };
+    let options = yaml_options(text.len());
+    let read = serde_saphyr::with_deserializer_from_str_with_options(text, options, |yaml| {
+        yaml.deserialize_map(&mut found)
+    });
+    (read.is_ok() && !found.items.is_empty()).then_some(found)
+}
+
+/// A value of any format as JSON text.
+struct Compact(Box<RawValue>);
+
+impl<'de> Deserialize<'de> for Compact {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        to_raw_value(&Value::deserialize(deserializer)?).map(Self).map_err(D::Error::custom)
+    }
+}
+
+/// Returns the fields beside the list as one object.
+fn other_fields(list: &str, fields: Vec<(String, &RawValue)>) -> Result<Value, String> {
+    if fields.iter().map(|(_, json)| json.get().len()).sum::<usize>() > LONG_FROM {
+        return Err(format!("the fields beside `{list}` have more than 1 MiB"));
+    }
+    let mut object = Map::new();
+    for (name, json) in fields {
+        let value = value_of(json).map_err(|why| format!("`{name}`: {why}"))?;
+        if object.insert(name.clone(), value).is_some() {
+            return Err(exact::twice(&name));
+        }
+    }
+    Ok(object.into())
+}
+
+/// The parts of the file, each as a `T`.
+struct Found<'a, T> {
+    list: &'a str,
+    fields: Vec<(String, T)>,
+    items: Vec<T>,
+}
+
+impl<T> Found<'_, T> {
+    fn add<E: serde::de::Error>(&mut self, item: T) -> Result<(), E> {
         if self.items.len() == ITEMS_MAX {
             return Err(E::custom(format!("the file has more than {ITEMS_MAX} {}", self.list)));
         }
         self.items.push(item);
         Ok(())
     }
+}
 
+impl Found<'_, &RawValue> {
     fn into_content(self) -> Result<Content, String> {
-        let mut fields = Map::new();
-        if self.fields.iter().map(|(_, json)| json.get().len()).sum::<usize>() > LONG_FROM {
-            return Err(format!("the fields beside `{}` have more than 1 MiB", self.list));
-        }
-        for (name, json) in self.fields {
-            let value = value_of(json).map_err(|why| format!("`{name}`: {why}"))?;
-            if fields.insert(name.clone(), value).is_some() {
-                return Err(exact::twice(&name));
-            }
-        }
+        let value = other_fields(self.list, self.fields)?;
         let compact = |(position, json)| {
             let value = value_of(json).map_err(|why| format!("item {position}: {why}"))?;
-            serde_json::value::to_raw_value(&value).map_err(|error| error.to_string())
+            to_raw_value(&value).map_err(|error| error.to_string())
         };
         let items = self.items.into_iter().enumerate().map(compact).collect::<Result<_, _>>()?;
-        Ok(Content { value: fields.into(), long_list: Some(items) })
+        Ok(Content { value, long_list: Some(items) })
     }
 }
 
-impl<'de> DeserializeSeed<'de> for &mut Found<'de> {
+impl<'de, T: Deserialize<'de>> DeserializeSeed<'de> for &mut Found<'_, T> {
     type Value = ();
 
-    fn deserialize<D: serde::Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
         deserializer.deserialize_seq(self)
     }
 }
 
-impl<'de> Visitor<'de> for &mut Found<'de> {
+impl<'de, T: Deserialize<'de>> Visitor<'de> for &mut Found<'_, T> {
     type Value = ();
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -142,6 +185,17 @@ mod tests {
         let (name, batch_key) = (String::from("records"), vec![String::from("name")]);
         let read = read(text, &Parameter { name, batch_key, ..Parameter::default() })?;
         Some(read.map(|content| (content.value, content.long_list.unwrap().len())))
+    }
+
+    #[test]
+    fn a_list_in_yaml_may_have_more_items_than_would_fit_into_one_value() {
+        let list = Parameter { name: String::from("records"), ..Parameter::default() };
+        let text =
+            format!("---\nreplace: true\nrecords:\n{}", "- a: {b: {c: {d: 007}}}\n".repeat(60_000));
+        let Content { value, long_list } = read_yaml(&text, &list).unwrap().unwrap();
+        let items = long_list.unwrap();
+        assert_eq!((value, items.len()), (json!({ "replace": true }), 60_000));
+        assert_eq!(items[0].get(), r#"{"a":{"b":{"c":{"d":"007"}}}}"#);
     }
 
     #[test]
