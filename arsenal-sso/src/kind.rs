@@ -19,8 +19,9 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    /// Takes the `typ` of the header, and the claims. A kind that the token names goes before one that its claims suggest.
-    pub(crate) fn of(media_type: Option<&str>, claims: &Value) -> Self {
+    /// Takes the `typ` of the header, the claims, and whether the token is for the client with which people sign in here.
+    /// A kind that the token names goes before one that its claims suggest.
+    pub(crate) fn of(media_type: Option<&str>, claims: &Value, is_for_client: bool) -> Self {
         let media_type = media_type.unwrap_or_default().to_ascii_lowercase();
         // RFC 9068 uses the header, Keycloak the claim `typ`, and Amazon Cognito `token_use`.
         let named = ["typ", "token_use"].iter().find_map(|name| claims.get(name)?.as_str());
@@ -29,8 +30,10 @@ impl Kind {
             _ if media_type.trim_start_matches("application/") == "at+jwt" => Self::Access,
             Some("bearer" | "access") => Self::Access,
             Some("id") => Self::Id,
-            _ if has_any(&OF_ID_TOKENS) => Self::Id,
+            // Dex and Authentik copy such claims into their access tokens, so those of another client may have them.
+            _ if is_for_client && has_any(&OF_ID_TOKENS) => Self::Id,
             _ if has_any(&OF_ACCESS_TOKENS) => Self::Access,
+            _ if has_any(&["nonce"]) => Self::Id,
             _ => Self::Unmarked,
         }
     }
@@ -64,7 +67,11 @@ mod tests {
             ("Cognito", "JWT", json!({ "token_use": "id" }), Kind::Id),
             ("with scopes", "JWT", json!({ "at_hash": "h", "scope": "openid" }), Kind::Id),
         ] {
-            assert_eq!(Kind::of(Some(media_type), &claims), kind, "{provider}");
+            assert_eq!(Kind::of(Some(media_type), &claims, true), kind, "{provider}");
         }
+        let of_other_client = |claims| Kind::of(Some("JWT"), &claims, false);
+        assert_eq!(of_other_client(json!({ "at_hash": "h" })), Kind::Unmarked, "Dex");
+        assert_eq!(of_other_client(json!({ "nonce": "n", "scope": "openid" })), Kind::Access);
+        assert_eq!(of_other_client(json!({ "nonce": "n" })), Kind::Id);
     }
 }

@@ -159,11 +159,10 @@ impl Provider {
         let is_jwt = token.starts_with(b"ey") && token.split(|byte| *byte == b'.').count() == 3;
         is_jwt.then(|| {
             let claims = self.claims(token, &self.settings.audiences)?;
-            // Only the ID tokens of this server's own client are known to have its audience without a mark.
-            let is_for_client = audiences(&claims).any(|audience| Some(audience) == self.settings.client_id.as_deref());
             match self.kind(token, &claims)? {
                 Kind::Id => return Err(refused("is an ID token; send an access token")),
-                Kind::Unmarked if is_for_client => {
+                // Only the ID tokens of this server's own client are known to have its audience without a mark.
+                Kind::Unmarked if self.is_for_client(&claims) => {
                     return Err(refused(
                         "is meant for --oidc-client-id, and has neither `scope` nor `scp` nor the type `at+jwt`, so it \
                          may be an ID token; send an access token",
@@ -248,7 +247,11 @@ impl Provider {
     }
 
     fn kind(&self, token: &[u8], claims: &Value) -> Result<Kind, OperationError> {
-        Ok(Kind::of(self.header(token)?.typ.as_deref(), claims))
+        Ok(Kind::of(self.header(token)?.typ.as_deref(), claims, self.is_for_client(claims)))
+    }
+
+    fn is_for_client(&self, claims: &Value) -> bool {
+        audiences(claims).any(|audience| Some(audience) == self.settings.client_id.as_deref())
     }
 
     fn header(&self, token: &[u8]) -> Result<Header, OperationError> {
