@@ -60,7 +60,16 @@ pub(crate) fn log() -> Vec<Event> {
 
 /// Asks the processes whose names begin like this to act, each on its own node.
 pub(crate) fn poke(cluster: &SimulatedCluster, prefix: &'static str) {
-    for slot in 0..cluster.world().len() {
+    poke_on(cluster, 0..cluster.world().len(), prefix);
+}
+
+/// Like [`poke`], on these nodes only.
+pub(crate) fn poke_on(
+    cluster: &SimulatedCluster,
+    slots: impl Iterator<Item = usize>,
+    prefix: &'static str,
+) {
+    for slot in slots {
         let poke = |node: &Node| {
             let runtime = Arc::clone(node.runtime());
             async move {

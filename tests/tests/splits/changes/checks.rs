@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::{
     plots::Condition,
-    run::{Checked, Run},
+    run::{Checked, OF_GIVEN_UP, Run},
     site::{NODES, names},
 };
 use crate::{counter, judge::wrong_processes};
@@ -70,7 +70,7 @@ impl Run {
         let copy_of = |slot| self.site.look(slot, |agreement| agreement.look(Agreed::clone));
         let copy = copy_of(running[0]).expect("it runs");
         let held: Vec<HeldRecord> = copy.held_after("").collect();
-        if !held.is_empty() && !self.plot.may_hold_back() {
+        if held.iter().any(|held| *held.key.name != *OF_GIVEN_UP) && !self.plot.may_hold_back() {
             return Err(format!("records are held back: {held:?}"));
         }
         let children = self.children_on(running[0]);
@@ -100,7 +100,8 @@ impl Run {
         let answer = self.ask(self.site.running()[0], "cluster.findings", &json!({}));
         let answer = answer.map_err(|error| format!("no findings: {error:?}"))?;
         let is_expected = |code: &str| {
-            EXCUSED.contains(&code) || (code == "records_held" && self.plot.may_hold_back())
+            EXCUSED.contains(&code)
+                || (code == "records_held" && self.children.contains_key(OF_GIVEN_UP))
         };
         let mut findings = answer["findings"].as_array().expect("a list").iter();
         match findings.find(|finding| !is_expected(finding["code"].as_str().expect("a code"))) {

@@ -79,7 +79,7 @@ fn no_stop_breaks_a_promise() {
 fn every_defect_of_changes_turns_a_stop_red() {
     let seeds = Seeds::of(story);
     let plots = [
-        (Change::Move, Condition::Lagging),
+        (Change::Shrink, Condition::Lagging),
         (Change::Recover, Condition::Returning),
         (Change::Replace, Condition::Empty),
         (Change::Grow, Condition::Sound),

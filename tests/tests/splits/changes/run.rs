@@ -17,11 +17,11 @@ use tokio::task::JoinHandle;
 
 use super::{
     plots::{A, B, C, Change, Condition, D, E, Plot},
-    site::{NODES, Site, names},
+    site::{NODES, SYNC_MS, Site, names},
     stops::Stops,
 };
 use crate::{
-    counter::{self, poke, set_time},
+    counter::{self, poke_on, set_time, time},
     judge::Outcome,
 };
 
@@ -42,6 +42,9 @@ const AFTERMATH: Duration = Duration::from_millis(300);
 /// The strict children that run throughout.
 const WATCHED: [&str; 2] = ["s0", "s1"];
 
+/// The child that voters start after they were given up.
+pub(super) const OF_GIVEN_UP: &str = "of-given-up";
+
 type Asked = Option<JoinHandle<Result<Value, OperationError>>>;
 
 /// A run ends at its first problem.
@@ -58,6 +61,8 @@ pub(super) fn run(plot: Plot, stop: u64) -> Outcome {
         counted: 0,
         is_counting: false,
         stopped: None,
+        lagging: None,
+        given_up: &[],
         children: BTreeMap::new(),
         story: Vec::new(),
     };
@@ -92,6 +97,10 @@ pub(super) struct Run {
     is_counting: bool,
     /// The nodes that the stop has killed, and the time at which they start again.
     stopped: Option<(Vec<usize>, Duration)>,
+    /// The voter whose disk is slow, and the time until which it is.
+    lagging: Option<(usize, Duration)>,
+    /// Voters that were given up and decide by themselves. That they run the strict children, too, is a documented limit.
+    given_up: &'static [usize],
     /// For each child whose last change was acknowledged, if it must exist or must not.
     pub(super) children: BTreeMap<&'static str, bool>,
     story: Vec<(Duration, String)>,
@@ -109,6 +118,7 @@ impl Run {
             self.let_lost_return()?;
         }
         self.settle()?;
+        self.given_up = &[];
         self.check_new_majority_is_enough()?;
         self.settle()
     }
@@ -164,7 +174,8 @@ impl Run {
         self.site.cluster.world().links().heal();
         if let Some(slot) = lagging {
             // It answers, so that it can be chosen, but stores nothing for a while.
-            self.site.cluster.disk(slot).set_sync_ms(300..=300);
+            self.site.cluster.disk(slot).set_sync_ms(2_000..=2_000);
+            self.lagging = Some((slot, self.now() + SECOND));
         }
         Ok(())
     }
@@ -202,9 +213,6 @@ impl Run {
         }
         self.go_on(AFTERMATH);
         self.is_counting = false;
-        if let Some(slot) = self.plot.lagging() {
-            self.site.cluster.disk(slot).set_sync_ms(4..=8);
-        }
         self.await_restart();
         Ok(())
     }
@@ -220,7 +228,11 @@ impl Run {
         let (lost, others) = (self.plot.down(), self.site.running());
         self.site.cluster.world().links().cut(lost, &others);
         self.start(lost);
-        self.go_on(2 * SECOND);
+        if self.plot.change == Change::Recover {
+            self.given_up = lost;
+            self.start_child(OF_GIVEN_UP, lost)?;
+        }
+        self.go_on(SECOND);
         self.say(String::from("the nodes that were down meet the others"));
         self.site.cluster.world().links().heal();
         self.is_counting = true;
@@ -263,7 +275,11 @@ impl Run {
     /// Lets one turn pass. If the stop of this run follows it, kills its nodes.
     fn turn(&mut self) {
         if self.now().as_micros().is_multiple_of(TICK.as_micros()) {
-            poke(&self.site.cluster, "s");
+            let watched = (0..NODES.len()).filter(|slot| !self.given_up.contains(slot));
+            poke_on(&self.site.cluster, watched, "s");
+        }
+        if let Some((slot, _)) = self.lagging.take_if(|(_, until)| *until <= time()) {
+            self.site.cluster.disk(slot).set_sync_ms(SYNC_MS);
         }
         self.site.cluster.world_mut().run(TURN);
         let now = self.now();

@@ -1,6 +1,7 @@
 //! Five simulated nodes, and what each has outside of its process: flags, a store and a stored voter list.
 
 use std::{
+    ops::RangeInclusive,
     sync::{Arc, Mutex, MutexGuard},
     time::{Duration, SystemTime},
 };
@@ -15,6 +16,9 @@ use arsenal_cluster::{
 use arsenal_core::registry::Registry;
 
 pub(super) const NODES: [&str; 5] = ["a", "b", "c", "d", "e"];
+
+/// Long enough for a stop between a write and the message that tells of it.
+pub(super) const SYNC_MS: RangeInclusive<u64> = 4..=8;
 
 /// What a node reads when it starts, apart from its store.
 #[derive(Clone, Default)]
@@ -58,8 +62,7 @@ impl Site {
             SimulatedCluster::new(seed, LinkConditions::default(), began_at, Box::new(make));
         for name in NODES {
             let slot = cluster.add(name.parse().unwrap());
-            // Long enough for a stop between a write and the message that tells of it.
-            cluster.disk(slot).set_sync_ms(4..=8);
+            cluster.disk(slot).set_sync_ms(SYNC_MS);
         }
         Self { cluster, files }
     }
