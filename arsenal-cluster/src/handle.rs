@@ -24,6 +24,8 @@
 //! ```
 
 #[doc(inline)]
+pub use arsenal_core::membership::Ran;
+#[doc(inline)]
 pub use arsenal_runtime::node::handle::{
     Handle, HandleError, HandleErrorCause, Recipient, Unreached, Watch, Watched,
 };

@@ -18,7 +18,7 @@ pub use arsenal_cluster::{
         Scope,
         names::{NameClass, NameEvent},
     },
-    handle::{Handle, HandleError, HandleErrorCause, Unreached, Watch, Watched},
+    handle::{Handle, HandleError, HandleErrorCause, Ran, Recipient, Unreached, Watch, Watched},
     instrument::{
         CountedFactory, Instrumented, InstrumentedLocal, SpawnInstrumented, SpawnInstrumentedLocal,
     },

@@ -23,10 +23,13 @@ pub struct Signature(Vec<Part>);
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Part {
-    /// Empty for a field of a tuple, and for the reply.
+    /// Empty for a field of a tuple, and [`REPLY`] for the reply.
     name: String,
     type_name: String,
 }
+
+/// The name of the part that is the reply. No field can have it.
+pub(crate) const REPLY: &str = "the reply";
 
 thread_local! {
     /// The parts that the derived code has written or read so far; `None` unless somebody wants them.
@@ -37,9 +40,16 @@ impl Signature {
     /// Encodes or decodes a message, and returns its signature, too. That is empty unless the type derives
     /// `ArsenalMessage`.
     pub(crate) fn noting<T>(work: impl FnOnce() -> T) -> (T, Self) {
-        let outer = NOTED.replace(Some(Vec::new()));
+        /// Also ends the noting if a conversion panics.
+        struct Outer(Option<Vec<Part>>);
+        impl Drop for Outer {
+            fn drop(&mut self) {
+                NOTED.set(self.0.take());
+            }
+        }
+        let _outer = Outer(NOTED.replace(Some(Vec::new())));
         let done = work();
-        (done, Self(NOTED.replace(outer).unwrap_or_default()))
+        (done, Self(NOTED.take().unwrap_or_default()))
     }
 
     /// Returns the signature of a message that is a single value.
@@ -91,7 +101,8 @@ fn without_modules(type_name: &str) -> String {
         short.truncate(short.trim_end_matches(is_of_name).len());
         short.push_str(piece);
     }
-    short
+    // Only newer compilers name lifetimes.
+    short.replace("'_, ", "").replace("<'_>", "")
 }
 
 impl fmt::Display for Signature {
@@ -112,6 +123,7 @@ mod tests {
     fn types_are_named_without_their_modules() {
         let name = "alloc::vec::Vec<(shop::cart_2::Item, core::option::Option<u32>)>";
         assert_eq!(without_modules(name), "Vec<(Item, Option<u32>)>");
+        assert_eq!(without_modules("(a::Cow<'_, str>, b::Both<'_, '_>)"), "(Cow<str>, Both)");
     }
 
     #[test]

@@ -28,7 +28,7 @@ fn split_brain(quorum: &Quorum) -> Finding {
     found.summary = String::from("Split brain: two sides claim to decide");
     found.meaning = String::from("Changes are refused until an operator chooses the voters.");
     found.advice = String::from(
-        "Choose the voters of the side whose state is to be kept. You see the effect first.",
+        "Choose one list of voters for both sides. Their records are merged, or held back for you. You see the effect first.",
     );
     // A new log needs all of the chosen voters.
     let voters = if quorum.live.is_empty() { &quorum.expected } else { &quorum.live };
@@ -71,9 +71,10 @@ fn minority(quorum: &Quorum) -> Finding {
     found.summary = String::from("This side has no majority");
     found.meaning = String::from("Changes are refused on this side, and its reads may be stale.");
     found.advice = String::from(
-        "Restore the missing voters, or the network to them. Choose other voters only if these are lost for good.",
+        "Restore the missing voters, or the network to them. Only if they are lost for good, choose other voters (`cluster resolve-partition`).",
     );
     found.next = vec![next::show_connections(), next::show_partitions()];
+    found.next.extend((!quorum.live.is_empty()).then(|| next::plan_voters(&quorum.live)));
     found.number("voters_live", quorum.live.len());
     found.number("voters_expected", quorum.expected.len());
     found

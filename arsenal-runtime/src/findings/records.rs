@@ -43,7 +43,7 @@ fn held_back(count: u64) -> Finding {
         String::from("A repair or a recovery found them in some copies only, or with other values");
     found.meaning = String::from("Children and sandboxes among them do not run.");
     found.advice = String::from(
-        "Keep those that were lost (`voter keep-held`), and drop those that were deleted (`voter drop-held`).",
+        "Keep those that should be in effect (`voter keep-held`, with `--replace` for a deletion or another version), and drop the rest (`voter drop-held`).",
     );
     found.next = vec![next::list_held_records()];
     found.number("records", count);

@@ -20,7 +20,7 @@ const AT_ONCE: usize = 64;
 /// A version of a record that has no effect until it is kept.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
-#[schemars(transform = columns(["id", "kind", "name", "Other_version=has_other_version"]))]
+#[schemars(transform = columns(["id", "kind", "name", "Deletion=is_deletion", "Other_version=has_other_version"]))]
 pub struct HeldRow {
     /// Identifies this version.
     pub id: String,
@@ -28,9 +28,12 @@ pub struct HeldRow {
     pub kind: String,
     /// Its name within its kind.
     pub name: String,
+    /// True if what is held back is the deletion of the record.
+    #[serde(default)]
+    pub is_deletion: bool,
     /// True if another version is in effect.
     pub has_other_version: bool,
-    /// Its content; `null` if what is held back is its deletion.
+    /// Its content; `null` for a deletion.
     pub value: AnyJson,
 }
 
@@ -61,7 +64,14 @@ impl Voters {
                 let has_other_version = agreed.record(&held.key).is_some();
                 let BackupRecord { kind, name, value } = as_in_backup(&held);
                 let value = AnyJson(shown_record(&value.0));
-                HeldRow { id: held.id, kind, name, has_other_version, value }
+                HeldRow {
+                    is_deletion: held.is_deletion(),
+                    id: held.id,
+                    kind,
+                    name,
+                    has_other_version,
+                    value,
+                }
             };
             agreed.held_after(after).take(limit).map(row).collect()
         })

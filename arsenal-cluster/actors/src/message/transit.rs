@@ -112,23 +112,35 @@ fn enqueue_as<M: Message>(cell: &ActorCell, encoded: Encoded) -> Result<(), NotE
     if variant.is_empty() {
         read = Signature::of_value::<M>();
     }
-    let message = decoded.ok().and_then(Result::ok).filter(|_| sent.fits(&read));
-    let Some(message) = message else {
+    let message = decoded.ok().and_then(Result::ok);
+    let is_read_whole = message.is_some();
+    let Some(message) = message.filter(|_| sent.fits(&read)) else {
         return Err(NotEnqueued::Unreadable(why_unreadable(
             type_name::<M>(),
             &variant,
             &sent,
-            &read,
+            (&read, is_read_whole),
         )));
     };
     trace::arriving(context, || cell.send_message(message)).map_err(|_closed| NotEnqueued::Closed)
 }
 
-/// `read` ends with the first field that could not be read.
-fn why_unreadable(message_type: &str, variant: &str, sent: &Signature, read: &Signature) -> String {
+/// Unless it is whole, `read` ends with the first field that could not be read.
+fn why_unreadable(
+    message_type: &str,
+    variant: &str,
+    sent: &Signature,
+    (read, is_read_whole): (&Signature, bool),
+) -> String {
     let described = if sent.is_empty() { variant.to_owned() } else { format!("{variant}{sent}") };
     let why = format!("its type `{message_type}` cannot read `{described}`");
-    if read.is_empty() || read == sent { why } else { format!("{why}; it expects {read}") }
+    if read.is_empty() || read == sent {
+        why
+    } else if is_read_whole {
+        format!("{why}; it expects {read}")
+    } else {
+        format!("{why}; its fields begin with {read}")
+    }
 }
 
 fn variant_of(message: &SerializedMessage) -> &str {

@@ -47,7 +47,7 @@ impl WireWriter {
         variant: &str,
         port: RpcReplyPort<R>,
     ) -> SerializedMessage {
-        encoded::note::<R>("");
+        encoded::note::<R>(encoded::REPLY);
         let reply = bridge(port, from_bytes::<R>, None);
         SerializedMessage::Call { variant: variant.to_owned(), args: self.0, reply, metadata: None }
     }
@@ -104,7 +104,7 @@ impl WireReader {
     pub fn port<R: BytesConvertable + Send + 'static>(
         &mut self,
     ) -> Result<RpcReplyPort<R>, BoxedDowncastErr> {
-        encoded::note::<R>("");
+        encoded::note::<R>(encoded::REPLY);
         let port = self.port.take().ok_or(BoxedDowncastErr)?;
         Ok(bridge(port, into_bytes::<R>, ReplyWatch::of_port()))
     }

@@ -99,7 +99,8 @@ pub(super) fn warnings(
             "no side that is visible from here has more than half of the new voters",
         ));
     }
-    if plan.voters.symmetric_difference(before).count() > 1 && !before.is_empty() {
+    let do_several_change = plan.voters.symmetric_difference(before).count() > 1;
+    if do_several_change && !before.is_empty() && plan.way() == Way::Recovery {
         warnings.push(String::from(
             "more than one voter changes: until every node has the new list, which takes about a \
              second, some may decide by the old list and some by the new one",

@@ -565,6 +565,25 @@ texts! {
     Degraded = "degraded", Critical = "critical", }
 }
 
+/// A version of a record that has no effect until it is kept.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct HeldRow {
+    /// True if another version is in effect.
+    pub has_other_version: bool,
+    /// Identifies this version.
+    pub id: String,
+    /// True if what is held back is the deletion of the record.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub is_deletion: bool,
+    /// The kind of record.
+    pub kind: String,
+    /// Its name within its kind.
+    pub name: String,
+    /// Its content; `null` for a deletion.
+    pub value: Value,
+}
+
 /// The scope of a check for problems.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -1375,6 +1394,8 @@ successor!(FindingLevel);
 successor!(Findings);
 
 successor!(HealthVerdict);
+
+successor!(HeldRow);
 
 successor!(LookedAt);
 

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Client {
-    /// Forgets records that a repair has held back, for good.
+    /// Forgets records that a repair or a recovery has held back, for good.
     ///
     /// `POST /api/v1/cluster/voters/held/drop`
     #[inline]
@@ -14,10 +14,11 @@ impl Client {
         )
     }
 
-    /// Puts records that a repair has held back into effect.
+    /// Puts records that a repair or a recovery has held back into effect.
     ///
     /// They are checked like those of a backup. If another version of a record is in effect, it
-    /// stays held back, unless `replace` is set.
+    /// stays held back, unless `replace` is set. So does a deletion: with `replace`, its record is
+    /// deleted.
     ///
     /// `POST /api/v1/cluster/voters/held/keep`
     #[inline]
@@ -28,7 +29,7 @@ impl Client {
         )
     }
 
-    /// Lists the records that a repair has held back.
+    /// Lists the records that a repair or a recovery has held back.
     ///
     /// `GET /api/v1/cluster/voters/held`
     #[inline]
@@ -161,7 +162,7 @@ pub struct HeldRow {
     pub kind: String,
     /// Its name within its kind.
     pub name: String,
-    /// Its content; `null` if what is held back is its deletion.
+    /// Its content; `null` for a deletion.
     pub value: Value,
 }
 

@@ -6,7 +6,7 @@ use arsenal_cluster::{
 };
 use arsenal_core::{error::Violation, lean::CollectInserting as _, prelude::*};
 
-/// Lists the records that a repair has held back.
+/// Lists the records that a repair or a recovery has held back.
 #[operation(get, "/api/v1/cluster/voters/held", name = "voter.list_held", access = admin)]
 pub async fn list_held(
     context: NodeContext,
@@ -22,10 +22,10 @@ pub async fn list_held(
     Ok(Page::take(rows, limit, |row| Cursor::new(row.id.clone())))
 }
 
-/// Puts records that a repair has held back into effect.
+/// Puts records that a repair or a recovery has held back into effect.
 ///
 /// They are checked like those of a backup. If another version of a record is in effect, it stays held back, unless
-/// `replace` is set.
+/// `replace` is set. So does a deletion: with `replace`, its record is deleted.
 #[operation(
     post,
     "/api/v1/cluster/voters/held/keep",
@@ -49,7 +49,7 @@ pub async fn keep_held(
     context.runtime()?.keep_held(&choice(ids, all)?, replace, context.time_left()).await
 }
 
-/// Forgets records that a repair has held back, for good.
+/// Forgets records that a repair or a recovery has held back, for good.
 #[operation(
     post,
     "/api/v1/cluster/voters/held/drop",

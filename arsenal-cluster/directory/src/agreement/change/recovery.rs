@@ -199,8 +199,10 @@ impl Agreement {
         }
         if logs.is_empty()
             && let Some(voters) = situation.blank_voters()
+            // The library refuses a store that has a vote. A new era can begin without any copy, too.
+            && voter.begin(voters).await.is_ok()
         {
-            return voter.begin(voters).await;
+            return Ok(());
         }
         let mut copies = Vec::new();
         for log in logs {
