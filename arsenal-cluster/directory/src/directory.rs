@@ -130,7 +130,10 @@ impl Directory {
                 Reply::Voter(self.agreement.answer_voter(host, from, (era, store), &message).await)
             }
             Request::Leader(request) => {
-                Reply::Leader(self.agreement.answer_leader(from, request).await)
+                Reply::Leader(match self.agreement.returned_record(host, from, &request) {
+                    Some(record) => self.agreement.hold_returned(from, record).await,
+                    None => self.agreement.answer_leader(from, request).await,
+                })
             }
             Request::Follow { after, log } => {
                 Reply::Followed(self.agreement.followed(after, log).await)

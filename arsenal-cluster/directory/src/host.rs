@@ -45,6 +45,11 @@ pub trait Host: Send + Sync + 'static {
         BTreeMap::new()
     }
 
+    /// Returns the card of a node whose release does not tell the list of its log, whichever list it uses.
+    fn card_of_earlier_release(&self, _node: &NodeName) -> Option<VoterCard> {
+        None
+    }
+
     /// Returns true if a list that the voters have recorded is to replace the one that the node uses.
     fn would_adopt(&self, _choice: &str) -> bool {
         false

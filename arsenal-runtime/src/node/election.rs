@@ -187,6 +187,18 @@ impl ClusterNode {
         earlier.map(|(name, _)| name.clone()).collect_inserting()
     }
 
+    /// Returns those of these nodes that answer, use the list of this node, and have no store open.
+    pub(crate) fn without_log(&self, voters: &BTreeSet<NodeName>) -> BTreeSet<NodeName> {
+        let (cards, members) = (self.voter_cards(), self.members());
+        let has_list = |node: &NodeName| {
+            let state = members.others().get(node).filter(|state| state.path.is_some());
+            let facts = state.and_then(|state| state.facts.as_ref());
+            facts.is_some_and(|(facts, _)| facts.electorate.is_same(members.electorate()))
+        };
+        let lacks_log = |node: &&NodeName| has_list(node) && !cards.contains_key(*node);
+        voters.iter().filter(lacks_log).cloned().collect_inserting()
+    }
+
     /// Lets the voters record the choice, or else publishes it.
     async fn begin_election(
         self: &Arc<Self>,
@@ -279,6 +291,11 @@ impl ClusterNode {
             plan.warnings.insert(0, overtaken);
         } else if !has_moved {
             plan.warnings.insert(0, String::from("the change has begun, and goes on by itself"));
+        }
+        let without_log = self.without_log(&list.voters);
+        if plan.is_done && !without_log.is_empty() {
+            let nodes = NodeName::listed(&without_log);
+            plan.warnings.insert(0, format!("{nodes} cannot vote yet: see `cluster.findings`"));
         }
         plan.pending = Some(plan.asked.difference(&adopted).cloned().collect_inserting());
         plan.adopted = Some(adopted);

@@ -259,3 +259,36 @@ fn the_voters_change_only_once_no_node_of_the_last_release_answers() {
     cluster.until_seen("a", "c", &["left"]);
     assert_eq!(choose().ok(200)["is_done"], true);
 }
+
+#[test]
+fn voters_of_the_last_release_that_return_after_a_recovery_bring_nothing_back() {
+    const CHILDREN: &str = "/api/v1/supervisor/children";
+    let Some(state) = released_state(LAST_RELEASE) else { return };
+    let mut cluster = Cluster::planned(3);
+    let start_old =
+        |cluster: &Cluster| ["b", "c"].map(|name| start_released(cluster, name, &state));
+    let mut old = start_old(&cluster);
+    cluster.start_node("a");
+    cluster.until_whole();
+    cluster.until_voters_work();
+    let a = cluster.node("a");
+    a.post(CHILDREN, &json!({ "name": "gone", "blueprint": "counter", "class": "strict" })).ok(201);
+    old.iter_mut().for_each(Process::kill);
+    let choice = json!({ "voters": ["a"], "confirm": true });
+    until("a decides alone", || {
+        let answer = a.post("/api/v1/cluster/partitions/resolve", &choice);
+        if answer.status == 200 { Ok(()) } else { Err(answer.text()) }
+    });
+    a.delete(&format!("{CHILDREN}/gone")).ok(200);
+    a.post(CHILDREN, &json!({ "name": "later", "blueprint": "counter" })).ok(201);
+
+    let _returned = start_old(&cluster);
+    for node in ["b", "c"] {
+        until("the node follows the new log", || {
+            let request = cluster.node(node).request("GET", CHILDREN).with_token();
+            let children = request.try_send().map_err(|error| error.to_string())?.text();
+            if children.contains("later") { Ok(()) } else { Err(children) }
+        });
+    }
+    a.read(&format!("{CHILDREN}/gone")).problem(404, "not_found");
+}

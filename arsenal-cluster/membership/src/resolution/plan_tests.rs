@@ -98,6 +98,15 @@ fn two_solo_nodes_that_met_become_one_cluster() {
 }
 
 #[test]
+fn voters_that_do_not_reach_each_other_are_refused() {
+    let mut scene = scene(Verdict::Whole, "a", "c d e", "");
+    for (from, to, is_refused) in [("c", "d", false), ("d", "e", false), ("c", "e", true)] {
+        scene.others.get_mut(&name(from)).unwrap().cut_since.insert(name(to), Instant::now());
+        assert_eq!(warns(&scene.plan("c d e"), "none of the chosen voters reaches"), is_refused);
+    }
+}
+
+#[test]
 fn voters_that_are_lost_for_good_are_replaced_with_a_warning() {
     let scene = scene(Verdict::Minority, "a b c", "d", "b c");
     let plan = scene.plan("a d");

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use arsenal_core::{lean::CollectInserting as _, membership::NodeStatus, name::NodeName};
 
 use super::Plan;
+use crate::partitions::looks;
 
 /// The way by which a choice takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +59,26 @@ impl Plan<'_> {
             return Some(format!("a new log needs all of the chosen voters: {way_out}"));
         }
         let is_majority = present.len() * 2 > self.voters.len();
-        (!is_majority).then(|| format!("most of the chosen voters do not answer: {way_out}"))
+        if !is_majority {
+            return Some(format!("most of the chosen voters do not answer: {way_out}"));
+        }
+        let has_leader = present.iter().any(|voter| self.could_lead(voter, &present));
+        (!has_leader).then(|| {
+            String::from(
+                "none of the chosen voters reaches most of the others: mend the links that `cluster.partitions` \
+                 shows, or choose other voters",
+            )
+        })
+    }
+
+    /// Returns true if a voter is not cut off from so many of those that are present that it lacks a majority.
+    fn could_lead(&self, voter: &NodeName, present: &BTreeSet<NodeName>) -> bool {
+        let looks = looks(self.known.own, self.known.others);
+        let among_voters =
+            looks.pairs().filter(|pair| present.contains(pair.one) && present.contains(pair.other));
+        let cut =
+            among_voters.filter(|pair| pair.is_broken() && [pair.one, pair.other].contains(&voter));
+        (present.len() - cut.count()) * 2 > self.voters.len()
     }
 
     /// Returns true if the voters have no log that can decide, or nodes with another list may have a second one.

@@ -347,6 +347,14 @@ impl Host for RuntimeHost {
         lists.collect_inserting()
     }
 
+    fn card_of_earlier_release(&self, node: &NodeName) -> Option<VoterCard> {
+        let runtime = self.runtime()?;
+        let members = runtime.members();
+        let (facts, _) = members.others().get(node)?.facts.as_ref()?;
+        let told = facts.directory.as_deref().filter(|told| ToldOfLog::read(told).is_none())?;
+        Told::read(told)?.voter
+    }
+
     fn would_adopt(&self, choice: &str) -> bool {
         self.runtime().is_some_and(|runtime| runtime.pending_list(choice).is_some())
     }

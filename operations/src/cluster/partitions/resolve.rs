@@ -58,6 +58,10 @@ pub async fn resolve_partition(
         return Ok(resolution);
     }
     let why = resolution.warnings.first().map_or("", String::as_str);
+    if node.electorate().version > resolution.after.version {
+        return Err(OperationError::conflict("another request has chosen other voters meanwhile")
+            .suggest("`cluster.status` shows them"));
+    }
     let detail = format!("the voters {} do not decide yet: {why}", NodeName::listed(&chosen));
     Err(OperationError::new(Code::DistributedTimeout, detail).suggest(
         "`cluster.status` shows the voters, and `cluster.findings` what is wrong; it is safe to repeat the request",

@@ -28,6 +28,8 @@ pub(super) struct Additions {
     /// The records that take effect, unless their names are taken by then.
     pub(super) merged: Vec<Entry>,
     pub(super) held: Vec<HeldRecord>,
+    /// Those of `merged` that were held back when only the copy of a follower had shown them.
+    pub(super) released: Vec<HeldRecord>,
     /// The records that say that the copy, and the logs that it includes, are included.
     pub(super) marks: Vec<Entry>,
 }
@@ -75,6 +77,8 @@ pub(super) fn additions(log: &Agreed, era: u16, copy: &LogCopy) -> Option<Additi
         }
         if *key.kind == *HELD || (takes_effect && own.is_none()) {
             additions.merged.push(entry());
+            let version = HeldRecord::of(key.clone(), &record.value);
+            additions.released.extend(log.is_held(&version).then_some(version));
         } else {
             additions.held.push(HeldRecord::of(key.clone(), &record.value));
         }
@@ -86,8 +90,13 @@ pub(super) fn additions(log: &Agreed, era: u16, copy: &LogCopy) -> Option<Additi
         let deleted = common.filter(|(key, _)| theirs.record(key).is_none());
         additions.held.extend(deleted.map(|(key, _)| HeldRecord::deletion_of(key.clone())));
     }
-    let mark = Included { position: copy.position, ..included.unwrap_or_default() };
-    additions.marks.push(Entry { key: LogFacts::includes(their_log), value: mark.to_text() });
+    // The copy of a follower must not stand for the stores of its cluster, whose records take effect.
+    if parting.is_none() && !takes_effect {
+        additions.marks.clear();
+    } else {
+        let mark = Included { position: copy.position, ..included.unwrap_or_default() };
+        additions.marks.push(Entry { key: LogFacts::includes(their_log), value: mark.to_text() });
+    }
     Some(additions)
 }
 
@@ -110,7 +119,7 @@ fn parting(log: &Agreed, era: u16, theirs: &Agreed, their_log: u64) -> Option<Pa
 }
 
 /// Returns true for the records that only mean something in their own log.
-fn is_about_log(key: &RecordKey) -> bool {
+pub(super) fn is_about_log(key: &RecordKey) -> bool {
     [log_facts::KIND, epochs::KIND].contains(&&*key.kind)
 }
 
@@ -207,6 +216,14 @@ mod tests {
         assert_eq!(both.after("free").takes(&other), None);
         other.position.last_entry = None;
         assert_eq!(own.takes(&other).unwrap(), "free=2 taken=2", "a follower's copy may be old");
+    }
+
+    #[test]
+    fn a_store_of_another_cluster_is_merged_although_a_follower_was_quicker() {
+        let (own, store) = (Log::new(1), Log::new(2).after("free=2").copy());
+        let position = Position { last_entry: None, ..store.position };
+        let both = own.recovered(3, &[LogCopy { position, ..store.clone() }, store]);
+        assert_eq!((both.agreed.records("note").count(), both.agreed.held_count()), (1, 0));
     }
 
     #[test]

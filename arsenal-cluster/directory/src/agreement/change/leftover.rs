@@ -6,7 +6,10 @@ use std::{
     sync::{Arc, MutexGuard},
 };
 
-use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _};
+use arsenal_core::{
+    lean::{CollectInserting as _, SharedSort as _},
+    locks::IgnorePoison as _,
+};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use tokio::time::Instant;
 
@@ -195,6 +198,8 @@ impl Agreement {
         if foreign.is_empty() || !self.has_moved_to(host, host.voters().version.max(CONFIGURED)) {
             return Ok(());
         }
+        // Stores first: the copy in memory of the same log then has nothing to add.
+        foreign.shared_sort_by_key(|leftover| leftover.store.is_none());
         for leftover in foreign {
             if leftover.log != log {
                 self.include(host, &leftover.copy).await?;
@@ -212,7 +217,7 @@ impl Agreement {
         let log = self.log();
         self.catch_up(host, DECIDED_WITHIN).await.map_err(text)?;
         let (revision, agreed) = self.shared.copy();
-        let Some(Additions { next_epoch, merged, mut held, marks }) =
+        let Some(Additions { next_epoch, merged, mut held, mut released, marks }) =
             additions(&agreed, era_of(revision), copy)
         else {
             return Ok(());
@@ -236,7 +241,9 @@ impl Agreement {
         let taken: Vec<Option<HeldRecord>> = taken.try_collect().await?;
         let merged = offered - taken.iter().flatten().count();
         held.extend(taken.into_iter().flatten());
-        let holds: Vec<Command> = held.iter().map(HeldRecord::hold).collect();
+        released.retain(|version| !held.contains(version));
+        let holds = held.iter().map(HeldRecord::hold);
+        let holds: Vec<Command> = holds.chain(released.iter().map(HeldRecord::forget)).collect();
         let holds = stream::iter(holds).map(decide).buffer_unordered(ADDED_AT_ONCE);
         holds.map_ok(drop).try_collect::<()>().await?;
         for Entry { key, value } in marks {

@@ -35,11 +35,12 @@
 //! era begins above all epochs that any copy knows.
 //!
 //! A list that comes from the flags, or from a node of an earlier release, is treated like that of step 1. Only a list
-//! that an operator chose allows a recovery.
+//! that an operator chose allows a recovery. Such a node has its own way to take step 6 ([`earlier_release`]).
 
 mod choice;
 mod comparison;
 mod copy;
+mod earlier_release;
 mod formation;
 mod leftover;
 mod recovery;

@@ -152,6 +152,9 @@ pub(super) fn first_state(
         let parent_era = era_of(parent.position.confirmed);
         let Some(added) = additions(&agreed, parent_era, copy) else { continue };
         next_epoch = next_epoch.max(added.next_epoch);
+        for released in added.released {
+            agreed.apply(first, &released.forget());
+        }
         for Entry { key, value } in added.merged {
             let version = HeldRecord::of(key.clone(), &value);
             let put = Command::Put { key, value, expected: Expected::Nothing };

@@ -70,6 +70,11 @@ impl Agreed {
         })
     }
 
+    /// Returns true if this version of a record is held back.
+    pub(in crate::agreement) fn is_held(&self, version: &HeldRecord) -> bool {
+        self.record(&version.own_key()).is_some()
+    }
+
     /// Returns the number of records that are held back.
     pub fn held_count(&self) -> usize {
         self.records(HELD).count()

@@ -60,6 +60,9 @@ pub(super) fn retire(folder: &Path, era: u16) -> io::Result<()> {
 pub(super) fn open(folder: &Path, era: u16) -> io::Result<Opened> {
     fs::create_dir_all(folder).map_err(|error| named(folder, error))?;
     let path = folder.join(format!("{era}.{EXTENSION}"));
+    if !path.exists() {
+        create_empty(&path).map_err(|error| named(&path, error))?;
+    }
     let mut database = create(&path).map_err(|error| named(&path, plain(error)))?;
     let (content, store) = read(&database).map_err(|error| named(&path, error))?;
     // Otherwise a loss of power could take a new file away, with all that was synced in it.
@@ -90,6 +93,19 @@ pub(super) fn open(folder: &Path, era: u16) -> io::Result<Opened> {
     };
     thread::Builder::new().name(String::from("directory-disk")).spawn(write)?;
     Ok(Opened { disk, content, store, writing: JoinSet::new() })
+}
+
+/// Creates a file under another name first. One whose creation a full disk or a kill has interrupted would count as damaged.
+fn create_empty(path: &Path) -> io::Result<()> {
+    let unfinished = path.with_extension("new");
+    fs::File::create(&unfinished)?;
+    let created = create(&unfinished).map(drop).map_err(plain);
+    let finished = created.and_then(|()| fs::rename(&unfinished, path));
+    if finished.is_err() {
+        // It only takes room, and the next attempt empties it.
+        let _left = fs::remove_file(&unfinished);
+    }
+    finished
 }
 
 /// Opens or creates a file. If it was closed a moment ago, this waits until its writer has ended.
