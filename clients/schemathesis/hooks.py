@@ -14,12 +14,14 @@ from operations import DEPENDENT_PARAMETERS, DISRUPTIVE, FURTHER_STATUSES, GRAMM
 
 # A sandbox with the maximum counts has 50 000 processes. Many of them, never deleted, would test the
 # machine instead of the interface. So a sandbox has few processes of each kind, and the oldest
-# sandboxes are deleted. Counts above the maximum are sent unchanged; Arsenal's own tests check the
-# limits themselves.
+# sandboxes, children and processes are deleted. Counts above the maximum are sent unchanged; Arsenal's
+# own tests check the limits themselves.
 COUNT_MAX = 3
-SANDBOXES_MAX = 10
+CREATED_MAX = 10
 
 SANDBOXES = "/api/v1/cluster/sandboxes"
+# The field of an answer that names what was created, by the path that creates it.
+NAMING_FIELDS = {SANDBOXES: "id", "/api/v1/supervisor/children": "name", "/api/v1/processes": "pid"}
 
 # Values whose format is in the document, but whose validity depends on the cluster: a cursor from an
 # answer, an existing blueprint with its arguments, a node that is up, an existing version.
@@ -32,8 +34,8 @@ SILENCE_SECONDS = 0.05
 
 # Cursors from answers, by operation.
 cursors = {}
-# Created sandboxes, the oldest first.
-sandboxes = collections.deque()
+# The names of what was created, by path, the oldest first.
+created = collections.defaultdict(collections.deque)
 draw = random.Random(7)
 key_numbers = itertools.count()
 
@@ -125,6 +127,9 @@ def after_call(context, case, response):
     if response.status_code == 200 and name_of(case) == "cluster.set_mode":
         # Later requests are meant for the real cluster.
         ask("POST", "/api/v1/cluster/mode", {"mode": "cluster"})
+    if response.status_code in (200, 201) and name_of(case) in ("simulation.create", "simulation.set_speed"):
+        # A fast simulation would keep a core busy for the rest of the test.
+        ask("POST", "/api/v1/simulation/clock/speed", {"speed": 1})
     if response.status_code == 200 and "cursor" in str(case.operation.definition.raw):
         answer = response.json()
         page = answer.get("data", answer) if isinstance(answer, dict) else {}
@@ -133,11 +138,12 @@ def after_call(context, case, response):
             cursors.setdefault(case.operation.label, []).append(cursor)
 
 
-    if response.status_code == 201 and case.path == SANDBOXES:
-        sandboxes.append(response.json()["id"])
-        if len(sandboxes) > SANDBOXES_MAX:
-            # The sandbox may already be deleted.
-            ask("DELETE", f"{SANDBOXES}/{sandboxes.popleft()}")
+    if response.status_code == 201 and case.path in NAMING_FIELDS:
+        names = created[case.path]
+        names.append(response.json()[NAMING_FIELDS[case.path]])
+        if len(names) > CREATED_MAX:
+            # It may already be deleted.
+            ask("DELETE", f"{case.path}/{names.popleft()}")
 
 
 def ask(method, path, body=None):

@@ -12,7 +12,15 @@ Rows = Sequence[Mapping[str, Any]]
 
 # Findings that depend on the machine, or that rightly look back at a fault that is over.
 INCIDENTAL_FINDINGS = frozenset(
-    {"anomaly", "disk_short", "memory_short", "node_differs", "operation_failing", "operation_slow"}
+    {
+        "anomaly",
+        "disk_short",
+        "memory_short",
+        "node_differs",
+        "node_restarting",
+        "operation_failing",
+        "operation_slow",
+    }
 )
 
 
