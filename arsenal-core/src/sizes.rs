@@ -39,6 +39,9 @@ const TOML_TABLE_BYTES: usize = 2 << 10;
 /// The same for any other word or mark, also for a line break.
 const TOML_WORD_BYTES: usize = 256;
 
+/// The memory that the parser of TOML reserves for each byte of a text, whatever that contains.
+const TOML_RESERVES_PER_BYTE: usize = 8;
+
 /// The key with which an object makes `serde_json` read a text as further JSON.
 const OF_NESTED_JSON: &str = "$serde_json::private::RawValue";
 
@@ -108,7 +111,8 @@ pub fn check_toml(text: &str) -> Result<(), TooManyValues> {
         let code = if line.trim_start().starts_with('#') { "" } else { line };
         code.split(',').map(weigh_toml).fold(TOML_WORD_BYTES, usize::saturating_add)
     };
-    Weight(text.split(['\n', '\r']).map(weigh_line).fold(0, usize::saturating_add)).check()
+    let reserved = text.len().saturating_mul(TOML_RESERVES_PER_BYTE);
+    Weight(text.split(['\n', '\r']).map(weigh_line).fold(reserved, usize::saturating_add)).check()
 }
 
 /// Weighs a piece of TOML that has neither a comma nor a line break.
@@ -280,6 +284,7 @@ mod tests {
         assert_eq!(check_toml(&"[[a]]\n".repeat(40_000)), Err(TooManyValues));
         assert_eq!(check_toml(&format!("{}b = 1", "a.".repeat(70_000))), Err(TooManyValues));
         assert_eq!(check_toml(&"\n".repeat(8 << 20)), Err(TooManyValues));
+        assert_eq!(check_toml(&format!("a = '{}'", "x".repeat(17 << 20))), Err(TooManyValues));
         assert_eq!(check_toml(&format!("# {}", ".".repeat(1 << 20))), Ok(()));
         assert_eq!(check_toml(&format!("a = [{}]", "1.5, ".repeat(70_000))), Ok(()));
     }
