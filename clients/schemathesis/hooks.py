@@ -7,6 +7,7 @@ import collections
 import itertools
 import os
 import random
+import urllib.parse
 
 import requests
 import schemathesis
@@ -134,10 +135,9 @@ def after_call(context, case, response):
         answer = response.json()
         page = answer.get("data", answer) if isinstance(answer, dict) else {}
         cursor = page.get("next_cursor") if isinstance(page, dict) else None
-        if cursor:
+        # A cursor remembers the nodes that missed a deadline, and a later page of only those is a 503.
+        if cursor and not has_short_deadline(case):
             cursors.setdefault(case.operation.label, []).append(cursor)
-
-
     if response.status_code == 201 and case.path in NAMING_FIELDS:
         names = created[case.path]
         names.append(response.json()[NAMING_FIELDS[case.path]])
@@ -177,6 +177,9 @@ def filter_failure(context, failure, case, response):
     if kind == "AcceptedNegativeData" and "in header - object with unexpected properties" in failure.message:
         # Unknown headers are not an error in HTTP.
         return False
+    if kind == "AcceptedNegativeData" and is_about_empty_list(failure, response):
+        # In a query, `name=` is the empty list. Schemathesis means a list with one empty item.
+        return False
     if kind == "AcceptedNegativeData" and name_of(case) == "experiment.run" and status == 202:
         # The run itself checks the experiment, so that it can report all mistakes at once.
         run = ask("GET", f"/api/v1/operations/runs/{response.json()['id']}?wait_ms=30000").json()
@@ -204,6 +207,12 @@ def has_too_many_runs(case, response):
     """The runs of a long operation outlast their requests, and their number is limited."""
     is_long = case.operation.definition.raw.get("x-arsenal-long")
     return is_long and response.json()["code"] == "overloaded"
+
+
+def is_about_empty_list(failure, response):
+    query = urllib.parse.urlsplit(response.request.url).query
+    parameters = urllib.parse.parse_qs(query, keep_blank_values=True)
+    return any(values == [""] and f"/properties/{name}/items" in failure.message for name, values in parameters.items())
 
 
 def is_beyond_schema(case, violation):
