@@ -140,6 +140,19 @@ fn with_file(
     Ok((request.raw(raw.media_type.as_deref().unwrap_or(BYTES), bytes), None))
 }
 
+/// Refuses a body that the server would refuse. It closes the connection in the middle of a large one, and its answer
+/// can be lost with that.
+pub(super) fn refuse_large(details: &Details, body: &Value) -> Result<(), Failure> {
+    let Some(bytes_max) = details.body_limit else { return Ok(()) };
+    let bytes = body.to_string().len();
+    if bytes > bytes_max {
+        return Err(Failure::usage(format!(
+            "the body has {bytes} bytes as JSON, and may have {bytes_max}; nothing was sent"
+        )));
+    }
+    Ok(())
+}
+
 fn body_of(
     details: &Details,
     in_file: Option<Value>,

@@ -98,7 +98,13 @@ pub(crate) async fn run(
         .as_ref()
         .and_then(|body| Batches::of(&details, body, long_list, flags.request.skip_invalid));
     // Each batch gets a body of its own.
-    let request = body.filter(|_| batches.is_none()).into_iter().fold(request, Request::json);
+    let request = match body.filter(|_| batches.is_none()) {
+        Some(body) => {
+            arguments::refuse_large(&details, &body)?;
+            request.json(body)
+        }
+        None => request,
+    };
     let name = env::args_os().next().map(|typed| typed.to_string_lossy().into_owned());
     let name = name.unwrap_or_else(|| program.get_name().to_owned());
     let paste = Paste {
