@@ -14,7 +14,7 @@ use std::{
 
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{
-    Deserialize, Deserializer,
+    Deserialize, Deserializer, Serialize,
     de::{DeserializeOwned, DeserializeSeed, Error, MapAccess, SeqAccess, Visitor},
 };
 use serde_json::{Value, value::RawValue};
@@ -144,7 +144,8 @@ impl<'de> Deserialize<'de> for Weight {
 }
 
 /// An argument that contains a `Value`, in an operation with a large body. It has the schema of `T`.
-#[derive(Debug)]
+#[derive(Debug, Serialize)]
+#[serde(transparent)]
 pub struct Weighed<T>(pub T);
 
 impl<'de, T: DeserializeOwned> Deserialize<'de> for Weighed<T> {

@@ -1,8 +1,8 @@
 //! `POST /api/v1/health/alerts/shares`: the request with which a node tells its alerts to the others.
 
-use std::time::Duration;
+use std::{collections::BTreeMap, time::Duration};
 
-use arsenal_core::prelude::*;
+use arsenal_core::{prelude::*, sizes::Weighed};
 use serde_json::Value;
 
 use super::Alerts;
@@ -21,15 +21,35 @@ use super::Alerts;
     internal,
     call
 )]
-pub async fn share_alerts(
+async fn share_weighed_alerts(
     context: NodeContext,
     /// The node that tells them.
     from: NodeName,
     /// The interval at which it looks at the cluster, in ms, if it watches.
     every_ms: Option<u64>,
     /// The alerts, as they are: a node of a later release may tell some that this one does not know.
+    alerts: Weighed<Vec<Value>>,
+) -> Result<bool, OperationError> {
+    share_alerts(context, from, every_ms, alerts.0).await
+}
+
+/// Does what the operation `alert.share` does, on this node.
+pub async fn share_alerts(
+    context: NodeContext,
+    from: NodeName,
+    every_ms: Option<u64>,
     alerts: Vec<Value>,
 ) -> Result<bool, OperationError> {
     Alerts::of(&context)?.take_alerts(&from, every_ms.map(Duration::from_millis), alerts);
     Ok(true)
+}
+
+/// Calls the operation `alert.share` on all nodes.
+pub async fn call_share_alerts(
+    context: &NodeContext,
+    from: NodeName,
+    every_ms: Option<u64>,
+    alerts: Vec<Value>,
+) -> Result<FanOut<BTreeMap<NodeName, bool>>, OperationError> {
+    call_share_weighed_alerts(context, from, every_ms, Weighed(alerts)).await
 }

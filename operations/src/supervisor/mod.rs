@@ -16,6 +16,7 @@ pub mod restore;
 #[cfg(feature = "supervisor")]
 pub mod resume;
 pub mod salvage;
+mod sent_records;
 #[cfg(feature = "supervisor")]
 pub mod show;
 #[cfg(feature = "supervisor")]

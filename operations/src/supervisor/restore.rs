@@ -8,8 +8,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::{json, value::to_raw_value};
 
-/// Maximum number of records in one request.
-const RECORDS_MAX: usize = 100_000;
+use super::sent_records::{RECORDS_MAX, SentRecords};
 
 /// The result of restoring a backup.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -40,11 +39,12 @@ async fn restore_naming_tokens(
     context: NodeContext,
     /// The records, as `supervisor.backup` returns them.
     #[param(length(max = RECORDS_MAX), example = example())]
-    records: Vec<BackupRecord>,
+    records: SentRecords,
     /// Replaces records that exist.
     #[param(default = false)]
     replace: bool,
 ) -> Result<RestoreOutcome, OperationError> {
+    let records = records.kept;
     check_rights(&context, &records)?;
     // The rest is for the answer, which says how many records were written.
     let time = context.time_left().mul_f32(0.9);
@@ -69,14 +69,15 @@ pub async fn restore(
     records: Vec<BackupRecord>,
     replace: bool,
 ) -> Result<Restored, OperationError> {
-    Ok(restore_naming_tokens(context, records, replace).await?.restored)
+    Ok(restore_naming_tokens(context, records.into(), replace).await?.restored)
 }
 
 async fn rehearse_restore(
     context: NodeContext,
-    records: Vec<BackupRecord>,
+    records: SentRecords,
     _replace: bool,
 ) -> Result<Vec<NodeName>, OperationError> {
+    let records = records.kept;
     check_rights(&context, &records)?;
     context.runtime()?.check_backup(Backup { records }).await?;
     Ok(vec![context.node().clone()])

@@ -115,6 +115,8 @@ mod sessions;
 #[cfg(test)]
 mod simulation;
 #[cfg(test)]
+mod sizes;
+#[cfg(test)]
 mod streams;
 #[cfg(test)]
 mod surfaces;
