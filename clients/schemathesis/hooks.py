@@ -7,6 +7,7 @@ import collections
 import itertools
 import os
 import random
+import re
 import urllib.parse
 
 import requests
@@ -184,7 +185,7 @@ def filter_failure(context, failure, case, response):
         # The run itself checks the experiment, so that it can report all mistakes at once.
         run = ask("GET", f"/api/v1/operations/runs/{response.json()['id']}?wait_ms=30000").json()
         return run.get("error", {}).get("code") != "invalid_input"
-    if kind == "AcceptedNegativeData" and name_of(case) == "profile.import" and "kind: Invalid enum" in failure.message:
+    if kind == "AcceptedNegativeData" and name_of(case) == "profile.import" and is_about_kind_of_frame(failure):
         # A later release may have more kinds of frames.
         return False
     return True
@@ -213,6 +214,11 @@ def is_about_empty_list(failure, response):
     query = urllib.parse.urlsplit(response.request.url).query
     parameters = urllib.parse.parse_qs(query, keep_blank_values=True)
     return any(values == [""] and f"/properties/{name}/items" in failure.message for name, values in parameters.items())
+
+
+def is_about_kind_of_frame(failure):
+    """Schemathesis has one wording for its systematic requests, and another for its random ones."""
+    return re.search(r"kind: Invalid enum|violates `enum` at /properties/frames/\S*/kind/", failure.message) is not None
 
 
 def is_beyond_schema(case, violation):
