@@ -27,6 +27,10 @@ pub const REASON_CLOSED: &str = "its connection was closed";
 /// node are no longer current.
 pub(super) const FRESH: Duration = Duration::from_millis(1_200);
 
+/// The longest time for which a node stays partitioned without a new heartbeat. Gossip usually gives
+/// it up sooner, but after a long cut it takes the cut for an interval between heartbeats.
+const UNHEARD_MAX: Duration = Duration::from_secs(5);
+
 /// The time for which gossip may still repeat new heartbeats of a dead node.
 pub(super) const ECHO: Duration = Duration::from_secs(2);
 
@@ -180,14 +184,15 @@ impl MemberState {
         let Some(sighting) = self.sighting.filter(|sighting| sighting.is_live) else {
             return NodeStatus::Down;
         };
-        let was_partitioned = self.status == NodeStatus::Partitioned;
-        let is_fresh = now.saturating_duration_since(sighting.advanced_at) < FRESH;
+        let unheard_for = now.saturating_duration_since(sighting.advanced_at);
+        let stays_partitioned = self.status == NodeStatus::Partitioned && unheard_for < UNHEARD_MAX;
+        let is_fresh = unheard_for < FRESH;
         match self.lost {
             None if now.saturating_duration_since(self.met_at) < JOINING => NodeStatus::Suspect,
             // The closed connection suggests that the process ended. Only a later heartbeat proves
             // that it still runs.
             Some((at, Down::Closed)) if sighting.advanced_at < at + ECHO => NodeStatus::Down,
-            None | Some(_) if is_fresh || was_partitioned => NodeStatus::Partitioned,
+            None | Some(_) if is_fresh || stays_partitioned => NodeStatus::Partitioned,
             None | Some(_) => NodeStatus::Down,
         }
     }
@@ -241,5 +246,23 @@ impl PathState {
     /// Returns the state of a path that has just been opened.
     pub const fn new(now: Instant) -> Self {
         Self { up_since: now, missed: 0, round_trip: None, confirmed_at: now }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_partitioned_node_that_nobody_hears_is_down_although_gossip_counts_it_as_alive() {
+        let met_at = Instant::now();
+        let heard_at = met_at + JOINING;
+        let member = MemberState {
+            sighting: Some(Sighting { is_live: true, heartbeat: 7, advanced_at: heard_at }),
+            status: NodeStatus::Partitioned,
+            ..MemberState::never_met(1, met_at)
+        };
+        assert_eq!(member.judged(heard_at + FRESH), NodeStatus::Partitioned);
+        assert_eq!(member.judged(heard_at + UNHEARD_MAX), NodeStatus::Down);
     }
 }
