@@ -63,12 +63,15 @@ impl State {
         self.running[slot].is_some() && !self.frozen.contains(&slot)
     }
 
+    /// True if nothing passes in this direction.
+    pub(crate) fn is_broken(&self, from: usize, to: usize) -> bool {
+        self.broken.contains(&(from, to))
+    }
+
     /// Returns the nodes that a node can exchange messages with, including itself.
     pub(crate) fn side(&self, slot: usize) -> BTreeSet<usize> {
         let is_reached = |other: &usize| {
-            self.is_awake(*other)
-                && !self.broken.contains(&(slot, *other))
-                && !self.broken.contains(&(*other, slot))
+            self.is_awake(*other) && !self.is_broken(slot, *other) && !self.is_broken(*other, slot)
         };
         (0..self.running.len()).filter(|other| *other == slot || is_reached(other)).collect()
     }

@@ -29,10 +29,15 @@ pub(super) fn nobody_out_of_reach_is_up(history: &History) -> Option<(Duration, 
 /// answer.
 fn gone_for(history: &History, sample: &Sample, other: usize, generation: u64) -> Option<Duration> {
     let slot = sample.slot;
-    let is_gone = |state: &State| {
-        state.running[other] != Some(generation) || !state.side(slot).contains(&other)
+    let silent_since = |(from, to)| {
+        let is_silent = |state: &State| {
+            let is_there = state.running[other] == Some(generation) && state.is_awake(other);
+            !is_there || state.is_broken(from, to)
+        };
+        history.truth.since(sample.at, is_silent)
     };
-    let gone = history.truth.since(sample.at, is_gone)?;
+    // Each direction by itself: a ping and its answer get through if the two work one after the other.
+    let gone = [(slot, other), (other, slot)].into_iter().filter_map(silent_since).min()?;
     let awake = history.truth.since(sample.at, |state| state.is_awake(slot))?;
     Some(sample.at.saturating_sub(gone.max(awake)))
 }
