@@ -83,6 +83,11 @@ impl fmt::Display for TooManyValues {
 
 /// Checks that JSON may become a `Value`. A text that is no JSON passes, unless it has the punctuation of too many values.
 pub fn check_json(json: &[u8]) -> Result<(), TooManyValues> {
+    weigh_json(json).check()
+}
+
+/// Returns the memory that JSON would take as a `Value`. A text that is no JSON is weighed by its punctuation.
+pub fn weigh_json(json: &[u8]) -> Weight {
     let weight = Cell::new(0);
     let mut values = serde_json::Deserializer::from_slice(json);
     // To the end, because a file can have one value on each line.
@@ -91,9 +96,9 @@ pub fn check_json(json: &[u8]) -> Result<(), TooManyValues> {
             break error;
         }
     };
-    Weight(weight.get()).check()?;
-    if stopped_by.is_eof() {
-        return Ok(());
+    let of_values = Weight(weight.get());
+    if stopped_by.is_eof() || of_values.check().is_err() {
+        return of_values;
     }
     // A reader that skips a field gets past mistakes in it, such as a number that is out of range.
     let bytes_after = |mark: &u8| match mark {
@@ -102,7 +107,8 @@ pub fn check_json(json: &[u8]) -> Result<(), TooManyValues> {
         b',' => 2 * size_of::<Value>() + TEXT_BYTES_MIN,
         _ => 0,
     };
-    Weight(json.iter().map(bytes_after).fold(0, usize::saturating_add)).check()
+    let of_punctuation = json.iter().map(bytes_after).fold(0, usize::saturating_add);
+    Weight(of_values.0.max(of_punctuation))
 }
 
 /// Checks that TOML may be parsed.

@@ -8,9 +8,10 @@ use arsenal_core::{
     context::NodeParts,
     error::{Code, OperationError},
     http::problem,
+    lean::from_json,
     limits::{BODY_BYTES_MAX, BODY_READ_MAX},
     principal::Principal,
-    sizes::check_json,
+    sizes::{check_json, weigh_json},
 };
 use axum::{
     body::{Body, to_bytes},
@@ -19,19 +20,45 @@ use axum::{
     response::Response,
 };
 use bytes::Bytes;
-use http::{HeaderValue, request::Parts};
+use http::{HeaderValue, header::CONTENT_LENGTH, request::Parts};
 use http_body_util::LengthLimitError;
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Value, value::RawValue};
 use tokio::time::timeout;
 
 use crate::{
+    arguments::{Arguments, Fields, too_many},
     cancellations::{Cancellations, SESSION},
     echo::NAME_CHARS_MAX,
 };
 
 /// Room for the parts of a message around the arguments of an operation.
 const AROUND_ARGUMENTS_BYTES: usize = 64 << 10;
+
+/// The most memory that those parts may take as values. The library builds them several times.
+const AROUND_ARGUMENTS_WEIGHT_MAX: usize = 2 << 20;
+
+/// A message that is within the limits.
+struct Admitted {
+    /// What the library gets: the message, with an empty object for the arguments of a tool.
+    for_library: Bytes,
+    arguments: Option<Arguments>,
+    envelope: Envelope,
+}
+
+/// The way to the arguments of a tool.
+#[derive(Deserialize)]
+struct ToolCall<'a> {
+    method: String,
+    #[serde(borrow)]
+    params: ToolParams<'a>,
+}
+
+#[derive(Deserialize)]
+struct ToolParams<'a> {
+    #[serde(borrow)]
+    arguments: &'a RawValue,
+}
 
 /// The members of a message that are needed here.
 #[derive(Default, Deserialize)]
@@ -62,15 +89,20 @@ pub(crate) async fn admit(
     request: Request,
     next: Next,
 ) -> Response {
-    let (head, body) = request.into_parts();
-    let (bytes, envelope) = match read(body, bytes_max(&node, &head)).await {
-        Ok(read) => read,
+    let (mut head, body) = request.into_parts();
+    let bytes = read(body, bytes_max(&node, &head)).await;
+    let Admitted { for_library, arguments, envelope } = match bytes.and_then(check) {
+        Ok(admitted) => admitted,
         Err(error) => return problem(&error, &head.headers),
     };
+    if let Some(arguments) = arguments {
+        head.headers.remove(CONTENT_LENGTH);
+        head.extensions.insert(Arc::new(arguments));
+    }
     if envelope.method == "notifications/cancelled" {
         cancellations.cancel(&head, &envelope.params.request_id);
     }
-    let mut response = next.run(Request::from_parts(head, bytes.into())).await;
+    let mut response = next.run(Request::from_parts(head, for_library.into())).await;
     if envelope.method == "initialize" {
         response.headers_mut().extend(new_session().map(|session| (SESSION, session)));
     }
@@ -95,28 +127,59 @@ fn bytes_max(node: &NodeParts, request: &Parts) -> usize {
     largest.unwrap_or(BODY_BYTES_MAX).saturating_add(AROUND_ARGUMENTS_BYTES)
 }
 
-async fn read(body: Body, bytes_max: usize) -> Result<(Bytes, Envelope), OperationError> {
-    let refused = |code, why: &str| OperationError::new(code, format!("{why}; nothing ran"));
-    let bytes = match timeout(BODY_READ_MAX, to_bytes(body, bytes_max)).await {
-        Ok(Ok(bytes)) => bytes,
+fn refused(code: Code, why: &str) -> OperationError {
+    OperationError::new(code, format!("{why}; nothing ran"))
+}
+
+async fn read(body: Body, bytes_max: usize) -> Result<Bytes, OperationError> {
+    match timeout(BODY_READ_MAX, to_bytes(body, bytes_max)).await {
+        Ok(Ok(bytes)) => Ok(bytes),
         Ok(Err(error))
             if error.source().is_some_and(<dyn std::error::Error>::is::<LengthLimitError>) =>
         {
             let why = format!("the message is larger than {bytes_max} bytes");
-            return Err(refused(Code::TooLarge, &why));
+            Err(refused(Code::TooLarge, &why))
         }
-        Ok(Err(_)) => return Err(refused(Code::Malformed, "the message is incomplete")),
-        Err(_) => return Err(refused(Code::RequestTimeout, "timed out reading the message")),
+        Ok(Err(_)) => Err(refused(Code::Malformed, "the message is incomplete")),
+        Err(_) => Err(refused(Code::RequestTimeout, "timed out reading the message")),
+    }
+}
+
+fn check(message: Bytes) -> Result<Admitted, OperationError> {
+    check_json(&message).map_err(too_many)?;
+    let (for_library, arguments) = match take_out_arguments(&message) {
+        Some((rest, arguments)) => (rest, Some(arguments)),
+        None => (message, None),
     };
-    // The library reads the whole message into a tree.
-    check_json(&bytes).map_err(|error| refused(Code::TooLarge, &format!("the message {error}")))?;
+    if weigh_json(&for_library).0 > AROUND_ARGUMENTS_WEIGHT_MAX {
+        let why = format!(
+            "apart from the arguments of a tool, the message has too many values: they would take \
+             more than {} MiB of memory",
+            AROUND_ARGUMENTS_WEIGHT_MAX >> 20
+        );
+        return Err(refused(Code::TooLarge, &why));
+    }
     // The library refuses what is no message.
-    let envelope: Envelope = serde_json::from_slice(&bytes).unwrap_or_default();
+    let envelope: Envelope = serde_json::from_slice(&for_library).unwrap_or_default();
     // Answers repeat these, and each notification repeats the token.
     let repeated = [envelope.id.to_string(), envelope.params.meta.progress_token.to_string()];
     if repeated.iter().chain([&envelope.method]).any(|text| text.len() > NAME_CHARS_MAX) {
         let why = format!("an id, a method or a progress token has at most {NAME_CHARS_MAX} bytes");
         return Err(refused(Code::Malformed, &why));
     }
-    Ok((bytes, envelope))
+    Ok(Admitted { for_library, arguments, envelope })
+}
+
+/// Splits the call of a tool into the rest of the message and the arguments, whose values the library would build.
+fn take_out_arguments(message: &[u8]) -> Option<(Bytes, Arguments)> {
+    let call: ToolCall<'_> = serde_json::from_slice(message).ok()?;
+    let arguments = call.params.arguments.get();
+    if call.method != "tools/call" || from_json::<Fields<'_>>(arguments).is_err() {
+        return None;
+    }
+    // The arguments are borrowed from the message, so the addresses tell their place.
+    let start = arguments.as_ptr().addr() - message.as_ptr().addr();
+    let (before, after) = (message.get(..start)?, message.get(start + arguments.len()..)?);
+    let rest = [before, b"{}", after].concat();
+    Some((rest.into(), Arguments::of_object(arguments.to_owned())))
 }

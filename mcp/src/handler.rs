@@ -18,6 +18,7 @@ use rmcp::{
 };
 
 use crate::{
+    arguments::Arguments,
     calls::{Caller, Waiter},
     cancellations::Cancellations,
     catalogue::Catalogue,
@@ -171,9 +172,12 @@ impl ServerHandler for Handler {
     ) -> Result<CallToolResponse, ErrorData> {
         let (catalogue, profile) = self.view(&context).await?;
         let caller = self.caller(&context, &profile)?;
-        let arguments = request.arguments.unwrap_or_default();
+        // The entrance takes the arguments out of each message in which it finds them.
+        let taken_out = self::request(&context)?.extensions.get::<Arc<Arguments>>().cloned();
+        let left_in = request.arguments.unwrap_or_default();
+        let arguments = taken_out.unwrap_or_else(|| Arc::new(left_in.into()));
         let toolbox = Toolbox { catalogue: &catalogue, profile: &profile };
-        let result = tools::call(toolbox, &caller, &request.name, arguments).await;
+        let result = tools::call(toolbox, &caller, &request.name, &arguments).await;
         let name = echoed(&request.name);
         let unknown = || ErrorData::invalid_params(format!("no tool `{name}`"), None);
         result.map(CallToolResponse::from).ok_or_else(unknown)

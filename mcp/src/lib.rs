@@ -6,6 +6,7 @@
 //! Few tools are enough for all operations: a client searches for an operation, reads its
 //! description and runs it. Each operation of the user's own program is a tool of its own.
 
+mod arguments;
 mod calls;
 mod cancellations;
 mod catalogue;

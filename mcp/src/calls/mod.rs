@@ -29,13 +29,14 @@ use http::{
     header::{CONTENT_TYPE, RETRY_AFTER},
     request::Parts,
 };
-use serde_json::{Map, Value};
+use serde_json::Value;
 use tower_service::Service as _;
 
 pub(crate) use self::{
     shorten::{SHOWN_BYTES_MAX, shorten},
     waiter::Waiter,
 };
+use crate::arguments::Arguments;
 
 /// Maximum size of an answer that is read. Of a longer one, not even a part is shown.
 const ANSWER_BYTES_MAX: usize = 8 << 20;
@@ -64,13 +65,13 @@ impl From<Value> for Answer {
 #[derive(Debug)]
 pub(crate) struct Call {
     pub(crate) spec: Arc<Described>,
-    pub(crate) arguments: Map<String, Value>,
+    pub(crate) arguments: Arguments,
     pub(crate) options: Vec<(HeaderName, String)>,
 }
 
 impl Call {
-    pub(crate) fn new(spec: &Arc<Described>, arguments: Map<String, Value>) -> Self {
-        Self { spec: Arc::clone(spec), arguments, options: Vec::new() }
+    pub(crate) fn new(spec: &Arc<Described>, arguments: impl Into<Arguments>) -> Self {
+        Self { spec: Arc::clone(spec), arguments: arguments.into(), options: Vec::new() }
     }
 
     /// Sets the cluster that runs the operation.
@@ -123,8 +124,8 @@ impl Call {
             .into_iter()
             .flat_map(|it| it.parameters)
             .filter(|it| !it.location.is_in_body());
-        let values =
-            in_head.filter_map(|it| self.arguments.get(it.name)).map(|it| it.to_string().len());
+        let fields = self.arguments.fields();
+        let values = in_head.filter_map(|parameter| Some(fields.get(parameter.name)?.get().len()));
         let bytes: usize = values.chain(self.options.iter().map(|(_, value)| value.len())).sum();
         if bytes <= HEAD_BYTES_MAX {
             return Ok(());
@@ -168,12 +169,12 @@ impl Caller {
     pub(crate) async fn run_to_end(&self, call: Call) -> Result<Answer, Box<Problem>> {
         call.check_head().map_err(|error| error.to_problem(""))?;
         let mut request = match call.spec.spec() {
-            Some(spec) => json_request(spec, Value::Object(call.arguments).to_string().into()),
-            None => call
-                .spec
-                .request(call.arguments)
-                .map_err(|error| error.to_problem(""))?
-                .map(Body::from),
+            Some(spec) => json_request(spec, call.arguments.into_json().into()),
+            None => {
+                let values = call.arguments.to_values();
+                let request = values.and_then(|values| call.spec.request(values));
+                request.map_err(|error| error.to_problem(""))?.map(Body::from)
+            }
         };
         request.headers_mut().extend(self.headers.clone());
         for (name, value) in call.options {

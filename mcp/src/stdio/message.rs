@@ -1,7 +1,9 @@
 //! Messages of JSON-RPC, as far as a server that passes them on must understand them. Pure.
 
 use arsenal_core::lean::from_json;
-use serde_json::{Value, json};
+use serde_json::{Value, json, value::RawValue};
+
+use crate::arguments::Fields;
 
 /// The code of errors that concern the way to the node. JSON-RPC leaves it to servers.
 const NOT_ANSWERED: i32 = -32_000;
@@ -15,12 +17,11 @@ pub(super) enum Message {
     Request {
         id: Value,
         method: String,
+        /// Without the arguments, which only the node reads.
         params: Value,
     },
     /// The client no longer waits for the answer to a request.
-    Cancelled {
-        id: Value,
-    },
+    Cancelled { id: Value },
     /// A notification that the node does not need.
     Other,
 }
@@ -35,12 +36,14 @@ impl Message {
         if line.trim().is_empty() {
             return Ok(Self::Other);
         }
-        let mut message: Value = from_json(line).map_err(|error| {
+        let message: &RawValue = from_json(line).map_err(|error| {
             let error = json!({ "code": PARSE_ERROR, "message": format!("not JSON: {error}") });
             json!({ "jsonrpc": "2.0", "id": null, "error": error }).to_string()
         })?;
-        let mut member = |name| message.get_mut(name).map(Value::take);
-        let (id, method, params) = (member("id"), member("method"), member("params"));
+        let members: Fields<'_> = from_json(message.get()).unwrap_or_default();
+        let member = |name: &str| from_json::<Value>(members.get(name)?.get()).ok();
+        let (id, method) = (member("id"), member("method"));
+        let params = members.get("params").and_then(|params| without_arguments(params));
         let params = params.unwrap_or_default();
         Ok(match (id, method) {
             (Some(id), Some(Value::String(method))) => Self::Request { id, method, params },
@@ -51,6 +54,12 @@ impl Message {
             _ => Self::Other,
         })
     }
+}
+
+fn without_arguments(params: &RawValue) -> Option<Value> {
+    let mut members: Fields<'_> = from_json(params.get()).ok()?;
+    members.remove("arguments");
+    serde_json::to_value(members).ok()
 }
 
 /// Returns the answer to a request that the node did not answer.
@@ -72,6 +81,9 @@ mod tests {
         let expected =
             Message::Request { id: "a".into(), method: "ping".into(), params: Value::Null };
         assert_eq!(Message::read(request), Ok(expected));
+        let call = r#"{"id":1,"method":"tools/call","params":{"name":"a","arguments":{"b":[]}}}"#;
+        let (method, params) = (String::from("tools/call"), json!({ "name": "a" }));
+        assert_eq!(Message::read(call), Ok(Message::Request { id: 1.into(), method, params }));
         let cancelled = r#"{"method":"notifications/cancelled","params":{"requestId":7}}"#;
         assert_eq!(Message::read(cancelled), Ok(Message::Cancelled { id: 7.into() }));
         for other in ["", r#"{"method":"notifications/initialized"}"#, r#"{"id":1,"result":{}}"#] {

@@ -61,7 +61,7 @@ impl Program {
 
     async fn call(&self, tool: &str, arguments: Value) -> Value {
         let arguments = arguments.as_object().unwrap().clone();
-        let result = tools::call(self.toolbox(), &self.caller, tool, arguments).await;
+        let result = tools::call(self.toolbox(), &self.caller, tool, &arguments.into()).await;
         result.unwrap().structured_content.unwrap()
     }
 }

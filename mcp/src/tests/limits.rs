@@ -68,6 +68,30 @@ async fn a_message_is_limited_in_size_and_time() {
     assert_eq!(post(endless).await.0, 408);
 }
 
+#[tokio::test]
+async fn only_the_arguments_of_a_tool_may_have_many_values() {
+    let objects = vec![json!({ "a": 0 }); 10_000];
+    let arguments = json!({ "name": "Ada", "x": objects });
+    let call = json!({ "name": "greeting_show", "arguments": arguments });
+    let (status, answer) = send("tools/call", &call).await;
+    assert!(status == 200 && answer.contains("`x` is not a field"), "{status} {answer}");
+    for method in ["ping", "prompts/get"] {
+        let (status, answer) = send(method, &call).await;
+        assert!(status == 413 && answer.contains("more than 2 MiB"), "{status} {answer}");
+    }
+}
+
+#[tokio::test]
+async fn arguments_that_are_sent_as_a_text_are_weighed() {
+    let objects = format!(r#"{{"x":[{}0]}}"#, r#"{"a":0},"#.repeat(200_000));
+    // The second text is no JSON, but only at its end.
+    for text in [objects.clone(), format!("{objects}}}")] {
+        let arguments = json!({ "operation": "greeting.show", "arguments": text });
+        let answer = call("call_operation", arguments).await.to_string();
+        assert!(answer.contains("has too many values"), "{answer}");
+    }
+}
+
 #[test]
 fn of_several_roles_in_the_address_the_lowest_counts() {
     for query in ["access=read&access=admin", "access=admin&access=read"] {

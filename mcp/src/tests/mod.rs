@@ -92,8 +92,8 @@ async fn call_as(role: Role, query: &str, tool: &str, arguments: Value) -> CallT
     let catalogue = Catalogue::new(&node.registry);
     let profile = CheckedProfile::read(query, &catalogue).unwrap();
     let caller = Caller::new(router(node), &head(role));
-    let arguments = arguments.as_object().unwrap().clone();
-    tools::call(Toolbox { catalogue: &catalogue, profile: &profile }, &caller, tool, arguments)
+    let arguments = arguments.as_object().unwrap().clone().into();
+    tools::call(Toolbox { catalogue: &catalogue, profile: &profile }, &caller, tool, &arguments)
         .await
         .unwrap()
 }

@@ -1,96 +1,238 @@
 //! Gives arguments the types of their schema. Real clients send numbers, lists and objects as text, a
 //! name as a number, and null or an empty text for a value that they leave out. What does not fit even
 //! then stays unchanged, so that the operation can say what is wrong. Pure.
+//!
+//! The arguments go from text to text, one level at a time, so that they take little more memory than their size.
+//! Fields are sorted and spaces left out: a call that is repeated with an idempotency key must have the same bytes.
 
-use std::mem::take;
+use std::fmt::{self, Write as _};
 
-use arsenal_core::{answer::Shown, lean::from_json};
-use serde_json::{Map, Value};
+use arsenal_core::{
+    answer::Shown,
+    lean::from_json,
+    sizes::{TooManyValues, check_json},
+};
+use serde::{
+    Deserializer as _,
+    de::{SeqAccess, Visitor},
+};
+use serde_json::{Map, Value, value::RawValue};
+
+use crate::arguments::{Arguments, Fields};
+
+/// The deepest level that is converted. Each level reads all levels below it once more.
+const DEPTH_MAX: usize = 32;
 
 /// Converts the arguments of a tool or an operation that has this schema.
-pub(super) fn convert(arguments: &mut Map<String, Value>, schema: Map<String, Value>) {
+///
+/// # Errors
+///
+/// A text that stands for an object or a list has too many values.
+pub(super) fn convert(
+    arguments: &Arguments,
+    schema: Map<String, Value>,
+) -> Result<Arguments, TooManyValues> {
     let schema = Value::Object(schema);
-    let schema = Shown::new(&schema, &schema);
-    for (name, value) in &mut *arguments {
-        // A client writes JSON as text if a parameter has no type. Further inside, a text is meant.
-        let parameter = schema.field(name);
-        if parameter.is_known() && types(&parameter).is_empty() {
-            *value = structure(value).unwrap_or_else(|| take(value));
+    let json = String::with_capacity(arguments.as_json().len());
+    let mut writer = Writer { json, depth: 0, refusal: None };
+    writer.object(&arguments.fields(), &Shown::new(&schema, &schema));
+    match writer.refusal {
+        Some(refusal) => Err(refusal),
+        None => Ok(Arguments::of_object(writer.json)),
+    }
+}
+
+/// Writes converted values as JSON.
+struct Writer {
+    json: String,
+    /// The number of objects and lists around the value that is being written.
+    depth: usize,
+    refusal: Option<TooManyValues>,
+}
+
+impl Writer {
+    fn value(&mut self, json: &str, schema: &Shown<'_>) {
+        if self.depth > DEPTH_MAX {
+            return self.json.push_str(json);
+        }
+        let written = if json.starts_with('[') {
+            self.written_list(json, schema)
+        } else if json.starts_with('{') {
+            from_json(json).map(|fields| self.object(&fields, schema))
+        } else {
+            from_json(json).map(|single| self.single(&single, schema))
+        };
+        // The operation says what is wrong with it, for instance with a number that is out of range.
+        if written.is_err() {
+            self.json.push_str(json);
         }
     }
-    convert_fields(arguments, &schema);
-}
 
-fn convert_fields(fields: &mut Map<String, Value>, schema: &Shown<'_>) {
-    let required = || schema.keywords("required").filter_map(Value::as_array).flatten();
-    let named = schema.names();
-    fields.retain(|name, value| {
-        let field = schema.field(name);
-        let is_optional = named.contains(&&**name) && !required().any(|one| one == name);
-        convert_value(value, &field);
-        let is_blank = value.is_null() || matches!(value.as_str(), Some("" | "null"));
-        !(is_optional && is_blank && !fits(value, &types(&field)))
-    });
-}
-
-fn convert_value(value: &mut Value, schema: &Shown<'_>) {
-    let types = types(schema);
-    if types.is_empty() {
-        return;
-    }
-    let fitting = |other: &Value| fits(other, &types);
-    // An enum can have texts and objects as its cases.
-    let mut converted = structure(value).filter(fitting);
-    if converted.is_none() && !fitting(value) {
-        converted = readings(value, schema).into_iter().flatten().find(fitting);
-    }
-    *value = converted.unwrap_or_else(|| take(value));
-    match value {
-        Value::Object(fields) => convert_fields(fields, schema),
-        Value::Array(items) => {
-            let schema = schema.items();
-            for item in items {
-                convert_value(item, &schema);
+    fn object(&mut self, fields: &Fields<'_>, schema: &Shown<'_>) {
+        let required = || schema.keywords("required").filter_map(Value::as_array).flatten();
+        let named = schema.names();
+        let are_parameters = self.depth == 0;
+        self.open('{');
+        for (name, value) in fields {
+            let field = schema.field(name);
+            let field_start = self.json.len();
+            self.separate();
+            self.write(&Value::from(name.as_str()));
+            self.json.push(':');
+            let value_start = self.json.len();
+            // A client writes JSON as text if a parameter has no type. Further inside, a text is meant.
+            if are_parameters && field.is_known() && types(&field).is_empty() {
+                self.untyped_parameter(value.get(), &field);
+            } else {
+                self.value(value.get(), &field);
+            }
+            let is_optional = named.contains(&&**name) && !required().any(|one| one == name);
+            let blank = self.json.get(value_start..).and_then(blank);
+            if is_optional && blank.is_some_and(|blank| !fits(&blank, &types(&field))) {
+                self.json.truncate(field_start);
             }
         }
-        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+        self.close('}');
+    }
+
+    fn untyped_parameter(&mut self, json: &str, schema: &Shown<'_>) {
+        let text = from_json::<String>(json).unwrap_or_default();
+        let structure = self.structure(&text);
+        self.value(structure.unwrap_or(json), schema);
+    }
+
+    fn written_list(&mut self, json: &str, schema: &Shown<'_>) -> serde_json::Result<()> {
+        let (items, start) = (schema.items(), self.json.len());
+        self.open('[');
+        let mut write_item = |item: &RawValue| {
+            self.separate();
+            self.value(item.get(), &items);
+        };
+        let mut reader = serde_json::Deserializer::from_slice(json.as_bytes());
+        let outcome = reader.deserialize_seq(EachItem(&mut write_item));
+        self.close(']');
+        outcome.inspect_err(|_| self.json.truncate(start))
+    }
+
+    /// Writes a value that is neither an object nor a list. It may become one.
+    fn single(&mut self, value: &Value, schema: &Shown<'_>) {
+        let types = types(schema);
+        // An enum can have texts and objects as its cases.
+        let may_be_structure = |text: &&str| match text.trim_start().chars().next() {
+            Some('{') => types.contains(&"object"),
+            Some('[') => types.contains(&"array"),
+            _ => false,
+        };
+        let text = value.as_str().filter(may_be_structure);
+        if let Some(structure) = text.and_then(|text| self.structure(text)) {
+            self.value(structure, schema);
+        } else if fits(value, &types) {
+            self.write(value);
+        } else if let Some(other) = other_reading(value).filter(|other| fits(other, &types)) {
+            self.write(&other);
+        } else if types.contains(&"array") {
+            self.single_as_list(value, &schema.items());
+        } else {
+            self.write(value);
+        }
+    }
+
+    /// Writes a single value as a list with one item, or with the parts between its commas.
+    fn single_as_list(&mut self, value: &Value, items: &Shown<'_>) {
+        let item_types = types(items);
+        // A list in a list of the same type would be wrapped again and again.
+        let is_flat = !item_types.is_empty() && !item_types.contains(&"array");
+        let is_broken = value.as_str().is_some_and(|text| text.is_empty() || text.starts_with('['));
+        if !is_flat || is_broken || value.is_null() {
+            return self.write(value);
+        }
+        let items_have_commas = item_types.contains(&"string") || item_types.contains(&"object");
+        self.open('[');
+        match value.as_str().filter(|_| !items_have_commas) {
+            Some(text) => {
+                for part in text.split(',') {
+                    self.separate();
+                    self.single(&part.into(), items);
+                }
+            }
+            None => self.single(value, items),
+        }
+        self.close(']');
+    }
+
+    /// Returns the object or the list that a text contains.
+    fn structure<'t>(&mut self, text: &'t str) -> Option<&'t str> {
+        if !starts_structure(text) || self.refusal.is_some() {
+            return None;
+        }
+        let json = from_json::<&RawValue>(text).ok()?.get();
+        // The message was weighed with this text as one value.
+        self.refusal = check_json(json.as_bytes()).err();
+        self.refusal.is_none().then_some(json)
+    }
+
+    fn open(&mut self, bracket: char) {
+        self.json.push(bracket);
+        self.depth += 1;
+    }
+
+    fn close(&mut self, bracket: char) {
+        self.json.push(bracket);
+        self.depth -= 1;
+    }
+
+    /// Writes a comma, unless the first field or item follows.
+    fn separate(&mut self) {
+        if !self.json.ends_with(['{', '[']) {
+            self.json.push(',');
+        }
+    }
+
+    fn write(&mut self, single: &Value) {
+        write!(self.json, "{single}").expect("a string takes any text");
     }
 }
 
-/// Returns the object or the list that a text contains.
-fn structure(value: &Value) -> Option<Value> {
-    let text = value.as_str().filter(|text| text.trim_start().starts_with(['{', '[']))?;
-    from_json(text).ok()
+/// Shows each item of a list to a function, and keeps none.
+struct EachItem<'a>(&'a mut dyn FnMut(&RawValue));
+
+impl<'de> Visitor<'de> for EachItem<'_> {
+    type Value = ();
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("a list")
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
+        while let Some(item) = items.next_element()? {
+            (self.0)(item);
+        }
+        Ok(())
+    }
 }
 
-/// Returns what else a value can mean, the likeliest first: another single value, or a list.
-fn readings(value: &Value, schema: &Shown<'_>) -> [Option<Value>; 2] {
-    let items = types(&schema.items());
-    // A list in a list of the same type would be wrapped again and again.
-    let is_flat = !items.is_empty() && !items.contains(&"array");
-    let (single, list) = match value {
-        Value::String(text) => {
-            let is_broken = text.is_empty() || text.starts_with('[');
-            let has_commas = items.contains(&"string") || items.contains(&"object");
-            let parts: Value =
-                if has_commas { [&**text].into() } else { text.split(',').collect() };
-            // Python writes `True`.
-            (
-                from_json(&text.to_ascii_lowercase()).ok().filter(is_single),
-                (!is_broken).then_some(parts),
-            )
-        }
+fn starts_structure(text: &str) -> bool {
+    text.trim_start().starts_with(['{', '['])
+}
+
+/// Returns the value, if it is one that clients write for a field that they leave out.
+fn blank(json: &str) -> Option<Value> {
+    matches!(json, "null" | r#""""# | r#""null""#).then(|| from_json(json).ok())?
+}
+
+/// Returns another single value that this one can mean.
+fn other_reading(value: &Value) -> Option<Value> {
+    match value {
+        Value::String(text) if starts_structure(text) => None,
+        // Python writes `True`.
+        Value::String(text) => from_json(&text.to_ascii_lowercase()).ok().filter(is_single),
         // Some clients write every number with a fraction.
         Value::Number(number) if number.is_f64() => {
-            let whole = number.to_string().strip_suffix(".0").and_then(|it| it.parse().ok());
-            (whole, Some([value.clone()].into()))
+            number.to_string().strip_suffix(".0")?.parse().ok()
         }
-        Value::Number(_) | Value::Bool(_) => {
-            (Some(value.to_string().into()), Some([value.clone()].into()))
-        }
-        Value::Object(_) | Value::Array(_) | Value::Null => (None, None),
-    };
-    [single, list.filter(|_| is_flat)]
+        Value::Number(_) | Value::Bool(_) => Some(value.to_string().into()),
+        Value::Object(_) | Value::Array(_) | Value::Null => None,
+    }
 }
 
 const fn is_single(value: &Value) -> bool {
@@ -130,9 +272,43 @@ mod tests {
     fn converted(parameter: &Value, given: &Value) -> Option<Value> {
         let child = json!({ "type": "object", "properties": { "count": { "type": "integer" }, "any": {} } });
         let schema = json!({ "properties": { "x": parameter }, "$defs": { "Child": child } });
-        let mut arguments = Map::from_iter([(String::from("x"), given.clone())]);
-        convert(&mut arguments, schema.as_object().unwrap().clone());
-        arguments.remove("x")
+        let arguments = Map::from_iter([(String::from("x"), given.clone())]);
+        let converted = convert(&arguments.into(), schema.as_object().unwrap().clone());
+        converted.unwrap().to_values().unwrap().remove("x")
+    }
+
+    fn converted_text(parameter: &Value, json: &str) -> Result<String, TooManyValues> {
+        let schema = json!({ "properties": { "x": parameter } });
+        let arguments = Arguments::of_object(format!(r#"{{"x": {json}}}"#));
+        convert(&arguments, schema.as_object().unwrap().clone()).map(Arguments::into_json)
+    }
+
+    #[test]
+    fn equal_values_have_equal_bytes() {
+        let expected = r#"{"x":{"a":["ä",100.0],"b":{"c":2,"d":null}}}"#;
+        let given = r#"{ "b": {"d": null, "c": 1, "c": 2}, "a": [ "\u00e4", 1e2 ] }"#;
+        assert_eq!(converted_text(&json!({}), given).unwrap(), expected);
+    }
+
+    #[test]
+    fn a_text_is_weighed_only_if_it_stands_for_a_structure() {
+        let text = json!(format!("[{}0]", r#"{"a":0},"#.repeat(200_000))).to_string();
+        for parameter in [json!({ "type": "array" }), json!({})] {
+            assert_eq!(converted_text(&parameter, &text), Err(TooManyValues), "{parameter}");
+        }
+        for name in ["string", "integer", "object"] {
+            let converted = converted_text(&json!({ "type": name }), &text);
+            assert!(converted == Ok(format!(r#"{{"x":{text}}}"#)), "{name}");
+        }
+    }
+
+    #[test]
+    fn what_is_too_deep_or_no_value_is_left_to_the_operation() {
+        let lists = json!({ "type": "array", "items": { "$ref": "#/properties/x" } });
+        let deep = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));
+        for json in [&*deep, "[1e999]", r#"[{"\ud800":1}]"#] {
+            assert!(converted_text(&lists, json) == Ok(format!(r#"{{"x":{json}}}"#)));
+        }
     }
 
     #[test]

@@ -31,7 +31,8 @@ fn arguments(spec: &Described, path: &str, body: Option<&Value>) -> Map<String, 
             None => drop(arguments.insert(name, text.into())),
         }
     }
-    convert(&mut arguments, spec.input_schema());
+    let converted = convert(&arguments.clone().into(), spec.input_schema()).ok();
+    let mut arguments = converted.and_then(|typed| typed.to_values().ok()).unwrap_or(arguments);
     arguments.extend(body.and_then(Value::as_object).cloned().unwrap_or_default());
     arguments
 }

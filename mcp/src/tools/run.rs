@@ -7,10 +7,11 @@ use arsenal_core::{
     effect::Effect,
     error::{Code, OperationError, Problem, Violation, ViolationPlace},
     lean::from_json,
+    sizes::check_json,
 };
 use rmcp::model::CallToolResult;
-use serde::{Deserialize, de::DeserializeOwned};
-use serde_json::{Map, Value, json};
+use serde::Deserialize;
+use serde_json::{Map, Value, json, value::RawValue};
 
 use super::{
     Toolbox,
@@ -21,6 +22,7 @@ use super::{
     results::{answer_schema, answered, tool_result},
 };
 use crate::{
+    arguments::{Arguments, Fields, too_many},
     calls::{Answer, Call, Caller},
     catalogue::Catalogue,
     echo::{NAME_CHARS_MAX, echoed},
@@ -34,29 +36,37 @@ pub(crate) async fn call(
     toolbox: Toolbox<'_>,
     caller: &Caller,
     name: &str,
-    mut arguments: Map<String, Value>,
+    arguments: &Arguments,
 ) -> Option<CallToolResult> {
     let catalogue = toolbox.catalogue;
     let Some(tool) = general::all(catalogue).into_iter().find(|tool| tool.name == name) else {
-        return Some(run(toolbox, caller, Call::new(catalogue.get(name)?, arguments)).await);
+        return Some(
+            run(toolbox, caller, Call::new(catalogue.get(name)?, arguments.clone())).await,
+        );
     };
-    convert(&mut arguments, Map::clone(&tool.input_schema));
-    let outcome = match read::<Addressed>(arguments) {
-        Ok(Addressed { cluster: Some(cluster), others }) if !cluster.is_empty() => {
+    let outcome = match addressed(arguments, Map::clone(&tool.input_schema)) {
+        Ok((Addressed { cluster: Some(cluster) }, others)) if !cluster.is_empty() => {
             in_cluster(toolbox, caller, &cluster, name, others).await
         }
-        Ok(Addressed { others, .. }) => Ok(general_tool(toolbox, caller, name, others).await),
+        Ok((_, others)) => Ok(general_tool(toolbox, caller, name, others).await),
         Err(problem) => Err(problem),
     };
     Some(outcome.unwrap_or_else(|problem| tool_result(Err(problem))))
 }
 
-/// The arguments of any general tool.
+/// The argument that any general tool has.
 #[derive(Deserialize)]
 struct Addressed {
     cluster: Option<String>,
-    #[serde(flatten)]
-    others: Map<String, Value>,
+}
+
+/// Converts the arguments of a general tool, and separates the cluster from the others.
+fn addressed(
+    arguments: &Arguments,
+    schema: Map<String, Value>,
+) -> Result<(Addressed, Arguments), Box<Problem>> {
+    let arguments = convert(arguments, schema).map_err(|error| too_many(error).to_problem(""))?;
+    Ok((read(&arguments)?, arguments.without("cluster")))
 }
 
 async fn in_cluster(
@@ -64,7 +74,7 @@ async fn in_cluster(
     caller: &Caller,
     cluster: &str,
     name: &str,
-    arguments: Map<String, Value>,
+    arguments: Arguments,
 ) -> Result<CallToolResult, Box<Problem>> {
     let caller = caller.in_cluster(cluster)?;
     let foreign = caller.foreign().await?.map(|document| Catalogue::of(&document));
@@ -76,17 +86,21 @@ async fn general_tool(
     toolbox: Toolbox<'_>,
     caller: &Caller,
     name: &str,
-    arguments: Map<String, Value>,
+    arguments: Arguments,
 ) -> CallToolResult {
     let catalogue = toolbox.catalogue;
     let outcome = match name {
         DIAGNOSE => diagnose(catalogue, caller).await,
-        SEARCH => read(arguments).and_then(|search| found(toolbox, &search)),
-        DESCRIBE => read(arguments).and_then(|Named { operation }| {
+        SEARCH => read(&arguments).and_then(|search| found(toolbox, &search)),
+        DESCRIBE => read(&arguments).and_then(|Named { operation }| {
             Ok(described(operation_of(catalogue, &operation)?).into())
         }),
-        _ => match read(arguments).and_then(|run: Invocation| run.call(catalogue, name)) {
-            Ok(call) => return run(toolbox, caller, call).await,
+        _ => match read(&arguments).and_then(|run: Invocation<'_>| run.call(catalogue, name)) {
+            Ok(call) => {
+                // The call has its own copy, and may take long.
+                drop(arguments);
+                return run(toolbox, caller, call).await;
+            }
             Err(problem) => Err(problem),
         },
     };
@@ -102,7 +116,10 @@ async fn run(toolbox: Toolbox<'_>, caller: &Caller, mut call: Call) -> CallToolR
         );
         return tool_result(Err(OperationError::forbidden(detail).to_problem("").into()));
     }
-    convert(&mut call.arguments, call.spec.input_schema());
+    call.arguments = match convert(&call.arguments, call.spec.input_schema()) {
+        Ok(converted) => converted,
+        Err(error) => return tool_result(Err(too_many(error).to_problem("").into())),
+    };
     if call.is_dry_run() && !toolbox.catalogue.has_cluster {
         // The rest of the plan is about nodes.
         let value = json!({ "operation": call.spec.name });
@@ -134,10 +151,10 @@ struct Named {
 /// The arguments of `read_operation` and `call_operation`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Invocation {
+struct Invocation<'a> {
     operation: String,
-    #[serde(default)]
-    arguments: Value,
+    #[serde(borrow)]
+    arguments: Option<&'a RawValue>,
     mode: Option<String>,
     after_event: Option<String>,
     #[serde(default)]
@@ -145,7 +162,7 @@ struct Invocation {
     idempotency_key: Option<String>,
 }
 
-impl Invocation {
+impl Invocation<'_> {
     fn call(self, catalogue: &Catalogue, tool: &str) -> Result<Call, Box<Problem>> {
         let spec = operation_of(catalogue, &self.operation)?;
         if tool == READ && spec.effect() != Effect::Reads {
@@ -161,20 +178,27 @@ impl Invocation {
 }
 
 /// Reads the arguments of an operation. If they are a text, it says why that is no object.
-fn object(arguments: Value) -> Result<Map<String, Value>, Box<Problem>> {
-    match arguments {
-        Value::Null => Ok(Map::new()),
-        Value::Object(arguments) => Ok(arguments),
-        Value::String(text) => from_json(&text)
-            .map_err(|error| invalid("arguments", format!("is not a JSON object: {error}"))),
-        Value::Bool(_) | Value::Number(_) | Value::Array(_) => {
-            Err(invalid("arguments", "is not a JSON object"))
-        }
+fn object(arguments: Option<&RawValue>) -> Result<Arguments, Box<Problem>> {
+    let written = arguments.map_or("{}", RawValue::get);
+    let text = from_json::<String>(written).ok();
+    if text.is_none() && !written.starts_with('{') {
+        return Err(invalid("arguments", "is not a JSON object"));
     }
+    let json = text.unwrap_or_else(|| written.to_owned());
+    check_json(json.as_bytes()).map_err(|error| too_many(error).to_problem(""))?;
+    if let Err(error) = from_json::<Fields<'_>>(&json) {
+        return Err(invalid("arguments", format!("is not a JSON object: {error}")));
+    }
+    Ok(Arguments::of_object(json))
 }
 
-fn read<T: DeserializeOwned>(arguments: Map<String, Value>) -> Result<T, Box<Problem>> {
-    serde_json::from_value(arguments.into()).map_err(|error| invalid("", error.to_string()))
+fn read<'a, T: Deserialize<'a>>(arguments: &'a Arguments) -> Result<T, Box<Problem>> {
+    from_json(arguments.as_json()).map_err(|error| {
+        // The place is one in the converted arguments, which the client has never seen.
+        let place = format!(" at line {} column {}", error.line(), error.column());
+        let message = error.to_string();
+        invalid("", message.strip_suffix(&place).unwrap_or(&message))
+    })
 }
 
 fn invalid(name: &str, message: impl Into<String>) -> Box<Problem> {
