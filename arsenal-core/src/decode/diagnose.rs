@@ -11,6 +11,7 @@ use serde_json::value::RawValue;
 
 use super::{
     UnknownNames,
+    abridged::abridged,
     list::Slots,
     object::Fields,
     pointer,
@@ -162,7 +163,7 @@ fn found(bytes: &[u8], error: &serde_json::Error) -> String {
 
 /// Returns serde's message in plain words, without line and column: the pointer names the place.
 pub(super) fn message(error: &serde_json::Error) -> String {
-    let mut text = error.to_string();
+    let mut text = abridged(error);
     let place = format!(" at line {} column {}", error.line(), error.column());
     if let Some(end) = text.strip_suffix(&place).map(str::len) {
         text.truncate(end);

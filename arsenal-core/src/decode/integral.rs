@@ -5,6 +5,10 @@
 /// Maximum number of digits of a whole number of any type.
 const DIGITS_MAX: usize = 40;
 
+/// Maximum number of bytes by which a text may grow. A list of `1e39` grows to eight times its
+/// size, so this is enough for any body of the default limit.
+const GROWTH_BYTES_MAX: usize = 8 << 20;
+
 /// Returns the number without fraction and exponent, if it has at least one of them and is whole.
 pub(super) fn whole(text: &str) -> Option<String> {
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
@@ -27,7 +31,7 @@ pub(super) fn whole(text: &str) -> Option<String> {
 }
 
 /// Returns the JSON with its whole numbers in plain notation; `None` if there is nothing to
-/// rewrite.
+/// rewrite, or too much.
 pub(super) fn restated(json: &[u8]) -> Option<Vec<u8>> {
     let mut restated = Vec::new();
     let (mut copied, mut at) = (0, 0);
@@ -43,6 +47,9 @@ pub(super) fn restated(json: &[u8]) -> Option<Vec<u8>> {
                     restated.extend_from_slice(json.get(copied..at).unwrap_or_default());
                     restated.extend_from_slice(plain.as_bytes());
                     copied = at + length;
+                    if restated.len() > copied + GROWTH_BYTES_MAX {
+                        return None;
+                    }
                 }
                 at += length;
             }
@@ -97,5 +104,12 @@ mod tests {
         assert_eq!(restated(given).unwrap(), expected);
         assert_eq!(restated(br#"{"a": 1, "b": "1.0"}"#), None);
         assert_eq!(restated(b"\"1.0"), None);
+    }
+
+    #[test]
+    fn a_text_grows_by_a_bounded_amount() {
+        let numbers = |bytes: usize| "1e39,".repeat(bytes / 5).into_bytes();
+        assert!(restated(&numbers(1 << 20)).is_some());
+        assert!(restated(&numbers(2 << 20)).is_none());
     }
 }

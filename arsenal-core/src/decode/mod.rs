@@ -4,6 +4,7 @@
 //! intermediate tree. Only if this fails, all arguments are read a second time, so that one answer
 //! reports all errors. The types of an operation's arguments are a list of slots; see `list.rs`.
 
+mod abridged;
 mod absent;
 mod collect;
 mod diagnose;

@@ -3,27 +3,37 @@
 //! `serde_json` reports line and column. This module scans the text up to that place and records
 //! the path to it.
 
+/// Maximum number of steps of a pointer: the depth that `serde_json` reads. A value that it skips
+/// can be as deep as it is long.
+const STEPS_MAX: usize = 128;
+
+/// Maximum number of characters of a name in a pointer. Each error below the name repeats it.
+const NAME_CHARS_MAX: usize = 1_000;
+
 /// Returns the pointer to the value that ends at, or contains, a place that `serde_json` reported.
 /// Lines are counted from 1. Line 0 means that serde lost the place; the pointer is then empty.
 pub(super) fn at(json: &[u8], line: usize, column: usize) -> String {
     let Some(earlier_lines) = line.checked_sub(1) else { return String::new() };
     let start: usize =
         json.split(|byte| *byte == b'\n').take(earlier_lines).map(|l| l.len() + 1).sum();
-    let mut walk = Walk { json, at: 0, steps: Vec::new() };
+    let mut walk = Walk { json, at: 0, steps: Vec::new(), deeper: 0 };
     let end = start.saturating_add(column);
     while walk.at < end && walk.step() {}
     walk.steps.iter().map(Step::to_segment).collect()
 }
 
-/// Escapes a name as one segment of a pointer.
+/// Escapes a name as one segment of a pointer. A very long one is cut.
 pub(super) fn escape(name: &str) -> String {
-    name.replace('~', "~0").replace('/', "~1")
+    let mark = if name.chars().nth(NAME_CHARS_MAX).is_some() { "…" } else { "" };
+    format!("{name:.NAME_CHARS_MAX$}{mark}").replace('~', "~0").replace('/', "~1")
 }
 
 struct Walk<'a> {
     json: &'a [u8],
     at: usize,
     steps: Vec<Step>,
+    /// The number of open containers that are too deep for a step.
+    deeper: usize,
 }
 
 /// An open container.
@@ -50,6 +60,9 @@ impl Walk<'_> {
         let Some(byte) = self.json.get(self.at) else { return false };
         self.at += 1;
         match byte {
+            b'{' | b'[' if self.steps.len() == STEPS_MAX => self.deeper += 1,
+            b'}' | b']' if self.deeper > 0 => self.deeper -= 1,
+            b',' if self.deeper > 0 => {}
             b'{' => self.steps.push(Step::Object { name: None, expects_name: true }),
             b'[' => self.steps.push(Step::List { index: 0 }),
             // If a container ends exactly at the place, the container itself is invalid, for
@@ -128,6 +141,15 @@ mod tests {
     fn a_missing_field_leads_to_its_object() {
         assert_eq!(pointer_of::<Node>(r#"{"size":1,"children":[{"size":1},{}]}"#), "/children/1");
         assert_eq!(pointer_of::<Node>("{}"), "");
+    }
+
+    #[test]
+    fn depth_and_names_are_bounded() {
+        let (opening, closing) = (r#"[0,{"a":"#.repeat(1_000), "}]".repeat(1_000));
+        let after_deep_value = format!(r#"{{"skipped":{opening}0{closing},"size":"x"}}"#);
+        assert_eq!(pointer_of::<Node>(&after_deep_value), "/size");
+        assert_eq!(at(opening.as_bytes(), 1, opening.len()), "/1/a".repeat(STEPS_MAX / 2));
+        assert_eq!(escape(&"ä".repeat(5_000)), "ä".repeat(NAME_CHARS_MAX) + "…");
     }
 
     #[test]

@@ -1,0 +1,45 @@
+//! The text of an error without its middle. serde quotes the value that it refuses, with escapes
+//! that can make it six times as long as the body. Pure.
+
+use std::fmt::{self, Display, Write};
+
+/// Number of bytes that are kept at each end. The last ones name what was expected, which can be
+/// all cases of a large enum.
+const END_BYTES: usize = 16 << 10;
+
+/// Returns the text of an error. Each very long piece of it loses its middle, without being copied.
+pub(super) fn abridged(error: &dyn Display) -> String {
+    let mut ends = Ends(String::new());
+    // Writing to a string cannot fail.
+    let _written = write!(ends, "{error}");
+    ends.0
+}
+
+struct Ends(String);
+
+impl Write for Ends {
+    fn write_str(&mut self, piece: &str) -> fmt::Result {
+        if piece.len() <= 2 * END_BYTES {
+            return self.0.write_str(piece);
+        }
+        let head = (0..=END_BYTES).rev().find_map(|end| piece.get(..end));
+        let tail = (piece.len() - END_BYTES..piece.len()).find_map(|start| piece.get(start..));
+        write!(self.0, "{}…{}", head.unwrap_or_default(), tail.unwrap_or_default())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_value_loses_its_middle() {
+        let error_for =
+            |text: &str| serde_json::from_str::<bool>(&format!("\"{text}\"")).unwrap_err();
+        assert_eq!(abridged(&error_for("yes")), error_for("yes").to_string());
+        let text = abridged(&error_for(&"€".repeat(100_000)));
+        assert!(text.len() < 3 * END_BYTES, "{} bytes", text.len());
+        assert!(text.starts_with("invalid type: string \"€"));
+        assert!(text.contains("€…€") && text.contains("€\", expected a boolean at line 1"));
+    }
+}
