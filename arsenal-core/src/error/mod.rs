@@ -85,8 +85,9 @@ impl OperationError {
     }
 
     /// Creates an `invalid_input` error, for rules that only the operation itself can check.
+    /// Violations beyond those that an answer lists are only counted.
     pub fn invalid_input(violations: impl IntoIterator<Item = Violation>) -> Self {
-        InvalidInput::new(violations.into_iter().collect()).into()
+        InvalidInput::first_of(&mut violations.into_iter()).into()
     }
 
     /// Adds the private reason, which is logged and never sent.

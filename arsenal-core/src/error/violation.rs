@@ -65,6 +65,14 @@ impl InvalidInput {
         Self::counted(violations, total)
     }
 
+    /// As `new`, without keeping all violations first: a large body can have millions.
+    pub(super) fn first_of(violations: &mut dyn Iterator<Item = Violation>) -> Self {
+        let listed: Vec<Violation> = violations.take(VIOLATIONS_LISTED_MAX).collect();
+        let unlisted = if listed.len() == VIOLATIONS_LISTED_MAX { violations.count() } else { 0 };
+        let total = listed.len() + unlisted;
+        Self::counted(listed, total)
+    }
+
     /// As `new`, for a list that does not contain all violations: `total` is the number of all.
     pub(crate) fn counted(mut violations: Vec<Violation>, total: usize) -> Self {
         violations.truncate(VIOLATIONS_LISTED_MAX);

@@ -51,12 +51,13 @@ impl Builder {
 impl Profile {
     /// Keeps this many of the largest stacks. The others lose their functions, so all sums above those stay.
     pub(super) fn shortened(&self, most: usize) -> Self {
-        let mut stacks: Vec<_> = self.each().collect();
-        stacks.shared_sort_by_key(|(_, value)| Reverse(*value));
+        let mut stacks: Vec<&ProfileStack> = self.stacks.iter().collect();
+        stacks.shared_sort_by_key(|stack| Reverse(stack.value));
         let (mut builder, small) = (Builder::default(), small_stacks());
-        for (rank, (frames, value)) in stacks.into_iter().enumerate() {
-            builder
-                .add(if rank < most { frames } else { without_functions(frames, &small) }, value);
+        for (rank, stack) in stacks.into_iter().enumerate() {
+            let frames = self.frames_of(stack);
+            let kept = if rank < most { frames } else { without_functions(frames, &small) };
+            builder.add(kept, stack.value);
         }
         builder.finish(self.summary.clone())
     }

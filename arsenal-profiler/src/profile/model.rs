@@ -209,9 +209,11 @@ impl Profile {
 
     /// Returns the frames and the value of each stack.
     pub(super) fn each(&self) -> impl Iterator<Item = (Vec<&Frame>, u64)> {
-        self.stacks.iter().map(|stack| {
-            (stack.frames.iter().filter_map(|index| self.frames.get(*index)).collect(), stack.value)
-        })
+        self.stacks.iter().map(|stack| (self.frames_of(stack), stack.value))
+    }
+
+    pub(super) fn frames_of(&self, stack: &ProfileStack) -> Vec<&Frame> {
+        stack.frames.iter().filter_map(|index| self.frames.get(*index)).collect()
     }
 
     /// Returns only the part of one node, if one is named in this parameter.
@@ -260,10 +262,10 @@ impl Profile {
                 None
             }
         };
-        let violations = self.stacks.iter().enumerate().filter_map(|(index, stack)| {
+        let of_stacks = self.stacks.iter().enumerate().filter_map(|(index, stack)| {
             Some(Violation::of_body("stacks", format!("stack {index} {}", mistake(stack)?)))
         });
-        let mut violations: Vec<Violation> = violations.collect();
+        let mut violations = Vec::new();
         if self.stacks.iter().map(|stack| u128::from(stack.value)).sum::<u128>() > TOTAL_MAX {
             let text = format!("must have values that add up to at most {TOTAL_MAX}");
             violations.push(Violation::of_body("stacks", text));
@@ -277,6 +279,7 @@ impl Profile {
         if serde_json::to_vec(&self.summary).is_ok_and(|json| json.len() > SUMMARY_BYTES_MAX) {
             violations.push(Violation::of_body("summary", "must be at most 40 KiB"));
         }
-        if violations.is_empty() { Ok(()) } else { Err(OperationError::invalid_input(violations)) }
+        let refusal = OperationError::invalid_input(of_stacks.chain(violations));
+        if refusal.violations().is_empty() { Ok(()) } else { Err(refusal) }
     }
 }

@@ -201,6 +201,10 @@ fn a_file_with_a_missing_frame_or_too_much_text_is_refused() {
     assert!(broken.check().is_ok());
     broken.frames.pop();
     assert_eq!(broken.check().unwrap_err().violations().len(), 1);
+    broken.stacks = vec![broken.stacks[0].clone(); 70];
+    let refusal = broken.check().unwrap_err();
+    assert_eq!(refusal.violations().len(), 50);
+    assert_eq!(refusal.to_problem("").detail, "70 invalid parameters");
 }
 
 #[test]

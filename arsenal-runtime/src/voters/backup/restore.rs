@@ -37,11 +37,11 @@ impl Voters {
     pub async fn check_backup(self: &Arc<Self>, backup: Backup) -> Result<Backup, OperationError> {
         let voters = Arc::clone(self);
         self.node.run_blocking(move || {
-            let violations = voters.violations_of(&backup.records);
-            if violations.is_empty() {
+            let refusal = OperationError::invalid_input(voters.violations_of(&backup.records));
+            if refusal.violations().is_empty() {
                 return Ok(backup);
             }
-            Err(OperationError::invalid_input(violations).suggest(
+            Err(refusal.suggest(
                 "nothing was written; correct these records, or leave them out (`--skip-invalid` on the command line)",
             ))
         })
@@ -108,23 +108,21 @@ impl Voters {
         Ok(written)
     }
 
-    fn violations_of(&self, records: &[BackupRecord]) -> Vec<Violation> {
+    fn violations_of(&self, records: &[BackupRecord]) -> impl Iterator<Item = Violation> {
         let mut seen = BTreeMap::new();
-        let mut violations = Vec::new();
-        for (index, BackupRecord { kind, name, value }) in records.iter().enumerate() {
+        records.iter().enumerate().flat_map(move |(index, BackupRecord { kind, name, value })| {
             let mut mistakes = self.check_record(kind, name, value.0.get());
             if seen.insert((kind, name), value.0.get()).is_some_and(|it| it != value.0.get()) {
                 let message = String::from("is given twice, with different values");
                 mistakes.push(Misread { pointer: String::from("/name"), message });
             }
-            violations.extend(mistakes.into_iter().map(|Misread { pointer, message }| {
+            mistakes.into_iter().map(move |Misread { pointer, message }| {
                 let message =
                     format!("{message} ({kind:.NAME_SHOWN_MAX$} `{name:.NAME_SHOWN_MAX$}`)");
                 let pointer = format!("/records/{index}{pointer}");
                 Violation { pointer, ..Violation::of_body("records", message) }
-            }));
-        }
-        violations
+            })
+        })
     }
 
     /// Lets new epochs continue above those of a backup. Returns false if they stay as they are.
