@@ -246,7 +246,11 @@ fn below(field: &str, name: &str) -> String {
 }
 
 fn shown(value: &Value) -> String {
-    let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+    cut(value.as_str().map_or_else(|| value.to_string(), str::to_owned))
+}
+
+/// Bounds a text of a schema. Through references, one text can stand in very many places.
+fn cut(text: String) -> String {
     if text.chars().nth(SHOWN_CHARS_MAX).is_some() {
         format!("{text:.SHOWN_CHARS_MAX$}…")
     } else {

@@ -79,9 +79,11 @@ impl<'a> Schemas<'a> {
     }
 
     fn is_new(&mut self, from: &Shape<'_>, to: &Shape<'_>) -> bool {
-        let names = from
-            .name
-            .zip(to.name)
+        // A name that is too long to be kept is as good as none.
+        let [from_name, to_name] =
+            [from.name, to.name].map(|name| name.filter(|name| name.len() <= PATH_CHARS_MAX));
+        let names = from_name
+            .zip(to_name)
             .map(|(from, to)| (from.to_owned(), to.to_owned(), self.is_input));
         self.visited.insert((ptr::from_ref(from.inner), ptr::from_ref(to.inner)))
             && names.is_none_or(|it| self.found.types.insert(it))

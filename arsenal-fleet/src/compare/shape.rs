@@ -6,7 +6,7 @@ use arsenal_core::lean::CollectInserting as _;
 use serde_json::Value;
 use tokio::time::Instant;
 
-use super::shown;
+use super::{cut, shown};
 
 /// Maximum number of references that lead to one schema.
 const HOPS_MAX: usize = 8;
@@ -85,13 +85,9 @@ impl<'a> Shape<'a> {
     /// Returns its type in words.
     pub(super) fn kind(&self) -> String {
         let other = self.types.is_empty().then(|| if self.has_cases() { "enum" } else { "any" });
-        self.types
-            .iter()
-            .copied()
-            .chain(other)
-            .chain(self.is_nullable.then_some("null"))
-            .collect::<Vec<_>>()
-            .join(" or ")
+        let null = self.is_nullable.then_some("null");
+        let names: Vec<&str> = self.types.iter().copied().chain(other).chain(null).collect();
+        cut(names.join(" or "))
     }
 
     /// Returns true if it takes values of all types that another one takes.
@@ -180,7 +176,7 @@ impl<'a> Shape<'a> {
         tag.and_then(|it| Some(it.constants().next()?.0))
             .or(only)
             .or_else(|| Some(self.name?.rsplit('/').next()?.to_owned()))
-            .unwrap_or_else(|| self.kind())
+            .map_or_else(|| self.kind(), cut)
     }
 
     fn constants(&self) -> impl Iterator<Item = (String, &'a Value)> + use<'a> {

@@ -114,3 +114,17 @@ fn what_was_not_read_is_neither_equal_nor_different() {
     assert!(compared.differences.is_empty() && !compared.is_equal);
     assert_eq!(compared.not_compared, partial.unread);
 }
+
+#[test]
+fn a_long_text_is_not_repeated_for_each_reference_to_it() {
+    let (long, reference) = ("k".repeat(10_000), json!({ "$ref": "#/$defs/x" }));
+    let in_cases = json!({ "oneOf": [reference, reference], "$defs": { "x": { "properties": { &long: {} } } } });
+    let in_fields = json!({ "properties": { "a": reference }, "$defs": { "x": { "type": long } } });
+    for (saved, current, count) in
+        [(in_cases, json!({ "oneOf": [] }), 2), (in_fields, json!({}), 1)]
+    {
+        let found = of_contracts(&json!({ "input": saved }), &json!({ "input": current }));
+        assert_eq!(found.len(), count, "{found:#?}");
+        assert!(!format!("{found:?}").contains(&"k".repeat(121)));
+    }
+}
