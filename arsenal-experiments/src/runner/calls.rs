@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use arsenal_node::load::is_skipped;
+use arsenal_node::load::{is_skipped, is_too_heavy};
 use serde_json::Value;
 
 use super::{Order, Phase, Runner, Verdict};
@@ -74,6 +74,7 @@ impl Runner {
     pub(super) fn send_load(&mut self) {
         let now_ms = self.time_ms();
         let until_ms = now_ms.min(self.plan.experiment.duration.0 - 1);
+        let mut waiting_weight = self.waiting_weight();
         for place in 0..self.loads.len() {
             while self.ending.is_none()
                 && let Some(load) = self.loads.get_mut(place)
@@ -88,12 +89,22 @@ impl Runner {
                         && self.damage.connects(self.plan.runner.unwrap_or(*node), *node)
                 });
                 let late = Duration::from_millis(now_ms - due_ms);
-                match node.filter(|_| !is_skipped(late, self.pending.len())) {
-                    Some((node, _)) => self.send(node, call, Some((place, due_ms))),
+                let is_left_out =
+                    is_skipped(late, self.pending.len()) || is_too_heavy(waiting_weight);
+                match node.filter(|_| !is_left_out) {
+                    Some((node, _)) => {
+                        waiting_weight += load.weight();
+                        self.send(node, call, Some((place, due_ms)));
+                    }
                     None => load.report.skipped += 1,
                 }
             }
         }
+    }
+
+    /// Returns the weight of the arguments of all calls of loads that have no outcome yet.
+    fn waiting_weight(&self) -> usize {
+        self.loads.iter().map(|load| load.waiting() * load.weight()).sum()
     }
 
     fn send(&mut self, node: usize, call: Call, load: Option<(usize, u64)>) {
@@ -146,5 +157,43 @@ impl Runner {
                 }
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use arsenal_core::lean::from_json;
+    use serde_json::json;
+
+    use super::*;
+    use crate::plan::{Plan, Stage};
+
+    /// Returns the tickets of the calls that are sent at this time of the load.
+    fn sent_at(runner: &mut Runner, time_ms: u64) -> Vec<u64> {
+        runner.now = Duration::from_millis(time_ms);
+        runner.send_load();
+        let ticket_of = |order| match order {
+            Order::Call { ticket, .. } => Some(ticket),
+            Order::Renew(..) => None,
+        };
+        runner.orders.drain(..).filter_map(ticket_of).collect()
+    }
+
+    #[test]
+    fn heavy_calls_are_left_out_until_earlier_ones_have_ended() {
+        // About 7 MiB as values.
+        let arguments = json!({ "items": vec![json!({ "a": 0 }); 10_000] });
+        let load = json!({ "call": "any.call", "rate": 100, "arguments": arguments });
+        let experiment = from_json(&json!({ "name": "test", "load": [load] }).to_string()).unwrap();
+        let plan = Plan::new(experiment, Stage::simulated(vec!["a".parse().unwrap()])).unwrap();
+        let mut runner = Runner::new(plan, String::from("run"), String::new());
+        runner.zero = Some(Duration::ZERO);
+
+        let tickets = sent_at(&mut runner, 199);
+        assert_eq!((tickets.len(), runner.loads[0].report.skipped), (10, 10));
+        runner.called(tickets[0], Outcome::Acknowledged);
+        runner.called(tickets[1], Outcome::Unknown(String::from("no answer")));
+        runner.called(tickets[2], Outcome::Rejected(String::from("refused")));
+        assert_eq!(sent_at(&mut runner, 399).len(), 3);
     }
 }

@@ -62,6 +62,18 @@ impl Load {
         Some((due, self.dice.roll(), call))
     }
 
+    /// Returns the number of calls that were sent, and have no outcome yet.
+    pub(super) fn waiting(&self) -> usize {
+        let counts = &self.report.counts;
+        let waiting = self.possible() - counts.acknowledged - counts.unknown;
+        usize::try_from(waiting).unwrap_or_default()
+    }
+
+    /// Returns about how many bytes of memory the arguments of one call take.
+    pub(super) const fn weight(&self) -> usize {
+        self.template.weight()
+    }
+
     pub(super) fn ended(&mut self, outcome: Outcome, took: Duration) {
         self.report.counts.add(&outcome);
         match outcome {

@@ -16,12 +16,20 @@ const ERRORS_MAX: usize = 20;
 /// Maximum number of requests that wait for their answers.
 const WAITING_MAX: usize = 10_000;
 
+/// The most memory that the values of those requests may take together.
+const WAITING_WEIGHT_MAX: usize = 64 << 20;
+
 /// Requests that are due for longer are not sent: the node cannot send as many.
 const BEHIND_MAX: Duration = Duration::from_secs(1);
 
 /// Returns true if a request is left out, because it is this late or so many others wait.
 pub fn is_skipped(late: Duration, waiting: usize) -> bool {
     late > BEHIND_MAX || waiting >= WAITING_MAX
+}
+
+/// Returns true if a request is left out, because those that wait have this [weight](Template::weight) together.
+pub const fn is_too_heavy(waiting_weight: usize) -> bool {
+    waiting_weight >= WAITING_WEIGHT_MAX
 }
 
 /// Counts an error by its text.

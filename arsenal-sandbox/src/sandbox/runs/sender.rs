@@ -7,7 +7,7 @@ use std::{
 
 use arsenal_actors::message::{MessageError, MessageJson, Reply};
 use arsenal_core::locks::IgnorePoison as _;
-use arsenal_node::load::{Template, count_error, is_skipped};
+use arsenal_node::load::{Template, count_error, is_skipped, is_too_heavy};
 use futures_util::{FutureExt as _, StreamExt as _, stream::FuturesUnordered};
 use ractor::{ActorCell, ActorStatus};
 use tokio::time::{Instant, sleep_until, timeout_at};
@@ -59,7 +59,8 @@ impl Sender {
             while next <= now && next < end && in_a_row < SENT_IN_A_ROW_MAX {
                 let late = now.saturating_duration_since(next);
                 for (target, offer, wants_reply) in &self.offers {
-                    if is_skipped(late, replies.len()) {
+                    let waiting_weight = replies.len().saturating_mul(self.template.weight());
+                    if is_skipped(late, replies.len()) || is_too_heavy(waiting_weight) {
                         self.change(|report| report.skipped += 1);
                     } else if let Some(reply) = self.send(target, offer, *wants_reply, number) {
                         replies.push(outcome(reply, next, patience));
