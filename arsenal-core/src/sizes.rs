@@ -70,6 +70,21 @@ fn too_long(bytes_max: usize) -> io::Error {
     io::Error::new(io::ErrorKind::FileTooLarge, format!("it is larger than {limit}"))
 }
 
+/// Returns the length of a value as compact JSON, without building that text.
+pub fn json_length(value: &Value) -> usize {
+    struct Counter(usize);
+
+    impl fmt::Write for Counter {
+        fn write_str(&mut self, piece: &str) -> fmt::Result {
+            self.0 += piece.len();
+            Ok(())
+        }
+    }
+
+    let mut counter = Counter(0);
+    fmt::write(&mut counter, format_args!("{value}")).map_or(usize::MAX, |()| counter.0)
+}
+
 /// The error for a text whose values would take too much memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TooManyValues;
@@ -242,7 +257,13 @@ impl<'de> Visitor<'de> for Scale<'_> {
     }
 
     fn visit_str<E: Error>(self, text: &str) -> Result<(), E> {
-        self.add(if text == OF_NESTED_JSON { usize::MAX } else { text.len().max(TEXT_BYTES_MIN) })
+        if text == OF_NESTED_JSON {
+            return self.add(usize::MAX);
+        }
+        // Values are written as JSON again, where such a character takes six bytes.
+        let is_escaped = |byte: &u8| *byte < b' ' && !b"\n\r\t".contains(byte);
+        let escapes = text.bytes().filter(is_escaped).count();
+        self.add(text.len().saturating_add(escapes.saturating_mul(5)).max(TEXT_BYTES_MIN))
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
@@ -301,5 +322,12 @@ mod tests {
         let error = read_at_most(io::repeat(0), 2 << 10).unwrap_err();
         assert_eq!(error.to_string(), "it is larger than 2 KiB");
         assert_eq!(read_at_most(&b"abc"[..], 3).unwrap(), b"abc");
+    }
+
+    #[test]
+    fn a_text_weighs_what_it_takes_as_json() {
+        let text = Value::from("\0ä".repeat(100));
+        assert_eq!(json_length(&text), text.to_string().len());
+        assert_eq!(Weight::deserialize(&text).unwrap().0, 800);
     }
 }

@@ -13,6 +13,7 @@ use arsenal_core::{
     lean::{CollectInserting as _, from_json},
     name::NodeName,
     registry::Registry,
+    sizes::json_length,
     spec::Access,
 };
 use arsenal_node::{
@@ -84,11 +85,12 @@ impl ExperimentFile {
     ) -> Result<Experiment, OperationError> {
         let Self(mut file) = self;
         file.as_object_mut().and_then(|fields| fields.remove("$schema"));
-        let json = file.to_string();
-        if json.len() > BYTES_MAX {
-            let message = format!("has {} bytes as JSON, and may have {BYTES_MAX}", json.len());
+        let bytes = json_length(&file);
+        if bytes > BYTES_MAX {
+            let message = format!("has {bytes} bytes as JSON, and may have {BYTES_MAX}");
             return Err(OperationError::invalid_input([mistake("", message)]));
         }
+        let json = file.to_string();
         let decoded = decode_for::<<Experiment as Parameters>::Slots<Field>>(
             Decoded::Struct("Experiment"),
             Experiment::PARAMETERS,

@@ -1,7 +1,7 @@
 //! What was typed → the request for an operation.
 
 use arsenal_client::{Method, Request};
-use arsenal_core::address::past_fixed_route;
+use arsenal_core::{address::past_fixed_route, sizes::json_length};
 use clap::ArgMatches;
 use serde_json::{Map, Value, value::RawValue};
 
@@ -144,7 +144,7 @@ fn with_file(
 /// can be lost with that.
 pub(super) fn refuse_large(details: &Details, body: &Value) -> Result<(), Failure> {
     let Some(bytes_max) = details.body_limit else { return Ok(()) };
-    let bytes = body.to_string().len();
+    let bytes = json_length(body);
     if bytes > bytes_max {
         return Err(Failure::usage(format!(
             "the body has {bytes} bytes as JSON, and may have {bytes_max}; nothing was sent"

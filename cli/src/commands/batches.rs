@@ -28,6 +28,9 @@ const BYTES_MAX: usize = 512 << 10;
 /// Number of violations after which no further batch is checked, unless invalid items are skipped.
 const VIOLATIONS_MAX: usize = 1_000;
 
+/// Maximum number of characters of the key of an item in a violation.
+const KEY_SHOWN_MAX: usize = 200;
+
 /// The shortest time between two lines of progress.
 const PROGRESS_EVERY: Duration = Duration::from_secs(1);
 
@@ -148,15 +151,16 @@ impl<'a> Batches<'a> {
     /// Removes the items that contradict an earlier one with the same key: the server sees one batch at a time.
     fn remove_repeated(&mut self) -> Vec<Violation> {
         let (name, key) = (&self.list.name, &self.list.batch_key);
-        let mut first: BTreeMap<String, &Item> = BTreeMap::new();
+        let mut first: BTreeMap<Box<str>, &Item> = BTreeMap::new();
         let mut repeated = BTreeMap::new();
         for item in self.parts.iter().flatten() {
             let value = value_of(item);
             let own: Option<Value> = key.iter().map(|field| value.get(field).cloned()).collect();
-            let Some(own) = own else { continue };
-            let (earlier, json) = *first.entry(own.to_string()).or_insert(item);
+            let Some(own) = own.map(|own| own.to_string()) else { continue };
+            let (earlier, json) = *first.entry(own.as_str().into()).or_insert(item);
             if json.get() != item.1.get() {
-                let message = format!("{own} is also item {earlier}, with different values");
+                let message =
+                    format!("{own:.KEY_SHOWN_MAX$} is also item {earlier}, with different values");
                 repeated.insert(item.0, message);
             }
         }

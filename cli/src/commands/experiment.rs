@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use arsenal_client::{Client, Method, Request};
 use clap::{Arg, ArgMatches, value_parser};
 
-use super::{flags::CommonFlags, lines::Document};
+use super::{arguments::refuse_large, flags::CommonFlags, lines::Document};
 use crate::{
     catalogue::Details,
     error::Failure,
@@ -51,6 +51,7 @@ pub(super) async fn prepare(
     if details.path == IMPORTS {
         return Ok(());
     }
+    refuse_large(details, &document.value)?;
     let request = Request::new(Method::POST, PLANS).json(document.value.clone());
     let plan = client.call::<Tree>(&request).await.map_err(|error| {
         let failure = Failure::from(error);

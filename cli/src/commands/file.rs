@@ -31,8 +31,8 @@ const JSON_DEPTH_MAX: usize = 128;
 /// be in UTF-16.
 pub(super) const SPACIOUS: usize = 4;
 
-/// The largest file with a list that is sent in batches.
-const LIST_BYTES_MAX: usize = 256 << 20;
+/// The largest file with a list that is sent in batches, and the size of its items as compact JSON.
+pub(super) const LIST_BYTES_MAX: usize = 256 << 20;
 
 /// The content of a file.
 pub(super) struct Content {

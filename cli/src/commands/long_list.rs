@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use arsenal_core::sizes::{Weight, check_json};
+use arsenal_core::sizes::{Weight, check_json, json_length};
 use serde::{
     Deserialize, Deserializer,
     de::{DeserializeOwned, DeserializeSeed, Error as _, MapAccess, SeqAccess, Visitor},
@@ -14,7 +14,7 @@ use serde_json::{
 
 use super::{
     exact,
-    file::{Content, is_item, yaml_options},
+    file::{Content, LIST_BYTES_MAX, SPACIOUS, is_item, yaml_options},
 };
 use crate::catalogue::Parameter;
 
@@ -23,6 +23,9 @@ const LONG_FROM: usize = 1 << 20;
 
 /// Maximum number of items.
 const ITEMS_MAX: usize = 1_000_000;
+
+/// Maximum size of an item as compact JSON. Sending it takes several copies.
+const ITEM_BYTES_MAX: usize = 16 << 20;
 
 /// Maximum number of other fields beside the list.
 const FIELDS_MAX: usize = 100;
@@ -35,7 +38,7 @@ pub(super) fn read(text: &str, list: &Parameter) -> Option<Result<Content, Strin
     }
     let mut values = serde_json::Deserializer::from_str(text).into_iter::<&RawValue>().peekable();
     let first = values.next()?.ok()?;
-    let mut found = Found { list: &list.name, fields: Vec::new(), items: Vec::new() };
+    let mut found = Found::of(&list.name);
     let read = if values.peek().is_some() {
         is_item(&value_of(first).ok()?, list).then_some(())?;
         let mut all = [Ok(first)].into_iter().chain(values);
@@ -65,14 +68,17 @@ pub(super) fn read_yaml(text: &str, list: &Parameter) -> Option<Result<Content, 
     }
     let weighed: Found<'_, Weight> = found_in_yaml(text, list)?;
     Weight(weighed.fields.iter().map(|(_, weight)| weight.0).sum()).check().ok()?;
-    let Found { list, fields, items } = found_in_yaml::<Compact>(text, list)?;
+    let Found { list, fields, items, .. } = found_in_yaml::<Compact>(text, list)?;
     let fields = fields.iter().map(|(name, Compact(json))| (name.clone(), &**json)).collect();
     let long_list = Some(items.into_iter().map(|Compact(json)| json).collect());
     Some(other_fields(list, fields).map(|value| Content { value, long_list }))
 }
 
-fn found_in_yaml<'a, T: DeserializeOwned>(text: &str, list: &'a Parameter) -> Option<Found<'a, T>> {
-    let mut found = Found { list: &list.name, fields: Vec::new(), items: Vec::new() };
+fn found_in_yaml<'a, T: DeserializeOwned + Part>(
+    text: &str,
+    list: &'a Parameter,
+) -> Option<Found<'a, T>> {
+    let mut found = Found::of(&list.name);
     let options = yaml_options(text.len());
     let read = serde_saphyr::with_deserializer_from_str_with_options(text, options, |yaml| {
         yaml.deserialize_map(&mut found)
@@ -85,7 +91,45 @@ struct Compact(Box<RawValue>);
 
 impl<'de> Deserialize<'de> for Compact {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        to_raw_value(&Value::deserialize(deserializer)?).map(Self).map_err(D::Error::custom)
+        Self::of(&Value::deserialize(deserializer)?).map_err(D::Error::custom)
+    }
+}
+
+impl Compact {
+    fn of(value: &Value) -> Result<Self, String> {
+        if json_length(value) > ITEM_BYTES_MAX {
+            return Err(too_large_item());
+        }
+        to_raw_value(value).map(Self).map_err(|error| error.to_string())
+    }
+
+    fn of_json(json: &RawValue) -> Result<Self, String> {
+        if json.get().len() > SPACIOUS * ITEM_BYTES_MAX {
+            return Err(too_large_item());
+        }
+        Self::of(&value_of(json)?)
+    }
+}
+
+fn too_large_item() -> String {
+    format!("it is larger than {} MiB", ITEM_BYTES_MAX >> 20)
+}
+
+/// An item or a field of the file, in the form in which it is kept.
+trait Part {
+    /// Returns the size of its own copy of the text. Escapes and numbers can make that longer than it is in the file.
+    fn copied_bytes(&self) -> usize {
+        0
+    }
+}
+
+impl Part for &RawValue {}
+
+impl Part for Weight {}
+
+impl Part for Compact {
+    fn copied_bytes(&self) -> usize {
+        self.0.get().len()
     }
 }
 
@@ -109,12 +153,23 @@ struct Found<'a, T> {
     list: &'a str,
     fields: Vec<(String, T)>,
     items: Vec<T>,
+    /// The size of the copies of all items.
+    copied_bytes: usize,
 }
 
-impl<T> Found<'_, T> {
+impl<'a, T: Part> Found<'a, T> {
+    const fn of(list: &'a str) -> Self {
+        Self { list, fields: Vec::new(), items: Vec::new(), copied_bytes: 0 }
+    }
+
     fn add<E: serde::de::Error>(&mut self, item: T) -> Result<(), E> {
         if self.items.len() == ITEMS_MAX {
             return Err(E::custom(format!("the file has more than {ITEMS_MAX} {}", self.list)));
+        }
+        self.copied_bytes += item.copied_bytes();
+        if self.copied_bytes > LIST_BYTES_MAX {
+            let (list, limit) = (self.list, LIST_BYTES_MAX >> 20);
+            return Err(E::custom(format!("the {list} have more than {limit} MiB as JSON")));
         }
         self.items.push(item);
         Ok(())
@@ -124,16 +179,17 @@ impl<T> Found<'_, T> {
 impl Found<'_, &RawValue> {
     fn into_content(self) -> Result<Content, String> {
         let value = other_fields(self.list, self.fields)?;
-        let compact = |(position, json)| {
-            let value = value_of(json).map_err(|why| format!("item {position}: {why}"))?;
-            to_raw_value(&value).map_err(|error| error.to_string())
-        };
-        let items = self.items.into_iter().enumerate().map(compact).collect::<Result<_, _>>()?;
+        let mut compact = Found::of(self.list);
+        for (position, json) in self.items.into_iter().enumerate() {
+            let item = Compact::of_json(json).map_err(|why| format!("item {position}: {why}"))?;
+            compact.add(item).map_err(|error: serde_json::Error| error.to_string())?;
+        }
+        let items = compact.items.into_iter().map(|Compact(json)| json).collect();
         Ok(Content { value, long_list: Some(items) })
     }
 }
 
-impl<'de, T: Deserialize<'de>> DeserializeSeed<'de> for &mut Found<'_, T> {
+impl<'de, T: Deserialize<'de> + Part> DeserializeSeed<'de> for &mut Found<'_, T> {
     type Value = ();
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
@@ -141,7 +197,7 @@ impl<'de, T: Deserialize<'de>> DeserializeSeed<'de> for &mut Found<'_, T> {
     }
 }
 
-impl<'de, T: Deserialize<'de>> Visitor<'de> for &mut Found<'_, T> {
+impl<'de, T: Deserialize<'de> + Part> Visitor<'de> for &mut Found<'_, T> {
     type Value = ();
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -210,5 +266,16 @@ mod tests {
         let twice = format!("{lines}\n{}", r#"{"name": "a", "name": "b"}"#);
         assert!(content(&twice).unwrap().unwrap_err().starts_with("item 40000: the key `name`"));
         assert_eq!(content(r#"[{"name": "short"}]"#), None);
+    }
+
+    #[test]
+    fn an_item_and_all_items_are_limited_as_json() {
+        let large = Value::from("\0".repeat(3 << 20));
+        assert_eq!(Compact::of(&large).err().unwrap(), "it is larger than 16 MiB");
+        let mut found = Found { copied_bytes: LIST_BYTES_MAX - 20, ..Found::of("records") };
+        let number = RawValue::from_string(String::from("1e15")).unwrap();
+        let mut add = || found.add::<serde_json::Error>(Compact::of_json(&number).unwrap());
+        add().unwrap();
+        assert_eq!(add().unwrap_err().to_string(), "the records have more than 256 MiB as JSON");
     }
 }
