@@ -40,7 +40,7 @@ const AROUND_ARGUMENTS_WEIGHT_MAX: usize = 2 << 20;
 
 /// A message that is within the limits.
 struct Admitted {
-    /// What the library gets: the message, with an empty object for the arguments of a tool.
+    /// The message with an empty object in the place of the arguments of a tool.
     for_library: Bytes,
     arguments: Option<Arguments>,
     envelope: Envelope,
@@ -179,7 +179,8 @@ fn take_out_arguments(message: &[u8]) -> Option<(Bytes, Arguments)> {
     }
     // The arguments are borrowed from the message, so the addresses tell their place.
     let start = arguments.as_ptr().addr() - message.as_ptr().addr();
-    let (before, after) = (message.get(..start)?, message.get(start + arguments.len()..)?);
+    let before = message.get(..start)?;
+    let after = message.get(start + arguments.len()..)?;
     let rest = [before, b"{}", after].concat();
     Some((rest.into(), Arguments::of_object(arguments.to_owned())))
 }

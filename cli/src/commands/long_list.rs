@@ -168,7 +168,8 @@ impl<'a, T: Part> Found<'a, T> {
         }
         self.copied_bytes += item.copied_bytes();
         if self.copied_bytes > LIST_BYTES_MAX {
-            let (list, limit) = (self.list, LIST_BYTES_MAX >> 20);
+            let list = self.list;
+            let limit = LIST_BYTES_MAX >> 20;
             return Err(E::custom(format!("the {list} have more than {limit} MiB as JSON")));
         }
         self.items.push(item);

@@ -42,7 +42,8 @@ impl Message {
         })?;
         let members: Fields<'_> = from_json(message.get()).unwrap_or_default();
         let member = |name: &str| from_json::<Value>(members.get(name)?.get()).ok();
-        let (id, method) = (member("id"), member("method"));
+        let id = member("id");
+        let method = member("method");
         let params = members.get("params").and_then(|params| without_arguments(params));
         let params = params.unwrap_or_default();
         Ok(match (id, method) {
@@ -82,7 +83,8 @@ mod tests {
             Message::Request { id: "a".into(), method: "ping".into(), params: Value::Null };
         assert_eq!(Message::read(request), Ok(expected));
         let call = r#"{"id":1,"method":"tools/call","params":{"name":"a","arguments":{"b":[]}}}"#;
-        let (method, params) = (String::from("tools/call"), json!({ "name": "a" }));
+        let method = String::from("tools/call");
+        let params = json!({ "name": "a" });
         assert_eq!(Message::read(call), Ok(Message::Request { id: 1.into(), method, params }));
         let cancelled = r#"{"method":"notifications/cancelled","params":{"requestId":7}}"#;
         assert_eq!(Message::read(cancelled), Ok(Message::Cancelled { id: 7.into() }));

@@ -102,7 +102,8 @@ impl Writer {
     }
 
     fn written_list(&mut self, json: &str, schema: &Shown<'_>) -> serde_json::Result<()> {
-        let (items, start) = (schema.items(), self.json.len());
+        let items = schema.items();
+        let start = self.json.len();
         self.open('[');
         let mut write_item = |item: &RawValue| {
             self.separate();
