@@ -93,7 +93,7 @@ impl Runner {
                     is_skipped(late, self.pending.len()) || is_too_heavy(waiting_weight);
                 match node.filter(|_| !is_left_out) {
                     Some((node, _)) => {
-                        waiting_weight += load.weight();
+                        waiting_weight = waiting_weight.saturating_add(load.weight());
                         self.send(node, call, Some((place, due_ms)));
                     }
                     None => load.report.skipped += 1,
@@ -104,7 +104,8 @@ impl Runner {
 
     /// Returns the weight of the arguments of all calls of loads that have no outcome yet.
     fn waiting_weight(&self) -> usize {
-        self.loads.iter().map(|load| load.waiting() * load.weight()).sum()
+        let weights = self.loads.iter().map(|load| load.waiting().saturating_mul(load.weight()));
+        weights.fold(0, usize::saturating_add)
     }
 
     fn send(&mut self, node: usize, call: Call, load: Option<(usize, u64)>) {
@@ -179,15 +180,35 @@ mod tests {
         runner.orders.drain(..).filter_map(ticket_of).collect()
     }
 
+    /// Returns a runner whose loads have begun, with 100 calls per second for each of the arguments.
+    fn runner_with_loads(arguments: &[Value]) -> Runner {
+        let load_of = |(place, arguments): (usize, &Value)| {
+            let name = format!("load-{place}");
+            json!({ "name": name, "call": "any.call", "rate": 100, "arguments": arguments })
+        };
+        let loads: Vec<Value> = arguments.iter().enumerate().map(load_of).collect();
+        let experiment = from_json(&json!({ "name": "test", "load": loads }).to_string()).unwrap();
+        let plan = Plan::new(experiment, Stage::simulated(vec!["a".parse().unwrap()])).unwrap();
+        let mut runner = Runner::new(plan, String::from("run"), String::new());
+        runner.zero = Some(Duration::ZERO);
+        runner
+    }
+
+    #[test]
+    fn the_greatest_weight_does_not_overflow() {
+        // serde_json would parse what stands behind this key, so the word has the greatest weight.
+        let heaviest = json!({ "text": "$serde_json::private::RawValue" });
+        let mut runner = runner_with_loads(&[json!({ "a": 0 }), heaviest]);
+
+        assert_eq!(sent_at(&mut runner, 99).len(), 11);
+        assert!(sent_at(&mut runner, 199).is_empty());
+    }
+
     #[test]
     fn heavy_calls_are_left_out_until_earlier_ones_have_ended() {
         // About 7 MiB as values.
         let arguments = json!({ "items": vec![json!({ "a": 0 }); 10_000] });
-        let load = json!({ "call": "any.call", "rate": 100, "arguments": arguments });
-        let experiment = from_json(&json!({ "name": "test", "load": [load] }).to_string()).unwrap();
-        let plan = Plan::new(experiment, Stage::simulated(vec!["a".parse().unwrap()])).unwrap();
-        let mut runner = Runner::new(plan, String::from("run"), String::new());
-        runner.zero = Some(Duration::ZERO);
+        let mut runner = runner_with_loads(&[arguments]);
 
         let tickets = sent_at(&mut runner, 199);
         assert_eq!((tickets.len(), runner.loads[0].report.skipped), (10, 10));
