@@ -117,7 +117,8 @@ fn what_was_not_read_is_neither_equal_nor_different() {
 
 #[test]
 fn a_long_text_is_not_repeated_for_each_reference_to_it() {
-    let (long, reference) = ("k".repeat(10_000), json!({ "$ref": "#/$defs/x" }));
+    let long = "k".repeat(10_000);
+    let reference = json!({ "$ref": "#/$defs/x" });
     let in_cases = json!({ "oneOf": [reference, reference], "$defs": { "x": { "properties": { &long: {} } } } });
     let in_fields = json!({ "properties": { "a": reference }, "$defs": { "x": { "type": long } } });
     for (saved, current, count) in
