@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     address::address,
+    path_template::{self, Segment},
     spec::{Location, OperationSpec},
 };
 
@@ -38,14 +39,11 @@ impl<'a> Arguments<'a> {
         match self {
             Self::Http { path, .. } => Cow::Borrowed(path),
             Self::Json(_) => {
-                let segment = |segment: &'static str| {
-                    let name = segment.strip_prefix('{').and_then(|rest| rest.strip_suffix('}'));
-                    let Some(name) = name else { return Cow::Borrowed(segment) };
+                let value = |_: Segment<'_>, name: &str| {
                     let value = self.text(name).filter(|value| !value.is_empty());
-                    let value = value.unwrap_or_else(|| String::from("-"));
-                    Cow::Owned(address("{}", &[&value]))
+                    address("{}", &[&value.as_deref().unwrap_or("-")])
                 };
-                Cow::Owned(spec.path.split('/').map(segment).collect::<Vec<_>>().join("/"))
+                Cow::Owned(path_template::fill(spec.path, value))
             }
         }
     }

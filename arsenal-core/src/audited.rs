@@ -8,7 +8,6 @@ use std::{borrow::Cow, time::Duration};
 use http::Uri;
 
 use crate::{
-    answer::Reply,
     clock::wall_clock,
     context::NodeContext,
     dispatch::Answered,
@@ -76,7 +75,7 @@ impl Audited<'_> {
     pub(crate) fn end(&mut self, outcome: &Result<Answered, OperationError>) -> Option<Ticket> {
         let record = self.record.as_mut()?;
         record.outcome = match outcome {
-            Ok(Answered { reply: Reply::Replayed(_), .. }) => "replayed".into(),
+            Ok(answered) if answered.reply.is_replayed() => "replayed".into(),
             Ok(Answered { is_partial: true, .. }) => "partial".into(),
             Ok(_) if record.spec.is_some_and(OperationSpec::is_long) => "started".into(),
             Ok(_) => "ok".into(),

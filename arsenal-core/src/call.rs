@@ -9,7 +9,7 @@ use serde::{Serialize, de::DeserializeOwned};
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::{
-    answer::{NodeAnswer, Reply},
+    answer::{IntoReply, NodeAnswer, Reply},
     arguments::Arguments,
     context::{NodeContext, Services},
     decode::{Typed, UnknownNames, decode, read_answer},
@@ -25,14 +25,17 @@ pub trait Operation {
     /// The `#[state]` arguments.
     type States: States;
     /// The answer of one node; for a stream, the data of one event.
-    type Answer: Answer;
+    type Answer: IntoReply;
     /// The error type.
     type Error: ErrorCases;
+    /// The treatment of fields and query parameters that the operation does not have.
+    const UNKNOWN_NAMES: UnknownNames = UnknownNames::Refused;
+
     /// Returns the descriptions of the parameters.
     fn parameters() -> &'static [Parameter];
 }
 
-/// A type that an operation can return.
+/// A type that an operation can return as JSON.
 #[diagnostic::on_unimplemented(
     message = "`{Self}` cannot be returned by an operation",
     label = "not an answer type",
@@ -43,9 +46,24 @@ pub trait Answer: Serialize + JsonSchema + Send + 'static {}
 #[diagnostic::do_not_recommend]
 impl<T: Serialize + JsonSchema + Send + 'static> Answer for T {}
 
+/// A `Result`, whatever its alias is called.
+#[doc(hidden)]
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` is not a `Result`",
+    label = "an operation returns a `Result`"
+)]
+pub trait Fallible {
+    /// The type of the error.
+    type Error;
+}
+
+impl<T, E> Fallible for Result<T, E> {
+    type Error = E;
+}
+
 /// Checks the arguments strictly, without running the operation.
 pub fn check<O: Operation>(arguments: Arguments<'_>) -> Result<(), InvalidInput> {
-    decode::<O::Input>(O::parameters(), arguments, UnknownNames::Refused).map(drop)
+    decode::<O::Input>(O::parameters(), arguments, O::UNKNOWN_NAMES).map(drop)
 }
 
 /// Decodes the arguments before it returns, so that they are only borrowed. The future owns what it
@@ -65,7 +83,7 @@ where
             let running = run(context, states, values);
             Box::pin(async move {
                 let reply = match running.await {
-                    Ok(answer) => Reply::json(&answer),
+                    Ok(answer) => answer.into_reply(),
                     Err(error) => Err(error.into_error()),
                 };
                 // The function ran, whatever error code it returned.
@@ -102,7 +120,7 @@ pub(crate) fn prepare<O: Operation>(
     arguments: Arguments<'_>,
 ) -> Result<Prepared<O>, OperationError> {
     let is_checked = context.invocation.is_from_peer;
-    let unknown = if is_checked { UnknownNames::Ignored } else { UnknownNames::Refused };
+    let unknown = if is_checked { UnknownNames::Ignored } else { O::UNKNOWN_NAMES };
     let values = decode::<O::Input>(O::parameters(), arguments, unknown)?;
     Ok((O::States::of(&context.node.services)?, values))
 }
@@ -114,7 +132,7 @@ pub(crate) fn refused(error: OperationError) -> BoxFuture<'static, Result<Reply,
 
 /// Returns the schema of one node's answer.
 pub fn output_schema<O: Operation>(generator: &mut SchemaGenerator) -> Schema {
-    generator.subschema_for::<O::Answer>()
+    O::Answer::SHAPE.json_schema(generator)
 }
 
 /// Returns the error cases that the operation itself defines.
@@ -159,13 +177,13 @@ impl<A: StateOf, R: States> States for (A, R) {
     type Values = (A::Value, R::Values);
     #[inline]
     fn of(services: &Services) -> Result<Self::Values, OperationError> {
-        let value = services.get::<A::Value>().cloned().ok_or_else(missing::<A::Value>)?;
+        let value = services.get::<A::Value>().cloned().ok_or_else(missing_state::<A::Value>)?;
         Ok((value, R::of(services)?))
     }
 }
 
 #[cold]
-fn missing<T>() -> OperationError {
+pub(crate) fn missing_state<T>() -> OperationError {
     OperationError::internal().because(format!("the node has no state `{}`", type_name::<T>()))
 }
 

@@ -4,6 +4,7 @@ use std::{
     any::{Any, TypeId},
     collections::BTreeMap,
     fmt,
+    net::IpAddr,
     sync::{
         Arc, OnceLock,
         atomic::{AtomicBool, Ordering},
@@ -11,16 +12,16 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use tokio::time::Instant;
+use tokio::{sync::Semaphore, time::Instant};
 
 use crate::{
     clock::wall_clock,
     duration::milliseconds,
-    error::{OperationError, Problem},
+    error::{OperationError, Problem, ProblemDocument},
     execution::{Memory, OperationStates, PendingOperation, RunRecord, RunTable, StreamPermits},
     hooks::{HookError, Hooks},
     lean::ThreadSafe,
-    limits::TIMEOUT_DEFAULT,
+    limits::{TIMEOUT_DEFAULT, UPLOADS_MAX},
     membership::{Alone, Cluster, MembershipView, Mode},
     name::NodeName,
     principal::Principal,
@@ -57,6 +58,8 @@ pub struct NodeParts {
     pub(crate) notes_waits: AtomicBool,
     pub(crate) memory: Memory,
     pub(crate) runs: RunTable,
+    /// One permit for each request whose files are being received.
+    pub(crate) uploads: Semaphore,
     /// The permits for streams.
     pub(crate) streams: StreamPermits,
     /// Set while other nodes have other operations. Otherwise, a request looks no further.
@@ -183,6 +186,20 @@ impl NodeContext {
         self.node.mode
     }
 
+    /// Returns a state of the program, as an argument `#[state]` gets it.
+    ///
+    /// # Errors
+    ///
+    /// `internal` if the program has no state of this type.
+    pub fn state<T: Send + Sync + 'static>(&self) -> Result<&T, OperationError> {
+        self.service().ok_or_else(crate::call::missing_state::<T>)
+    }
+
+    /// Returns the IP address of the client, if it is known. Behind a proxy, it is the client's only with `--http-trust`.
+    pub fn client_address(&self) -> Option<IpAddr> {
+        self.principal().origin().address
+    }
+
     /// Returns a value that the node was given when it was built, by its type.
     pub fn service<T: Send + Sync + 'static>(&self) -> Option<&T> {
         self.node.services.get()
@@ -208,6 +225,7 @@ impl NodeParts {
         services: Services,
         mode: Mode,
     ) -> Self {
+        let registry = Registry::presented_by(registry, &services);
         let operations = OperationStates::of(&registry, mode == Mode::Simulated);
         let memory = Memory::default();
         let streams = StreamPermits::default();
@@ -221,6 +239,7 @@ impl NodeParts {
             notes_waits: AtomicBool::new(false),
             memory,
             runs: RunTable::default(),
+            uploads: Semaphore::new(UPLOADS_MAX),
             streams,
             has_offers: AtomicBool::new(false),
             closing: Closing::default(),
@@ -338,9 +357,24 @@ impl NodeParts {
         format!("node `{}`", self.name)
     }
 
-    /// Returns the problem document of an error, as the clients of this node get it.
+    /// Returns the problem of an error, as the clients of this node get it.
     pub(crate) fn problem(&self, error: &OperationError, request_id: &str) -> Problem {
-        let problem = error.to_problem(request_id);
+        self.for_clients(error.to_problem(request_id))
+    }
+
+    /// As [`Self::problem`], with the rules and the fields of the error.
+    pub(crate) fn problem_document(
+        &self,
+        error: &OperationError,
+        request_id: &str,
+    ) -> ProblemDocument {
+        let mut document = error.to_document(request_id);
+        document.problem = self.for_clients(document.problem);
+        document
+    }
+
+    /// Removes what a program without a cluster has nothing to say about.
+    fn for_clients(&self, problem: Problem) -> Problem {
         if self.registry.is_standalone() {
             return Problem { failures: Vec::new(), failures_omitted: 0, cluster: None, ..problem };
         }

@@ -14,6 +14,22 @@ pub enum Effect {
 }
 
 impl Effect {
+    /// Returns the word by which the key `effect` and the extension `x-arsenal-effect` name the effect.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Reads => "reads",
+            Self::Changes => "changes",
+            Self::Destroys => "destroys",
+        }
+    }
+
+    /// Returns the effect that a word names.
+    pub fn parse(word: &str) -> Option<Self> {
+        [Self::Reads, Self::Changes, Self::Destroys]
+            .into_iter()
+            .find(|effect| effect.as_str() == word)
+    }
+
     /// Returns the effect of an operation with this method and role, as documents spell them.
     pub fn of(method: &str, access: &str) -> Self {
         match (method, access) {
@@ -25,9 +41,11 @@ impl Effect {
 }
 
 impl OperationSpec {
-    /// Returns the effect of the operation, derived from its method and the role that it needs.
+    /// Returns the effect that the key `effect` declares, or else that of the method and the role.
     pub fn effect(&self) -> Effect {
-        Effect::of(self.method.as_str(), self.access.as_str())
+        self.supplement()
+            .effect
+            .unwrap_or_else(|| Effect::of(self.method.as_str(), self.access.as_str()))
     }
 }
 

@@ -19,8 +19,11 @@ pub mod authorize;
 #[doc(hidden)]
 pub mod blocking;
 pub mod call;
+pub mod caller;
 pub mod clock;
 pub mod context;
+#[doc(hidden)]
+pub mod cookies;
 #[doc(hidden)]
 pub mod credential;
 pub mod decode;
@@ -66,6 +69,8 @@ pub mod local;
 pub mod locks;
 #[doc(hidden)]
 pub mod lookalikes;
+#[doc(hidden)]
+pub mod media_types;
 pub mod membership;
 pub mod name;
 pub mod nearest;
@@ -78,6 +83,8 @@ pub mod own_crates;
 mod ownership;
 mod pages;
 pub mod partition;
+#[doc(hidden)]
+pub mod path_template;
 pub mod pattern;
 pub mod plain_text;
 pub mod prelude;
@@ -87,6 +94,7 @@ pub mod process;
 pub mod profiling;
 pub mod registry;
 mod rehearsal;
+pub mod request;
 pub mod request_id;
 mod runs;
 #[cfg(test)]
@@ -101,6 +109,8 @@ pub mod sizes;
 pub mod spec;
 pub mod streaming;
 mod streams;
+#[doc(hidden)]
+pub mod supplement;
 pub mod target;
 pub mod telemetry;
 pub mod testing;

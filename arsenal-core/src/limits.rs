@@ -22,6 +22,27 @@ pub const RECORD_BYTES_MAX: usize = 256 << 10;
 /// The time in which a client must send the body of a request.
 pub const BODY_READ_MAX: Duration = Duration::from_secs(10);
 
+/// The bytes of an upload that must arrive within each [`BODY_READ_MAX`]. A large file may take hours, so its time has no
+/// limit, but a client that only keeps the connection alive is cut off.
+pub const UPLOAD_PROGRESS_BYTES_MIN: usize = 16 << 10;
+
+/// Maximum number of requests whose files one node receives at once. Each has about 1 MiB of buffers, and an open file.
+pub const UPLOADS_MAX: usize = 256;
+
+/// The largest body with files that is not streamed: JSON with base64, or a request that is passed on to another program.
+pub const UPLOAD_IN_JSON_BYTES_MAX: usize = 16 << 20;
+
+/// Maximum number of fields and files in one form.
+pub const FORM_FIELDS_MAX: usize = 1_000;
+
+/// Maximum number of callers or addresses whose rate one operation counts on one node, about 3 MB. Beyond it, some of them
+/// begin again with a full allowance.
+pub const RATE_KEYS_MAX: usize = 65_536;
+
+/// The shortest `Idempotency-Key` of an anonymous caller. All anonymous callers share their keys, so a key must be as hard to
+/// guess as a UUID.
+pub const ANONYMOUS_KEY_LENGTH_MIN: usize = 16;
+
 /// Bytes of a refused body that are read and discarded, so that a client that sends everything
 /// before it reads still gets the answer.
 pub const BODY_DRAIN_BYTES_MAX: usize = 16 << 20;

@@ -79,6 +79,13 @@ impl NodeParts {
         Some(Arc::clone(&current.read().ignore_poison()))
     }
 
+    /// Returns true if an open operation is among those that only other nodes have.
+    #[inline]
+    pub fn offers_open_operations(&self) -> bool {
+        self.offers()
+            .is_some_and(|offers| offers.added.iter().any(|operation| operation.audience.is_open()))
+    }
+
     /// Replaces the offers. Does nothing on a node without the service [`CurrentOffers`].
     pub fn set_offers(&self, offers: Offers) {
         let Some(CurrentOffers(current)) = self.services.get() else { return };

@@ -2,6 +2,7 @@
 
 use std::{
     future::pending,
+    net::IpAddr,
     sync::Arc,
     time::{Duration, SystemTime},
 };
@@ -11,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::credential::{Grant, TokenRole};
 use crate::{
+    caller::Identified,
     clock::wall_clock,
     credential::{Credential, Origin, Revocation, Surface, passed},
 };
@@ -25,10 +27,9 @@ pub struct Principal {
     role: Role,
     /// False for a caller who sent no credentials, even if that caller may read.
     is_authenticated: bool,
-    /// The session of the caller, if there is a session. It is not sent to other nodes, because these
-    /// are called only while the session is valid.
+    /// The session and the identities of the caller, if there are any.
     #[serde(skip)]
-    sign_in: Option<Arc<SignIn>>,
+    particulars: Option<Arc<Particulars>>,
     /// The credential that the caller has presented. It is not sent to other nodes: these find a named
     /// token by the name of the caller, in their own copy of the tokens.
     #[serde(skip)]
@@ -45,9 +46,18 @@ pub struct Principal {
     is_confined: bool,
 }
 
-/// The two ways in which a session ends. A caller holds this struct behind a pointer, because each request
-/// moves its caller several times.
-#[derive(Debug, PartialEq, Eq)]
+/// The parts that only some callers have. They are behind one pointer, because each request moves its caller several times.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct Particulars {
+    /// The session of an operator. It is not sent to other nodes, because these are called only while the session is valid.
+    sign_in: Option<SignIn>,
+    /// What the program has identified the caller as. A request for one operation has at most one identity; a request for
+    /// runs or to `/mcp` has one for each type that accepts its credentials.
+    identities: Vec<Identified>,
+}
+
+/// The two ways in which a session ends.
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct SignIn {
     /// The time at which the session expires.
     until: SystemTime,
@@ -77,7 +87,7 @@ impl Principal {
             name: name.into(),
             role,
             is_authenticated: true,
-            sign_in: None,
+            particulars: None,
             credential: None,
             origin: Origin::default(),
             is_delegated: false,
@@ -118,6 +128,13 @@ impl Principal {
         Self { role: self.role.min(role), ..self }
     }
 
+    /// Sets the IP address of the client, by which rates `per address` are counted. For programs with a server of their own.
+    #[must_use]
+    pub fn from_address(mut self, address: IpAddr) -> Self {
+        self.origin.address = Some(address.to_canonical());
+        self
+    }
+
     /// Returns the name, for logs.
     pub fn name(&self) -> &str {
         &self.name
@@ -130,7 +147,7 @@ impl Principal {
 
     /// Returns the time until which the credentials are valid; `None` if they do not expire.
     pub fn until(&self) -> Option<SystemTime> {
-        self.sign_in.as_ref().map(|sign_in| sign_in.until)
+        self.sign_in().map(|sign_in| sign_in.until)
     }
 
     /// Returns the time until the credentials expire, by the clock of the machine, which continues
@@ -163,13 +180,13 @@ impl Principal {
     /// Puts the caller into a session that ends with the signal `sign_out`, or at the time `until`.
     #[must_use]
     pub fn in_session(self, sign_out: Revocation, until: SystemTime) -> Self {
-        Self { sign_in: Some(Arc::new(SignIn { until, sign_out })), ..self }
+        self.with_particulars(|particulars| particulars.sign_in = Some(SignIn { until, sign_out }))
     }
 
     /// Removes the session, for work that several sessions of one token share.
     #[must_use]
     pub fn without_session(self) -> Self {
-        Self { sign_in: None, ..self }
+        self.with_particulars(|particulars| particulars.sign_in = None)
     }
 
     /// Gives the caller another name for logs and for the audit. The rights stay the same.
@@ -229,13 +246,53 @@ impl Principal {
 
     /// Resolves with the reason when the token or the session ends.
     pub(crate) async fn ended(&self) -> &'static str {
-        let Some(sign_in) = &self.sign_in else { return self.token_ended().await };
+        let Some(sign_in) = self.sign_in() else { return self.token_ended().await };
         tokio::select! {
             biased;
             reason = self.token_ended() => reason,
             () = sign_in.sign_out.happened() => "the sign-in has ended",
             () = passed(Some(sign_in.until)) => "the sign-in has ended",
         }
+    }
+}
+
+/// The methods for the callers that a program identifies itself.
+impl Principal {
+    /// Returns the identities of the caller; none for operators and anonymous callers.
+    pub(crate) fn identities(&self) -> &[Identified] {
+        self.particulars.as_ref().map_or(&[], |particulars| &particulars.identities)
+    }
+
+    /// Returns the caller with these identities and no role, under the name of the first. Only the origin of the request
+    /// stays. Without identities, nothing changes.
+    pub(crate) fn identified_as(self, identities: Vec<Identified>) -> Self {
+        let Some(first) = identities.first() else { return self };
+        let caller = Self::new(Arc::clone(first.name()), Role::Nobody);
+        let Self { origin, is_confined, .. } = self;
+        Self { origin, is_confined, ..caller }.with_identities(identities)
+    }
+
+    /// Adds identities to a caller, who keeps name and role.
+    pub(crate) fn with_identities(self, identities: Vec<Identified>) -> Self {
+        self.with_particulars(|particulars| particulars.identities = identities)
+    }
+
+    /// Returns true if the program has identified the caller.
+    #[doc(hidden)]
+    pub fn is_identified(&self) -> bool {
+        !self.identities().is_empty()
+    }
+
+    fn sign_in(&self) -> Option<&SignIn> {
+        self.particulars.as_ref()?.sign_in.as_ref()
+    }
+
+    fn with_particulars(mut self, change: impl FnOnce(&mut Particulars)) -> Self {
+        let mut particulars = self.particulars.take().map(Arc::unwrap_or_clone).unwrap_or_default();
+        change(&mut particulars);
+        // Callers are compared, so there is only one way to have no particulars.
+        self.particulars = (particulars != Particulars::default()).then(|| Arc::new(particulars));
+        self
     }
 }
 

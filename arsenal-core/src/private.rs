@@ -1,6 +1,6 @@
 //! Not public API: the items that the expansions of `#[operation]` and `#[blueprint]` refer to.
 
-pub use std::{borrow::Cow, time::Duration};
+pub use std::{borrow::Cow, time::Duration, vec};
 
 pub use futures_util::future::BoxFuture;
 pub use inventory;
@@ -8,11 +8,14 @@ pub use schemars::{Schema, SchemaGenerator};
 pub use serde_json::{Error as JsonError, Value, value::RawValue};
 
 pub use crate::{
-    answer::{FanOut, Gather, GatherFn, NodeAnswer, NodeEvent, Reply},
+    answer::{
+        AnswerCase, AnswerHeader, AnswerShape, Empty, FanOut, Gather, GatherFn, HttpReply,
+        IntoReply, NodeAnswer, NodeEvent, Reply, header_schema, raw_reply, raw_shape,
+    },
     arguments::Arguments,
     call::{
-        Answer, Gathering, Operation, State, StateOf, States, check, error_cases, gathered,
-        gathered_schema, has_state, output_schema, rehearsal, state_name, unary,
+        Answer, Fallible, Gathering, Operation, State, StateOf, States, check, error_cases,
+        gathered, gathered_schema, has_state, output_schema, rehearsal, state_name, unary,
     },
     context::NodeContext,
     decode::{
@@ -24,13 +27,19 @@ pub use crate::{
         inspect, is_optional, is_optional_raw, marked_secret, object_schema, parameter_schema,
         raw_schema, table,
     },
+    effect::Effect,
     error::{
-        CodeBuffer, ErrorCases, InvalidInput, OperationError, count_cases, join_cases, own_error,
+        CodeBuffer, ErrorCases, FieldSpec, InvalidInput, OperationError, count_cases, encode_field,
+        fields_schema, join_cases, own_error,
     },
     follow::FollowedStream,
     nearest::meant,
     operation_name::{NameBuffer, tag_of_module},
     pattern::Pattern,
+    request::{
+        CallerOf, Created, OptionalCaller, OrdinaryType, PerRequestOf, RequiredCaller, TypeProbe,
+        with_provided,
+    },
     secret::Secret,
     spec::{
         Access, Answers, Date, ErrorCase, Limits, Location, Method, Number, OperationSpec,
@@ -38,8 +47,12 @@ pub use crate::{
         StateRequirement, Target, Version, Versions, WithoutCluster,
     },
     streaming::{streaming, streaming_at_once},
+    supplement::{Audience, BodyFormats, OpenApiEntry, RateScope, Supplement},
     typed_call::{ByNode, CallArguments, GatheredAs, gathers_into},
 };
+
+/// True if this crate reads `multipart/form-data`.
+pub const HAS_MULTIPART: bool = cfg!(feature = "multipart");
 
 /// The undecoded input of a gather function.
 pub type RawAnswers = Vec<NodeAnswer<Gathered>>;

@@ -17,6 +17,7 @@ use crate::{
     name::NodeName,
     own_crates::has_built_ins,
     pattern::Pattern,
+    supplement::Supplement,
 };
 
 /// The specification of an operation. Created by `#[operation]`, never by hand.
@@ -345,13 +346,22 @@ pub struct Parameter {
     pub example: Option<fn() -> Value>,
     /// Set if clients should stop sending the parameter.
     pub is_deprecated: bool,
-    /// The only media type of a raw body; `None` for any type.
+    /// The only media type of a raw body or of a body that is one file; `None` for any type.
     pub media_type: Option<&'static str>,
     /// The name of the GET operation that lists the values, if the type does not specify it.
     pub values: Option<&'static str>,
 }
 
 impl Parameter {
+    /// The `media_type` that marks a cookie. [`Location`] and this struct are released, and cannot grow.
+    #[doc(hidden)]
+    pub const COOKIE: &'static str = "cookie";
+
+    /// Returns true if the parameter is a cookie. Its location is then [`Location::Header`].
+    pub fn is_cookie(&self) -> bool {
+        self.location == Location::Header && self.media_type == Some(Self::COOKIE)
+    }
+
     /// Returns true if a request without the parameter is refused.
     pub fn is_required(&self) -> bool {
         self.default.is_none() && !(self.is_optional)()
@@ -457,7 +467,12 @@ pub struct Source {
 /// The entry that `inventory` collects.
 #[doc(hidden)]
 #[derive(Debug)]
-pub struct Registration(pub &'static OperationSpec);
+pub struct Registration {
+    /// The specification of the operation.
+    pub spec: &'static OperationSpec,
+    /// The properties that the specification has no fields for.
+    pub supplement: Supplement,
+}
 
 inventory::collect!(Registration);
 

@@ -6,9 +6,10 @@
 use futures_util::{FutureExt as _, StreamExt as _, future::BoxFuture};
 
 use crate::{
+    answer::IntoReply,
     answer::{Emitted, EncodedEvent, Event, EventStream, Reply, Stream, is_event_id},
     arguments::Arguments,
-    call::{Answer, Operation, States, prepare, refused},
+    call::{Operation, States, prepare, refused},
     context::NodeContext,
     decode::Typed,
     error::{Code, ErrorCases, OperationError},
@@ -91,13 +92,13 @@ where
     })))
 }
 
-fn encode<A: Answer>(event: impl Item<A>) -> Result<EncodedEvent, OperationError> {
+fn encode<A: IntoReply>(event: impl Item<A>) -> Result<EncodedEvent, OperationError> {
     let (id, data) = event.into_parts();
     if let Some(id) = id.as_ref().filter(|id| !is_event_id(id)) {
         let rule = format!("1 to {MERGED_EVENT_ID_BYTES_MAX} bytes without control characters");
         return Err(OperationError::internal().because(format!("event id {id:?}: not {rule}")));
     }
-    let data = Reply::json(&data)?.into_json()?;
+    let data = data.into_reply()?.into_json()?;
     if data.len() > EVENT_BYTES_MAX {
         let detail = format!("an event is larger than {EVENT_BYTES_MAX} bytes");
         return Err(OperationError::new(Code::Internal, detail));

@@ -40,16 +40,18 @@ use std::sync::Arc;
 
 use bytes::{BufMut as _, Bytes, BytesMut};
 use futures_util::{
-    StreamExt as _,
+    StreamExt as _, TryStreamExt as _,
     future::{BoxFuture, FutureExt as _},
+    stream,
 };
 use serde::{Serialize, de::DeserializeOwned};
 use tokio::time::Instant;
 
 use crate::{
-    answer::{Emitted, EventStream, Reply},
+    answer::{Emitted, EventStream, HttpReply, JSON_MEDIA_TYPE, Payload, Reply},
     arguments::Arguments,
     authorize::authorize,
+    caller::Identity,
     context::{Invocation, NodeContext, NodeParts, Services},
     dispatch::dispatch,
     error::OperationError,
@@ -117,6 +119,23 @@ impl TestNode {
     pub fn caller(mut self, caller: Principal) -> Self {
         self.caller = caller;
         self
+    }
+
+    /// Sets the caller to one of the program's own, for operations with a `#[caller]` argument.
+    #[must_use]
+    pub fn signed_in<T: Identity>(self, caller: T) -> Self {
+        self.caller(Principal::of(caller))
+    }
+
+    /// Runs an operation as [`TestNode::call`] does, and returns its answer with status, headers and the whole body.
+    ///
+    /// # Panics
+    /// In the same cases as [`TestNode::call`].
+    #[track_caller]
+    pub fn respond(self, operation: &str, input: impl Serialize) -> Outcome<http::Response<Bytes>> {
+        let (spec, context, input) = self.prepare(operation, &input);
+        let running = dispatch(spec, context, Arguments::Json(&input));
+        async move { whole_response(spec, running.await?.reply).await }.boxed()
     }
 
     /// Runs an operation and returns the answer of its function. All parameters are fields of
@@ -231,13 +250,42 @@ async fn typed<T: DeserializeOwned>(
 ) -> Result<T, OperationError> {
     let json = match reply {
         Reply::Stream(events) => all(events).await?,
-        value @ (Reply::Json(_) | Reply::Replayed(_) | Reply::DryRun(_)) => value.into_json()?,
+        value @ (Reply::Json(_) | Reply::Replayed(_) | Reply::DryRun(_) | Reply::Http(_)) => {
+            value.into_json()?
+        }
     };
     Ok(serde_json::from_slice(&json).unwrap_or_else(|error| {
         let name = spec.name;
         let shown = String::from_utf8_lossy(&json);
         misused(format!("cannot decode answer of `{name}`: {error}: {shown}"))
     }))
+}
+
+/// Returns an answer as a response, with a download read to its end.
+async fn whole_response(
+    spec: &OperationSpec,
+    reply: Reply,
+) -> Result<http::Response<Bytes>, OperationError> {
+    let HttpReply { status, mut headers, payload, .. } = HttpReply::of(reply)?;
+    let chunks = match payload {
+        Payload::Empty => stream::empty().boxed(),
+        Payload::Json(json) => {
+            headers.insert(
+                http::header::CONTENT_TYPE,
+                http::HeaderValue::from_static(JSON_MEDIA_TYPE),
+            );
+            stream::iter([Ok(json)]).boxed()
+        }
+        Payload::Bytes(bytes) => stream::iter([Ok(bytes)]).boxed(),
+        Payload::Seekable { range, open } => open(range),
+        Payload::Stream(chunks) => chunks,
+    };
+    let chunks: Vec<Bytes> =
+        chunks.try_collect().await.map_err(|error| OperationError::internal().because(error))?;
+    let mut response = http::Response::new(chunks.concat().into());
+    *response.status_mut() = status.unwrap_or(spec.status).try_into().unwrap_or_default();
+    *response.headers_mut() = headers;
+    Ok(response)
 }
 
 /// Returns the data of all events of a stream, as one list.

@@ -3,7 +3,9 @@
 //! The user's function is always emitted first and stays a plain function. All errors are reported
 //! in one compilation, each at its token.
 
+mod answer;
 mod blueprint;
+mod casing;
 mod detector;
 mod docs;
 mod error_type;
@@ -21,6 +23,7 @@ mod parameter;
 mod parameter_tokens;
 mod parameters;
 mod path;
+mod provided;
 mod runtime_crate;
 mod signature;
 mod snake_case;
@@ -49,11 +52,17 @@ use runtime_crate::RuntimeCrate;
 /// | `gather = FN` | combines the answers of all nodes, `fn(Vec<NodeAnswer<T>>) -> U` | an answer for each node; pages are merged |
 /// | `require = any \| majority \| all` | the number of nodes that must answer | `any` |
 /// | `partition = any \| majority \| voters` | the side of a network partition that it runs on | `majority` if it changes something on all nodes, else `any` |
-/// | `access = read \| operate \| admin` | the role that a caller needs | `read` for GET, else `operate` |
+/// | `access = read \| operate \| admin \| public` | the role that a caller needs; `public` lets everybody call | `read` for GET, else `operate` |
+/// | `effect = reads \| changes \| destroys` | what it does, for the audit, for agents, and for commands that ask first | GET reads; DELETE and the role `admin` destroy; the rest changes |
+/// | `audit = true \| false` | whether the audit and the activity record its requests | changes, unless it is public or has a `#[caller]` |
 /// | `timeout = "2s"` | the time limit, after which the function is dropped at its next `.await` (`ms`, `s`, `m`, `h`) | `5s`; with `long`, `1h` |
-/// | `body_limit = "64KiB"` | maximum size of the body (`B`, `KiB`, `MiB`) | `1MiB` |
+/// | `body_limit = "64KiB"` | maximum size of the body (`B`, `KiB`, `MiB`, `GiB`) | `1MiB` |
 /// | `concurrency = 8` | maximum number of concurrent runs on a node | unlimited |
-/// | `rate = "100/s"` | maximum number of starts per second, minute or hour on a node (`s`, `m`, `h`) | unlimited |
+/// | `rate = "100/s"` | maximum number of starts per second, minute or hour on a node (`s`, `m`, `h`); may end with `per caller`, `per address` or `in total` | unlimited |
+/// | `accepts(json, form, multipart)` | the encodings of the body | `json`; `multipart` with an `Upload` |
+/// | `unknown = ignore \| refuse` | the treatment of fields and query parameters that it does not have | `refuse` |
+/// | `rename_all = "camelCase"` | the spelling of the parameters in the query and the body, as for serde | as in Rust |
+/// | `openapi(id = "ShowItem", tag = "Items", errors(404, 422))` | the id, the tags and the listed statuses of errors in the document | the name, its tag, and the errors of the signature |
 /// | `idempotent` | accepts an `Idempotency-Key`; not for GET | does not accept it |
 /// | `status = 201` | the status of a successful response | `200` |
 /// | `stream` | returns `impl Stream<Item = Result<T, E>>`, served as server-sent events | one answer |
@@ -69,14 +78,15 @@ use runtime_crate::RuntimeCrate;
 ///
 /// # Arguments
 ///
-/// The arguments are a `NodeContext` (first), `#[state] x: T` (a value that the node has), and
-/// parameters. A parameter that the path captures comes from the path. With GET and DELETE, the
+/// The arguments are a `NodeContext` (first), `#[state] x: T` (a value that the node has), `#[caller] x: T` or
+/// `Option<T>` (a caller that the program identifies, optionally with `#[caller(scopes("…"))]`), `#[per_request] x: T` (a value
+/// that is created for each request), and parameters. A parameter that the path captures comes from the path. With GET and DELETE, the
 /// others come from the query; with other methods, they are fields of the JSON body. `#[param(…)]`
 /// has these keys:
 ///
 /// | Key | Meaning |
 /// |---|---|
-/// | `path`, `query`, `header`, `body` | the part of the request that contains the parameter; `body` is the whole body |
+/// | `path`, `query`, `header`, `cookie`, `body` | the part of the request that contains the parameter; `body` is the whole body. The header of `api_key` is `api-key` |
 /// | `name = "type"` | the name for clients |
 /// | `default = 100` | the value if a request does not contain the parameter |
 /// | `range(min = 1, max = 9)` | the bounds of a number |
@@ -87,7 +97,7 @@ use runtime_crate::RuntimeCrate;
 /// | `deprecated` | clients should stop sending the parameter |
 /// | `secret` | the value is never shown; not in the path or the query, and without `default` or `example` |
 /// | `flatten` | each field of a struct that derives `Parameters` becomes a parameter |
-/// | `content_type = "image/png"` | the media type of a raw body, whose Rust type is `bytes::Bytes` |
+/// | `content_type = "image/png"` | the media type of a raw body, whose Rust type is `bytes::Bytes` or `Upload` |
 ///
 /// # Calls from Rust
 ///
@@ -122,6 +132,33 @@ pub fn operation(attribute: TokenStream, item: TokenStream) -> TokenStream {
 #[proc_macro_derive(Parameters, attributes(param, serde, schemars))]
 pub fn parameters(item: TokenStream) -> TokenStream {
     parameters::expand(item.into()).into()
+}
+
+/// Makes a type the answer of operations, with its own statuses, headers, cookies and bodies.
+///
+/// Each variant of an enum is one response; so is a struct. The type must not implement `serde::Serialize`, which would make it
+/// plain JSON. Doc comments describe the responses and the headers in the OpenAPI document.
+///
+/// | Attribute | On | Meaning |
+/// |---|---|---|
+/// | `#[answer(status = 201)]` | a variant or a struct | the status, from 200 to 399; by default that of the operation |
+/// | `#[answer(content_type = "text/csv")]` | a variant or a struct | the body is a `String`, `Vec<u8>`, `Bytes` or `Download` of this type |
+/// | `#[answer(body)]` | a field | the body: JSON, or another answer such as `Download` or `Redirect`. A single unnamed field needs no attribute |
+/// | `#[answer(header)]` | a field | a header: `x_rate_limit` is `X-Rate-Limit`. `None` leaves it out, and a list repeats it |
+/// | `#[answer(cookie)]` | a field | a `Cookie`, or an option of it, with the name of the field |
+/// | `#[answer(header, name = "…")]` | a field | another name, also for a cookie |
+/// | `#[answer(crate = path)]` | the type | the path of `arsenal` or `arsenal_core`, if it is renamed |
+///
+/// A response to GET with the status 200 and a header `ETag` or `Last-Modified` becomes 304 if the client has it already.
+#[proc_macro_derive(Answer, attributes(answer))]
+pub fn answer(item: TokenStream) -> TokenStream {
+    answer::expand(item.into()).into()
+}
+
+#[doc(hidden)]
+#[proc_macro_derive(FrontAnswer, attributes(answer))]
+pub fn front_answer(item: TokenStream) -> TokenStream {
+    front::reroot(answer(item).into()).into()
 }
 
 /// Turns a free `fn` that describes a child into a blueprint, from which any node can start such a

@@ -15,6 +15,8 @@ pub(crate) enum Place {
     Path,
     Query,
     Header,
+    /// A header to core, with a mark.
+    Cookie,
     Body,
     WholeBody,
     RawBody,
@@ -57,6 +59,7 @@ const PLACES: &[(&str, Place)] = &[
     ("path", Place::Path),
     ("query", Place::Query),
     ("header", Place::Header),
+    ("cookie", Place::Cookie),
     ("body", Place::WholeBody),
 ];
 

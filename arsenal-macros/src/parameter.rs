@@ -7,7 +7,7 @@ use syn::{
 };
 
 pub(crate) use crate::param::Place;
-use crate::{errors::Errors, param::Param};
+use crate::{casing::Casing, errors::Errors, param::Param};
 
 /// One argument that is a parameter.
 pub(crate) struct Parameter {
@@ -41,6 +41,14 @@ impl Parameter {
         self.param.flatten.is_some()
     }
 
+    /// Returns true if two parameters have one name. A cookie travels as a header, whose case does not count.
+    fn has_name_of(&self, other: &Self) -> bool {
+        let places = [self.place, other.place];
+        let share_a_header = places.contains(&Place::Cookie)
+            && places.iter().all(|place| matches!(place, Place::Header | Place::Cookie));
+        self.name == other.name || (share_a_header && self.name.eq_ignore_ascii_case(&other.name))
+    }
+
     /// Returns true if a request may omit the parameter, judging by the spelling of its type.
     pub(crate) fn is_spelled_optional(&self) -> bool {
         is_last_segment(&self.ty, "Option")
@@ -48,12 +56,13 @@ impl Parameter {
 }
 
 /// Returns the name of an argument in requests.
-pub(crate) fn wire_name(ident: &Ident, param: &Param) -> String {
+pub(crate) fn wire_name(ident: &Ident, param: &Param, casing: Option<Casing>) -> String {
     let plain = || ident.unraw().to_string();
     match (&param.name, param.place) {
         (Some(name), _) => name.value(),
         (None, Some((Place::Header, _))) => plain().replace('_', "-"),
-        (None, _) => plain(),
+        (None, Some((Place::Cookie, _))) => plain(),
+        (None, _) => casing.map_or_else(plain, |casing| casing.apply(&plain())),
     }
 }
 
@@ -73,7 +82,7 @@ pub(crate) fn check_names(parameters: &[Parameter], errors: &mut Errors) {
         } else if parameters
             .iter()
             .take(index)
-            .any(|earlier| earlier.name == *name && !earlier.is_flat())
+            .any(|earlier| earlier.has_name_of(parameter) && !earlier.is_flat())
         {
             errors.at(parameter.name_span(), format!("two parameters are called `{name}`"));
         }
@@ -124,8 +133,9 @@ fn check_keys(parameter: &Parameter, errors: &mut Errors) {
     if param.items.is_some() && is_spelled_single(&parameter.ty) {
         errors.at(parameter.ty.span(), "`items(…)` is for lists, sets and options of them");
     }
-    if let Some(content_type) = &param.content_type {
-        let message = "`content_type` is for a raw body: `#[param(body)] data: Bytes`";
+    let is_file = *place == Place::WholeBody && is_spelled_upload(&parameter.ty);
+    if let Some(content_type) = param.content_type.as_ref().filter(|_| !is_file) {
+        let message = "`content_type` is for a raw body: `#[param(body)] data: Bytes`, or `Upload`";
         errors.at(content_type.span(), message);
     }
 }
@@ -160,6 +170,17 @@ pub(crate) fn is_bytes(ty: &Type) -> bool {
         || is_last_segment(ty, "Option") && first_argument(ty).is_some_and(is_bytes)
 }
 
+/// Returns true if the type is spelled like one or more files.
+pub(crate) fn is_spelled_upload(ty: &Type) -> bool {
+    let is_wrapper = ["Option", "Vec", "Patch"].iter().any(|name| is_last_segment(ty, name));
+    is_last_segment(ty, "Upload") || is_wrapper && first_argument(ty).is_some_and(is_spelled_upload)
+}
+
+/// Returns `T` if the type is spelled `Option<T>`.
+pub(crate) fn inside_option(ty: &Type) -> Option<&Type> {
+    first_argument(ty).filter(|_| is_last_segment(ty, "Option"))
+}
+
 fn first_argument(ty: &Type) -> Option<&Type> {
     let Type::Path(path) = ty else { return None };
     let PathArguments::AngleBracketed(arguments) = &path.path.segments.last()?.arguments else {
@@ -186,9 +207,14 @@ pub(crate) fn whole_number(expression: &Expr) -> Option<i128> {
 }
 
 fn is_good_name(name: &str, place: Place) -> bool {
-    let is_token =
-        |letter: char| letter.is_ascii_alphanumeric() || "!#$%&'*+-.^_`|~".contains(letter);
     !name.is_empty()
         && !name.contains(char::is_control)
-        && (place != Place::Header || name.chars().all(is_token))
+        && (!matches!(place, Place::Header | Place::Cookie) || is_token(name))
+}
+
+/// Returns true for a text that can be the name of a header or of a cookie (RFC 9110, section 5.6.2).
+pub(crate) fn is_token(text: &str) -> bool {
+    let is_letter =
+        |letter: char| letter.is_ascii_alphanumeric() || "!#$%&'*+-.^_`|~".contains(letter);
+    !text.is_empty() && text.chars().all(is_letter)
 }

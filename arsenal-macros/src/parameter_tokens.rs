@@ -7,7 +7,7 @@ use syn::{Expr, ExprLit, Lit, ext::IdentExt as _, spanned::Spanned as _};
 
 use crate::{
     param::{Bounds, Items},
-    parameter::{Parameter, Place, whole_number},
+    parameter::{Parameter, Place, inside_option, whole_number},
 };
 
 /// Returns an identifier of the expansion, which user code cannot refer to.
@@ -152,7 +152,15 @@ fn named(parameter: &Parameter) -> TokenStream {
             }
         }
     });
-    quote!(impl __arsenal::Named for #marker { type Value = #ty; #default #inspector })
+    // serde reads `null` as the outer `None`, which stands for a field that was left out.
+    let given = inside_option(ty).and_then(inside_option).map(|_| {
+        quote! {
+            fn given(value: Self::Value) -> Self::Value {
+                ::core::option::Option::Some(value.flatten())
+            }
+        }
+    });
+    quote!(impl __arsenal::Named for #marker { type Value = #ty; #default #given #inspector })
 }
 
 /// Generates the marker type of a list's items.
@@ -189,7 +197,7 @@ fn item_marker(ident: &Ident) -> Ident {
 /// Returns the place that a slot reads from.
 fn slot_place(place: Place) -> TokenStream {
     let place = own(match place {
-        Place::Path | Place::Query | Place::Header => "Text",
+        Place::Path | Place::Query | Place::Header | Place::Cookie => "Text",
         Place::Body => "Field",
         Place::WholeBody | Place::RawBody => "Whole",
     });
@@ -233,7 +241,7 @@ fn location(place: Place) -> Ident {
     own(match place {
         Place::Path => "Path",
         Place::Query => "Query",
-        Place::Header => "Header",
+        Place::Header | Place::Cookie => "Header",
         Place::Body => "Body",
         Place::WholeBody => "WholeBody",
         Place::RawBody => "RawBody",
@@ -259,7 +267,10 @@ fn entry(parameter: &Parameter) -> TokenStream {
     let schema = if param.secret.is_some() { secret_schema(&schema) } else { schema };
     let is_deprecated = param.deprecated.is_some();
     let values = optional(param.values.as_ref().map(|values| quote!(#values)));
-    let media_type = optional(param.content_type.as_ref().map(|media_type| quote!(#media_type)));
+    let cookie_mark =
+        (parameter.place == Place::Cookie).then(|| quote!(__arsenal::Parameter::COOKIE));
+    let media_type =
+        optional(param.content_type.as_ref().map(|media_type| quote!(#media_type)).or(cookie_mark));
     quote! {
         __arsenal::Parameter {
             name: #name,

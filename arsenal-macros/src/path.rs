@@ -20,8 +20,9 @@ impl PathTemplate {
         if let Some(message) = shape_error(&text) {
             errors.at(literal.span(), message);
         }
-        for segment in text.split('/').skip(1) {
-            match capture(segment) {
+        let last_position = text.split('/').count() - 1;
+        for (position, segment) in text.split('/').enumerate().skip(1) {
+            match capture(segment, position == last_position) {
                 Ok(None) => {}
                 Ok(Some(name)) if captures.iter().any(|known| known == name) => {
                     errors.at(literal.span(), format!("the path captures `{{{name}}}` twice"));
@@ -54,15 +55,9 @@ impl PathTemplate {
     /// of captures are ignored. The name appears in rustc's message, so it is kept readable.
     pub(crate) fn route_name(&self, method: &str) -> String {
         let text = self.literal.value();
-        let segments: Vec<String> = text
-            .split('/')
-            .skip(1)
-            .map(
-                |segment| {
-                    if segment.starts_with('{') { CAPTURE.to_owned() } else { plain(segment) }
-                },
-            )
-            .collect();
+        let readable =
+            |segment: &str| if segment.contains('{') { CAPTURE.to_owned() } else { plain(segment) };
+        let segments: Vec<String> = text.split('/').skip(1).map(readable).collect();
         let name = format!("duplicate_route_{}__{}", method.to_uppercase(), segments.join("__"));
         let is_exact = text.split('/').skip(1).all(is_plain);
         if is_exact { name } else { format!("{name}__{:016x}", hash(&without_captures(&text))) }
@@ -72,8 +67,6 @@ impl PathTemplate {
 fn shape_error(text: &str) -> Option<&'static str> {
     if !text.starts_with('/') {
         Some("a path starts with `/`")
-    } else if text.len() > 1 && text.ends_with('/') {
-        Some("a path does not end with `/`")
     } else if text.contains("//") {
         Some("a path has no empty segments")
     } else if text.contains(['?', '#', ' ', '%']) {
@@ -83,29 +76,42 @@ fn shape_error(text: &str) -> Option<&'static str> {
     }
 }
 
-/// Returns the name of the capture, if the segment is one.
-fn capture(segment: &str) -> Result<Option<&str>, String> {
+/// Returns the name that a segment captures, if it captures any. `is_last` is true for the last segment of a path.
+fn capture(segment: &str, is_last: bool) -> Result<Option<&str>, String> {
     if let Some(name) = segment.strip_prefix(':') {
-        return Err(format!(
-            "`{segment}` captures nothing; a capture is a whole segment `{{{name}}}`"
-        ));
+        return Err(format!("`{segment}` captures nothing; a capture is `{{{name}}}`"));
+    }
+    if let Some(name) = segment.strip_prefix('*') {
+        let name = if name.is_empty() { "path" } else { name };
+        return Err(format!("`{segment}` captures nothing; a wildcard is `{{*{name}}}`"));
     }
     if !segment.contains(['{', '}', '*']) {
         return Ok(None);
     }
-    segment
-        .strip_prefix('{')
-        .and_then(|rest| rest.strip_suffix('}'))
-        .filter(|name| !name.is_empty() && !name.contains(['{', '}', '*', ':']))
-        .map(Some)
-        .ok_or_else(|| {
-            format!("`{segment}` is not a capture; a capture is a whole segment `{{name}}`")
-        })
+    let malformed = || {
+        format!(
+            "`{segment}` is not a capture; a segment has one `{{name}}`, with any fixed text around it"
+        )
+    };
+    let (prefix, rest) = segment.split_once('{').ok_or_else(malformed)?;
+    let (inner, suffix) = rest.split_once('}').ok_or_else(malformed)?;
+    let name = inner.strip_prefix('*').unwrap_or(inner);
+    let is_name = !name.is_empty()
+        && name.chars().all(|letter| letter.is_ascii_alphanumeric() || "_-.".contains(letter));
+    if !is_name || [prefix, suffix].iter().any(|fixed| fixed.contains(['{', '}', '*'])) {
+        return Err(malformed());
+    }
+    if name != inner && !(is_last && prefix.is_empty() && suffix.is_empty()) {
+        return Err(format!(
+            "the wildcard `{{{inner}}}` takes all the rest: it must be the whole last segment"
+        ));
+    }
+    Ok(Some(name))
 }
 
 /// Returns true if `plain` loses no information and `__` still separates segments.
 fn is_plain(segment: &str) -> bool {
-    segment.starts_with('{')
+    without_name(segment) == "{}"
         || (segment.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
             && segment != CAPTURE
             && !segment.contains("__")
@@ -121,11 +127,15 @@ fn plain(segment: &str) -> String {
 }
 
 fn without_captures(text: &str) -> String {
-    let segments: Vec<&str> = text
-        .split('/')
-        .map(|segment| if segment.starts_with('{') { "{}" } else { segment })
-        .collect();
-    segments.join("/")
+    text.split('/').map(without_name).collect::<Vec<_>>().join("/")
+}
+
+/// `{name}.csv` → `{}.csv`, and `{*path}` → `{*}`.
+fn without_name(segment: &str) -> String {
+    let Some((prefix, rest)) = segment.split_once('{') else { return segment.to_owned() };
+    let star = if rest.starts_with('*') { "*" } else { "" };
+    let suffix = rest.split_once('}').map_or("", |(_, suffix)| suffix);
+    format!("{prefix}{{{star}}}{suffix}")
 }
 
 /// Returns the FNV-1a hash.

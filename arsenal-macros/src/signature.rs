@@ -9,6 +9,7 @@ use crate::{
     errors::Errors,
     param::{self, Param},
     parameter::is_last_segment,
+    provided::Provided,
 };
 
 /// The kind of item that the function describes.
@@ -45,6 +46,7 @@ pub(crate) struct Argument {
 pub(crate) enum Kind {
     Context,
     State,
+    Provided(Box<Provided>),
     Parameter { param: Box<Param>, description: String },
 }
 
@@ -90,8 +92,8 @@ fn take_argument(
     }
     let ident = if let Pat::Ident(name) = &*typed.pat {
         name.ident.clone()
-    } else if matches!(kind, Kind::Context) {
-        // The context needs no name, because it is passed by its position.
+    } else if matches!(kind, Kind::Context | Kind::Provided(_)) {
+        // These need no name, because they are passed by their position.
         Ident::new("context", typed.pat.span())
     } else {
         let message = format!("an argument of {noun} must be a plain name: it names the parameter");
@@ -132,14 +134,51 @@ fn kind(
         }
         return Kind::State;
     }
+    if let Some(provided) = provided(attributes, ty, subject, errors) {
+        return Kind::Provided(Box::new(provided));
+    }
     let param = Box::new(param::read(attributes, is_operation, errors));
     Kind::Parameter { param, description: docs::text(attributes) }
+}
+
+/// Reads `#[caller]` or `#[per_request]`; `None` if the argument has neither.
+fn provided(
+    attributes: &[Attribute],
+    ty: &Type,
+    subject: Subject,
+    errors: &mut Errors,
+) -> Option<Provided> {
+    let is_provider = |attribute: &&Attribute| {
+        attribute.path().is_ident("caller") || attribute.path().is_ident("per_request")
+    };
+    let attribute = attributes.iter().find(is_provider)?;
+    if subject == Subject::Blueprint {
+        errors.at(attribute.span(), "a blueprint has no request: it only describes a child");
+    }
+    if let Some(second) = attributes.iter().filter(|other| !other.path().is_ident("doc")).nth(1) {
+        errors.at(
+            second.span(),
+            "an argument is one of `#[caller]`, `#[per_request]` and a parameter",
+        );
+    }
+    if attribute.path().is_ident("caller") {
+        return Some(Provided::caller(attribute, ty, errors));
+    }
+    if attribute.meta.require_path_only().is_err() {
+        errors.at(
+            attribute.meta.span(),
+            "`#[per_request]` takes no arguments: the type creates its value",
+        );
+    }
+    Some(Provided::PerRequest(ty.clone()))
 }
 
 /// Removes and returns the attributes that rustc would refuse on an argument.
 fn take_own(attributes: &mut Vec<Attribute>) -> Vec<Attribute> {
     let is_own = |attribute: &mut Attribute| {
-        ["param", "state", "doc"].iter().any(|own| attribute.path().is_ident(own))
+        ["param", "state", "caller", "per_request", "doc"]
+            .iter()
+            .any(|own| attribute.path().is_ident(own))
     };
     attributes.extract_if(.., is_own).collect()
 }

@@ -7,7 +7,7 @@
 #[doc(inline)]
 pub use arsenal_core::{
     address::address,
-    error::{Code, Failure, Violation, ViolationPlace},
+    error::{BrokenRule, Code, ErrorResponse, Failure, RuleKind, Violation, ViolationPlace},
 };
 
 #[doc(no_inline)]

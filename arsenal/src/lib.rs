@@ -153,6 +153,7 @@ pub mod __private;
 #[cfg(feature = "node")]
 pub mod actors;
 pub mod answer;
+pub mod caller;
 #[cfg(feature = "observer")]
 pub mod dashboard;
 pub mod error;
@@ -172,6 +173,7 @@ mod observer;
 pub mod prelude;
 #[cfg(feature = "profiles")]
 pub mod profiles;
+pub mod request;
 #[cfg(feature = "sandboxes")]
 pub mod sandboxes;
 #[cfg(feature = "simulation")]
@@ -185,7 +187,9 @@ pub mod testing;
 #[doc(inline)]
 pub use arsenal_actors::{factory_stats, waiting_times, with_waiting_times};
 #[doc(inline)]
-pub use arsenal_core::{context::NodeContext, name::NodeName, operations, secret::Secret};
+pub use arsenal_core::{
+    context::NodeContext, name::NodeName, openapi::DocumentHead, operations, secret::Secret,
+};
 /// The crates whose traits arguments and answers derive, in the version that Arsenal uses.
 #[doc(no_inline)]
 pub use arsenal_core::{schemars, serde};

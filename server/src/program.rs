@@ -4,7 +4,15 @@
 use std::{env, error::Error, fmt, process::ExitCode, sync::Arc};
 
 use arsenal_cluster::node::NodeBuilder;
-use arsenal_core::{hooks::Hooks, spec::Version, telemetry::MetricsSource};
+use arsenal_core::{
+    error::{ErrorResponse, OperationError},
+    hooks::Hooks,
+    openapi::DocumentHead,
+    schemars::JsonSchema,
+    serde::Serialize,
+    spec::Version,
+    telemetry::MetricsSource,
+};
 use arsenal_service::{Setup, StartError, equipment::Title};
 use axum::Router;
 
@@ -84,6 +92,23 @@ impl Program {
     /// Adds a source of `/metrics`.
     pub fn metrics(self, source: Arc<dyn MetricsSource>) -> Self {
         Self { service: self.service.metrics(source), ..self }
+    }
+
+    /// Gives all errors of the program's operations another shape and status, in place of problem documents.
+    ///
+    /// The OpenAPI document shows both. To learn the statuses, it calls the function with a sample of each kind of error, so
+    /// the function should depend on nothing but its argument. Clients that name `application/problem+json` in `Accept`
+    /// still get problem documents, as `/docs`, commands and MCP do.
+    pub fn errors<Body: Serialize + JsonSchema>(
+        self,
+        shape: impl Fn(&OperationError) -> ErrorResponse<Body> + Send + Sync + 'static,
+    ) -> Self {
+        Self { service: self.service.errors(shape), ..self }
+    }
+
+    /// Sets the title, the description, the servers and the tags of the OpenAPI document.
+    pub fn document(self, head: DocumentHead) -> Self {
+        Self { service: self.service.document(head), ..self }
     }
 
     /// Returns the program's own operations, `/docs`, `/openapi.json` and `/metrics` as a router, without

@@ -153,7 +153,13 @@ impl Started {
     pub(crate) fn guard(&self, routes: Router) -> Guarded<Switched> {
         let sessions = self.sessions.clone();
         let routes = routes.merge(sessions::routes(sessions.clone()));
-        guard(&self.http_rules, sessions, self.answered_by.clone(), switched(routes, &self.node))
+        guard(
+            &self.http_rules,
+            self.node.parts(),
+            sessions,
+            self.answered_by.clone(),
+            switched(routes, &self.node),
+        )
     }
 
     /// Stops the node and its network.

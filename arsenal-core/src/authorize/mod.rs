@@ -18,13 +18,38 @@ use crate::{
     error::{Code, OperationError},
     principal::{Principal, Role},
     spec::{Access, OperationSpec},
+    supplement::Audience,
 };
 
 /// Refuses a caller whose role or scopes are too narrow: `unauthenticated` if the caller sent no valid credentials,
 /// `forbidden` if the credentials do not suffice. The operation did not run.
 pub fn authorize(spec: &OperationSpec, principal: &Principal) -> Result<(), OperationError> {
-    check_role(spec.name, spec.access, principal)?;
-    check_credential(Action::Operation(spec), principal)
+    let as_operator = check_role(spec.name, spec.access, principal)
+        .and_then(|()| check_credential(Action::Operation(spec), principal));
+    as_operator.or_else(|refusal| authorize_without_role(spec, principal, refusal))
+}
+
+/// Admits a caller whom the role does not admit, if the operation is open to that caller. Otherwise returns the refusal.
+///
+/// An operator passes [`authorize`] by the role alone, also for an operation that needs a caller of the program's own. Its
+/// argument `#[caller]` refuses that operator.
+#[cold]
+fn authorize_without_role(
+    spec: &OperationSpec,
+    principal: &Principal,
+    refusal: OperationError,
+) -> Result<(), OperationError> {
+    let supplement = spec.supplement();
+    match (supplement.audience, &supplement.caller) {
+        (Audience::Public, _) => Ok(()),
+        (Audience::Callers, Some(caller)) => {
+            let is_of_kind =
+                principal.identities().iter().any(|identity| identity.is_of(&caller.kind));
+            if is_of_kind { Ok(()) } else { Err(caller.kind.missing()) }
+        }
+        (Audience::RunOwners, _) if principal.is_identified() => Ok(()),
+        (Audience::Operators | Audience::Callers | Audience::RunOwners, _) => Err(refusal),
+    }
 }
 
 /// Refuses a caller as [`authorize`] does, for an operation of another program.
@@ -33,6 +58,10 @@ pub fn authorize_foreign(
     operation: &DescribedOperation,
     principal: &Principal,
 ) -> Result<(), OperationError> {
+    // The program that has the operation identifies its callers.
+    if operation.audience.is_open() {
+        return Ok(());
+    }
     check_role(&operation.name, operation.access, principal)?;
     check_credential(Action::Foreign(operation), principal)
 }
@@ -62,6 +91,9 @@ pub(crate) fn authorize_run(
     started_by: &str,
     principal: &Principal,
 ) -> Result<(), OperationError> {
+    if principal.identities().iter().any(|identity| **identity.name() == *started_by) {
+        return Ok(());
+    }
     check_role(spec.name, spec.access, principal)?;
     if started_by == principal.name() { Ok(()) } else { permit(Action::Operation(spec), principal) }
 }

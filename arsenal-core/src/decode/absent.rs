@@ -5,6 +5,8 @@ use std::fmt;
 
 use serde::de::{DeserializeOwned, Deserializer, Error, Visitor};
 
+use crate::request::PATCH_NAME;
+
 /// Returns the value that the type has for a missing argument, if any. The type itself is queried,
 /// so that aliases and newtypes of `Option` need no special case.
 pub(super) fn value<T: DeserializeOwned>() -> Option<T> {
@@ -42,10 +44,10 @@ impl<'de> Deserializer<'de> for Absent {
     }
     fn deserialize_newtype_struct<V: Visitor<'de>>(
         self,
-        _: &'static str,
+        name: &'static str,
         visitor: V,
     ) -> Result<V::Value, NoValue> {
-        visitor.visit_newtype_struct(self)
+        if name == PATCH_NAME { visitor.visit_none() } else { visitor.visit_newtype_struct(self) }
     }
 
     serde::forward_to_deserialize_any! {

@@ -92,8 +92,8 @@ fn field(
 ) {
     let alone = format!("{{{}:{}}}", serde_json::Value::from(parameter.name), value.get());
     let Err(error) = slots.read_object(fields, alone.as_bytes()) else { return };
-    if let Some(rule) = broken_range(parameter.rules, value.get()) {
-        return report.broken_rule(index, parameter, rule);
+    if let Some((rule, breach)) = broken_range(parameter.rules, value.get()) {
+        return report.broken_rule(index, parameter, rule, breach);
     }
     let inspector = slots.inspector(index);
     if inspector.is_some_and(|inspector| report.inspect(index, parameter, value, inspector)) {

@@ -10,9 +10,9 @@ use serde_json::value::RawValue;
 
 use super::{
     diagnose, pointer,
-    report::{Report, Subject},
+    report::{Report, Subject, rule_of_message},
 };
-use crate::limits::VIOLATIONS_LISTED_MAX;
+use crate::{error::Breach, limits::VIOLATIONS_LISTED_MAX};
 
 /// Maximum number of bytes of JSON that are read again to find all errors. Each level of nesting
 /// counts again, so the limit is several times the largest body. Beyond it, only serde's first
@@ -62,6 +62,7 @@ pub(super) struct Finding {
     /// The pointer from the argument to the invalid value.
     pub(super) pointer: String,
     pub(super) message: String,
+    pub(super) breach: Breach,
 }
 
 impl Inspection {
@@ -83,20 +84,21 @@ impl Inspection {
     pub(super) fn take(&mut self, report: Report) {
         self.budget = report.budget();
         self.total += report.total();
-        for violation in report.into_violations() {
-            self.keep(&violation.pointer, violation.message);
+        for (violation, breach) in report.into_violations() {
+            self.keep(&violation.pointer, violation.message, breach);
         }
     }
 
     fn found(&mut self, inside: &str, message: String) {
         self.total += 1;
-        self.keep(inside, message);
+        let breach = rule_of_message(&message).into();
+        self.keep(inside, message, breach);
     }
 
-    fn keep(&mut self, inside: &str, message: String) {
+    fn keep(&mut self, inside: &str, message: String, breach: Breach) {
         if self.found.len() < VIOLATIONS_LISTED_MAX {
             let pointer = format!("{}{inside}", self.pointer);
-            self.found.push(Finding { pointer, message });
+            self.found.push(Finding { pointer, message, breach });
         }
     }
 

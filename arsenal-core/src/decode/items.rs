@@ -14,7 +14,10 @@ use super::{
     slots::{Slot, Test},
     text::{TextError, Texts},
 };
-use crate::spec::{Parameter, Rule};
+use crate::{
+    error::Breach,
+    spec::{Parameter, Rule},
+};
 
 /// A type that supports `items(…)`. Implement this trait for newtypes of lists.
 #[diagnostic::on_unimplemented(
@@ -64,18 +67,20 @@ pub struct Each<A, T, S> {
 
 impl<A: ItemsOf, T: Test<Value = ItemOf<A>>, S: Slot<Value = A::Value>> Each<A, T, S> {
     /// Returns every rule that an item breaks, with the position of the item.
-    fn broken(&self, rules: &'static [Rule]) -> impl Iterator<Item = (usize, Rule)> {
+    fn broken(&self, rules: &'static [Rule]) -> impl Iterator<Item = (usize, Rule, Breach)> {
         let items = self.items().enumerate();
         items.flat_map(move |(place, item)| {
             let broken = rules.iter().filter(move |rule| !T::obeys(item, rule));
-            broken.map(move |rule| (place, *rule))
+            broken.map(move |rule| (place, *rule, Breach::of(rule, &|half| T::obeys(item, half))))
         })
     }
 
     /// Returns every rule that at least one item breaks.
-    fn broken_anywhere(&self, rules: &'static [Rule]) -> impl Iterator<Item = Rule> {
-        let broken = rules.iter().filter(|rule| self.items().any(|item| !T::obeys(item, rule)));
-        broken.copied()
+    fn broken_anywhere(&self, rules: &'static [Rule]) -> impl Iterator<Item = (Rule, Breach)> {
+        rules.iter().filter_map(|rule| {
+            let item = self.items().find(|item| !T::obeys(item, rule))?;
+            Some((*rule, Breach::of(rule, &|half| T::obeys(item, half))))
+        })
     }
 
     fn items(&self) -> impl Iterator<Item = &ItemOf<A>> {

@@ -36,6 +36,12 @@ pub trait Named: 'static {
     fn default() -> Option<Self::Value> {
         None
     }
+    /// Adjusts the value of a field that a request has. For `Option<Option<T>>`, `null` becomes `Some(None)`.
+    #[inline]
+    fn given(value: Self::Value) -> Self::Value {
+        value
+    }
+
     /// Returns the inspector that finds all errors of a value; `None` if the type has none.
     fn inspector() -> Option<Inspector> {
         None

@@ -55,6 +55,7 @@ pub use parameters::Parameters;
 #[doc(hidden)]
 pub use parameters::{FlatSlots, Flattened, deserialize, inspect, object_schema};
 pub(crate) use query::{is_name, pairs};
+pub(crate) use raw::BASE64;
 #[doc(hidden)]
 pub use raw::{Raw, RawBody, RawOf, is_optional_raw, raw_schema};
 #[doc(hidden)]

@@ -18,7 +18,7 @@ use super::{
 use crate::spec::Parameter;
 
 /// The encoding of bytes in JSON. Senders may omit the padding.
-const BASE64: GeneralPurpose = GeneralPurpose::new(
+pub(crate) const BASE64: GeneralPurpose = GeneralPurpose::new(
     &alphabet::STANDARD,
     GeneralPurposeConfig::new().with_decode_padding_mode(DecodePaddingMode::Indifferent),
 );

@@ -8,9 +8,10 @@ use super::{
     inspect::{self, Budget, Inspector},
     pointer, rules,
     secret::IS_HIDDEN,
+    slots::GIVEN_TWICE,
 };
 use crate::{
-    error::{InvalidInput, Violation, ViolationPlace},
+    error::{Breach, InvalidInput, RuleKind, Violation, ViolationPlace},
     extensions::HIDDEN,
     limits::VIOLATIONS_LISTED_MAX,
     spec::{Location, Parameter, Rule},
@@ -57,12 +58,12 @@ pub(super) enum NameHint {
 #[derive(Debug, Default)]
 pub struct Report {
     subject: Subject,
-    of_parameters: Vec<(usize, Violation)>,
+    of_parameters: Vec<(usize, Violation, Breach)>,
     /// Number of violations of parameters that are not listed.
     unlisted: usize,
     /// Parameters for which no further violation is reported.
     suppressed: Vec<usize>,
-    of_unknown: Vec<Violation>,
+    of_unknown: Vec<(Violation, Breach)>,
     /// Number of unknown names, including those that are not listed.
     unknown: usize,
     /// The remaining budget for inspections of values.
@@ -87,19 +88,37 @@ impl Report {
         inside: &str,
         message: impl Into<String>,
     ) {
+        let message = message.into();
+        let breach = rule_of_message(&message).into();
+        self.add((index, parameter), inside, message, breach);
+    }
+
+    fn add(
+        &mut self,
+        (index, parameter): (usize, &Parameter),
+        inside: &str,
+        message: String,
+        breach: Breach,
+    ) {
         let violation = Violation {
             place: parameter.location.place(),
             name: parameter.name.to_owned(),
             pointer: pointer_in_body(parameter, inside),
-            message: shortened(message.into(), MESSAGE_BYTES_MAX),
+            message: shortened(message, MESSAGE_BYTES_MAX),
         };
-        self.of_parameters.push((index, violation));
+        self.of_parameters.push((index, violation, breach));
     }
 
     /// Records that a parameter breaks a rule.
     #[cold]
-    pub(super) fn broken_rule(&mut self, index: usize, parameter: &Parameter, rule: &Rule) {
-        self.parameter(index, parameter, "", rules::message(rule));
+    pub(super) fn broken_rule(
+        &mut self,
+        index: usize,
+        parameter: &Parameter,
+        rule: &Rule,
+        breach: Breach,
+    ) {
+        self.add((index, parameter), "", rules::message(rule), breach);
     }
 
     /// Records the items of a parameter that break rules, each with its position in the list.
@@ -108,17 +127,17 @@ impl Report {
         &mut self,
         index: usize,
         parameter: &Parameter,
-        broken: impl Iterator<Item = (usize, Rule)>,
+        broken: impl Iterator<Item = (usize, Rule, Breach)>,
     ) {
-        for (listed, (item, rule)) in broken.enumerate() {
+        for (listed, (item, rule, breach)) in broken.enumerate() {
             let message = rules::message(&rule);
             if listed >= VIOLATIONS_LISTED_MAX {
                 self.unlisted += 1;
             } else if parameter.location.is_in_body() {
-                self.parameter(index, parameter, &format!("/{item}"), message);
+                self.add((index, parameter), &format!("/{item}"), message, breach);
             } else {
                 // Worded like the decoder of texts: outside of a body there is no pointer.
-                self.parameter(index, parameter, "", format!("item {}: {message}", item + 1));
+                self.add((index, parameter), "", format!("item {}: {message}", item + 1), breach);
             }
         }
     }
@@ -129,11 +148,11 @@ impl Report {
         &mut self,
         index: usize,
         parameter: &Parameter,
-        broken: impl Iterator<Item = Rule>,
+        broken: impl Iterator<Item = (Rule, Breach)>,
     ) {
-        for rule in broken {
+        for (rule, breach) in broken {
             let message = format!("an item {}", rules::message(&rule));
-            self.parameter(index, parameter, "", message);
+            self.add((index, parameter), "", message, breach);
         }
     }
 
@@ -151,7 +170,7 @@ impl Report {
         self.unlisted += total.saturating_sub(found.len());
         let is_said = !found.is_empty();
         for finding in found {
-            self.parameter(index, parameter, &finding.pointer, finding.message);
+            self.add((index, parameter), &finding.pointer, finding.message, finding.breach);
         }
         is_said
     }
@@ -160,7 +179,8 @@ impl Report {
     pub(super) fn body(&mut self, message: String) {
         self.unknown += 1;
         let message = shortened(message, MESSAGE_BYTES_MAX);
-        self.of_unknown.push(Violation::of(ViolationPlace::Body, "", message));
+        self.of_unknown
+            .push((Violation::of(ViolationPlace::Body, "", message), RuleKind::Type.into()));
     }
 
     /// Records a name that the operation does not have, with a hint at the known names.
@@ -185,7 +205,8 @@ impl Report {
             None => format!("{what} of {}", self.subject),
         };
         let pointer = if is_body { format!("/{}", pointer::escape(&name)) } else { String::new() };
-        self.of_unknown.push(Violation { place, name, pointer, message });
+        self.of_unknown
+            .push((Violation { place, name, pointer, message }, RuleKind::Unknown.into()));
     }
 
     /// Returns the number of unknown names so far.
@@ -202,7 +223,7 @@ impl Report {
     #[inline]
     pub(super) fn has(&self, index: usize) -> bool {
         self.suppressed.contains(&index)
-            || self.of_parameters.iter().any(|(wrong, _)| *wrong == index)
+            || self.of_parameters.iter().any(|(wrong, ..)| *wrong == index)
     }
 
     /// Returns the number of violations, including those that are not listed.
@@ -218,22 +239,36 @@ impl Report {
     /// Returns the first violation of a parameter, as a sentence.
     #[inline]
     pub(super) fn first(&self) -> Option<String> {
-        let (_, first) = self.of_parameters.first()?;
+        let (_, first, _) = self.of_parameters.first()?;
         Some(format!("`{}` {}", first.name, first.message))
     }
 
     /// Returns the listed violations, in the order of the parameters.
-    pub(super) fn into_violations(mut self) -> impl Iterator<Item = Violation> {
-        self.of_parameters.sort_by_key(|(index, _)| *index);
-        self.of_parameters.into_iter().map(|(_, violation)| violation).chain(self.of_unknown)
+    pub(super) fn into_violations(mut self) -> impl Iterator<Item = (Violation, Breach)> {
+        self.of_parameters.sort_by_key(|(index, ..)| *index);
+        self.of_parameters
+            .into_iter()
+            .map(|(_, violation, breach)| (violation, breach))
+            .chain(self.of_unknown)
     }
 
     /// Returns an error with all violations, in the order of the parameters, if there are any.
     pub(super) fn into_result(self) -> Result<(), InvalidInput> {
         match self.total() {
             0 => Ok(()),
-            total => Err(InvalidInput::counted(self.into_violations().collect(), total)),
+            total => Err(InvalidInput::with_rules(self.into_violations(), total)),
         }
+    }
+}
+
+/// Returns the rule behind a message of the decoder. serde passes its errors on as text only.
+pub(super) fn rule_of_message(message: &str) -> RuleKind {
+    if message == "is missing" || message.starts_with("lacks the field ") {
+        RuleKind::Required
+    } else if message == GIVEN_TWICE {
+        RuleKind::Duplicate
+    } else {
+        RuleKind::Type
     }
 }
 

@@ -17,6 +17,7 @@ use crate::{
     error::ViolationPlace,
     limits::VIOLATIONS_LISTED_MAX,
     nearest::meant,
+    path_template,
     spec::{Location, Parameter},
 };
 
@@ -67,6 +68,11 @@ impl TextSources<'_> {
                 let is_repeated = found.next().is_some();
                 Ok(Some(Texts::of_query(first, is_repeated, self.query, parameter.name)))
             }
+            // The HTTP surface has put the cookie into a header of its name. It is encoded as a path is.
+            Location::Header if parameter.is_cookie() => {
+                Ok(Texts::of_headers(self.headers, parameter.name)?
+                    .map(|texts| Texts::one(texts.first(), Encoding::Path)))
+            }
             Location::Header => Texts::of_headers(self.headers, parameter.name),
             Location::Body | Location::WholeBody | Location::RawBody => Ok(None),
         }
@@ -84,7 +90,7 @@ fn refuse_text(
 ) {
     let number = texts.scalar().unwrap_or_default();
     match broken_range(parameter.rules, &number) {
-        Some(rule) => report.broken_rule(index, parameter, rule),
+        Some((rule, breach)) => report.broken_rule(index, parameter, rule, breach),
         None => {
             let expected = error.narrowed(parameter.rules);
             report.parameter(index, parameter, "", expected.to_string());
@@ -121,13 +127,18 @@ fn elsewhere(name: &str, mut known: impl Iterator<Item = &'static str>) -> Optio
     known.find(|one| *one == called)
 }
 
-/// Returns the segment of the path at the place of `{name}` in the template. Both are read from the
+/// Returns the part of the path at the place of `{name}` in the template. Both are read from the
 /// end, so that the path may have a prefix under which the router is mounted.
 pub(super) fn capture<'a>(template: &str, path: &'a str, name: &str) -> Option<&'a str> {
-    let is_it = |segment: &str| {
-        segment.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')) == Some(name)
-    };
-    segments(template).zip(segments(path)).find(|(segment, _)| is_it(segment)).map(|(_, at)| at)
+    for (pattern, segment) in segments(template).zip(segments(path)) {
+        match pattern.as_bytes() {
+            [b'{', b'*', ..] => break,
+            [b'{', captured @ .., b'}'] if captured == name.as_bytes() => return Some(segment),
+            _ => {}
+        }
+    }
+    // Wildcards and captures with text around them are rare, and take the longer way.
+    path_template::capture(template, path, name)
 }
 
 /// Returns the segments of a path, the last one first. For short texts, this is cheaper than a

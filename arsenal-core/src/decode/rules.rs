@@ -11,7 +11,10 @@ use std::{
 
 use bytes::Bytes;
 
-use crate::spec::{Number, Rule};
+use crate::{
+    error::Breach,
+    spec::{Number, Rule},
+};
 
 /// A number that can be compared with the bounds of a range.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -68,7 +71,7 @@ pub(super) fn in_range(value: Numeric, min: Option<Number>, max: Option<Number>)
 
 /// Returns the range that a number breaks. The number is JSON or text, of any size: this is for
 /// numbers that do not fit the type.
-pub(super) fn broken_range<'a>(rules: &'a [Rule], number: &str) -> Option<&'a Rule> {
+pub(super) fn broken_range<'a>(rules: &'a [Rule], number: &str) -> Option<(&'a Rule, Breach)> {
     let digits = number.strip_prefix('-').unwrap_or(number);
     if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
@@ -76,10 +79,12 @@ pub(super) fn broken_range<'a>(rules: &'a [Rule], number: &str) -> Option<&'a Ru
     // A number that does not fit 128 bits lies beyond every bound.
     let extreme = if digits.len() == number.len() { i128::MAX } else { i128::MIN };
     let value = Numeric::Signed(number.parse().unwrap_or(extreme));
-    rules.iter().find(|rule| match rule {
-        Rule::Range { min, max } => !in_range(value, *min, *max),
-        Rule::Length { .. } | Rule::Pattern(_) | Rule::Items(_) => false,
-    })
+    let obeys = |rule: &Rule| match rule {
+        Rule::Range { min, max } => in_range(value, *min, *max),
+        Rule::Length { .. } | Rule::Pattern(_) | Rule::Items(_) => true,
+    };
+    let broken = rules.iter().find(|rule| !obeys(rule))?;
+    Some((broken, Breach::of(broken, &obeys)))
 }
 
 /// Returns the bounds of an integer type, narrowed by a range.

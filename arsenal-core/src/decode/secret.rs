@@ -57,7 +57,7 @@ impl<A: Named, P: Place> Slot for HeldSecret<A, P> {
             return Err(M::Error::custom(GIVEN_TWICE));
         }
         let value = map.next_value()?;
-        self.0.value = Some(deserialize_secret::<_, M::Error>(value)?);
+        self.0.value = Some(A::given(deserialize_secret::<_, M::Error>(value)?));
         Ok(())
     }
     fn settle(&mut self, index: usize, parameter: &Parameter, report: &mut Report) {

@@ -12,7 +12,10 @@ use super::{
     rules::{LengthValue as _, PatternValue as _, RangeValue as _, in_range, of_length},
     text::{TextError, Texts},
 };
-use crate::spec::{Parameter, Rule};
+use crate::{
+    error::Breach,
+    spec::{Parameter, Rule},
+};
 
 /// Message for a name that occurs twice in a query or an object.
 pub(super) const GIVEN_TWICE: &str = "is given more than once";
@@ -124,7 +127,7 @@ impl<A: Named, P: Place> Slot for Held<A, P> {
         if self.value.is_some() {
             return Err(M::Error::custom(GIVEN_TWICE));
         }
-        self.value = Some(map.next_value()?);
+        self.value = Some(A::given(map.next_value()?));
         Ok(())
     }
     fn inspector(&self) -> Option<Inspector> {
@@ -226,7 +229,12 @@ impl<T: Test, S: Slot<Value = T::Value>> Slot for Checked<T, S> {
         self.slot.settle(index, parameter, report);
         let Some(value) = self.slot.value() else { return };
         for rule in parameter.rules.iter().filter(|rule| !T::obeys(value, rule)) {
-            report.broken_rule(index, parameter, rule);
+            report.broken_rule(
+                index,
+                parameter,
+                rule,
+                Breach::of(rule, &|half| T::obeys(value, half)),
+            );
         }
     }
     #[inline]

@@ -115,6 +115,11 @@ impl<'a> Texts<'a> {
         Ok(first.map(|first| Self { first, encoding: Encoding::Plain, all }))
     }
 
+    /// Returns the first text, undecoded.
+    pub(super) const fn first(&self) -> &'a str {
+        self.first
+    }
+
     fn each(&self) -> Box<dyn Iterator<Item = &'a str> + 'a> {
         match self.all {
             All::One => Box::new(std::iter::once(self.first)),

@@ -7,9 +7,11 @@ use serde_json::{Value, json, value::RawValue};
 
 use super::{Components, Definition, DescribedOperation, merge};
 use crate::{
+    effect::Effect,
     lean::SharedSort as _,
     name::NodeName,
     spec::{Access, Method},
+    supplement::Audience,
 };
 
 /// The tags of the built-in operations of Arsenal 0.1. Its documents do not mark the operations of the program, so only
@@ -61,6 +63,9 @@ struct DocumentObject {
     components: Components,
     #[serde(rename = "x-arsenal-release")]
     release: Option<String>,
+    /// The beginning of all paths, which the document has left out.
+    #[serde(default, rename = "x-arsenal-base-path")]
+    base_path: String,
 }
 
 /// The members of the Info Object that are read.
@@ -76,7 +81,12 @@ struct InfoObject {
 #[expect(clippy::struct_excessive_bools, reason = "as the document has them")]
 struct OperationObject {
     #[serde(rename = "operationId")]
-    name: String,
+    id: String,
+    /// The name of the operation, if its id is that of a foreign contract.
+    x_arsenal_name: Option<String>,
+    x_arsenal_audience: String,
+    x_arsenal_audit: Option<bool>,
+    x_arsenal_effect: String,
     summary: String,
     description: String,
     deprecated: bool,
@@ -118,12 +128,13 @@ impl ApiDocument {
     /// An operation whose method or role this release does not know is left out, because no access rule could be applied
     /// to the operation.
     pub fn read(json: &[u8]) -> Option<Self> {
-        let DocumentObject { info, paths, components, release } =
+        let DocumentObject { info, paths, components, release, base_path } =
             serde_json::from_slice(json).ok()?;
         let components = Arc::new(components);
         let mut operations = Vec::new();
         let mut has_cluster = false;
         for (path, by_method) in paths {
+            let path = format!("{base_path}{path}");
             for (method, text) in by_method {
                 let Ok(object) = serde_json::from_str::<OperationObject>(text.get()) else {
                     continue;
@@ -192,7 +203,8 @@ impl OperationObject {
         let access = [Access::Read, Access::Operate, Access::Admin]
             .into_iter()
             .find(|candidate| candidate.as_str() == self.x_arsenal_access)?;
-        let (tag, _verb) = self.name.split_once('.')?;
+        let name = self.x_arsenal_name.unwrap_or(self.id);
+        let (tag, _verb) = name.split_once('.')?;
         let is_built_in = self.x_arsenal_package.is_none()
             && (release.is_some() || TAGS_OF_RELEASE_0_1.contains(&tag));
         let headers =
@@ -200,13 +212,16 @@ impl OperationObject {
         Some(DescribedOperation {
             tag: tag.to_owned(),
             scope: self.x_arsenal_scope.unwrap_or_else(|| tag.to_owned()),
-            name: self.name,
+            name: name.clone(),
             method,
             path: path.to_owned(),
             aliases: self.x_aliases,
             summary: self.summary,
             description: self.description,
             access,
+            audience: Audience::parse(&self.x_arsenal_audience),
+            declared_effect: Effect::parse(&self.x_arsenal_effect),
+            is_audited: self.x_arsenal_audit,
             timeout: Duration::from_millis(self.x_arsenal_timeout_ms.into()),
             body_bytes_max: self.x_arsenal_limits.body_bytes,
             headers: headers.map(|header| header.name).collect(),

@@ -34,7 +34,9 @@ pub fn merge(document: &mut Value, operations: &[Arc<DescribedOperation>]) {
 /// the original document for an operation of a sandbox.
 fn object_as_served(operation: &DescribedOperation) -> Value {
     let mut object = operation.object();
-    insert_at(&mut object, &["operationId"], json!(operation.name));
+    let name_key =
+        if object.get("x-arsenal-name").is_some() { "x-arsenal-name" } else { "operationId" };
+    insert_at(&mut object, &[name_key], json!(operation.name));
     insert_at(&mut object, &["tags"], json!([operation.tag]));
     insert_at(&mut object, &["x-aliases"], json!(operation.aliases));
     insert_at(&mut object, &["x-arsenal-scope"], json!(operation.scope));

@@ -24,7 +24,10 @@ use self::components::Components;
 use crate::{
     effect::Effect,
     name::NodeName,
+    path_template,
     spec::{Access, Location, Method, OperationSpec},
+    supplement::Audience,
+    telemetry::audit::changes,
 };
 
 /// An operation of any program. The fields mean the same as those of [`OperationSpec`].
@@ -49,6 +52,12 @@ pub struct DescribedOperation {
     pub description: String,
     /// The role that a caller needs.
     pub access: Access,
+    /// Those who may call the operation, beside or in place of operators with that role.
+    pub audience: Audience,
+    /// The key `effect`, if the operation has it.
+    declared_effect: Option<Effect>,
+    /// The key `audit`, if the operation has it.
+    is_audited: Option<bool>,
     /// The time limit of one call.
     pub timeout: Duration,
     /// Maximum size of the body of a request.
@@ -94,13 +103,16 @@ impl From<&'static OperationSpec> for DescribedOperation {
             tag: spec.tag.to_owned(),
             scope: spec.tag.to_owned(),
             method: spec.method,
-            path: spec.path.to_owned(),
-            aliases: spec.aliases.iter().map(|alias| (*alias).to_owned()).collect(),
+            path: path_template::documented(spec.path),
+            aliases: spec.aliases.iter().map(|alias| path_template::documented(alias)).collect(),
             summary: spec.summary.to_owned(),
             description: spec.description.to_owned(),
             access: spec.access,
+            audience: spec.supplement().audience,
+            declared_effect: spec.supplement().effect,
+            is_audited: spec.supplement().is_audited,
             timeout: spec.timeout,
-            body_bytes_max: spec.limits.body_bytes_max,
+            body_bytes_max: spec.buffered_bytes_max(),
             headers: headers.map(|header| header.name.to_owned()).collect(),
             is_stream: spec.is_stream(),
             is_long: spec.is_long(),
@@ -134,12 +146,17 @@ impl DescribedOperation {
 
     /// Says whether the operation reads, changes or destroys something.
     pub fn effect(&self) -> Effect {
-        Effect::of(self.method.as_str(), self.access.as_str())
+        self.declared_effect
+            .unwrap_or_else(|| Effect::of(self.method.as_str(), self.access.as_str()))
     }
 
     /// Returns true if the audit records each request for the operation as a change.
     pub fn is_change(&self) -> bool {
-        crate::telemetry::audit::changes(&self.name, self.method, self.access, || self.is_built_in)
+        let by_default = || {
+            !self.audience.is_open()
+                && changes(&self.name, self.effect(), self.access, self.is_built_in)
+        };
+        self.is_audited.unwrap_or_else(by_default)
     }
 
     /// Returns all path templates: the path, and then the aliases.
@@ -156,6 +173,8 @@ impl DescribedOperation {
             "aliases": self.aliases,
             "summary": self.summary,
             "access": self.access.as_str(),
+            "audience": self.audience.as_str().filter(|_| self.audience.is_open()),
+            "effect": self.effect().as_str(),
             "is_own": !self.is_built_in,
             "is_stream": self.is_stream,
             "is_long": self.is_long,

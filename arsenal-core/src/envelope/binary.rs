@@ -116,6 +116,8 @@ impl<'a> Reader<'a> {
             mode: self.variant(&MODES)?,
             http: self.optional(Self::request)?,
             headers: self.headers()?,
+            identities: Vec::new(),
+            address: None,
         })
     }
 

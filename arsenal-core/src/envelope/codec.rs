@@ -5,9 +5,13 @@
 //!   1, and binary in version 2 (`binary.rs`). A field of version 2 never changes; a new one
 //!   needs a new version.
 //! * Answer: version (1 byte), kind (1 byte: 0 = JSON, 1 = problem, 128 = JSON from an earlier run
-//!   with the same idempotency key), JSON (the rest).
+//!   with the same idempotency key), JSON (the rest). Kind 2 is an answer with a status or headers: these as one line of
+//!   JSON, and then the body.
+//!
+//! The binary header has no place for the callers that a program identifies itself. Their envelopes have version 1, whose
+//! header older nodes read without the field that they do not know.
 
-use std::fmt;
+use std::{fmt, net::IpAddr};
 
 use bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
 use http::{HeaderMap, HeaderName, HeaderValue};
@@ -15,11 +19,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{Envelope, READS_UP_TO, WIRE_VERSION, binary};
 use crate::{
-    answer::Reply,
+    answer::{Reply, WholeReply},
     arguments::{HttpArguments, OwnedArguments},
+    caller::{Identified, SentIdentity},
     error::{OperationError, SentProblem},
     membership::Mode,
-    principal::Principal,
+    principal::{Principal, Role},
     request_id::RequestId,
 };
 
@@ -34,6 +39,7 @@ const HEADER_BYTES_USUAL: usize = 256;
 
 const ANSWER_JSON: u8 = 0;
 const ANSWER_PROBLEM: u8 = 1;
+const ANSWER_HTTP: u8 = 2;
 const ANSWER_REPLAYED: u8 = 128;
 
 /// Maximum number of headers of one request: as many as fit into a head of 16 KiB, the largest that
@@ -85,6 +91,12 @@ pub(super) struct Header {
     pub(super) http: Option<HttpArguments>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) headers: Vec<(String, String)>,
+    /// What the program has identified the caller as.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) identities: Vec<SentIdentity>,
+    /// The address of the client, by which the receiver counts a rate. Only sent for a caller without a role.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) address: Option<IpAddr>,
 }
 
 impl Envelope {
@@ -95,7 +107,8 @@ impl Envelope {
 
     /// Encodes the envelope for a node that reads this wire version.
     pub fn encode_for(self, version: u8) -> Bytes {
-        if version < BINARY_VERSION {
+        let is_operator = self.principal.role() != Role::Nobody && !self.principal.is_identified();
+        if version < BINARY_VERSION || !is_operator {
             return self.encode_as_json();
         }
         let (http, headers, body) = match &self.arguments {
@@ -122,6 +135,9 @@ impl Envelope {
             }
             OwnedArguments::Json(object) => (None, Vec::new(), object),
         };
+        let identities = self.principal.identities().iter().map(Identified::to_sent).collect();
+        let address =
+            self.principal.origin().address.filter(|_| self.principal.role() == Role::Nobody);
         let header = Header {
             operation: self.operation,
             schema_digest: self.schema_digest,
@@ -135,6 +151,8 @@ impl Envelope {
             mode: self.mode,
             http,
             headers,
+            identities,
+            address,
         };
         let header = serde_json::to_vec(&header).expect("a header has only text keys");
         let length = u32::try_from(header.len()).expect("a header is far below 4 GiB");
@@ -170,10 +188,18 @@ impl Envelope {
     }
 
     fn of_header(header: Header, body: Bytes) -> Result<Self, EnvelopeError> {
+        let mut principal = header.principal;
+        if !header.identities.is_empty() {
+            principal = principal
+                .with_identities(header.identities.into_iter().map(Identified::from).collect());
+        }
+        if let Some(address) = header.address {
+            principal = principal.from_address(address);
+        }
         Ok(Self {
             operation: header.operation,
             schema_digest: header.schema_digest,
-            principal: header.principal,
+            principal,
             request_id: header.request_id,
             trace_context: header.trace_context,
             idempotency_key: header.idempotency_key,
@@ -199,6 +225,7 @@ fn arguments(
 pub fn encode_answer(outcome: Result<Reply, OperationError>) -> Bytes {
     let encoded = outcome.and_then(|reply| match reply {
         Reply::Replayed(json) => Ok((ANSWER_REPLAYED, json)),
+        Reply::Http(reply) => Ok((ANSWER_HTTP, encode_http(&WholeReply::try_from(*reply)?))),
         reply @ (Reply::Json(_) | Reply::DryRun(_) | Reply::Stream(_)) => {
             Ok((ANSWER_JSON, reply.into_json()?))
         }
@@ -217,6 +244,21 @@ pub fn encode_answer(outcome: Result<Reply, OperationError>) -> Bytes {
     out.freeze()
 }
 
+/// Returns the head of a reply as one line of JSON, followed by the body.
+fn encode_http(reply: &WholeReply) -> Bytes {
+    let mut encoded = serde_json::to_vec(reply).expect("a head has only texts and numbers");
+    encoded.push(b'\n');
+    encoded.extend_from_slice(&reply.body);
+    encoded.into()
+}
+
+/// Reads what [`encode_http`] has written.
+fn decode_http(mut bytes: Bytes) -> serde_json::Result<Reply> {
+    let head_length = bytes.iter().position(|byte| *byte == b'\n').map_or(0, |end| end + 1);
+    let head: WholeReply = serde_json::from_slice(&bytes.split_to(head_length))?;
+    Ok(WholeReply { body: bytes, ..head }.into())
+}
+
 /// Decodes the answer of another node.
 pub fn decode_answer(mut bytes: Bytes) -> Result<Result<Reply, OperationError>, EnvelopeError> {
     read_version(&mut bytes)?;
@@ -224,6 +266,7 @@ pub fn decode_answer(mut bytes: Bytes) -> Result<Result<Reply, OperationError>, 
     match bytes.try_get_u8().map_err(|short| malformed(short.to_string()))? {
         ANSWER_JSON => Ok(Ok(Reply::Json(bytes))),
         ANSWER_REPLAYED => Ok(Ok(Reply::Replayed(bytes))),
+        ANSWER_HTTP => decode_http(bytes).map(Ok).map_err(|error| malformed(error.to_string())),
         ANSWER_PROBLEM => {
             let problem: SentProblem =
                 serde_json::from_slice(&bytes).map_err(|error| malformed(error.to_string()))?;

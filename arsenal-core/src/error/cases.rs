@@ -2,6 +2,8 @@
 
 use std::{error::Error, fmt};
 
+use schemars::{Schema, SchemaGenerator};
+
 use super::{Code, OperationError};
 use crate::spec::ErrorCase;
 
@@ -62,6 +64,16 @@ use crate::spec::ErrorCase;
 pub trait ErrorCases: Sized {
     /// The codes of this type. The codes of the framework are documented anyway.
     const CASES: &'static [ErrorCase] = &[];
+
+    /// True if [`Self::fields_schema`] has a schema for any code.
+    #[doc(hidden)]
+    const HAS_FIELDS: bool = false;
+
+    /// Returns the schema of the fields that the error with this code carries.
+    #[doc(hidden)]
+    fn fields_schema(_code: &str, _generator: &mut SchemaGenerator) -> Option<Schema> {
+        None
+    }
 
     /// Returns the error that surfaces show.
     fn into_error(self) -> OperationError;

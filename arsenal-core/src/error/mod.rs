@@ -5,8 +5,11 @@ mod chain;
 mod code;
 mod course;
 mod failure;
+mod fields;
 mod foreign;
+mod format;
 mod problem;
+mod rule;
 mod violation;
 
 use std::{error::Error, fmt, sync::Arc};
@@ -21,9 +24,16 @@ pub(crate) use code::FRAMEWORK_CODES;
 pub(crate) use course::Course;
 pub use failure::Failure;
 pub(crate) use failure::{call_error_code, keep_listed};
-pub(crate) use problem::SentProblem;
-pub use problem::{PROBLEM_MEDIA_TYPE, Problem};
+#[doc(hidden)]
+pub use fields::{ErrorField, FieldSpec, encode_field, fields_schema};
+pub use format::{ErrorFormat, ErrorResponse};
+pub use problem::{ACCEPT_PROBLEMS, PROBLEM_MEDIA_TYPE, Problem};
+pub(crate) use problem::{ProblemDocument, SentProblem};
+pub(crate) use rule::Breach;
+pub use rule::{BrokenRule, RuleKind};
 pub use violation::{InvalidInput, Violation, ViolationPlace};
+
+use serde_json::{Map, Value};
 
 use crate::membership::Quorum;
 
@@ -39,6 +49,9 @@ struct Parts {
     code: Code,
     detail: String,
     violations: Vec<Violation>,
+    /// The rule of each violation, by its position. The list is shorter if the last rules are unknown.
+    breaches: Vec<Breach>,
+    fields: Map<String, Value>,
     failures: Vec<Failure>,
     failures_omitted: usize,
     quorum: Option<Quorum>,
@@ -54,6 +67,8 @@ impl OperationError {
             code,
             detail: detail.into(),
             violations: Vec::new(),
+            breaches: Vec::new(),
+            fields: Map::new(),
             failures: Vec::new(),
             failures_omitted: 0,
             quorum: None,
@@ -71,6 +86,11 @@ impl OperationError {
     /// Creates a `conflict` error: the state of the resource does not allow the request.
     pub fn conflict(detail: impl Into<String>) -> Self {
         Self::new(Code::Conflict, detail)
+    }
+
+    /// Creates an `unauthenticated` error: credentials are missing, unknown or have expired.
+    pub fn unauthenticated(detail: impl Into<String>) -> Self {
+        Self::new(Code::Unauthenticated, detail)
     }
 
     /// Creates a `forbidden` error: the caller may not do this.
@@ -162,6 +182,27 @@ impl OperationError {
         &self.0.violations
     }
 
+    /// Returns the violations, each with the rule that it breaks.
+    pub fn broken_rules(&self) -> impl Iterator<Item = BrokenRule<'_>> {
+        self.0.violations.iter().enumerate().map(|(position, violation)| {
+            let breach = self.0.breaches.get(position);
+            let kind = breach.map_or(RuleKind::Other, |breach| breach.rule);
+            BrokenRule { violation, kind, limit: breach.and_then(|breach| breach.limit.as_ref()) }
+        })
+    }
+
+    /// Names the violations in a body by their fields, in place of the argument `whole_body`, which only the function knows.
+    pub(crate) fn without_argument_name(mut self, whole_body: &str) -> Self {
+        let is_in_body = |violation: &&mut Violation| {
+            violation.place == ViolationPlace::Body && violation.name == whole_body
+        };
+        for violation in self.0.violations.iter_mut().filter(is_in_body) {
+            let first_step = violation.pointer.split('/').nth(1).unwrap_or_default();
+            violation.name = first_step.replace("~1", "/").replace("~0", "~");
+        }
+        self
+    }
+
     /// Returns the failures of the nodes.
     pub fn failures(&self) -> &[Failure] {
         &self.0.failures
@@ -172,7 +213,7 @@ impl From<InvalidInput> for OperationError {
     fn from(invalid: InvalidInput) -> Self {
         let code = if invalid.is_malformed() { Code::Malformed } else { Code::InvalidInput };
         let mut error = Self::new(code, invalid.to_string());
-        error.0.violations = invalid.into_violations();
+        (error.0.violations, error.0.breaches) = invalid.into_parts();
         error
     }
 }

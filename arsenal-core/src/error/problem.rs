@@ -1,13 +1,20 @@
 //! The RFC 9457 problem document of an error, for clients and other nodes.
 
+use std::{iter, mem};
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 
-use super::{Code, Course, Failure, OperationError, Parts, Violation};
+use super::{Breach, Code, Course, Failure, OperationError, Parts, Violation};
 use crate::membership::Quorum;
 
 /// The media type of a problem document.
 pub const PROBLEM_MEDIA_TYPE: &str = "application/problem+json";
+
+/// The header `Accept` of a client that reads problem documents. A program whose errors have another shape sends such a client
+/// problem documents, too.
+pub const ACCEPT_PROBLEMS: &str = "*/*, application/problem+json";
 
 /// A problem document (RFC 9457) with the members that Arsenal adds.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -43,11 +50,32 @@ pub struct Problem {
     pub suggestion: Option<String>,
 }
 
+/// A problem document as it is sent: with the rules of its violations and the fields of its error, for which the released
+/// [`Problem`] has no place.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ProblemDocument {
+    /// Its violations are empty: they are in the next field.
+    #[serde(flatten)]
+    pub(crate) problem: Problem,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    violations: Vec<ViolationWithRule>,
+    #[serde(flatten)]
+    fields: Map<String, Value>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct ViolationWithRule {
+    #[serde(flatten)]
+    violation: Violation,
+    #[serde(flatten)]
+    breach: Breach,
+}
+
 /// A problem that is sent to another node.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct SentProblem {
     #[serde(flatten)]
-    problem: Problem,
+    document: ProblemDocument,
     #[serde(default, skip_serializing_if = "Course::is_plain")]
     course: Course,
 }
@@ -77,6 +105,16 @@ impl OperationError {
             suggestion: suggestion.clone(),
         }
     }
+
+    /// Returns [`Self::to_problem`] with the rules and the fields.
+    pub(crate) fn to_document(&self, request_id: &str) -> ProblemDocument {
+        let mut problem = self.to_problem(request_id);
+        let breaches = self.0.breaches.iter().cloned().chain(iter::repeat_with(Breach::default));
+        let violations = mem::take(&mut problem.violations).into_iter().zip(breaches);
+        let violations =
+            violations.map(|(violation, breach)| ViolationWithRule { violation, breach });
+        ProblemDocument { problem, violations: violations.collect(), fields: self.0.fields.clone() }
+    }
 }
 
 /// Converts the problem that another node returned.
@@ -94,13 +132,19 @@ impl From<Problem> for OperationError {
 
 impl From<&OperationError> for SentProblem {
     fn from(error: &OperationError) -> Self {
-        Self { problem: error.to_problem(""), course: error.0.course }
+        Self { document: error.to_document(""), course: error.0.course }
     }
 }
 
 impl SentProblem {
     pub(crate) fn into_error(self) -> OperationError {
-        let mut error = OperationError::from(self.problem);
+        let ProblemDocument { problem, violations, fields } = self.document;
+        let mut error = OperationError::from(problem);
+        for ViolationWithRule { violation, breach } in violations {
+            error.0.violations.push(violation);
+            error.0.breaches.push(breach);
+        }
+        error.0.fields = fields;
         error.0.course = self.course;
         error
     }

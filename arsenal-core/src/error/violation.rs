@@ -2,9 +2,11 @@
 
 use std::fmt;
 
-use schemars::JsonSchema;
+use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 
+use super::Breach;
 use crate::limits::VIOLATIONS_LISTED_MAX;
 
 /// The location of a value in a request.
@@ -25,6 +27,7 @@ pub enum ViolationPlace {
 
 /// One value that broke a rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = describe_rule)]
 pub struct Violation {
     /// The location of the value.
     #[serde(rename = "in")]
@@ -35,6 +38,16 @@ pub struct Violation {
     pub pointer: String,
     /// Description of the violation.
     pub message: String,
+}
+
+/// Adds the members that a violation has in a problem document only.
+fn describe_rule(schema: &mut Schema) {
+    let Some(Value::Object(properties)) = schema.get_mut("properties") else { return };
+    let rule = "The rule that the value breaks: `required`, `type`, `unknown`, `duplicate`, `minimum`, `maximum`, \
+                `min_length`, `max_length` or `pattern`. Absent for a rule that the operation has checked itself.";
+    let limit = "The bound of the range or of the length that the value is beyond.";
+    properties.insert(String::from("rule"), json!({ "type": "string", "description": rule }));
+    properties.insert(String::from("limit"), json!({ "type": "number", "description": limit }));
 }
 
 impl Violation {
@@ -54,6 +67,8 @@ impl Violation {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InvalidInput {
     violations: Vec<Violation>,
+    /// The rule of each violation, by its position; empty if the rules are unknown.
+    breaches: Vec<Breach>,
     total: usize,
     is_malformed: bool,
 }
@@ -76,13 +91,22 @@ impl InvalidInput {
     /// As `new`, for a list that does not contain all violations: `total` is the number of all.
     pub(crate) fn counted(mut violations: Vec<Violation>, total: usize) -> Self {
         violations.truncate(VIOLATIONS_LISTED_MAX);
-        Self { violations, total, is_malformed: false }
+        Self { violations, breaches: Vec::new(), total, is_malformed: false }
+    }
+
+    /// As `counted`, for violations whose rules are known.
+    pub(crate) fn with_rules(
+        broken: impl Iterator<Item = (Violation, Breach)>,
+        total: usize,
+    ) -> Self {
+        let (violations, breaches) = broken.take(VIOLATIONS_LISTED_MAX).unzip();
+        Self { violations, breaches, total, is_malformed: false }
     }
 
     /// Creates the error for a body that is not JSON.
     pub fn malformed(message: impl Into<String>) -> Self {
         let violation = Violation::of(ViolationPlace::Body, "", message);
-        Self { violations: vec![violation], total: 1, is_malformed: true }
+        Self { violations: vec![violation], breaches: Vec::new(), total: 1, is_malformed: true }
     }
 
     /// True if the body could not be parsed.
@@ -95,8 +119,8 @@ impl InvalidInput {
         &self.violations
     }
 
-    pub(super) fn into_violations(self) -> Vec<Violation> {
-        self.violations
+    pub(super) fn into_parts(self) -> (Vec<Violation>, Vec<Breach>) {
+        (self.violations, self.breaches)
     }
 }
 

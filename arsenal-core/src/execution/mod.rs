@@ -27,6 +27,7 @@ use futures_util::future::BoxFuture;
 use tokio::time::{Instant, Sleep, sleep_until};
 
 use admission::{Permit, enter};
+pub(crate) use admission::{check_rate, count_attempt};
 use begin::{begin, behind_hooks};
 pub(crate) use guard::guarded;
 pub use guard::panic_text;
@@ -83,7 +84,7 @@ pub(crate) fn start_function(
     let run = Run::execution(spec, &mut context, &arguments);
     let deadline = context.invocation.deadline;
     let _labelled = run.state().map(|state| state.label.enter());
-    let (permit, begun) = match enter(spec, run.node()) {
+    let (permit, begun) = match enter(spec, &context) {
         // Decoding runs code of the user's types, so it is guarded like the function itself.
         Ok(permit) => run.in_span(|| match spec.answers {
             Answers::Once => {

@@ -5,11 +5,11 @@
 //! state is a single time, nothing runs in the background, and starts that were not used for a
 //! while can be used at once, up to the whole count.
 
-use std::time::Duration;
+use std::{collections::BTreeMap, time::Duration};
 
 use tokio::time::Instant;
 
-use crate::spec::Rate;
+use crate::{limits::RATE_KEYS_MAX, spec::Rate};
 
 /// The time of the next start if all starts were evenly spaced; `None` before the first.
 pub(super) type Arrival = Option<Instant>;
@@ -23,6 +23,51 @@ pub(super) fn start(next: Arrival, now: Instant, rate: Rate) -> Result<Arrival, 
     match ahead.checked_sub(ahead_max) {
         Some(wait) if !wait.is_zero() => Err(wait),
         _ => Ok(Some(next + apart)),
+    }
+}
+
+/// A digest of the caller or the address whose starts are counted.
+pub(super) type RateKey = u128;
+
+/// The arrival of each caller or address that has started lately.
+#[derive(Debug, Default)]
+pub(super) struct Arrivals {
+    by_key: BTreeMap<RateKey, Instant>,
+    /// The number of new keys after which the table is swept again. A sweep costs as much as the table is long, so it waits
+    /// for as many additions.
+    additions_until_sweep: usize,
+}
+
+impl Arrivals {
+    /// Returns the time to wait if a start would be refused now. Counts nothing.
+    pub(super) fn check(&self, key: RateKey, now: Instant, rate: Rate) -> Result<(), Duration> {
+        start(self.by_key.get(&key).copied(), now, rate).map(drop)
+    }
+
+    /// Admits and counts a start, or returns the time to wait.
+    pub(super) fn start(&mut self, key: RateKey, now: Instant, rate: Rate) -> Result<(), Duration> {
+        let before = self.by_key.get(&key).copied();
+        let Some(next) = start(before, now, rate)? else { return Ok(()) };
+        if before.is_none() {
+            self.make_room(now);
+        }
+        self.by_key.insert(key, next);
+        Ok(())
+    }
+
+    fn make_room(&mut self, now: Instant) {
+        match self.additions_until_sweep.checked_sub(1) {
+            Some(remaining) => self.additions_until_sweep = remaining,
+            None => {
+                // An arrival in the past allows as much as none.
+                self.by_key.retain(|_, next| *next > now);
+                self.additions_until_sweep = self.by_key.len();
+            }
+        }
+        // To refuse newcomers would let whoever has many addresses lock everybody else out.
+        if self.by_key.len() >= RATE_KEYS_MAX {
+            self.by_key.pop_first();
+        }
     }
 }
 
@@ -75,5 +120,23 @@ mod tests {
     fn a_rate_beyond_any_clock_is_none() {
         let rate = Rate { count: u32::MAX, per: SECOND };
         assert_eq!(started(rate, std::iter::repeat_n(0, 10_000)), 10_000);
+    }
+
+    #[test]
+    fn the_table_of_keys_is_bounded_and_swept() {
+        let rate = Rate { count: 1, per: Duration::from_secs(60) };
+        let now = Instant::now();
+        let mut arrivals = Arrivals::default();
+        let key_count = 2 * RATE_KEYS_MAX as u128;
+        for key in 0..key_count {
+            arrivals.start(key, now, rate).unwrap();
+        }
+        assert_eq!(arrivals.by_key.len(), RATE_KEYS_MAX);
+        assert!(arrivals.start(key_count - 1, now, rate).is_err());
+        for second in 0..key_count {
+            let later = now + rate.per + Duration::from_secs(u64::try_from(second).unwrap());
+            arrivals.start(key_count + second, later, rate).unwrap();
+        }
+        assert!(arrivals.by_key.len() < 200, "{}", arrivals.by_key.len());
     }
 }

@@ -28,7 +28,7 @@ pub(crate) struct OperationState {
 impl OperationState {
     fn new(spec: &'static OperationSpec, is_simulated: bool) -> Self {
         Self {
-            admission: Admission::new(&spec.limits),
+            admission: Admission::new(spec),
             metrics: OperationMetrics::new(spec),
             hooks: OperationHooks::default(),
             label: Label::of(Subject::Operation(spec.name)).simulated(is_simulated),

@@ -75,7 +75,9 @@ pub(super) fn start(
                     _entered: entered,
                 }))
             }
-            value @ (Reply::Json(_) | Reply::Replayed(_) | Reply::DryRun(_)) => value,
+            value @ (Reply::Json(_) | Reply::Replayed(_) | Reply::DryRun(_) | Reply::Http(_)) => {
+                value
+            }
         })
     }))
 }

@@ -7,6 +7,8 @@
 mod bodies;
 #[cfg(any(test, fuzzing))]
 mod envelopes;
+#[cfg(all(any(test, fuzzing), feature = "routes"))]
+mod public;
 #[cfg(any(test, fuzzing))]
 mod trace_context;
 #[cfg(any(test, fuzzing))]

@@ -4,7 +4,7 @@ use http::{HeaderMap, header::ACCEPT};
 
 use crate::{
     answer::{DRY_RUN_MEDIA_TYPE, EVENTS_MEDIA_TYPE, JSON_MEDIA_TYPE},
-    error::{Code, OperationError},
+    error::{Code, OperationError, PROBLEM_MEDIA_TYPE},
     headers::DRY_RUN,
     spec::Answers,
 };
@@ -33,6 +33,12 @@ pub(super) fn check(answers: Answers, headers: &HeaderMap) -> Result<(), Operati
     let [media_type, ..] = ranges;
     let detail = format!("the response is `{media_type}`, which the header `Accept` excludes");
     Err(OperationError::new(Code::NotAcceptable, detail))
+}
+
+/// Returns true if a client asks for problem documents by name, as Arsenal's own clients do. It then gets them also from a
+/// program whose errors have another shape.
+pub(super) fn names_problems(headers: &HeaderMap) -> bool {
+    is_accepted(headers, PROBLEM_MEDIA_TYPE).unwrap_or(false)
 }
 
 fn is_tried(headers: &HeaderMap) -> bool {

@@ -20,6 +20,23 @@ use crate::{
     spec::OperationSpec,
 };
 
+/// The body that an operation reads into memory.
+#[derive(Clone, Copy)]
+pub(super) struct Expected {
+    /// `None` for bytes of any type.
+    pub(super) media_type: Option<&'static str>,
+    pub(super) bytes_max: usize,
+}
+
+impl Expected {
+    /// Returns the body of an operation that takes JSON or raw bytes.
+    #[inline]
+    pub(super) fn of(spec: &OperationSpec) -> Self {
+        let media_type = spec.raw_body().map_or(Some(JSON_MEDIA_TYPE), |raw| raw.media_type);
+        Self { media_type, bytes_max: spec.buffered_bytes_max() }
+    }
+}
+
 /// Returns the whole body; empty if there is none.
 ///
 /// # Errors
@@ -28,14 +45,14 @@ use crate::{
 pub(super) async fn read(
     headers: &HeaderMap,
     mut body: Body,
-    spec: &OperationSpec,
+    expected: Expected,
     deadline: Instant,
 ) -> Result<Bytes, OperationError> {
     if body.is_end_stream() {
         return Ok(Bytes::new());
     }
     let until = deadline.min(Instant::now() + BODY_READ_MAX);
-    let Some(read) = within(until, read_checked(headers, &mut body, spec)).await else {
+    let Some(read) = within(until, read_checked(headers, &mut body, expected)).await else {
         return Err(OperationError::new(
             Code::RequestTimeout,
             "timed out reading the body; the operation did not run",
@@ -64,23 +81,32 @@ pub(super) fn check_none(body: &[u8]) -> Result<(), InvalidInput> {
 async fn read_checked(
     headers: &HeaderMap,
     body: &mut Body,
-    spec: &OperationSpec,
+    Expected { media_type, bytes_max }: Expected,
 ) -> Result<Bytes, OperationError> {
-    let bytes_max = spec.limits.body_bytes_max;
     if body.size_hint().lower() > bytes_max as u64 {
         return Err(too_large(bytes_max));
     }
     let bytes = read_all(body, bytes_max).await?;
-    let Some(wanted) = media_type(spec).filter(|_| !bytes.is_empty()) else { return Ok(bytes) };
+    let Some(wanted) = media_type.filter(|_| !bytes.is_empty()) else { return Ok(bytes) };
     if !is_of(wanted, headers) {
-        return Err(unsupported(wanted, headers));
+        return Err(unsupported(&[wanted], headers));
     }
-    if let Some(coding) =
-        headers.get_all(CONTENT_ENCODING).iter().find(|coding| !is_identity(coding))
-    {
-        return Err(encoded(coding));
-    }
+    check_coding(headers)?;
     if wanted == JSON_MEDIA_TYPE { in_utf8(bytes, headers) } else { Ok(bytes) }
+}
+
+/// Refuses a compressed body.
+#[inline]
+pub(super) fn check_coding(headers: &HeaderMap) -> Result<(), OperationError> {
+    match headers.get_all(CONTENT_ENCODING).iter().find(|coding| !is_identity(coding)) {
+        Some(coding) => Err(encoded(coding)),
+        None => Ok(()),
+    }
+}
+
+/// Reads and drops a body that is not needed, within the limits of a refused body.
+pub(super) async fn discard(headers: &HeaderMap, body: Body) {
+    drain_body(headers, body, Instant::now() + BODY_READ_MAX).await;
 }
 
 /// Converts JSON to UTF-8. Some editors and programs write it with a byte order mark, or in UTF-16.
@@ -110,10 +136,7 @@ async fn read_all(body: &mut Body, bytes_max: usize) -> Result<Bytes, OperationE
     let mut first = Bytes::new();
     let mut joined = Vec::new();
     while let Some(frame) = body.frame().await {
-        let frame = frame.map_err(|error| {
-            OperationError::new(Code::Malformed, "the body was not received completely")
-                .because(error)
-        })?;
+        let frame = frame.map_err(incomplete)?;
         let Ok(data) = frame.into_data() else { continue };
         if data.len() > bytes_max.saturating_sub(first.len().max(joined.len())) {
             return Err(too_large(bytes_max));
@@ -151,14 +174,14 @@ async fn within<T>(until: Instant, reading: impl Future<Output = T>) -> Option<T
     }
 }
 
-/// Returns the media type that the operation reads; `None` if it accepts bytes of any type.
-fn media_type(spec: &OperationSpec) -> Option<&'static str> {
-    spec.raw_body().map_or(Some(JSON_MEDIA_TYPE), |raw| raw.media_type)
+/// True if the body is JSON.
+pub(super) fn is_json(headers: &HeaderMap) -> bool {
+    is_of(JSON_MEDIA_TYPE, headers)
 }
 
 /// True if the body has this media type, with or without parameters. Types are compared as bytes,
 /// because this runs for every request.
-fn is_of(media_type: &str, headers: &HeaderMap) -> bool {
+pub(super) fn is_of(media_type: &str, headers: &HeaderMap) -> bool {
     headers.get(CONTENT_TYPE).is_some_and(|value| {
         let value = value.as_bytes();
         let kind = value.split(|byte| *byte == b';').next().unwrap_or_default().trim_ascii();
@@ -183,12 +206,17 @@ pub(super) fn too_large(bytes_max: usize) -> OperationError {
     OperationError::new(Code::TooLarge, detail)
 }
 
-fn unsupported(wanted: &str, headers: &HeaderMap) -> OperationError {
+pub(super) fn incomplete(error: axum::Error) -> OperationError {
+    OperationError::new(Code::Malformed, "the body was not received completely").because(error)
+}
+
+pub(super) fn unsupported(accepted: &[&str], headers: &HeaderMap) -> OperationError {
     let found = match headers.get(CONTENT_TYPE) {
         Some(value) => format!("is of type `{}`", String::from_utf8_lossy(value.as_bytes())),
         None => String::from("has no `Content-Type`"),
     };
-    let detail = format!("the body {found}; this operation accepts `{wanted}`");
+    let detail = format!("the body {found}; this operation accepts `{}`", accepted.join("` or `"));
+    let wanted = accepted.first().unwrap_or(&JSON_MEDIA_TYPE);
     OperationError::new(Code::UnsupportedMediaType, detail)
         .suggest(format!("send the header `Content-Type: {wanted}`"))
 }

@@ -18,10 +18,10 @@ use tower_service::Service;
 use super::{
     json::method,
     respond::Surface,
-    router::{router, templates},
+    router::{affixed_patterns, router, templates},
     service::{OperationService, Running},
 };
-use crate::{context::NodeParts, spec::Versions};
+use crate::{context::NodeParts, path_template, spec::Versions};
 
 /// A service that answers as [`router`] does when it is merged with other routes, but finds operations sooner.
 #[derive(Clone)]
@@ -41,9 +41,18 @@ impl Direct {
     pub fn new(node: Arc<NodeParts>, others: Router) -> Self {
         let surface = Arc::new(Surface::new(Arc::clone(&node)));
         let mut operations = matchit::Router::new();
-        for (template, specs) in templates(surface.registry().operations()) {
-            // A capture at the beginning would also match the paths of `others`.
-            if template.starts_with("/{") {
+        let templates = templates(surface.registry().operations());
+        let affixed = affixed_patterns(&templates);
+        // A capture at the beginning would also match the paths of `others`.
+        let begins_fixed = |template: &str| !template.starts_with("/{");
+        for pattern in affixed.iter().filter(|pattern| begins_fixed(pattern)) {
+            // Without services, such a path is left to the router, and does not match a less specific template here.
+            operations.insert(pattern, Vec::new()).expect("the registry has checked it");
+        }
+        for (template, specs) in templates {
+            if !begins_fixed(template)
+                || affixed.iter().any(|pattern| *pattern == path_template::router_pattern(template))
+            {
                 continue;
             }
             let unversioned = specs.into_iter().filter(|spec| spec.versions == Versions::default());

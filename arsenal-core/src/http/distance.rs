@@ -90,7 +90,7 @@ impl<'a> Step<'a> {
 
     fn of_template(segment: &'a [u8]) -> Self {
         match segment {
-            [b'{', ..] => Self::Capture,
+            capture if capture.contains(&b'{') => Self::Capture,
             common if is_common(common) => Self::Common(common),
             word => Self::Word(word),
         }

@@ -52,7 +52,7 @@ pub(super) fn body(
 /// Encodes the last event of a stream that cannot continue, for surfaces that forward a stream
 /// which was interrupted.
 pub fn problem_event(error: &OperationError, request_id: &str) -> Bytes {
-    named("problem", &error.to_problem(request_id))
+    named("problem", &error.to_document(request_id))
 }
 
 struct Events {

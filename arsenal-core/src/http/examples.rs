@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::{
+    outsiders::is_outside,
     refused::MethodNotAllowed,
     respond::{Responder, Surface},
 };
@@ -22,7 +23,7 @@ use crate::{
     context::{Invocation, NodeContext},
     dispatch::dispatch,
     lean::CollectInserting as _,
-    openapi::{Live, document, fill, sources},
+    openapi::{Live, fill, sources, unfinished},
     principal::Principal,
 };
 
@@ -43,7 +44,11 @@ pub(super) fn route(surface: &Arc<Surface>) -> MethodRouter {
 async fn answer(surface: Arc<Surface>, request: Request) -> Response {
     let responder = Responder::new(Arc::clone(&surface), request.headers());
     let caller = request.extensions().get::<Principal>().cloned();
-    let mut document = document(surface.registry());
+    let mut document = if is_outside(surface.node(), caller.as_ref()) {
+        unfinished(&surface.registry().for_outsiders())
+    } else {
+        unfinished(surface.registry())
+    };
     let live =
         live(&surface, &responder, caller.unwrap_or_else(Principal::nobody), &document).await;
     fill(&mut document, &live);

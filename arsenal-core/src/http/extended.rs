@@ -57,7 +57,14 @@ impl ExtendedDocument {
 
 /// Returns the OpenAPI document of a registry, together with the operations that other nodes add.
 pub(super) fn document(registry: &Registry, added: &[Arc<DescribedOperation>]) -> Value {
-    let mut document = openapi::document(registry);
+    let mut document = unfinished(registry, added);
+    openapi::finish(&mut document, registry);
+    document
+}
+
+/// Returns [`document`] before the program has edited it, and with the whole path of each operation.
+pub(super) fn unfinished(registry: &Registry, added: &[Arc<DescribedOperation>]) -> Value {
+    let mut document = openapi::unfinished(registry);
     merge(&mut document, added);
     document
 }

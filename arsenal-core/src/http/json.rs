@@ -3,13 +3,13 @@
 
 use axum::body::Body;
 use bytes::Bytes;
-use http::{Method as HttpMethod, Request, Uri};
+use http::{HeaderValue, Method as HttpMethod, Request, Uri, header::ACCEPT};
 
 use super::body::too_large;
 use crate::{
     address::past_fixed_route,
     arguments::Arguments,
-    error::OperationError,
+    error::{ACCEPT_PROBLEMS, OperationError},
     spec::{Method, OperationSpec},
 };
 
@@ -20,7 +20,7 @@ pub(super) struct JsonArguments(pub(super) Bytes);
 impl JsonArguments {
     /// Checks the size, which is limited as that of a request body.
     pub(super) fn check(&self, spec: &OperationSpec) -> Result<(), OperationError> {
-        let bytes_max = spec.limits.body_bytes_max;
+        let bytes_max = spec.buffered_bytes_max();
         if self.0.len() > bytes_max { Err(too_large(bytes_max)) } else { Ok(()) }
     }
 }
@@ -33,6 +33,7 @@ pub fn json_request(spec: &OperationSpec, arguments: Bytes) -> Request<Body> {
     *request.method_mut() = method(spec.method);
     let path = past_fixed_routes(spec.path, &Arguments::Json(&arguments).path(spec));
     *request.uri_mut() = Uri::try_from(path).unwrap_or_else(|_| Uri::from_static(spec.path));
+    request.headers_mut().insert(ACCEPT, HeaderValue::from_static(ACCEPT_PROBLEMS));
     request.extensions_mut().insert(JsonArguments(arguments));
     request
 }

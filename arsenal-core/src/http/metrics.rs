@@ -17,12 +17,14 @@ use http::{HeaderValue, StatusCode, header::ACCEPT};
 use tower_service::Service;
 
 use super::{
+    outsiders::is_outside,
     refused::MethodNotAllowed,
     respond::{Responder, Surface},
 };
 use crate::{
     authorize::{Action, permit},
     context::NodeParts,
+    error::OperationError,
     principal::Principal,
     telemetry::{MetricsFormat, audit::Record, metrics},
 };
@@ -57,6 +59,10 @@ impl Service<Request> for Metrics {
 
     fn call(&mut self, request: Request) -> Self::Future {
         let responder = Responder::new(Arc::clone(&self.surface), request.headers());
+        if is_outside(self.surface.node(), request.extensions().get()) {
+            let error = OperationError::unauthenticated("the metrics need the role `read`");
+            return ready(Ok(responder.problem(&error)));
+        }
         if let Some(caller) = request.extensions().get::<Principal>()
             && let Err(error) = permit(Action::Metrics, caller)
         {

@@ -14,6 +14,7 @@ use tower_service::Service;
 use super::{
     drain::Refusal,
     near::{Route, Routes},
+    outsiders::is_outside,
     respond::{Responder, Surface},
 };
 use crate::{context::NodeParts, error::OperationError};
@@ -29,6 +30,12 @@ pub fn not_found_service(node: Arc<NodeParts>) -> NotFound {
     NotFound::new(surface, Arc::new(routes))
 }
 
+/// Returns the error for an unknown route, without the similar routes, which could be closed operations.
+pub fn no_such_route(method: &Method, path: &str) -> OperationError {
+    let shown: String = path.chars().take(SHOWN_PATH_CHARS_MAX).collect();
+    OperationError::not_found(format!("there is no route `{method} {shown}`"))
+}
+
 /// Answers every request with the problem `not_found`.
 #[derive(Clone)]
 pub struct NotFound {
@@ -42,8 +49,7 @@ impl NotFound {
     }
 
     fn error(&self, method: &Method, path: &str) -> OperationError {
-        let shown: String = path.chars().take(SHOWN_PATH_CHARS_MAX).collect();
-        let error = OperationError::not_found(format!("there is no route `{method} {shown}`"));
+        let error = no_such_route(method, path);
         let near = self.routes.near(method.as_str(), path);
         let near: Vec<String> = near.into_iter().map(Route::shown).collect();
         match near.split_last() {
@@ -67,8 +73,12 @@ impl Service<Request> for NotFound {
 
     fn call(&mut self, request: Request) -> Self::Future {
         let responder = Responder::new(Arc::clone(&self.surface), request.headers());
-        let error = self.error(request.method(), request.uri().path());
-        Refusal::new(request, responder.problem(&error))
+        let response = if is_outside(responder.node(), request.extensions().get()) {
+            responder.in_own_shape(&no_such_route(request.method(), request.uri().path()))
+        } else {
+            responder.problem(&self.error(request.method(), request.uri().path()))
+        };
+        Refusal::new(request, response)
     }
 }
 

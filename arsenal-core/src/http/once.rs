@@ -11,6 +11,7 @@ use tower_service::Service as _;
 use super::{json::method, respond::Surface, router::router, service::OperationService};
 use crate::{
     context::NodeParts,
+    path_template,
     registry::Registry,
     spec::{OperationSpec, Versions},
 };
@@ -32,47 +33,18 @@ pub async fn answer_once(node: Arc<NodeParts>, request: Request) -> Response {
 struct MatchedRoute {
     spec: &'static OperationSpec,
     template: &'static str,
-    /// The kind of each segment of the template.
-    segments: Vec<SegmentKind>,
-}
-
-/// The way in which a segment of a template matches. The lesser kind has precedence.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum SegmentKind {
-    Fixed,
-    Capture,
 }
 
 /// Returns the route for the method and the path of a request. As in the router, a fixed segment wins over a capture.
 fn find_route(registry: &Registry, request: &Request) -> Option<MatchedRoute> {
-    let path: Vec<_> = request.uri().path().split('/').collect();
-    let mut best: Option<MatchedRoute> = None;
-    for &spec in registry.operations() {
-        if method(spec.method) != request.method() {
-            continue;
-        }
-        for &template in std::iter::once(&spec.path).chain(spec.aliases) {
-            let Some(segments) = match_template(template, &path) else { continue };
-            if best.as_ref().is_none_or(|best| segments < best.segments) {
-                best = Some(MatchedRoute { spec, template, segments });
-            }
-        }
-    }
-    best
-}
-
-/// Returns the kind of each segment of a template; `None` if the template does not match the segments of a path.
-fn match_template(template: &str, path: &[&str]) -> Option<Vec<SegmentKind>> {
-    let mut segments = path.iter();
-    let mut kinds = Vec::new();
-    for pattern in template.split('/') {
-        let segment = *segments.next()?;
-        let is_capture = pattern.starts_with('{');
-        let matches = if is_capture { !segment.is_empty() } else { pattern == segment };
-        if !matches {
-            return None;
-        }
-        kinds.push(if is_capture { SegmentKind::Capture } else { SegmentKind::Fixed });
-    }
-    segments.next().is_none().then_some(kinds)
+    let operations =
+        registry.operations().iter().filter(|spec| method(spec.method) == request.method());
+    let routes = operations.flat_map(|&spec| {
+        std::iter::once(&spec.path)
+            .chain(spec.aliases)
+            .map(move |&template| MatchedRoute { spec, template })
+    });
+    let matching =
+        routes.filter(|route| path_template::matches(route.template, request.uri().path()));
+    matching.min_by_key(|route| path_template::precedence(route.template))
 }

@@ -7,10 +7,12 @@ use std::{
 
 use serde_json::{Value, json};
 
-use super::files::{StaticContent, media_type_of};
+use super::files::StaticContent;
 use crate::{
     described::DescribedOperation,
     lean::{CollectInserting as _, SharedSort as _},
+    media_types::media_type_of,
+    openapi,
     registry::Registry,
 };
 
@@ -97,6 +99,8 @@ pub(super) fn index(registry: &Registry, added: &[Arc<DescribedOperation>]) -> V
         "command": registry.command(),
         "has_cluster": !registry.is_standalone(),
         "has_swagger": cfg!(feature = "swagger"),
+        "is_for_outsiders": registry.is_for_outsiders(),
+        "schemes": openapi::security_schemes(registry.schemes()),
         "operations": operations.iter().map(|operation| operation.row()).collect::<Value>(),
     })
 }

@@ -20,7 +20,7 @@ pub fn problem(error: &OperationError, request: &HeaderMap) -> Response {
         .get(REQUEST_ID)
         .and_then(|id| RequestId::from_client(id.to_str().ok()?))
         .unwrap_or_else(RequestId::new);
-    let document = serde_json::to_vec(&error.to_problem(request_id.as_str()))
+    let document = serde_json::to_vec(&error.to_document(request_id.as_str()))
         .expect("a problem document has only texts and numbers");
     let mut response = Response::new(Body::from(document));
     *response.status_mut() =

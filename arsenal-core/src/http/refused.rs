@@ -14,6 +14,7 @@ use tower_service::Service;
 use super::{
     drain::Refusal,
     near::Routes,
+    outsiders::is_outside,
     respond::{Responder, Surface},
     service::Running,
     shadowed::ShadowedRoutes,
@@ -67,9 +68,13 @@ impl MethodNotAllowed {
         }
     }
 
-    fn error(&self, method: &str, path: &str) -> OperationError {
+    fn bare_error(&self, method: &str) -> OperationError {
         let detail = format!("this path does not support {method}; it supports {}", self.allowed);
-        let error = OperationError::new(Code::MethodNotAllowed, detail);
+        OperationError::new(Code::MethodNotAllowed, detail)
+    }
+
+    fn error(&self, method: &str, path: &str) -> OperationError {
+        let error = self.bare_error(method);
         let alike = self.routes.as_ref().and_then(|routes| routes.alike(method, path));
         let alike = alike.map(|route| format!("did you mean {}?", route.shown_for(method)));
         match (&*self.does, alike) {
@@ -106,8 +111,13 @@ impl Service<Request> for MethodNotAllowed {
             return operation.call(request);
         }
         let responder = Responder::new(Arc::clone(&self.surface), request.headers());
-        let error = self.error(request.method().as_str(), request.uri().path());
-        let mut response = responder.problem(&error);
+        let method = request.method().as_str();
+        let mut response = if is_outside(responder.node(), request.extensions().get()) {
+            // The suggestions could name closed operations.
+            responder.in_own_shape(&self.bare_error(method))
+        } else {
+            responder.problem(&self.error(method, request.uri().path()))
+        };
         if let Ok(allowed) = HeaderValue::from_str(&self.allowed) {
             response.headers_mut().insert(ALLOW, allowed);
         }

@@ -4,18 +4,20 @@ use std::sync::Arc;
 
 use axum::{body::Body, response::Response};
 use bytes::Bytes;
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use http::{
     HeaderMap, HeaderName, HeaderValue, StatusCode,
     header::{CONTENT_LENGTH, CONTENT_TYPE, WWW_AUTHENTICATE},
 };
 
-use super::events;
+use super::{accept, events};
 use crate::{
-    answer::{DRY_RUN_MEDIA_TYPE, JSON_MEDIA_TYPE, Reply},
+    answer::{ByteStream, DRY_RUN_MEDIA_TYPE, HttpReply, JSON_MEDIA_TYPE, Payload, Reply},
+    caller::{Scheme, SchemeKind},
     context::NodeParts,
     digits::with_decimal,
     dispatch::Answered,
-    error::{Code, OperationError, PROBLEM_MEDIA_TYPE},
+    error::{OperationError, PROBLEM_MEDIA_TYPE},
     headers,
     registry::Registry,
     request_id::RequestId,
@@ -63,6 +65,8 @@ impl Surface {
 pub(super) struct Responder {
     surface: Arc<Surface>,
     request_id: RequestId,
+    /// True if the program has a shape for its errors, and the client has not asked for problem documents.
+    shapes_errors: bool,
 }
 
 impl Responder {
@@ -70,7 +74,8 @@ impl Responder {
     pub(super) fn new(surface: Arc<Surface>, headers: &HeaderMap) -> Self {
         let given = headers.get(&headers::REQUEST_ID).and_then(|value| value.to_str().ok());
         let request_id = given.and_then(RequestId::from_client).unwrap_or_else(RequestId::new);
-        Self { surface, request_id }
+        let shapes_errors = surface.registry().shapes_errors() && !accept::names_problems(headers);
+        Self { surface, request_id, shapes_errors }
     }
 
     pub(super) fn node(&self) -> &NodeParts {
@@ -93,20 +98,69 @@ impl Responder {
     ) -> Response {
         let mut response = match outcome {
             Ok(answered) => self.answer(spec, answered),
-            Err(error) => self.problem(&error),
+            Err(error) => self.failure(spec, &error),
         };
         announce_end(spec, &mut response);
         response
     }
 
-    /// Returns the response for an error.
+    /// Returns the response for the error of an operation.
+    #[cold]
+    pub(super) fn failure(&self, spec: &OperationSpec, error: &OperationError) -> Response {
+        let mut response =
+            if spec.is_built_in() { self.problem(error) } else { self.in_own_shape(error) };
+        if response.status() == StatusCode::UNAUTHORIZED && spec.is_open() {
+            self.add_challenges(spec, response.headers_mut());
+        }
+        response
+    }
+
+    /// Returns the response for an error, in the shape of the program's errors.
+    pub(super) fn in_own_shape(&self, error: &OperationError) -> Response {
+        let format = self.registry().error_format().filter(|_| self.shapes_errors);
+        match format.and_then(|format| format.apply(error)) {
+            Some((status, body)) => self.error_response(error, status, JSON_MEDIA_TYPE, body),
+            None => self.problem(error),
+        }
+    }
+
+    /// Returns the response for an error, as a problem document.
     pub(super) fn problem(&self, error: &OperationError) -> Response {
-        let problem = self.surface.node.problem(error, self.request_id.as_str());
-        let body = serde_json::to_vec(&problem).unwrap_or_default();
-        let media_type = HeaderValue::from_static(PROBLEM_MEDIA_TYPE);
-        let mut response = self.response(error.status(), media_type, body.into());
+        let document = self.surface.node.problem_document(error, self.request_id.as_str());
+        let body = serde_json::to_vec(&document).unwrap_or_default();
+        self.error_response(error, error.status(), PROBLEM_MEDIA_TYPE, body)
+    }
+
+    /// Replaces the challenge for a token of Arsenal by those of the program's schemes.
+    fn add_challenges(&self, spec: &OperationSpec, headers: &mut HeaderMap) {
+        let registry = self.registry();
+        let mut schemes: Vec<&Scheme> =
+            registry.callers_of(spec).iter().flat_map(|kind| kind.schemes).collect();
+        if schemes.is_empty() {
+            // The operation signs users in. A challenge for basic credentials would make a browser ask for them, too.
+            schemes.extend(registry.schemes().find(|scheme| scheme.kind != SchemeKind::Basic));
+        }
+        if !schemes.is_empty() {
+            headers.remove(WWW_AUTHENTICATE);
+        }
+        let realm = registry.program().map_or("api", |(name, _)| name);
+        for scheme in schemes {
+            if let Ok(challenge) = HeaderValue::try_from(scheme.challenge(realm)) {
+                headers.append(WWW_AUTHENTICATE, challenge);
+            }
+        }
+    }
+
+    fn error_response(
+        &self,
+        error: &OperationError,
+        status: u16,
+        media_type: &'static str,
+        body: Vec<u8>,
+    ) -> Response {
+        let mut response = self.response(status, HeaderValue::from_static(media_type), body.into());
         let headers = response.headers_mut();
-        if *error.code() == Code::Unauthenticated {
+        if status == StatusCode::UNAUTHORIZED {
             headers.insert(WWW_AUTHENTICATE, CREDENTIALS);
         }
         if let Some(seconds) = error.retry_after_s() {
@@ -152,6 +206,38 @@ impl Responder {
         response
     }
 
+    /// Returns the response of an answer that has its own status, headers or kind of body.
+    fn http_reply(&self, spec: &'static OperationSpec, reply: HttpReply) -> Response {
+        let HttpReply { status, mut headers, payload, .. } = reply;
+        let status = status.unwrap_or(spec.status);
+        let may_have_body = status != StatusCode::NO_CONTENT && status != StatusCode::NOT_MODIFIED;
+        let body = match if may_have_body { payload } else { Payload::Empty } {
+            Payload::Empty => Body::empty(),
+            Payload::Json(json) => {
+                headers.insert(CONTENT_TYPE, HeaderValue::from_static(JSON_MEDIA_TYPE));
+                json.into()
+            }
+            Payload::Bytes(bytes) => bytes.into(),
+            Payload::Seekable { range, open } => {
+                headers.insert(CONTENT_LENGTH, (range.end - range.start).into());
+                // The source is opened at the first poll, which the body of a HEAD request never gets.
+                self.streamed(spec, stream::once(async move { open(range) }).flatten().boxed())
+            }
+            Payload::Stream(chunks) => self.streamed(spec, chunks),
+        };
+        let mut response = self.bare(status, body);
+        response.headers_mut().extend(headers);
+        response
+    }
+
+    /// Returns the body of a download. Its status has been sent when an error occurs, so only the log can name the reason.
+    fn streamed(&self, spec: &'static OperationSpec, chunks: ByteStream) -> Body {
+        let request_id = self.request_id.clone();
+        Body::from_stream(chunks.inspect_err(move |error| {
+            tracing::error!(operation = spec.name, %request_id, %error, "a download has failed");
+        }))
+    }
+
     fn request_id_value(&self) -> HeaderValue {
         HeaderValue::from_bytes(self.request_id.as_bytes())
             .expect("made of digits, or read from a header")
@@ -160,7 +246,7 @@ impl Responder {
     fn answer(&self, spec: &'static OperationSpec, answered: Answered) -> Response {
         let has_content = spec.status != StatusCode::NO_CONTENT.as_u16();
         let is_whole = !answered.is_partial && !answered.is_stale;
-        let is_replayed = matches!(answered.reply, Reply::Replayed(_));
+        let is_replayed = answered.reply.is_replayed();
         let mut response = match answered.reply {
             Reply::Json(json) if has_content && is_whole => return self.usual(spec.status, json),
             Reply::DryRun(json) => {
@@ -174,6 +260,7 @@ impl Responder {
                 let media_type = HeaderValue::from_static(JSON_MEDIA_TYPE);
                 self.response(spec.status, media_type, json.into())
             }
+            Reply::Http(reply) => self.http_reply(spec, *reply),
             Reply::Stream(stream) => {
                 let closed = self.surface.node.streams_closed();
                 let body = events::body(self.request_id.clone(), stream, closed);

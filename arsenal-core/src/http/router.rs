@@ -8,11 +8,13 @@ use axum::{
 };
 
 use super::{
-    near::Routes, not_found::NotFound, refused::MethodNotAllowed, respond::Surface,
-    service::OperationService, shadowed::ShadowedRoutes, versioned::VersionedService,
+    affixed::AffixedRoutes, near::Routes, not_found::NotFound, refused::MethodNotAllowed,
+    respond::Surface, service::OperationService, shadowed::ShadowedRoutes,
+    versioned::VersionedService,
 };
 use crate::{
     context::NodeParts,
+    path_template,
     spec::{Method, OperationSpec},
 };
 
@@ -82,13 +84,45 @@ pub fn routes(node: Arc<NodeParts>) -> Router {
 fn routes_of(surface: &Arc<Surface>, known: &Arc<Routes>) -> Router {
     let mut router = Router::new();
     let shadowed = Arc::new(ShadowedRoutes::new(surface));
-    for (template, operations) in templates(surface.registry().operations()) {
-        let known = Arc::clone(known);
-        let shadowed = Arc::clone(&shadowed);
-        let refused = MethodNotAllowed::new(Arc::clone(surface), &operations, known, shadowed);
-        router = router.route(template, methods(surface, refused, template, &operations));
+    let templates = templates(surface.registry().operations());
+    let mut affixed: Vec<_> =
+        affixed_patterns(&templates).into_iter().map(|pattern| (pattern, Vec::new())).collect();
+    for (template, operations) in templates {
+        let refused = MethodNotAllowed::new(
+            Arc::clone(surface),
+            &operations,
+            Arc::clone(known),
+            Arc::clone(&shadowed),
+        );
+        let methods = methods(surface, refused, template, &operations);
+        match affixed
+            .iter_mut()
+            .find(|(pattern, _)| *pattern == path_template::router_pattern(template))
+        {
+            Some((_, sharing)) => sharing.push((template, methods)),
+            None => router = router.route(template, methods),
+        }
+    }
+    for (pattern, sharing) in affixed {
+        let not_found = NotFound::new(Arc::clone(surface), Arc::clone(known));
+        router = router
+            .route_service(&pattern, AffixedRoutes::new(sharing, Arc::clone(&shadowed), not_found));
     }
     router
+}
+
+/// Returns the patterns that [`AffixedRoutes`] serves, each once.
+pub(super) fn affixed_patterns(
+    templates: &BTreeMap<&'static str, Vec<&'static OperationSpec>>,
+) -> Vec<String> {
+    let mut patterns = Vec::new();
+    for template in templates.keys().filter(|template| path_template::has_affixes(template)) {
+        let pattern = path_template::router_pattern(template);
+        if !patterns.contains(&pattern) {
+            patterns.push(pattern);
+        }
+    }
+    patterns
 }
 
 /// Returns the operations of each path template, including aliases.

@@ -3,7 +3,7 @@
 use std::{
     convert::Infallible,
     pin::Pin,
-    sync::Arc,
+    sync::{Arc, OnceLock},
     task::{Context, Poll},
 };
 
@@ -22,8 +22,10 @@ use super::{
     accept, body,
     control::Controls,
     drain::Refusal,
+    form::BodyReader,
     json::JsonArguments,
     location,
+    prepared::{self, Prepared},
     respond::{Responder, Surface},
 };
 use crate::{
@@ -37,18 +39,29 @@ use crate::{
     headers,
     principal::Principal,
     spec::{Location, Method, OperationSpec, Versions},
+    supplement::Supplement,
     telemetry::{
         self, TraceContext,
         audit::{Given, Record, is_change, is_denial},
     },
 };
 
-/// An operation under one of its paths.
+/// The service of a [`ServedOperation`].
 #[derive(Clone)]
-pub(super) struct OperationService {
-    surface: Arc<Surface>,
-    spec: &'static OperationSpec,
+pub(super) struct OperationService(Arc<ServedOperation>);
+
+/// An operation under one of its paths, with the facts about it that each request needs.
+pub(super) struct ServedOperation {
+    pub(super) surface: Arc<Surface>,
+    pub(super) spec: &'static OperationSpec,
+    pub(super) supplement: &'static Supplement,
     template: &'static str,
+    /// True if the audit records each request.
+    is_change: bool,
+    /// True if requests begin with the steps in [`prepared`].
+    is_prepared: bool,
+    /// Created by the first request, if the operation reads forms or files.
+    pub(super) body_reader: OnceLock<BodyReader>,
 }
 
 impl OperationService {
@@ -57,15 +70,25 @@ impl OperationService {
         spec: &'static OperationSpec,
         template: &'static str,
     ) -> Self {
-        Self { surface, spec, template }
+        let mut route = ServedOperation {
+            surface,
+            spec,
+            supplement: spec.supplement(),
+            template,
+            is_change: is_change(spec),
+            is_prepared: false,
+            body_reader: OnceLock::new(),
+        };
+        route.is_prepared = prepared::is_needed(&route);
+        Self(Arc::new(route))
     }
 
     pub(super) fn method(&self) -> Method {
-        self.spec.method
+        self.0.spec.method
     }
 
     pub(super) fn versions(&self) -> Versions {
-        self.spec.versions
+        self.0.spec.versions
     }
 }
 
@@ -88,48 +111,66 @@ impl OperationService {
     /// small requests.
     #[inline]
     pub(super) fn answer(&self, request: Request) -> Running {
-        let spec = self.spec;
-        let template = self.template;
-        let responder = Responder::new(Arc::clone(&self.surface), request.headers());
-        let context = match self.context(&responder, &request) {
+        let route = &*self.0;
+        let spec = route.spec;
+        let responder = Responder::new(Arc::clone(&route.surface), request.headers());
+        if route.is_prepared {
+            return Running::Reading(Box::pin(prepared::answer(
+                Arc::clone(&self.0),
+                request,
+                responder,
+            )));
+        }
+        let context = match route.context(&responder, &request) {
             Ok(context) => context,
-            Err(error) => {
-                telemetry::refused(self.surface.node(), spec, responder.request_id(), &error);
-                self.audit_refusal(&request, &responder, &error);
-                let response = responder.outcome(spec, Err(error));
-                return Running::Refused(Refusal::new(request, response));
-            }
+            Err(error) => return Running::Refused(route.refuse(request, &responder, error)),
         };
         let is_plain = !spec.has_body()
             && request.body().is_end_stream()
             && !spec.is_long()
             && !spec.is_stream()
-            && !is_audited(spec, &context)
+            && !route.is_audited(&context)
             && hidden_member(spec, context.principal()).is_none()
             && request.extensions().get::<JsonArguments>().is_none();
         if !is_plain {
-            return Running::Reading(Box::pin(in_steps(
-                spec, template, context, request, responder,
-            )));
+            let steps = in_steps(Arc::clone(&self.0), context, request, responder, None);
+            return Running::Reading(Box::pin(steps));
         }
-        let arguments = arguments(template, request.uri(), request.headers(), &[]);
+        let arguments = arguments(route.template, request.uri(), request.headers(), &[]);
         Running::Operation { future: dispatch(spec, context, arguments), spec, responder }
     }
+}
 
+impl ServedOperation {
+    /// Counts and records a request that is refused before its body is read, and returns the future of its response.
     #[cold]
-    fn audit_refusal(&self, request: &Request, responder: &Responder, error: &OperationError) {
+    pub(super) fn refuse(
+        &self,
+        request: Request,
+        responder: &Responder,
+        error: OperationError,
+    ) -> Refusal {
         let node = self.surface.node();
-        if let Some(queue) = node.audit().filter(|_| is_denial(error) || is_change(self.spec)) {
+        telemetry::refused(node, self.spec, responder.request_id(), &error);
+        // The users of a program are refused all day, and would hide the attempts on closed operations.
+        let is_attempt = is_denial(&error) && !self.supplement.audience.is_open();
+        if let Some(queue) = node.audit().filter(|_| is_attempt || self.is_change) {
             let caller = request.extensions().get().cloned().unwrap_or_else(Principal::nobody);
-            let record = Record::refusal(caller, request.uri(), error);
+            let record = Record::refusal(caller, request.uri(), &error);
             queue.add(record.of(self.spec, node, responder.request_id()));
         }
+        Refusal::new(request, responder.outcome(self.spec, Err(error)))
+    }
+
+    fn is_audited(&self, context: &NodeContext) -> bool {
+        self.is_change && context.node.audit().is_some() && !context.invocation.is_dry_run
     }
 
     /// Creates the context of the invocation before its arguments are read. Authorisation comes
     /// first: if the caller may not call the operation, the content of the request does not matter,
     /// and no body is read into memory.
-    fn context(
+    #[inline]
+    pub(super) fn context(
         &self,
         responder: &Responder,
         request: &Request,
@@ -140,7 +181,10 @@ impl OperationService {
         if let Some(arguments) = request.extensions().get::<JsonArguments>() {
             arguments.check(self.spec)?;
         }
-        accept::check(self.spec.answers, request.headers())?;
+        // A type of answer may have many media types, or none.
+        if self.supplement.answer.is_none() {
+            accept::check(self.spec.answers, request.headers())?;
+        }
         let controls = Controls::read(self.spec, self.surface.node().mode, request.headers())?;
         let registry = self.surface.registry();
         registry.admit_version(
@@ -162,55 +206,68 @@ impl OperationService {
     }
 }
 
-fn is_audited(spec: &OperationSpec, context: &NodeContext) -> bool {
-    context.node.audit().is_some() && is_change(spec) && !context.invocation.is_dry_run
-}
-
 /// Reads the body, runs the operation, records it in the audit, and fits the answer to its caller.
-async fn in_steps(
-    spec: &'static OperationSpec,
-    template: &'static str,
+#[expect(
+    clippy::manual_async_fn,
+    reason = "the future of an `async fn` would hold each argument twice"
+)]
+pub(super) fn in_steps(
+    route: Arc<ServedOperation>,
     context: NodeContext,
     request: Request,
     responder: Responder,
-) -> Response {
-    let hidden = hidden_member(spec, context.principal());
-    let listener = spec.is_stream().then(|| Box::new(context.principal().clone()));
-    let queue = responder.node().audit().filter(|_| is_audited(spec, &context));
-    let mut audited = queue.map(|queue| Audited { queue, record: None });
-    let mut outcome = read_and_dispatch(spec, template, context, request, audited.as_mut()).await;
-    let is_unwritten = match (queue, audited.as_mut().and_then(|audited| audited.end(&outcome))) {
-        (Some(queue), Some(ticket)) => !queue.written(ticket).await,
-        _ => false,
-    };
-    if hidden.is_some() || listener.is_some() {
-        outcome = outcome
-            .and_then(|answered| for_caller(answered, hidden, listener.map(|caller| *caller)));
+    mut prepared: Option<Box<Prepared>>,
+) -> impl Future<Output = Response> {
+    async move {
+        let spec = route.spec;
+        let hidden = hidden_member(spec, context.principal());
+        let listener = spec.is_stream().then(|| Box::new(context.principal().clone()));
+        let queue = responder.node().audit().filter(|_| route.is_audited(&context));
+        let mut audited = queue.map(|queue| Audited { queue, record: None });
+        let mut outcome =
+            read_and_dispatch(&route, context, request, audited.as_mut(), prepared.as_deref_mut())
+                .await;
+        let is_unwritten = match (queue, audited.as_mut().and_then(|audited| audited.end(&outcome)))
+        {
+            (Some(queue), Some(ticket)) => !queue.written(ticket).await,
+            _ => false,
+        };
+        if hidden.is_some() || listener.is_some() {
+            outcome = outcome
+                .and_then(|answered| for_caller(answered, hidden, listener.map(|caller| *caller)));
+        }
+        if let (Some(prepared), Ok(Answered { reply: Reply::Http(reply), .. })) =
+            (&prepared, &mut outcome)
+        {
+            prepared.finish(spec, reply);
+        }
+        let run = outcome.as_ref().ok().filter(|_| spec.is_long());
+        let location = run.and_then(|answered| location::of_run(route.template, &answered.reply));
+        let mut response = responder.outcome(spec, outcome);
+        if let Some(location) = location {
+            response.headers_mut().insert(LOCATION, location);
+        }
+        if is_unwritten {
+            response.headers_mut().insert(headers::AUDIT, HeaderValue::from_static("unwritten"));
+        }
+        response
     }
-    let run = outcome.as_ref().ok().filter(|_| spec.is_long());
-    let location = run.and_then(|answered| location::of_run(template, &answered.reply));
-    let mut response = responder.outcome(spec, outcome);
-    if let Some(location) = location {
-        response.headers_mut().insert(LOCATION, location);
-    }
-    if is_unwritten {
-        response.headers_mut().insert(headers::AUDIT, HeaderValue::from_static("unwritten"));
-    }
-    response
 }
 
 async fn read_and_dispatch(
-    spec: &'static OperationSpec,
-    template: &'static str,
+    route: &ServedOperation,
     context: NodeContext,
     request: Request,
     audited: Option<&mut Audited<'_>>,
+    mut prepared: Option<&mut Prepared>,
 ) -> Result<Answered, OperationError> {
+    let ServedOperation { spec, template, .. } = *route;
     let (parts, body) = request.into_parts();
     let object = parts.extensions.get::<JsonArguments>();
-    let mut bytes = match object {
-        Some(JsonArguments(object)) => Ok(object.clone()),
-        None => read(spec, &parts.headers, body, context.invocation.deadline).await,
+    let mut bytes = match (object, &mut prepared) {
+        (Some(JsonArguments(object)), _) => Ok(object.clone()),
+        (None, Some(prepared)) => std::mem::replace(&mut prepared.body, Ok(Bytes::new())),
+        (None, None) => read(spec, &parts.headers, body, context.invocation.deadline).await,
     };
     if let Some(audited) = audited {
         let given = match (&bytes, object) {
@@ -235,9 +292,27 @@ async fn read_and_dispatch(
         Some(_) => Arguments::Json(&bytes),
         None => arguments(template, &parts.uri, &parts.headers, &bytes),
     };
-    let running = dispatch(spec, context, arguments);
+    let is_json = object.is_some();
+    let running = match prepared {
+        Some(prepared) => {
+            std::mem::take(&mut prepared.uploads).lend(|| dispatch(spec, context, arguments))
+        }
+        None => dispatch(spec, context, arguments),
+    };
     drop((parts, bytes));
-    running.await
+    running.await.map_err(|error| if is_json { error } else { in_terms_of_body(spec, error) })
+}
+
+/// Names the violations of a body that is one argument by their fields, because a client has never seen the name of that
+/// argument. Arsenal's own operations keep it: their commands have a flag of this name.
+#[cold]
+fn in_terms_of_body(spec: &OperationSpec, error: OperationError) -> OperationError {
+    let whole_body =
+        spec.parameters.iter().find(|parameter| parameter.location == Location::WholeBody);
+    match whole_body.filter(|_| !spec.is_built_in()) {
+        Some(parameter) => error.without_argument_name(parameter.name),
+        None => error,
+    }
 }
 
 /// Removes the members that the caller may not see, and lets a stream end with the access of its listener.
@@ -261,13 +336,13 @@ fn for_caller(
 }
 
 /// Returns the body that the operation reads; empty if it reads none.
-async fn read(
+pub(super) async fn read(
     spec: &OperationSpec,
     headers: &HeaderMap,
     body: Body,
     deadline: Instant,
 ) -> Result<Bytes, OperationError> {
-    let bytes = body::read(headers, body, spec, deadline).await?;
+    let bytes = body::read(headers, body, body::Expected::of(spec), deadline).await?;
     if spec.has_body() {
         return Ok(bytes);
     }

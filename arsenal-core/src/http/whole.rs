@@ -9,7 +9,7 @@ use bytes::Bytes;
 use http_body_util::BodyExt as _;
 use tokio::time::timeout;
 
-use super::drain;
+use super::{body::incomplete, drain};
 use crate::{
     error::{Code, OperationError},
     limits::BODY_READ_MAX,
@@ -46,10 +46,7 @@ async fn read(body: &mut Body, bytes_max: usize) -> Result<Bytes, OperationError
     while bytes.len() <= bytes_max
         && let Some(frame) = body.frame().await
     {
-        let frame = frame.map_err(|error| {
-            OperationError::new(Code::Malformed, "the body was not received completely")
-                .because(error)
-        })?;
+        let frame = frame.map_err(incomplete)?;
         if let Ok(data) = frame.into_data() {
             bytes.extend_from_slice(&data);
         }

@@ -1,13 +1,13 @@
 //! The response of an operation that succeeds.
 
-use schemars::{JsonSchema as _, Schema, SchemaGenerator};
-use serde_json::{Value, json};
+use schemars::{JsonSchema as _, SchemaGenerator};
+use serde_json::{Map, Value, json};
 
 use super::{frame, schemas::Schemas};
 use crate::{
     answer::{
         DRY_RUN_MEDIA_TYPE, DryRun, EVENTS_MEDIA_TYPE, FanOut, Gather, JSON_MEDIA_TYPE, NodeEvent,
-        Run,
+        Run, SchemaFn,
     },
     spec::{OperationSpec, Target},
 };
@@ -30,13 +30,9 @@ const EVENTS_OF_ALL: &str = "Server-sent events of all nodes, as they happen. A 
 const RUN: &str = "The run, which goes on. `GET /api/v1/operations/runs/{id}` has its progress, and in \
     the end its `result` or its `error`.";
 
-type SchemaFn = fn(&mut SchemaGenerator) -> Schema;
-
 /// Returns the response object.
 pub(super) fn response(spec: &'static OperationSpec, schemas: &mut Schemas) -> Value {
-    let names = frame::ANSWER_HEADERS.into_iter().chain(frame::OUTCOME_HEADERS);
-    let names = names.chain(frame::outcome_headers_of(spec));
-    let mut headers = frame::header_refs(names);
+    let mut headers = usual_headers(spec);
     if spec.is_long() {
         let about = "The address of the run, relative to that of the request.";
         let location = json!({ "description": about, "schema": { "type": "string" } });
@@ -51,6 +47,14 @@ pub(super) fn response(spec: &'static OperationSpec, schemas: &mut Schemas) -> V
         members.insert(String::from("content"), content);
     }
     response
+}
+
+/// Returns the headers of each success. The public is told only of those that the operation has asked for.
+pub(super) fn usual_headers(spec: &OperationSpec) -> Map<String, Value> {
+    let of_arsenal = frame::ANSWER_HEADERS.into_iter().chain(frame::OUTCOME_HEADERS);
+    frame::header_refs(
+        of_arsenal.filter(|_| !spec.is_open()).chain(frame::outcome_headers_of(spec)),
+    )
 }
 
 /// Returns the response of any operation to a dry run. It is documented once: a second type of
@@ -103,7 +107,7 @@ pub(super) fn schema(spec: &'static OperationSpec, schemas: &mut Schemas) -> Val
 
 /// Returns the schema of an operation's output. Client generators fail on a type that is only
 /// `null`, such as that of `()`.
-fn output(schema: SchemaFn, schemas: &mut Schemas) -> Value {
+pub(super) fn output(schema: SchemaFn, schemas: &mut Schemas) -> Value {
     let schema = schemas.of(schema);
     if schema == json!({ "type": "null" }) {
         return json!({ "description": "No value: `null`." });

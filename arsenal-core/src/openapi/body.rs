@@ -8,12 +8,10 @@ use super::{
     schemas::{IS_ENFORCED, Schemas, has_rules},
 };
 use crate::{
-    answer::JSON_MEDIA_TYPE,
+    media_types::{BYTES_MEDIA_TYPE, MULTIPART_MEDIA_TYPE},
+    request::UPLOAD_KEYWORD,
     spec::{Location, OperationSpec, Parameter, Rule},
 };
-
-/// The media type of a raw body that may have any type.
-const BYTES: &str = "application/octet-stream";
 
 /// The description of a body whose fields are the parameters. Other programs recognise such a body by this text.
 pub(crate) const FIELDS_DESCRIPTION: &str = "The arguments.";
@@ -24,25 +22,42 @@ pub(super) fn request_body(spec: &'static OperationSpec, schemas: &mut Schemas) 
     let mut in_body = spec.parameters.iter().filter(|parameter| parameter.location.is_in_body());
     let is_required = in_body.clone().any(Parameter::is_required);
     let alone = in_body.find(|parameter| parameter.location != Location::Body);
-    let (media_type, description, schema) = match alone {
-        Some(raw) if raw.location == Location::RawBody => {
-            (raw.media_type.unwrap_or(BYTES), parameter::description(raw), bytes(raw))
-        }
+    let formats = spec.supplement().body_formats;
+    let (media_types, description, schema) = match alone {
+        Some(raw) if raw.location == Location::RawBody || formats.upload => (
+            vec![raw.media_type.unwrap_or(BYTES_MEDIA_TYPE)],
+            parameter::description(raw),
+            bytes(raw, formats.upload),
+        ),
         Some(whole) => {
             let schema = schemas.of(|generator| parameter::property(whole, generator));
-            (JSON_MEDIA_TYPE, parameter::description(whole), schema)
+            (formats.media_types(), parameter::description(whole), schema)
         }
         None => {
             let fields = spec.parameters.iter().filter(|p| p.location == Location::Body);
             let schema = schemas.of(|generator| object(fields, |_| false, generator));
-            (JSON_MEDIA_TYPE, String::from(FIELDS_DESCRIPTION), schema)
+            (formats.media_types(), String::from(FIELDS_DESCRIPTION), schema)
         }
     };
-    json!({
-        "description": description,
-        "required": is_required,
-        "content": { media_type: { "schema": schema } },
-    })
+    let content = media_types.into_iter().map(|media_type| {
+        let mut schema = schema.clone();
+        if media_type == MULTIPART_MEDIA_TYPE {
+            files_as_parts(&mut schema);
+        }
+        (media_type, json!({ "schema": schema }))
+    });
+    json!({ "description": description, "required": is_required, "content": content.collect::<Value>() })
+}
+
+/// Replaces the schema of each file, which describes it as JSON, by that of a part with bytes.
+fn files_as_parts(schema: &mut Value) {
+    let Value::Object(keywords) = schema else { return };
+    if keywords.contains_key(UPLOAD_KEYWORD) {
+        keywords.retain(|keyword, _| !["properties", "required"].contains(&keyword.as_str()));
+        keywords.insert(String::from("type"), "string".into());
+        keywords.insert(String::from("format"), "binary".into());
+    }
+    keywords.values_mut().for_each(files_as_parts);
 }
 
 /// Returns the schema of an object with these fields and no others. `may_skip` is true for the names
@@ -81,8 +96,12 @@ pub(crate) fn object(
 }
 
 /// Returns the schema of a raw body, whose length is counted in bytes.
-fn bytes(parameter: &Parameter) -> Value {
-    let mut schema = json!({ "type": "string", "format": "binary" });
+fn bytes(parameter: &Parameter, is_upload: bool) -> Value {
+    let mut schema = if is_upload {
+        json!({ "type": "string", "format": "binary", UPLOAD_KEYWORD: true })
+    } else {
+        json!({ "type": "string", "format": "binary" })
+    };
     for rule in parameter.rules {
         if let Rule::Length { min, max } = rule
             && let Some(keywords) = schema.as_object_mut()

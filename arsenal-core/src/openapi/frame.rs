@@ -8,7 +8,7 @@ use utoipa::openapi::{
     tag::TagBuilder,
 };
 
-use super::schemas::keywords;
+use super::{schemas::keywords, security::security_schemes};
 use crate::{
     headers::shown::{
         DEADLINE_MS, DEPRECATION, DRY_RUN, IDEMPOTENCY_REPLAYED, MODE, NODE, PARTIAL, REQUEST_ID,
@@ -56,7 +56,7 @@ pub(super) const DRY_RUN_RESPONSE: &str = "DryRun";
 
 /// The address of the server: the location of the document itself, whatever prefix a program has
 /// mounted it under.
-const HERE: &str = ".";
+pub(super) const HERE: &str = ".";
 
 /// Returns the document without paths and schemas.
 pub(super) fn frame(registry: &Registry) -> Map<String, Value> {
@@ -66,8 +66,9 @@ pub(super) fn frame(registry: &Registry) -> Map<String, Value> {
     } else {
         (ABOUT, TOKEN)
     };
-    let info = InfoBuilder::new().title(title).version(version).description(Some(about)).build();
-    let tags = tags(registry).map(|tag| TagBuilder::new().name(tag).build());
+    let about = if registry.is_for_outsiders() { None } else { Some(about) };
+    let info = InfoBuilder::new().title(title).version(version).description(about).build();
+    let tags = tags(registry).into_iter().map(|tag| TagBuilder::new().name(tag).build());
     let bearer = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).description(Some(token)).build();
     let frame = OpenApiBuilder::new()
         .info(info)
@@ -79,7 +80,18 @@ pub(super) fn frame(registry: &Registry) -> Map<String, Value> {
         .build();
     let frame = serde_json::to_value(frame).expect("utoipa's model is plain data");
     let mut frame = keywords(frame);
-    let dry_runs = if registry.is_standalone() {
+    if let Some(Value::Object(schemes)) =
+        frame.get_mut("components").and_then(|all| all.get_mut("securitySchemes"))
+    {
+        if registry.is_for_outsiders() {
+            schemes.clear();
+        }
+        schemes.extend(security_schemes(registry.schemes()));
+    }
+    if let Some(head) = registry.head() {
+        head.apply(&mut frame);
+    }
+    let dry_runs = if registry.is_standalone() || registry.is_for_outsiders() {
         json!({ "parameter": control_ref(DRY_RUN) })
     } else {
         json!({ "parameter": control_ref(DRY_RUN), "response": response_ref(DRY_RUN_RESPONSE) })
@@ -89,11 +101,25 @@ pub(super) fn frame(registry: &Registry) -> Map<String, Value> {
 }
 
 /// Returns all tags. Those of the program's own operations come first.
-fn tags(registry: &Registry) -> impl Iterator<Item = &'static str> {
+fn tags(registry: &Registry) -> Vec<&'static str> {
     let is_built_in = |specs: &[&OperationSpec]| specs.iter().all(|spec| spec.is_built_in());
     let (built_in, own): (Vec<_>, Vec<_>) =
         registry.by_tag().into_iter().partition(|(_, specs)| is_built_in(specs));
-    own.into_iter().chain(built_in).map(|(tag, _)| tag)
+    let mut tags = Vec::new();
+    for tag in own.into_iter().chain(built_in).flat_map(|(_, specs)| specs).flat_map(tags_of) {
+        if !tags.contains(tag) {
+            tags.push(*tag);
+        }
+    }
+    tags
+}
+
+/// Returns the tags under which the document lists an operation.
+pub(super) fn tags_of(spec: &OperationSpec) -> &[&'static str] {
+    match spec.supplement().openapi.tags {
+        [] => std::slice::from_ref(&spec.tag),
+        of_contract => of_contract,
+    }
 }
 
 /// Returns the response headers that announce the deprecation and the removal of an operation, if

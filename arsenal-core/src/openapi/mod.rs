@@ -9,29 +9,43 @@ mod document;
 #[cfg(feature = "swagger")]
 mod examples;
 mod frame;
+mod head;
+mod lenient;
 mod names;
 mod no_cluster;
 mod operation;
+mod own_errors;
 mod parameter;
 mod plain;
 mod problems;
 mod referenced;
 mod references;
 mod schemas;
+mod security;
 mod shared;
 mod standalone;
 mod three_zero;
 mod twofold;
 mod type_paths;
+mod typed_answer;
 
 #[cfg(test)]
 mod tests;
 
 pub(crate) use body::{FIELDS_DESCRIPTION, object};
+#[doc(hidden)]
+pub use document::unfinished;
 pub use document::{document, document_3_0};
 #[cfg(feature = "swagger")]
 pub(crate) use examples::{Live, fill, sources};
+#[doc(hidden)]
+pub use head::BASE_PATH;
+pub use head::DocumentHead;
+#[cfg(feature = "routes")]
+pub(crate) use head::finish;
 pub(crate) use schemas::{Contract, IS_ENFORCED, Schemas};
+#[doc(hidden)]
+pub use security::security_schemes;
 pub use standalone::{input_schema, output_schema, parameters_schema, read_schema, written_schema};
 #[cfg(feature = "routes")]
 pub(crate) use three_zero::lower;

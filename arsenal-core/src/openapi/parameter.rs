@@ -9,16 +9,17 @@ use super::{
 };
 use crate::{
     lean::CollectInserting as _,
+    path_template::{self, Segment},
     schema::SchemaNode,
     spec::{Location, Number, Parameter, Rule},
 };
 
-/// Returns the parameter object of a value in path, query or header.
-pub(super) fn parameter(parameter: &Parameter, schemas: &mut Schemas) -> Value {
+/// Returns the parameter object of a value in path, query, header or cookie. `template` is the path of its operation.
+pub(super) fn parameter(parameter: &Parameter, template: &str, schemas: &mut Schemas) -> Value {
     let schema = schemas.of(|generator| schema(parameter, generator));
     let mut object = Map::from_iter([
         (String::from("name"), parameter.name.into()),
-        (String::from("in"), place(parameter.location).into()),
+        (String::from("in"), place(parameter).into()),
         (String::from("required"), parameter.is_required().into()),
         (String::from("description"), description(parameter).into()),
         (String::from("schema"), without_null(schema)),
@@ -27,6 +28,9 @@ pub(super) fn parameter(parameter: &Parameter, schemas: &mut Schemas) -> Value {
         object.insert(String::from("example"), example());
     }
     object.extend(deprecated(parameter));
+    if path_template::segments(template).last() == Some(Segment::Wildcard(parameter.name)) {
+        object.insert(String::from("x-arsenal-wildcard"), true.into());
+    }
     Value::Object(object)
 }
 
@@ -54,8 +58,9 @@ fn deprecated(parameter: &Parameter) -> Option<(String, Value)> {
     parameter.is_deprecated.then(|| (String::from("deprecated"), true.into()))
 }
 
-fn place(location: Location) -> &'static str {
-    match location {
+fn place(parameter: &Parameter) -> &'static str {
+    match parameter.location {
+        Location::Header if parameter.is_cookie() => "cookie",
         Location::Path => "path",
         Location::Header => "header",
         Location::Query | Location::Body | Location::WholeBody | Location::RawBody => "query",
@@ -134,7 +139,7 @@ fn is_list(schema: SchemaNode<'_>) -> bool {
 }
 
 /// Removes null from a schema. In path, query and header a value is absent or present, never null.
-fn without_null(schema: Value) -> Value {
+pub(super) fn without_null(schema: Value) -> Value {
     let Value::Object(mut keywords) = schema else { return schema };
     if let Some(Value::Array(kinds)) = keywords.get_mut("type") {
         kinds.retain(|kind| kind != "null");

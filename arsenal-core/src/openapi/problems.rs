@@ -4,7 +4,10 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
-use super::frame;
+use super::{
+    frame,
+    schemas::{Schemas, keywords},
+};
 use crate::{
     error::PROBLEM_MEDIA_TYPE,
     headers::shown::{IDEMPOTENCY_REPLAYED, RETRY_AFTER},
@@ -147,6 +150,33 @@ pub(super) fn responses(spec: &OperationSpec) -> Map<String, Value> {
         (status.to_owned(), response)
     };
     by_status.into_iter().map(response).collect_inserting()
+}
+
+/// Adds the fields that the operation's own errors carry to the schemas of their responses. No field is required, because other
+/// errors may have the same status.
+pub(super) fn add_fields(
+    spec: &OperationSpec,
+    responses: &mut Map<String, Value>,
+    schemas: &mut Schemas,
+) {
+    let Some(fields_of) = spec.supplement().error_fields else { return };
+    for (status, cases) in own_cases(spec) {
+        let mut properties = Map::new();
+        for case in cases {
+            let mut fields =
+                schemas.of(|generator| fields_of(case.code, generator).unwrap_or_default());
+            properties.extend(
+                fields.get_mut("properties").map(Value::take).map(keywords).unwrap_or_default(),
+            );
+        }
+        let content = responses.get_mut(&status).and_then(|response| response.get_mut("content"));
+        let schema =
+            content.and_then(|content| content.get_mut(PROBLEM_MEDIA_TYPE)?.get_mut("schema"));
+        if let Some(schema) = schema.filter(|_| !properties.is_empty()) {
+            *schema =
+                json!({ "allOf": [schema.take(), { "type": "object", "properties": properties }] });
+        }
+    }
 }
 
 /// Returns the errors of the operation's own type, by status.

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{error::whence, places, routes, schemas, unenforced, values};
+use super::{error::whence, openness, places, routes, schemas, unenforced, values};
 use crate::{
     answer::Gather,
     spec::{Location, OperationSpec, Parameter, Rule, Target},
@@ -32,6 +32,7 @@ pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
         problems.extend(found.map(|problem| format!("{}: {problem}", whence(spec))));
     }
     problems.extend(unknown_replacements(operations));
+    problems.extend(openness::problems(operations));
     problems.extend(places::problems(operations));
     problems.extend(schemas::problems(operations));
     problems.extend(unenforced::problems(operations));

@@ -4,6 +4,7 @@
 mod checks;
 mod columns;
 mod error;
+mod openness;
 mod places;
 mod precedence;
 mod routes;
@@ -14,7 +15,7 @@ mod unenforced;
 mod values;
 mod versions;
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
 pub use error::RegistryError;
 #[doc(hidden)]
@@ -22,11 +23,14 @@ pub use precedence::Replacement;
 pub use routes::{DASHBOARD_PATH, OWN_PATHS};
 pub use versions::TooNew;
 
+use self::openness::Openness;
 use crate::{
     answer::RUNS_PATH,
     context::Services,
+    error::ErrorFormat,
     lean::SharedSort as _,
     nearest,
+    openapi::DocumentHead,
     spec::{OperationSpec, Registration, Target, Version},
 };
 
@@ -41,6 +45,11 @@ pub struct Registry {
     is_standalone: bool,
     /// Set if the operations are no commands of the program itself.
     lacks_commands: bool,
+    openness: Arc<Openness>,
+    /// Set in the excerpt for callers without a token of Arsenal.
+    is_for_outsiders: bool,
+    error_format: Option<ErrorFormat>,
+    head: Option<Arc<DocumentHead>>,
 }
 
 impl Registry {
@@ -86,7 +95,8 @@ impl Registry {
         let problems = checks::problems(&operations);
         let api_version = versions::newest(&operations);
         RegistryError::unless_empty(problems)?;
-        Ok(Self { operations, api_version, ..Self::default() })
+        let openness = Arc::new(Openness::of(&operations));
+        Ok(Self { operations, api_version, openness, ..Self::default() })
     }
 
     /// Creates the catalogue of a program without a cluster: its own linked operations. Its documents,
@@ -139,8 +149,10 @@ impl Registry {
     }
 
     /// Returns the name and the version that documents show: that of the API, if it has one.
-    pub(crate) fn title(&self) -> (&'static str, String) {
+    pub(crate) fn title(&self) -> (&str, String) {
         let (name, version) = self.program.unwrap_or(("Arsenal", env!("CARGO_PKG_VERSION")));
+        let name = self.head().and_then(|head| head.title.as_deref()).unwrap_or(name);
+        let version = self.head().and_then(|head| head.version.as_deref()).unwrap_or(version);
         (name, self.api_version.map_or_else(|| version.to_owned(), |version| version.to_string()))
     }
 
@@ -161,13 +173,25 @@ impl Registry {
     #[doc(hidden)]
     #[must_use]
     pub fn only(&self, specs: impl IntoIterator<Item = &'static OperationSpec>) -> Self {
-        Self { operations: specs.into_iter().collect(), ..*self }
+        Self {
+            operations: specs.into_iter().collect(),
+            openness: Arc::clone(&self.openness),
+            error_format: self.error_format.clone(),
+            head: self.head.clone(),
+            ..*self
+        }
     }
 
     /// Returns the operation with this name.
     pub fn get(&self, name: &str) -> Option<&'static OperationSpec> {
         let index = self.operations.binary_search_by(|spec| spec.name.cmp(name)).ok()?;
         self.operations.get(index).copied()
+    }
+
+    /// Returns true if an operation has exactly this path, so that Arsenal must leave it to the program.
+    #[doc(hidden)]
+    pub fn has_path(&self, path: &str) -> bool {
+        self.operations.iter().any(|spec| spec.path == path || spec.aliases.contains(&path))
     }
 
     /// Returns the operations of each tag, sorted by tag and by name.
@@ -222,7 +246,7 @@ impl Registry {
 }
 
 fn registered() -> impl Iterator<Item = &'static OperationSpec> {
-    inventory::iter::<Registration>().map(|entry| entry.0)
+    inventory::iter::<Registration>().map(|entry| entry.spec)
 }
 
 /// Returns true for the operations that list, follow and cancel runs.

@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::error::whence;
-use crate::spec::OperationSpec;
+use crate::{
+    path_template::{self, Segment},
+    spec::OperationSpec,
+};
 
 /// Paths that a node serves itself; no operation may use them.
 pub const OWN_PATHS: [&str; 4] = ["/openapi.json", "/openapi-3.0.json", "/docs", "/metrics"];
@@ -33,14 +36,16 @@ pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
             taken.push((template, spec));
         }
     }
+    problems.extend(wildcard_conflicts(operations));
     problems
 }
 
 /// Returns true if two operations cannot be served together: they have the same route, or spell one path in two ways.
 pub(super) fn share_a_route(one: &OperationSpec, other: &OperationSpec) -> bool {
     let has_same_method = one.method == other.method && one.versions.overlap(other.versions);
-    let is_same_segment =
-        |(one, other): (&str, &str)| one == other || (is_capture(one) && is_capture(other));
+    let is_same_segment = |(one, other): (&str, &str)| {
+        without_name(Segment::of(one)) == without_name(Segment::of(other))
+    };
     templates(one).any(|path| {
         templates(other).any(|other_path| {
             let is_same_path = path.split('/').count() == other_path.split('/').count()
@@ -80,16 +85,47 @@ fn conflict(
 
 /// `/nodes/{node}` → `/nodes/{}`.
 fn erased(template: &str) -> String {
-    let erase = |segment| if is_capture(segment) { "{}" } else { segment };
-    template.split('/').map(erase).collect::<Vec<_>>().join("/")
+    path_template::fill(template, |segment, _name| {
+        String::from(if matches!(segment, Segment::Wildcard(_)) { "{*}" } else { "{}" })
+    })
 }
 
-fn is_capture(segment: &str) -> bool {
-    segment.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).is_some_and(is_name)
+const fn without_name(segment: Segment<'_>) -> Segment<'_> {
+    match segment {
+        Segment::Fixed(_) => segment,
+        Segment::Capture { prefix, suffix, .. } => Segment::Capture { prefix, name: "", suffix },
+        Segment::Wildcard(_) => Segment::Wildcard(""),
+    }
+}
+
+/// Reports each wildcard in whose place another path has a capture. The router takes only one of the two there.
+fn wildcard_conflicts(operations: &[&'static OperationSpec]) -> Vec<String> {
+    let all = || {
+        operations.iter().flat_map(|spec| templates(spec).map(move |template| (*spec, template)))
+    };
+    let mut problems = Vec::new();
+    for (spec, template) in all().filter(|(_, template)| path_template::has_wildcard(template)) {
+        let with_capture = path_template::router_pattern(&template.replace("/{*", "/{"));
+        let has_capture_there = |other: &str| {
+            let pattern = path_template::router_pattern(other);
+            pattern
+                .strip_prefix(&with_capture)
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        };
+        if let Some((other, other_template)) = all().find(|(_, other)| has_capture_there(other)) {
+            problems.push(format!(
+                "{} has the path `{template}`, and {} captures a segment in the place of its wildcard: `{other_template}`",
+                whence(spec),
+                whence(other),
+            ));
+        }
+    }
+    problems
 }
 
 fn is_name(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
+    !text.is_empty()
+        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte))
 }
 
 /// Returns the reason why the router could not serve the template.
@@ -103,21 +139,31 @@ fn template_problem(template: &str) -> Option<&'static str> {
     if OWN_PATHS.iter().chain([&DASHBOARD_PATH]).any(is_below) {
         return Some("is served by Arsenal itself");
     }
-    rest.split('/').find_map(segment_problem)
+    // Only the last segment may be empty or a wildcard.
+    let (leading, last) =
+        rest.rsplit_once('/').map_or((None, rest), |(leading, last)| (Some(leading), last));
+    let mut leading = leading.into_iter().flat_map(|leading| leading.split('/'));
+    let misplaced = leading.find_map(|segment| match Segment::of(segment) {
+        Segment::Fixed("") => Some("has an empty segment"),
+        Segment::Wildcard(_) => Some("has a wildcard before its end"),
+        Segment::Fixed(_) | Segment::Capture { .. } => segment_problem(segment),
+    });
+    misplaced.or_else(|| segment_problem(last))
 }
 
 fn segment_problem(segment: &str) -> Option<&'static str> {
-    if segment.is_empty() {
-        Some("has an empty segment")
-    } else if is_capture(segment) {
-        None
-    } else if segment.contains(['{', '}']) {
-        Some("has a segment that is neither plain text nor one `{name}`")
-    } else if segment.starts_with([':', '*']) {
-        Some("has a segment that starts with `:` or `*`; write `{name}`")
-    } else {
-        None
-    }
+    let has_braces = |text: &str| text.contains(['{', '}']);
+    let is_well_formed = match Segment::of(segment) {
+        Segment::Fixed(text) if text.starts_with([':', '*']) => {
+            return Some("has a segment that starts with `:` or `*`; write `{name}`");
+        }
+        Segment::Fixed(text) => !has_braces(text),
+        Segment::Capture { prefix, name, suffix } => {
+            is_name(name) && !has_braces(prefix) && !has_braces(suffix)
+        }
+        Segment::Wildcard(name) => is_name(name),
+    };
+    (!is_well_formed).then_some("has a segment that is neither plain text nor has one `{name}`")
 }
 
 #[cfg(test)]

@@ -81,7 +81,7 @@ impl Registry {
     pub(crate) fn those_of(&self, version: Option<Version>) -> Self {
         let operations = self.operations.iter().copied();
         let has = |spec: &&OperationSpec| version.is_none_or(|version| spec.versions.has(version));
-        Self { operations: operations.filter(has).collect(), api_version: version, ..*self }
+        Self { api_version: version, ..self.only(operations.filter(has)) }
     }
 
     #[cold]

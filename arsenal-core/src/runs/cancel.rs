@@ -22,7 +22,8 @@ use crate::{
     name = "operation.cancel_run",
     timeout = "10s",
     rehearse = rehearse,
-    without_cluster
+    without_cluster,
+    for_run_owners
 )]
 async fn cancel_run(
     context: NodeContext,

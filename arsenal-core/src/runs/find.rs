@@ -15,6 +15,7 @@ use crate::{
     fan_out::call_peer,
     limits::RUN_KEPT,
     membership::{Member, NodeStatus},
+    principal::Role,
 };
 
 /// The time that another node gets for its answer, in addition to the time for which the request asks it to
@@ -58,11 +59,15 @@ pub(super) fn find(context: &NodeContext, text: &str) -> Result<RunLocation, Ope
             None => Err(unknown()),
         };
     }
+    // A caller of the program's own must not learn that others have started runs.
+    let is_outsider = context.principal().role() == Role::Nobody;
     match context.node.runs.get(&id) {
         Ok(record) => {
-            authorize_run(record.spec, &record.started_by, context.principal())?;
+            let access = authorize_run(record.spec, &record.started_by, context.principal());
+            access.map_err(|refusal| if is_outsider { unknown() } else { refusal })?;
             Ok(RunLocation::Local(record))
         }
+        Err(MissingRun::Forgotten) if is_outsider => Err(unknown()),
         Err(MissingRun::Lost) if context.registry().is_standalone() => Ok(RunLocation::Lost(lost(
             "this server was restarted, or another instance has the run",
         ))),

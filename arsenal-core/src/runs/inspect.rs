@@ -19,7 +19,8 @@ use crate::{
     "/api/v1/operations/runs/{id}",
     name = "operation.inspect_run",
     timeout = "35s",
-    without_cluster
+    without_cluster,
+    for_run_owners
 )]
 async fn inspect_run(
     context: NodeContext,

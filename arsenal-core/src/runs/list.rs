@@ -34,8 +34,14 @@ struct Runs {
 
 /// Lists the long operations that run, and those that have ended in the last hour.
 ///
-/// The list has only the runs of operations that the caller may start.
-#[operation(get, "/api/v1/operations/runs", name = "operation.list_runs", without_cluster)]
+/// The list has only the runs of operations that the caller may start. A user of the program sees only their own runs.
+#[operation(
+    get,
+    "/api/v1/operations/runs",
+    name = "operation.list_runs",
+    without_cluster,
+    for_run_owners
+)]
 async fn list_runs(
     context: NodeContext,
     /// Only the runs of this operation.

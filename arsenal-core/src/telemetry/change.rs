@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use tracing::Level;
 
-use super::{TraceContext, apart::Line, tally::Ending};
+use super::{TraceContext, apart::Line, audit::is_change, tally::Ending};
 use crate::{
     arguments::Arguments,
     context::{NodeContext, NodeParts},
     request_id::RequestId,
-    spec::{Access, OperationSpec},
+    spec::{Access, Method, OperationSpec},
 };
 
 /// The target of these lines in log filters.
@@ -48,6 +48,12 @@ pub(super) struct Change {
     path: String,
 }
 
+/// Returns true if the requests for an operation are listed: those that the audit records, and the reads of Arsenal's own that
+/// need more than read access.
+fn is_listed(spec: &OperationSpec) -> bool {
+    is_change(spec) || (spec.access != Access::Read && spec.is_built_in())
+}
+
 impl Change {
     /// Returns `None` for requests that only read, for dry runs, and if no log wants the request.
     pub(super) fn of(
@@ -56,10 +62,11 @@ impl Change {
         arguments: &Arguments<'_>,
     ) -> Option<Box<Self>> {
         let invocation = &context.invocation;
-        let changes = spec.access != Access::Read && !invocation.is_dry_run;
+        // Most requests are plain reads, and are known as such without a look at the supplement.
+        let is_plain_read = spec.access == Access::Read && spec.method == Method::Get;
         let is_wanted =
             || context.node.changes.is_some() || tracing::enabled!(target: TARGET, Level::INFO);
-        if !changes || !is_wanted() {
+        if is_plain_read || invocation.is_dry_run || !is_wanted() || !is_listed(spec) {
             return None;
         }
         let path = arguments.path(spec);

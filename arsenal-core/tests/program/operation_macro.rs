@@ -15,7 +15,7 @@ use http::HeaderMap;
 use serde_json::{Value, json, value::RawValue};
 
 fn spec(name: &str) -> &'static OperationSpec {
-    let mut all = inventory::iter::<Registration>.into_iter().map(|registration| registration.0);
+    let mut all = inventory::iter::<Registration>.into_iter().map(|registration| registration.spec);
     all.find(|spec| spec.name == name).unwrap_or_else(|| panic!("no operation `{name}`"))
 }
 

@@ -37,9 +37,35 @@ pub(super) struct Own {
     pub(super) code: String,
     pub(super) description: String,
     pub(super) suggestion: Option<LitStr>,
+    /// The fields that clients get.
+    pub(super) fields: Vec<SentField>,
     /// The span at which a second case with the same code is reported.
     span: Span,
 }
+
+/// A field of a case with `#[problem(fields)]`.
+pub(super) struct SentField {
+    pub(super) ident: Ident,
+    pub(super) ty: Type,
+    pub(super) description: String,
+}
+
+/// The members that a problem document has itself. Core has the same list.
+const RESERVED: [&str; 13] = [
+    "type",
+    "title",
+    "status",
+    "detail",
+    "instance",
+    "code",
+    "request_id",
+    "violations",
+    "failures",
+    "failures_omitted",
+    "cluster",
+    "suggestion",
+    "course",
+];
 
 /// Returns `None` only after an error was reported.
 pub(super) fn check(input: &DeriveInput, errors: &mut Errors) -> Option<ErrorType> {
@@ -105,8 +131,32 @@ fn case(
         code: problem.code.as_ref().map_or_else(own_name, LitStr::value),
         description: docs::text(attributes),
         suggestion: problem.suggestion,
+        fields: problem.fields.map(|key| sent_fields(&key, fields, errors)).unwrap_or_default(),
         span,
     }))
+}
+
+/// Returns the fields that `#[problem(fields)]` sends: all but the cause of the error, and those that are skipped.
+fn sent_fields(key: &Ident, fields: &Fields, errors: &mut Errors) -> Vec<SentField> {
+    if !matches!(fields, Fields::Named(_)) {
+        errors.at(key.span(), "`fields` sends fields by their names: write `Case { name: Type }`");
+    }
+    let mut sent = Vec::new();
+    for field in fields {
+        let Some(ident) = field.ident.clone() else { continue };
+        let is_marked =
+            |word: &&str| field.attrs.iter().any(|attribute| attribute.path().is_ident(word));
+        let is_cause = ident == "source" || ["source", "from", "backtrace"].iter().any(is_marked);
+        if Problem::read(&field.attrs, Place::Field, errors).skip.is_some() || is_cause {
+            continue;
+        }
+        let name = ident.unraw().to_string();
+        if RESERVED.contains(&name.as_str()) {
+            errors.at(ident.span(), format!("every problem has a member `{name}`: rename the field, or add `#[problem(skip)]`"));
+        }
+        sent.push(SentField { ident, ty: field.ty.clone(), description: docs::text(&field.attrs) });
+    }
+    sent
 }
 
 fn transparent(
@@ -115,8 +165,10 @@ fn transparent(
     problem: &Problem,
     errors: &mut Errors,
 ) -> Option<Kind> {
-    let has_others =
-        problem.status.is_some() || problem.code.is_some() || problem.suggestion.is_some();
+    let has_others = problem.status.is_some()
+        || problem.code.is_some()
+        || problem.suggestion.is_some()
+        || problem.fields.is_some();
     if has_others {
         let message = "`transparent` must stand alone: status, code and suggestion are those of \
                        the field";

@@ -3,9 +3,9 @@
 
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote, quote_spanned};
-use syn::spanned::Spanned as _;
+use syn::{ext::IdentExt as _, spanned::Spanned as _};
 
-use super::check::{Case, ErrorType, Kind, Own};
+use super::check::{Case, ErrorType, Kind, Own, SentField};
 use crate::parameter_tokens::{optional, own};
 
 /// Generates both implementations.
@@ -14,8 +14,9 @@ pub(super) fn expand(error: &ErrorType) -> TokenStream {
     let core = core.as_ref().map_or_else(|| quote!(::arsenal_core), |core| quote!(#core));
     let codes = own_cases(cases).enumerate().map(|(index, own)| code(index, own));
     let entries = own_cases(cases).enumerate().map(|(index, own)| entry(index, own));
-    let passed = cases.iter().filter_map(passed_cases);
+    let passed = cases.iter().filter_map(passed_type).map(|inner| quote!(#inner::CASES));
     let conversion = conversion(error);
+    let fields = fields_items(cases);
     quote! {
         const _: () = {
             use #core::__private as __arsenal;
@@ -29,6 +30,7 @@ pub(super) fn expand(error: &ErrorType) -> TokenStream {
                         __arsenal::join_cases(LISTS);
                     &ALL
                 };
+                #fields
                 fn into_error(self) -> __arsenal::OperationError {
                     #conversion
                 }
@@ -70,10 +72,11 @@ fn entry(index: usize, own: &Own) -> TokenStream {
     quote!(__arsenal::ErrorCase { code: #name, status: #status, description: #description })
 }
 
-fn passed_cases(case: &Case) -> Option<TokenStream> {
+/// Generates `<Inner as ErrorCases>` for a transparent case.
+fn passed_type(case: &Case) -> Option<TokenStream> {
     let Kind::Transparent { ty, .. } = &case.kind else { return None };
     let cases = quote_spanned!(ty.span() => __arsenal::ErrorCases);
-    Some(quote!(<#ty as #cases>::CASES))
+    Some(quote!(<#ty as #cases>))
 }
 
 /// Generates the conversion. The type is used as an error in one place only, so that rustc reports
@@ -106,8 +109,67 @@ fn conversion(error: &ErrorType) -> TokenStream {
         return quote!(match self { #arms });
     }
     let own_error = quote_spanned!(ident.span() => __arsenal::own_error::<#ident>);
+    let encoded_fields = encoded_fields(error);
+    let add_fields = encoded_fields.as_ref().map(|_| quote!(.with_encoded_fields(__fields)));
     quote! {
+        #encoded_fields
         let (__code, __status, __suggestion) = match self { #arms };
-        #own_error(self, __code, __status, __suggestion)
+        #own_error(self, __code, __status, __suggestion) #add_fields
     }
+}
+
+/// Generates `let __fields`, the names and the JSON of the fields that are sent; `None` if no case sends any.
+fn encoded_fields(ErrorType { ident, cases, .. }: &ErrorType) -> Option<TokenStream> {
+    let arms = cases.iter().filter_map(|Case { variant, kind }| {
+        let Kind::Own(Own { fields, .. }) = kind else { return None };
+        let variant = variant.iter();
+        let idents = fields.iter().map(|field| &field.ident);
+        let entries = fields.iter().map(|SentField { ident, ty, .. }| {
+            let name = ident.unraw().to_string();
+            quote!((#name, __arsenal::encode_field::<#ty>(#ident)))
+        });
+        (!fields.is_empty()).then(
+            || quote!(#ident #(::#variant)* { #(#idents,)* .. } => __arsenal::vec![#(#entries),*],),
+        )
+    });
+    let arms: Vec<TokenStream> = arms.collect();
+    (!arms.is_empty()).then(|| {
+        quote! {
+            #[allow(unreachable_patterns, reason = "every case may have fields")]
+            let __fields = match &self { #(#arms)* _ => __arsenal::vec![] };
+        }
+    })
+}
+
+/// Generates the description of the fields, which includes those of transparent cases; `None` if there can be none.
+fn fields_items(cases: &[Case]) -> Option<TokenStream> {
+    let with_fields = own_cases(cases).enumerate().filter(|(_, own)| !own.fields.is_empty());
+    let own_schemas: Vec<TokenStream> = with_fields
+        .map(|(index, own)| {
+            let code = code_name(index);
+            let specs = own.fields.iter().map(|SentField { ident, ty, description }| {
+                let name = ident.unraw().to_string();
+                quote!(__arsenal::FieldSpec::of::<#ty>(#name, #description))
+            });
+            quote! {
+                if __code == #code {
+                    return ::core::option::Option::Some(__arsenal::fields_schema(&[#(#specs),*], __generator));
+                }
+            }
+        })
+        .collect();
+    let inner_types: Vec<TokenStream> = cases.iter().filter_map(passed_type).collect();
+    let has_own = !own_schemas.is_empty();
+    (has_own || !inner_types.is_empty()).then(|| {
+        quote! {
+            const HAS_FIELDS: bool = #has_own #(|| #inner_types::HAS_FIELDS)*;
+            fn fields_schema(
+                __code: &str,
+                __generator: &mut __arsenal::SchemaGenerator,
+            ) -> ::core::option::Option<__arsenal::Schema> {
+                #(#own_schemas)*
+                ::core::option::Option::None #(.or_else(|| #inner_types::fields_schema(__code, __generator)))*
+            }
+        }
+    })
 }

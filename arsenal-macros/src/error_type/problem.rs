@@ -7,8 +7,8 @@ use crate::{errors::Errors, expected, keys};
 
 /// The keys of a type, and those of a case. A struct is a type with one case, so it has both.
 const TYPE_KEYS: &[&str] = &["crate"];
-const CASE_KEYS: &[&str] = &["status", "code", "suggestion", "transparent"];
-const STRUCT_KEYS: &[&str] = &["status", "code", "suggestion", "transparent", "crate"];
+const CASE_KEYS: &[&str] = &["status", "code", "suggestion", "fields", "transparent"];
+const STRUCT_KEYS: &[&str] = &["status", "code", "suggestion", "fields", "transparent", "crate"];
 
 /// The item that an attribute belongs to.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -16,6 +16,7 @@ pub(super) enum Place {
     Enum,
     Variant,
     Struct,
+    Field,
 }
 
 /// The keys of all attributes of one item.
@@ -25,6 +26,8 @@ pub(super) struct Problem {
     pub(super) code: Option<LitStr>,
     pub(super) suggestion: Option<LitStr>,
     pub(super) transparent: Option<Ident>,
+    pub(super) fields: Option<Ident>,
+    pub(super) skip: Option<Ident>,
     pub(super) core: Option<Path>,
     /// Set if an error was reported, because of which a key may be missing.
     pub(super) is_broken: bool,
@@ -60,6 +63,7 @@ impl Problem {
             Place::Enum => TYPE_KEYS,
             Place::Variant => CASE_KEYS,
             Place::Struct => STRUCT_KEYS,
+            Place::Field => &["skip"],
         };
         let name = key.to_string();
         if !known.contains(&name.as_str()) {
@@ -69,6 +73,8 @@ impl Problem {
             "status" => keys::set(&mut self.status, key, status(input)?),
             "code" => keys::set(&mut self.code, key, code(input)?),
             "suggestion" => keys::set(&mut self.suggestion, key, keys::value(input)?),
+            "fields" => keys::set(&mut self.fields, key, key.clone()),
+            "skip" => keys::set(&mut self.skip, key, key.clone()),
             "transparent" => keys::set(&mut self.transparent, key, key.clone()),
             _ => keys::set(&mut self.core, key, keys::value(input)?),
         }

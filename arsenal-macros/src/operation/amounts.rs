@@ -9,6 +9,16 @@ use crate::keys;
 pub(super) struct Rate {
     pub(super) count: u32,
     pub(super) per_ms: u64,
+    /// `None` if the text does not say who shares the rate.
+    pub(super) scope: Option<RateScope>,
+}
+
+/// Those who share a rate; the names are those of `RateScope` in core.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum RateScope {
+    Total,
+    Caller,
+    Address,
 }
 
 /// A version, `major.minor`.
@@ -26,13 +36,15 @@ pub(super) fn timeout(input: ParseStream<'_>) -> syn::Result<u64> {
 
 /// Reads `= "64KiB"`, in bytes.
 pub(super) fn bytes(input: ParseStream<'_>) -> syn::Result<usize> {
-    let message = "a size is a whole number of `B`, `KiB` or `MiB`, above 0, as in `\"64KiB\"`";
+    let message =
+        "a size is a whole number of `B`, `KiB`, `MiB` or `GiB`, above 0, as in `\"64KiB\"`";
     text(input, message, size)
 }
 
 /// Reads `= "100/s"`.
 pub(super) fn rate(input: ParseStream<'_>) -> syn::Result<Rate> {
-    let message = "a rate is a whole number per `s`, `m` or `h`, above 0, as in `\"100/s\"`";
+    let message = "a rate is a whole number per `s`, `m` or `h`, above 0, as in `\"100/s\"`; it may end with \
+                   `per caller`, `per address` or `in total`";
     text(input, message, per_time)
 }
 
@@ -78,20 +90,28 @@ fn size(text: &str) -> Option<usize> {
         "B" => 1,
         "KiB" => 1 << 10,
         "MiB" => 1 << 20,
+        "GiB" => 1 << 30,
         _ => return None,
     };
     usize::try_from(number.checked_mul(factor)?).ok()
 }
 
 fn per_time(text: &str) -> Option<Rate> {
-    let (number, unit) = number_and_rest(text)?;
+    let (number, rest) = number_and_rest(text)?;
+    let (unit, scope) = match rest.split_once(' ') {
+        None => (rest, None),
+        Some((unit, "in total")) => (unit, Some(RateScope::Total)),
+        Some((unit, "per caller")) => (unit, Some(RateScope::Caller)),
+        Some((unit, "per address")) => (unit, Some(RateScope::Address)),
+        Some(_) => return None,
+    };
     let per_ms = match unit {
         "/s" => 1_000,
         "/m" => 60_000,
         "/h" => 3_600_000,
         _ => return None,
     };
-    Some(Rate { count: u32::try_from(number).ok()?, per_ms })
+    Some(Rate { count: u32::try_from(number).ok()?, per_ms, scope })
 }
 
 /// Maximum number of digits of each number of a version. The same limit applies to requests.
@@ -133,7 +153,7 @@ mod tests {
             (size("64KiB"), size("2MiB"), size("7B")),
             (Some(65_536), Some(2 << 20), Some(7))
         );
-        assert_eq!(per_time("100/s"), Some(Rate { count: 100, per_ms: 1_000 }));
+        assert_eq!(per_time("100/s"), Some(Rate { count: 100, per_ms: 1_000, scope: None }));
         assert_eq!(major_minor("1.12"), Some(Version { major: 1, minor: 12 }));
         for bad in
             ["", "1", "0KiB", "1kb", "/s", "5000000000/s", "1.", ".2", "1.2.3", "+1.2", "1.10000"]

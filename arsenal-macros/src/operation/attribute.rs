@@ -1,15 +1,16 @@
 //! The attribute of an operation: method, path, keys.
 
 use proc_macro2::{Ident, TokenStream};
-use syn::{LitInt, LitStr, Path, Token, parse::ParseStream, parse::Parser as _};
+use syn::{LitBool, LitInt, LitStr, Path, Token, parse::ParseStream, parse::Parser as _};
 
 use super::{
     amounts::{self, Rate, Version},
     call::Call,
+    contract::{Accepts, OpenApi},
     date::{self, Date, Deprecated},
     target::Target,
 };
-use crate::{errors::Errors, expected, keys, path::PathTemplate};
+use crate::{casing::Casing, errors::Errors, expected, keys, path::PathTemplate};
 
 const KEYS: &[&str] = &[
     "name",
@@ -20,6 +21,8 @@ const KEYS: &[&str] = &[
     "require",
     "partition",
     "access",
+    "effect",
+    "audit",
     "timeout",
     "alias",
     "status",
@@ -28,6 +31,10 @@ const KEYS: &[&str] = &[
     "body_limit",
     "concurrency",
     "rate",
+    "accepts",
+    "unknown",
+    "rename_all",
+    "openapi",
     "idempotent",
     "stream",
     "long",
@@ -79,7 +86,14 @@ pub(super) struct Attribute {
     pub(super) sunset: Option<(Ident, Date)>,
     pub(super) body_limit: Option<usize>,
     pub(super) concurrency: Option<u32>,
-    pub(super) rate: Option<Rate>,
+    pub(super) rate: Option<(Ident, Rate)>,
+    pub(super) effect: Option<(Ident, &'static str)>,
+    pub(super) audit: Option<bool>,
+    pub(super) accepts: Option<Accepts>,
+    pub(super) unknown: Option<(Ident, &'static str)>,
+    pub(super) rename_all: Option<Casing>,
+    pub(super) openapi: Option<OpenApi>,
+    pub(super) for_run_owners: Option<Ident>,
     pub(super) idempotent: Option<Ident>,
     pub(super) stream: Option<Ident>,
     pub(super) long: Option<Ident>,
@@ -139,7 +153,13 @@ impl Attribute {
             "sunset" => keys::set(&mut self.sunset, key, (key.clone(), date::date(input)?)),
             "body_limit" => keys::set(&mut self.body_limit, key, amounts::bytes(input)?),
             "concurrency" => keys::set(&mut self.concurrency, key, amounts::count(input)?),
-            "rate" => keys::set(&mut self.rate, key, amounts::rate(input)?),
+            "rate" => keys::set(&mut self.rate, key, (key.clone(), amounts::rate(input)?)),
+            "effect" => keys::set(&mut self.effect, key, word(key, input, EFFECT)?),
+            "audit" => keys::set(&mut self.audit, key, keys::value::<LitBool>(input)?.value),
+            "accepts" => keys::set(&mut self.accepts, key, Accepts::read(key, input)?),
+            "unknown" => keys::set(&mut self.unknown, key, word(key, input, UNKNOWN)?),
+            "rename_all" => keys::set(&mut self.rename_all, key, Casing::read(input)?),
+            "openapi" => keys::set(&mut self.openapi, key, OpenApi::read(input, errors)?),
             "idempotent" => keys::set(&mut self.idempotent, key, key.clone()),
             "stream" => keys::set(&mut self.stream, key, key.clone()),
             "long" => keys::set(&mut self.long, key, key.clone()),
@@ -149,7 +169,8 @@ impl Attribute {
                 keys::set(&mut self.replaced_by, key, (key.clone(), operation_name(input)?))
             }
             "internal" => keys::set(&mut self.internal, key, key.clone()),
-            // Only built-in operations need this key, so `KEYS` does not offer it.
+            // Only built-in operations need these two keys, so `KEYS` does not offer them.
+            "for_run_owners" => keys::set(&mut self.for_run_owners, key, key.clone()),
             "without_cluster" => keys::set(&mut self.without_cluster, key, key.clone()),
             "call" => keys::set(&mut self.call, key, Call::read(key, input)?),
             "crate" => keys::set(&mut self.core, key, keys::value(input)?),
@@ -165,7 +186,11 @@ impl Attribute {
 const REQUIRE: &[(&str, &str)] = &[("any", "Any"), ("majority", "Majority"), ("all", "All")];
 const PARTITION: &[(&str, &str)] =
     &[("any", "Any"), ("majority", "Majority"), ("voters", "Voters")];
-const ACCESS: &[(&str, &str)] = &[("read", "Read"), ("operate", "Operate"), ("admin", "Admin")];
+const ACCESS: &[(&str, &str)] =
+    &[("read", "Read"), ("operate", "Operate"), ("admin", "Admin"), ("public", "Public")];
+const EFFECT: &[(&str, &str)] =
+    &[("reads", "Reads"), ("changes", "Changes"), ("destroys", "Destroys")];
+const UNKNOWN: &[(&str, &str)] = &[("refuse", "Refused"), ("ignore", "Ignored")];
 
 /// Reads `= word`, and returns the name of the variant in core.
 fn word(
@@ -185,7 +210,8 @@ fn operation_name(input: ParseStream<'_>) -> syn::Result<LitStr> {
     if is_good {
         return Ok(name);
     }
-    let message = "a name is `<tag>.<verb>`, both of a-z, 0-9, `_` and `-`, as in `process.list`";
+    let message = "a name is `<tag>.<verb>`, both of a-z, 0-9, `_` and `-`, as in `process.list`; \
+                   the id of a foreign contract is `openapi(id = \"…\")`";
     Err(syn::Error::new(name.span(), message))
 }
 
@@ -194,7 +220,10 @@ fn tag(input: ParseStream<'_>) -> syn::Result<LitStr> {
     if is_word(&tag.value()) {
         return Ok(tag);
     }
-    Err(syn::Error::new(tag.span(), "a tag is one word of a-z, 0-9, `_` and `-`"))
+    Err(syn::Error::new(
+        tag.span(),
+        "a tag is one word of a-z, 0-9, `_` and `-`; the tag of a foreign contract is `openapi(tag = \"…\")`",
+    ))
 }
 
 fn is_word(text: &str) -> bool {
@@ -208,7 +237,7 @@ fn is_word(text: &str) -> bool {
 fn status(input: ParseStream<'_>) -> syn::Result<u16> {
     let literal: LitInt = keys::value(input)?;
     literal.base10_parse().ok().filter(|status| (200..300).contains(status)).ok_or_else(|| {
-        let message = "the status of an answer must be from 200 to 299; errors have their own";
+        let message = "the status of an answer must be from 200 to 299; errors have their own, and a redirect is the answer `Redirect`";
         syn::Error::new(literal.span(), message)
     })
 }

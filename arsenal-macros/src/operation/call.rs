@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     errors::Errors,
-    parameter::{Parameter, Place},
+    parameter::{Parameter, Place, is_last_segment},
 };
 
 /// The key `call` or `call -> TYPE`, as the user wrote it.
@@ -62,9 +62,17 @@ pub(super) fn expand(operation: &Operation, visibility: &Visibility) -> Option<T
     let parameters =
         operation.parameters.iter().map(|Parameter { ident, ty, .. }| quote!(#ident: #ty));
     let add_arguments =
-        operation.parameters.iter().map(|parameter @ Parameter { ident, name, .. }| {
+        operation.parameters.iter().map(|parameter @ Parameter { ident, name, ty, .. }| {
             if parameter.is_flat() {
                 quote!(#arguments.flatten(&#ident)?;)
+            } else if is_last_segment(ty, "Patch") {
+                quote!({
+                    #[allow(unused_imports, reason = "only a type of the program with this name needs it")]
+                    use __arsenal::OrdinaryType as _;
+                    if !<__arsenal::TypeProbe<#ty>>::is_left_out(&#ident) {
+                        #arguments.add(#name, &#ident)?;
+                    }
+                })
             } else {
                 quote!(#arguments.add(#name, &#ident)?;)
             }

@@ -8,14 +8,17 @@ use super::{
     call::Call,
     date::{Date, Deprecated},
     returned::{self, Returned},
+    supplement::{self, Supplement},
     target::{Target, is_seen_by_plan, unseen},
 };
 use crate::{
+    casing::Casing,
     errors::Errors,
     expected::list,
     param::Param,
     parameter::{self, Parameter, Place, is_last_segment},
     path::PathTemplate,
+    provided::Provided,
     signature::{Argument, Kind, Signature},
 };
 
@@ -34,7 +37,7 @@ pub(super) struct Operation {
     pub(super) rehearse: Option<Path>,
     pub(super) require: &'static str,
     pub(super) partition: &'static str,
-    pub(super) access: &'static str,
+    pub(super) supplement: Supplement,
     pub(super) timeout_ms: u64,
     /// The time limit of the function of a long operation.
     pub(super) run_timeout_ms: Option<u64>,
@@ -56,6 +59,7 @@ pub(super) struct Operation {
     /// The arguments of the function, in order.
     pub(super) arguments: Vec<Passed>,
     pub(super) states: Vec<Type>,
+    pub(super) provided: Vec<Provided>,
     pub(super) parameters: Vec<Parameter>,
     pub(super) returned: Returned,
 }
@@ -72,6 +76,7 @@ pub(super) enum Gather {
 pub(super) enum Passed {
     Context,
     State(usize),
+    Provided(usize),
     Parameter(usize),
 }
 
@@ -80,31 +85,24 @@ const RUN_TIMEOUT_MS_DEFAULT: u64 = 3_600_000;
 
 /// Returns `None` only after an error was reported.
 pub(super) fn check(
-    attribute: Attribute,
+    mut attribute: Attribute,
     signature: Signature,
     function: &FnSignature,
     errors: &mut Errors,
 ) -> Option<Operation> {
     let stream_key = attribute.stream.as_ref().map(syn::Ident::span);
     let returned = returned::read(function, stream_key, errors);
-    let captures = attribute.path.as_ref().map_or(&[][..], |path| &path.captures);
-    let Sorted { arguments, states, parameters } =
-        sort(signature.arguments, attribute.method, captures);
+    let Sorted { arguments, states, provided, parameters } = sort(signature.arguments, &attribute);
+    let supplement = supplement::check(&mut attribute, &provided, &parameters, errors);
     parameter::check_names(&parameters, errors);
     parameter::check_rules(&parameters, errors);
     check_places(&parameters, &attribute, errors);
-    check_end(&attribute, errors);
-    check_stream_keys(&attribute, errors);
-    check_long_keys(&attribute, errors);
-    check_versions(&attribute, errors);
+    check_keys(&attribute, errors);
     let target = attribute.target.unwrap_or(Target::Here);
     target.check(&parameters, errors);
     check_rehearse(&target, attribute.rehearse.as_ref(), errors);
     if stream_key.is_none() {
         check_fan_out_keys(&target, attribute.gather.as_ref(), attribute.require.as_ref(), errors);
-    }
-    if let (Some(_), Some(tag)) = (&attribute.name, &attribute.tag) {
-        errors.at(tag.span(), "`name` already contains the tag, before its dot");
     }
     let returned = returned?;
     let function_of_gather = attribute.gather.map(|(_, path)| path);
@@ -130,7 +128,7 @@ pub(super) fn check(
         rehearse: attribute.rehearse.map(|(_, path)| path),
         require: attribute.require.map_or("Any", |(_, variant)| variant),
         partition: attribute.partition.map_or(partition_default, |(_, variant)| variant),
-        access: attribute.access.map_or(if is_get { "Read" } else { "Operate" }, |(_, role)| role),
+        supplement,
         timeout_ms: attribute.timeout_ms.filter(|_| !is_long).unwrap_or(TIMEOUT_MS_DEFAULT),
         run_timeout_ms: is_long.then(|| attribute.timeout_ms.unwrap_or(RUN_TIMEOUT_MS_DEFAULT)),
         status: attribute.status.map_or(if is_long { 202 } else { 200 }, |(_, status)| status),
@@ -139,7 +137,7 @@ pub(super) fn check(
         sunset: attribute.sunset.map(|(_, date)| date),
         body_limit: attribute.body_limit,
         concurrency: attribute.concurrency,
-        rate: attribute.rate,
+        rate: attribute.rate.map(|(_, rate)| rate),
         is_idempotent: attribute.idempotent.is_some(),
         since: attribute.since,
         until: attribute.until.map(|(_, version)| version),
@@ -151,9 +149,21 @@ pub(super) fn check(
         target,
         arguments,
         states,
+        provided,
         parameters,
         returned,
     })
+}
+
+/// Reports keys that do not fit each other.
+fn check_keys(attribute: &Attribute, errors: &mut Errors) {
+    check_end(attribute, errors);
+    check_stream_keys(attribute, errors);
+    check_long_keys(attribute, errors);
+    check_versions(attribute, errors);
+    if let (Some(_), Some(tag)) = (&attribute.name, &attribute.tag) {
+        errors.at(tag.span(), "`name` already contains the tag, before its dot");
+    }
 }
 
 /// Refuses `rehearse` beside a target that names the nodes itself.
@@ -165,14 +175,17 @@ fn check_rehearse(target: &Target, rehearse: Option<&(syn::Ident, Path)>, errors
     }
 }
 
+#[derive(Default)]
 struct Sorted {
     arguments: Vec<Passed>,
     states: Vec<Type>,
+    provided: Vec<Provided>,
     parameters: Vec<Parameter>,
 }
 
-fn sort(arguments: Vec<Argument>, method: Option<Method>, captures: &[String]) -> Sorted {
-    let mut sorted = Sorted { arguments: Vec::new(), states: Vec::new(), parameters: Vec::new() };
+fn sort(arguments: Vec<Argument>, attribute: &Attribute) -> Sorted {
+    let captures = attribute.path.as_ref().map_or(&[][..], |path| &path.captures);
+    let mut sorted = Sorted::default();
     for Argument { ident, ty, kind } in arguments {
         sorted.arguments.push(match kind {
             Kind::Context => Passed::Context,
@@ -180,9 +193,13 @@ fn sort(arguments: Vec<Argument>, method: Option<Method>, captures: &[String]) -
                 sorted.states.push(ty);
                 Passed::State(sorted.states.len() - 1)
             }
+            Kind::Provided(provided) => {
+                sorted.provided.push(*provided);
+                Passed::Provided(sorted.provided.len() - 1)
+            }
             Kind::Parameter { param, description } => {
-                let name = parameter::wire_name(&ident, &param);
-                let place = place(&name, &param, &ty, method, captures);
+                let name = name_in_request(&ident, &param, attribute.rename_all, captures);
+                let place = place(&name, &param, &ty, attribute.method, captures);
                 let param = *param;
                 sorted.parameters.push(Parameter { ident, ty, name, place, description, param });
                 Passed::Parameter(sorted.parameters.len() - 1)
@@ -190,6 +207,23 @@ fn sort(arguments: Vec<Argument>, method: Option<Method>, captures: &[String]) -
         });
     }
     sorted
+}
+
+/// Returns the name of a parameter. A path names its captures as it likes: `{file-id}` and `{fileId}` find `file_id`, too.
+fn name_in_request(
+    ident: &syn::Ident,
+    param: &Param,
+    casing: Option<Casing>,
+    captures: &[String],
+) -> String {
+    let plain = parameter::wire_name(ident, param, None);
+    let may_be_captured =
+        param.name.is_none() && matches!(param.place, None | Some((Place::Path, _)));
+    let spellings =
+        [Casing::Snake, Casing::Kebab, Casing::Camel].map(|casing| casing.apply(&plain));
+    let captured =
+        spellings.into_iter().find(|spelling| may_be_captured && captures.contains(spelling));
+    captured.unwrap_or_else(|| parameter::wire_name(ident, param, casing))
 }
 
 fn place(

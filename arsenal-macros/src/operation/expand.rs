@@ -10,10 +10,12 @@ use super::{
     check::{Gather, Operation, Passed},
     date::Date,
     returned::{Returned, Stream},
+    supplement,
 };
 use crate::{
     parameter_tokens::{marker_items, nested, optional, own, slots, table},
     path::PathTemplate,
+    provided,
 };
 
 /// Generates everything that follows the user's function.
@@ -23,6 +25,8 @@ pub(super) fn expand(operation: &Operation) -> TokenStream {
     let markers = operation.parameters.iter().map(marker_items);
     let table = table(&operation.parameters);
     let states = states(operation);
+    let provided = provided::items(&operation.provided);
+    let supplement = supplement::items(operation);
     let types = types(operation);
     let call = call(operation);
     let name = name(operation);
@@ -39,6 +43,7 @@ pub(super) fn expand(operation: &Operation) -> TokenStream {
             use #core::__private as __arsenal;
             #(#markers)*
             #states
+            #provided
             #types
             #call
             #gather_items
@@ -46,7 +51,8 @@ pub(super) fn expand(operation: &Operation) -> TokenStream {
             #name
             #table
             #spec
-            __arsenal::inventory::submit! { __arsenal::Registration(&__SPEC) }
+            #supplement
+            __arsenal::inventory::submit! { __arsenal::Registration { spec: &__SPEC, supplement: __SUPPLEMENT } }
             #mark
         };
     }
@@ -63,6 +69,11 @@ fn types(operation: &Operation) -> TokenStream {
     let states =
         nested((0..operation.states.len()).map(|index| state_marker(index).to_token_stream()));
     let Returned { answer, error, .. } = &operation.returned;
+    let unknown_names = operation.supplement.ignores_unknown.then(|| {
+        quote!(
+            const UNKNOWN_NAMES: __arsenal::UnknownNames = __arsenal::UnknownNames::Ignored;
+        )
+    });
     quote! {
         enum __Operation {}
         impl __arsenal::Operation for __Operation {
@@ -70,6 +81,7 @@ fn types(operation: &Operation) -> TokenStream {
             type States = #states;
             type Answer = #answer;
             type Error = #error;
+            #unknown_names
             fn parameters() -> &'static [__arsenal::Parameter] {
                 &__PARAMETERS
             }
@@ -105,7 +117,7 @@ fn call(operation: &Operation) -> TokenStream {
             quote_spanned!(function.span() => __arsenal::streaming_at_once::<__Operation, _, _, _, _>)
         }
     };
-    let called = called(operation, function);
+    let started = started(operation, &run, function);
     let context = own("__context");
     let arguments = own("__arguments");
     quote! {
@@ -116,15 +128,29 @@ fn call(operation: &Operation) -> TokenStream {
             'static,
             ::core::result::Result<__arsenal::Reply, __arsenal::OperationError>,
         > {
-            #run(#context, #arguments, #called)
+            #started
         }
     }
+}
+
+/// Generates the expression that decodes the arguments with `run`, and returns the future of a function.
+fn started(operation: &Operation, run: &TokenStream, function: &impl ToTokens) -> TokenStream {
+    let context = own("__context");
+    let arguments = own("__arguments");
+    let called = called(operation, function);
+    let started = quote!(#run(#context, #arguments, #called));
+    if operation.provided.is_empty() {
+        return started;
+    }
+    let handover = own("__handover");
+    quote!(__arsenal::with_provided::<__Provided, _>(#context, |#context, #handover| #started))
 }
 
 /// Generates a closure that calls a function with the arguments of the operation.
 fn called(operation: &Operation, function: &impl ToTokens) -> TokenStream {
     let state = |index: usize| own(&format!("__state_{index}"));
     let value = |index: usize| own(&format!("__value_{index}"));
+    let provided = |index: usize| own(&format!("__provided_{index}"));
     let context = own("__context");
     let states = nested((0..operation.states.len()).map(|index| state(index).to_token_stream()));
     let values =
@@ -132,11 +158,22 @@ fn called(operation: &Operation, function: &impl ToTokens) -> TokenStream {
     let passed = operation.arguments.iter().map(|passed| match passed {
         Passed::Context => context.clone(),
         Passed::State(index) => state(*index),
+        Passed::Provided(index) => provided(*index),
         Passed::Parameter(index) => value(*index),
     });
     let takes_context = operation.arguments.iter().any(|passed| matches!(passed, Passed::Context));
     let given = if takes_context { context.to_token_stream() } else { quote!(_) };
-    quote!(|#given, #states, #values| #function(#(#passed),*))
+    let call = quote!(#function(#(#passed),*));
+    if operation.provided.is_empty() {
+        return quote!(|#given, #states, #values| #call);
+    }
+    let handover = own("__handover");
+    let provided =
+        nested((0..operation.provided.len()).map(|index| provided(index).to_token_stream()));
+    quote!(|#given, #states, #values| async move {
+        let #provided = #handover.take();
+        #call.await
+    })
 }
 
 /// Generates the item behind `OperationSpec::rehearse`, and its value.
@@ -144,17 +181,17 @@ fn rehearse(operation: &Operation) -> (TokenStream, TokenStream) {
     let Some(function) = &operation.rehearse else {
         return (TokenStream::new(), quote!(::core::option::Option::None));
     };
-    let called = called(operation, function);
     let context = own("__context");
     let arguments = own("__arguments");
     let span = syn::spanned::Spanned::span(function);
     let run = quote_spanned!(span => __arsenal::rehearsal::<__Operation, _, _>);
+    let started = started(operation, &run, function);
     let item = quote! {
         fn __rehearse(
             #context: __arsenal::NodeContext,
             #arguments: __arsenal::Arguments<'_>,
         ) -> __arsenal::Rehearsing {
-            #run(#context, #arguments, #called)
+            #started
         }
     };
     (item, quote!(::core::option::Option::Some(__rehearse)))
@@ -234,7 +271,7 @@ fn spec(operation: &Operation, gather: &TokenStream, rehearse: &TokenStream) -> 
     let aliases = operation.aliases.iter().map(|alias| &alias.literal);
     let target = operation.target.tokens(&operation.parameters);
     let require = own(operation.require);
-    let access = own(operation.access);
+    let access = own(operation.supplement.access);
     let partition = partition(operation.partition);
     let requirements = (0..operation.states.len()).map(|index| {
         let marker = state_marker(index);
@@ -302,7 +339,7 @@ fn limits(operation: &Operation) -> TokenStream {
     let concurrency = operation
         .concurrency
         .map(|count| quote!(concurrency: ::core::option::Option::Some(#count),));
-    let rate = operation.rate.map(|Rate { count, per_ms }| {
+    let rate = operation.rate.map(|Rate { count, per_ms, .. }| {
         quote! {
             rate: ::core::option::Option::Some(__arsenal::Rate {
                 count: #count,

@@ -4,9 +4,11 @@ mod amounts;
 mod attribute;
 mod call;
 mod check;
+mod contract;
 mod date;
 mod expand;
 mod returned;
+mod supplement;
 mod target;
 
 use proc_macro2::TokenStream;

@@ -1,19 +1,19 @@
 //! The return type of the function: one answer, or a stream of them.
 
-use proc_macro2::{Ident, Span};
+use proc_macro2::Span;
 use syn::{
     AssocType, GenericArgument, PathArguments, ReturnType, Signature, Type, TypeImplTrait,
-    TypeParamBound, spanned::Spanned as _,
+    TypeParamBound, parse_quote_spanned, spanned::Spanned as _,
 };
 
 use crate::{errors::Errors, parameter::is_last_segment};
 
-const ANSWER: &str = "an operation returns `Result<T, E>`, written in full, where `E` is or derives `OperationError`; or `anyhow::Result<T>`";
+const ANSWER: &str = "an operation returns `Result<T, E>`, where `E` is or derives `OperationError`; or an alias such as `anyhow::Result<T>`, whose name ends with `Result`";
 
 const STREAM: &str = "a `stream` operation returns `impl Stream<Item = Result<T, OperationError>>`, \
      or, if it can refuse to start, `Result<impl Stream<…>, OperationError>`";
 
-const ITEM: &str = "the items of a stream are `Result<T, OperationError>`, written in full";
+const ITEM: &str = "the items of a stream are `Result<T, OperationError>`";
 
 /// The types of an operation that the catalogue contains.
 pub(super) struct Returned {
@@ -77,27 +77,17 @@ pub(super) fn read(
 
 /// Returns `T` and `E` of `Result<T, E>`.
 fn result_types(ty: &Type) -> Option<(Type, Type)> {
-    if !is_last_segment(ty, "Result") {
-        return None;
-    }
+    let Type::Path(path) = ty else { return None };
+    let name = path.path.segments.last()?.ident.to_string();
     match &type_arguments(ty)?[..] {
-        [answer, error] => Some(((*answer).clone(), (*error).clone())),
-        [answer] => Some(((*answer).clone(), error_beside(ty)?)),
+        [answer, error] if name == "Result" => Some(((*answer).clone(), (*error).clone())),
+        // An alias such as `anyhow::Result<T>` or `ApiResult<T>`. Only the compiler knows its error.
+        [answer] if name.ends_with("Result") => Some((
+            (*answer).clone(),
+            parse_quote_spanned!(ty.span() => <#ty as __arsenal::Fallible>::Error),
+        )),
         _ => None,
     }
-}
-
-/// Returns `anyhow::Error` for `anyhow::Result<T>`: modules with a `Result` of their own have its
-/// error next to it.
-fn error_beside(result: &Type) -> Option<Type> {
-    let Type::Path(mut error) = result.clone() else { return None };
-    if error.path.segments.len() < 2 {
-        return None;
-    }
-    let last = error.path.segments.last_mut()?;
-    last.ident = Ident::new("Error", last.ident.span());
-    last.arguments = PathArguments::None;
-    Some(Type::Path(error))
 }
 
 /// Returns the arguments of the last segment, if all of them are types.

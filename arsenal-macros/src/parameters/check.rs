@@ -68,7 +68,7 @@ fn parameter(field: Field, subject: &Ident, errors: &mut Errors) -> Option<Param
     for value in [&mut param.default, &mut param.example].into_iter().flatten() {
         *value = errors.keep(syn::parse2(named(subject, value.to_token_stream())))?;
     }
-    let name = parameter::wire_name(&ident, &param);
+    let name = parameter::wire_name(&ident, &param, None);
     schema_attributes::refuse(&attrs, errors);
     serde_attributes::check_field(&attrs, &name, &param, errors);
     let description = docs::text(&attrs);

@@ -132,8 +132,15 @@ const _: () = {
             line: ::core::line!(),
         },
     };
+    const __SUPPLEMENT: __arsenal::Supplement = __arsenal::Supplement::of::<
+        __Operation,
+    >();
+    const _: () = ::core::assert!(
+        __SUPPLEMENT.answer.is_none(),
+        "the answers of all nodes must be plain JSON, without statuses, headers or files"
+    );
     __arsenal::inventory::submit! {
-        __arsenal::Registration(& __SPEC)
+        __arsenal::Registration { spec : & __SPEC, supplement : __SUPPLEMENT }
     }
 };
 fn sum(answers: Vec<NodeAnswer<u64>>) -> u64 {

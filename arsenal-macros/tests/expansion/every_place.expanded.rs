@@ -238,7 +238,14 @@ const _: () = {
             line: ::core::line!(),
         },
     };
+    const __SUPPLEMENT: __arsenal::Supplement = __arsenal::Supplement::of::<
+        __Operation,
+    >();
+    const _: () = ::core::assert!(
+        ! __SUPPLEMENT.has_download(),
+        "a `Download` is read on the node that sends it: it needs `target = here`; text and bytes with a `content_type` can come from any node"
+    );
     __arsenal::inventory::submit! {
-        __arsenal::Registration(& __SPEC)
+        __arsenal::Registration { spec : & __SPEC, supplement : __SUPPLEMENT }
     }
 };

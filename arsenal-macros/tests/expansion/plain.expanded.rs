@@ -83,7 +83,10 @@ const _: () = {
             line: ::core::line!(),
         },
     };
+    const __SUPPLEMENT: __arsenal::Supplement = __arsenal::Supplement::of::<
+        __Operation,
+    >();
     __arsenal::inventory::submit! {
-        __arsenal::Registration(& __SPEC)
+        __arsenal::Registration { spec : & __SPEC, supplement : __SUPPLEMENT }
     }
 };

@@ -108,6 +108,7 @@ impl Guest {
             .merge(operations);
         guard(
             &self.config.http_rules,
+            node,
             self.sessions.clone(),
             self.answered_by.clone(),
             to_clusters(routes, node),

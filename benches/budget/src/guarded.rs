@@ -41,6 +41,7 @@ pub async fn requests(method: Method, named: u32, is_audited: bool, count: u32) 
     }
     let access = Access::new(Arc::new(FileSettings::open(Some(folder))?), Some(folder), None);
     let rules = GateRules {
+        site: None,
         names: Vec::new(),
         trusted: Vec::new(),
         refuses_local_reads: true,

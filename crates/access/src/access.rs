@@ -19,7 +19,7 @@ use arsenal_core::{
     credential::{Credential, Revocation, Surface},
     error::OperationError,
     locks::IgnorePoison as _,
-    principal::{Grant, Principal, TokenRole},
+    principal::{Grant, Principal, Role, TokenRole},
     telemetry::audit::Record,
 };
 use futures_util::future::join;
@@ -133,7 +133,9 @@ impl Access {
         // The first node has checked the scopes against the operation that the client named. They
         // do not apply to the operations that this one calls on other nodes.
         caller.delegate();
-        if let Some(token_name) = CallerName::parse(caller.name()).token()
+        // The name of a caller whom the program has identified ends with an id that its users may choose.
+        if caller.role() != Role::Nobody
+            && let Some(token_name) = CallerName::parse(caller.name()).token()
             && let Some(access) = node.services.get::<Arc<Self>>()
         {
             let credential = access.tokens.credential_of(token_name);

@@ -16,8 +16,7 @@ pub const PATH: &str = "/mcp";
 /// Returns true if the node has the endpoint. An operation of the program may have the same path;
 /// then the path belongs to the program.
 pub fn is_served(registry: &Registry) -> bool {
-    let mut operations = registry.operations().iter();
-    !operations.any(|spec| spec.path == PATH || spec.aliases.contains(&PATH))
+    !registry.has_path(PATH)
 }
 
 /// Returns the route of the endpoint, or no route if [`is_served`] returns false.

@@ -7,14 +7,15 @@ use std::{
     any::type_name,
     env,
     error::Error,
-    fmt,
+    fmt, fs,
     path::{Path, PathBuf},
     sync::Arc,
 };
 
 use anyhow::{Context as _, anyhow};
 use arsenal_core::{
-    context::Services, hooks::Hooks, registry::Registry, spec::Version, telemetry::MetricsSource,
+    context::Services, hooks::Hooks, registry::Registry, request::UploadFolder, spec::Version,
+    telemetry::MetricsSource,
 };
 use futures_util::future::BoxFuture;
 
@@ -125,12 +126,22 @@ impl Planned {
     }
 
     /// Opens the states, in the order in which they were added. The data directory is determined
-    /// and created only if there is a state to open.
+    /// and created only if there is a state to open, or an operation that takes files.
     pub async fn open(
         self,
         data_dir: impl Fn() -> Result<PathBuf, ConfigError>,
     ) -> Result<Equipment, StartError> {
         let Self { mut equipment, openings } = self;
+        // Without a data directory that can be written, uploads go to the temporary folder of the system.
+        let has_uploads =
+            Registry::linked().any(|spec| spec.supplement().body_formats.has_uploads());
+        if let Some(folder) = has_uploads
+            .then(&data_dir)
+            .and_then(Result::ok)
+            .and_then(|data_dir| upload_folder(&data_dir))
+        {
+            equipment.states.push(state_adder(folder));
+        }
         for open in openings {
             let data_dir = data_dir()?;
             folders::create_data_dir(&data_dir)?;
@@ -138,6 +149,15 @@ impl Planned {
         }
         Ok(equipment)
     }
+}
+
+/// Creates the folder for files that are being uploaded. It is in the data directory, from where an operation can move them
+/// to their place without a copy.
+fn upload_folder(data_dir: &Path) -> Option<UploadFolder> {
+    let folder = data_dir.join("uploads");
+    folders::create_data_dir(data_dir).ok()?;
+    fs::create_dir_all(&folder).ok()?;
+    Some(UploadFolder::open(folder))
 }
 
 /// Returns the function that gives each node a clone of a state.

@@ -11,7 +11,7 @@ use arsenal_access::{
 };
 use arsenal_core::context::NodeParts;
 use arsenal_http::{
-    middleware::{AnsweredBy, Gate, GateRules, cors_layer},
+    middleware::{AnsweredBy, Gate, GateRules, Site, cors_layer},
     sessions::Sessions,
 };
 use tokio::task::JoinSet;
@@ -31,13 +31,15 @@ pub type Guarded<S> = Either<Cors<Gate<S>>, Gate<S>>;
 /// `answered_by` has the headers by which each response names its node and its cluster.
 pub fn guard<S>(
     http: &HttpConfig,
+    node: &Arc<NodeParts>,
     sessions: Sessions,
     answered_by: AnsweredBy,
     routes: S,
 ) -> Guarded<S> {
     let HttpConfig { names, trusted, refuses_local_reads, origins, .. } = http.clone();
-    let gate =
-        Gate::new(GateRules { names, trusted, refuses_local_reads, sessions, answered_by }, routes);
+    let site = Some(Site::new(Arc::clone(node), origins.clone()));
+    let rules = GateRules { names, trusted, refuses_local_reads, sessions, answered_by, site };
+    let gate = Gate::new(rules, routes);
     if origins.is_empty() {
         Either::Right(gate)
     } else {

@@ -2,7 +2,15 @@
 
 use std::{error::Error, process::ExitCode, sync::Arc};
 
-use arsenal_core::{hooks::Hooks, spec::Version, telemetry::MetricsSource};
+use arsenal_core::{
+    error::{ErrorFormat, ErrorResponse, OperationError},
+    hooks::Hooks,
+    openapi::DocumentHead,
+    schemars::JsonSchema,
+    serde::Serialize,
+    spec::Version,
+    telemetry::MetricsSource,
+};
 use axum::Router;
 
 use crate::{
@@ -77,6 +85,23 @@ impl Program {
     pub fn metrics(mut self, source: Arc<dyn MetricsSource>) -> Self {
         self.planned.equipment.metrics.push(source);
         self
+    }
+
+    /// Gives all errors of the program's operations another shape and status, in place of problem documents.
+    ///
+    /// The OpenAPI document shows both. To learn the statuses, it calls the function with a sample of each kind of error, so
+    /// the function should depend on nothing but its argument. Clients that name `application/problem+json` in `Accept`
+    /// still get problem documents, as `/docs`, commands and MCP do.
+    pub fn errors<Body: Serialize + JsonSchema>(
+        self,
+        shape: impl Fn(&OperationError) -> ErrorResponse<Body> + Send + Sync + 'static,
+    ) -> Self {
+        self.state(ErrorFormat::new(shape))
+    }
+
+    /// Sets the title, the description, the servers and the tags of the OpenAPI document.
+    pub fn document(self, head: DocumentHead) -> Self {
+        self.state(head)
     }
 
     /// Reads the command line, and returns the exit code when the program has ended.

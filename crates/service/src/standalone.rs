@@ -93,14 +93,16 @@ async fn run(
     let (sessions, _access_tasks) = guard::start(config, &tokens, &node)?;
     // The node waits for no other node, so it is ready as soon as it answers.
     let readiness: Readiness = Arc::new(|| Ok(()));
-    let other_routes = pages(&node)
+    let mut other_routes = pages(&node)
         .merge(mcp_routes(&node))
         .merge(probes::routes(Arc::clone(&readiness)))
-        .merge(sessions::routes(sessions.clone()))
-        .route("/", get(async || Redirect::temporary("docs/")));
+        .merge(sessions::routes(sessions.clone()));
+    if !node.registry.has_path("/") {
+        other_routes = other_routes.route("/", get(async || Redirect::temporary("docs/")));
+    }
     // `Direct` serves the operations, beside the other routes.
     let routes = Direct::new(Arc::clone(&node), other_routes);
-    let routes = guard(&config.http_rules, sessions.clone(), AnsweredBy::default(), routes);
+    let routes = guard(&config.http_rules, &node, sessions.clone(), AnsweredBy::default(), routes);
     log_addresses(config, server.address(), &node.registry, &sessions);
 
     let served = Served {

@@ -18,6 +18,7 @@ use serde_json::{Value, json};
     "/api/v1/clusters/differences",
     name = "clusters.check",
     access = read,
+    effect = reads,
     partition = any,
     timeout = "30s",
     body_limit = "16MiB",

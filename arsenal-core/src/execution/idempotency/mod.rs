@@ -26,18 +26,25 @@ use tokio::{sync::watch, task::JoinSet, time::Instant};
 use self::shelf::{Entered, KeyOwner, Shelf};
 use super::{Begun, Execution, Running, Watched, replay, start};
 use crate::{
-    answer::Reply,
+    answer::{Reply, WholeReply},
     arguments::Arguments,
     context::{NodeContext, NodeParts},
     error::{Code, OperationError, Violation, ViolationPlace},
     headers::IDEMPOTENCY_KEY,
+    limits::ANONYMOUS_KEY_LENGTH_MIN,
     locks::IgnorePoison as _,
     spec::OperationSpec,
     telemetry,
 };
 
 /// The outcome of a run, kept for repeated requests.
-type Remembered = Result<Bytes, OperationError>;
+type Remembered = Result<KeptReply, OperationError>;
+
+/// An answer that is in memory as a whole, so that it can be sent again.
+enum KeptReply {
+    Json(Bytes),
+    Http(WholeReply),
+}
 
 /// Receives the outcome; empty while the operation runs.
 type Answer = watch::Receiver<Option<Arc<Remembered>>>;
@@ -72,6 +79,12 @@ pub(super) fn run_once(
     if !spec.is_idempotent {
         return refused(takes_no_key(&node));
     }
+    if key.len() < ANONYMOUS_KEY_LENGTH_MIN
+        && spec.is_open()
+        && !context.principal().is_identified()
+    {
+        return refused(easy_to_guess().refused_by(node.name.clone()));
+    }
     let principal = context.principal().name().to_owned();
     let owner = KeyOwner { operation: spec.name, principal, key };
     let input = input::digest(spec, arguments);
@@ -99,8 +112,9 @@ async fn answered(mut answer: Answer, is_replayed: bool) -> Result<Reply, Operat
     let found = answer.wait_for(Option::is_some).await;
     let remembered = found.ok().and_then(|found| found.clone());
     match remembered.as_deref() {
-        Some(Ok(json)) if is_replayed => Ok(Reply::Replayed(json.clone())),
-        Some(Ok(json)) => Ok(Reply::Json(json.clone())),
+        Some(Ok(KeptReply::Json(json))) if is_replayed => Ok(Reply::Replayed(json.clone())),
+        Some(Ok(KeptReply::Json(json))) => Ok(Reply::Json(json.clone())),
+        Some(Ok(KeptReply::Http(reply))) => Ok(WholeReply { is_replayed, ..reply.clone() }.into()),
         Some(Err(error)) => Err(error.repeated(is_replayed)),
         None => Err(lost()),
     }
@@ -125,7 +139,7 @@ impl Drop for KeyedRun {
     fn drop(&mut self) {
         let outcome = self.outcome.take().unwrap_or_else(|| Err(lost()));
         // The run has logged the private source, which may contain any data of the user.
-        let remembered = outcome.and_then(Reply::into_json).map_err(OperationError::without_source);
+        let remembered = outcome.and_then(kept).map_err(OperationError::without_source);
         let bytes = size(&remembered);
         self.node.memory.on_shelf(|shelf| match &remembered {
             Err(error) if !error.has_run() => shelf.forget(&self.owner),
@@ -135,11 +149,21 @@ impl Drop for KeyedRun {
     }
 }
 
+fn kept(reply: Reply) -> Result<KeptReply, OperationError> {
+    match reply {
+        Reply::Http(reply) => WholeReply::try_from(*reply).map(KeptReply::Http),
+        Reply::Json(_) | Reply::Replayed(_) | Reply::DryRun(_) | Reply::Stream(_) => {
+            reply.into_json().map(KeptReply::Json)
+        }
+    }
+}
+
 /// Returns the approximate size in memory.
 fn size(remembered: &Remembered) -> usize {
     match remembered {
-        Ok(json) => json.len(),
-        Err(error) => serde_json::to_vec(&error.to_problem("")).map_or(0, |json| json.len()),
+        Ok(KeptReply::Json(json)) => json.len(),
+        Ok(KeptReply::Http(reply)) => reply.size(),
+        Err(error) => serde_json::to_vec(&error.to_document("")).map_or(0, |json| json.len()),
     }
 }
 
@@ -189,6 +213,14 @@ fn used_otherwise(spec: &OperationSpec) -> OperationError {
     let message = format!("was used for another request to `{}`", spec.name);
     let violation = Violation::of(ViolationPlace::Header, IDEMPOTENCY_KEY.as_str(), message);
     OperationError::invalid_input([violation]).suggest("use a new key for every request")
+}
+
+/// Returns the error for a key with which another anonymous caller could get the same answer.
+fn easy_to_guess() -> OperationError {
+    let message =
+        format!("must have at least {ANONYMOUS_KEY_LENGTH_MIN} characters without a sign-in");
+    let violation = Violation::of(ViolationPlace::Header, IDEMPOTENCY_KEY.as_str(), message);
+    OperationError::invalid_input([violation]).suggest("use a random key, such as a UUID")
 }
 
 fn full() -> OperationError {

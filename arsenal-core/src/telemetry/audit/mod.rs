@@ -16,11 +16,12 @@ use crate::{
     arguments::Arguments,
     clock::wall_clock,
     context::NodeParts,
+    effect::Effect,
     error::OperationError,
     membership::Mode,
     principal::Principal,
     request_id::RequestId,
-    spec::{Access, Method, OperationSpec},
+    spec::{Access, OperationSpec},
 };
 
 /// The built-in `GET` operations that are recorded like changes, because they hand out secrets.
@@ -172,22 +173,25 @@ impl std::fmt::Debug for Given {
 
 /// Returns true if each request for the operation is recorded.
 pub(crate) fn is_change(spec: &OperationSpec) -> bool {
-    changes(spec.name, spec.method, spec.access, || spec.is_built_in())
+    let supplement = spec.supplement();
+    // The public would push the changes of operators out of the audit, and fill it with personal data.
+    let by_default = || {
+        !supplement.audience.is_open()
+            && changes(spec.name, spec.effect(), spec.access, spec.is_built_in())
+    };
+    supplement.is_audited.unwrap_or_else(by_default)
 }
 
-/// Returns true if each request for an operation with these properties is recorded.
+/// Returns true if each request for a closed operation with these properties is recorded, unless it opts out.
 ///
-/// That holds for all operations that need more than read access, except for built-in `GET` operations: those
-/// are known to change nothing.
-#[inline]
-pub(crate) fn changes(
-    name: &str,
-    method: Method,
-    access: Access,
-    is_built_in: impl FnOnce() -> bool,
-) -> bool {
-    access != Access::Read
-        && (method != Method::Get || !is_built_in() || SENSITIVE_READS.contains(&name))
+/// That holds for all changes. It also holds for the reads of a program that need more than read access, because these may
+/// hand out secrets. The few built-in operations that do so are listed.
+pub(crate) fn changes(name: &str, effect: Effect, access: Access, is_built_in: bool) -> bool {
+    let is_privileged = access != Access::Read;
+    if is_built_in {
+        return is_privileged && (effect != Effect::Reads || SENSITIVE_READS.contains(&name));
+    }
+    is_privileged || effect != Effect::Reads
 }
 
 /// Returns true if a request was refused for lack of credentials or rights.

@@ -73,7 +73,7 @@ impl AnsweredBy {
         if self.node.is_none() && is_json(headers) {
             return;
         }
-        headers.insert(header::REFERRER_POLICY, HeaderValue::from_static("no-referrer"));
+        headers.entry(header::REFERRER_POLICY).or_insert(HeaderValue::from_static("no-referrer"));
         let policy = headers.entry(header::CONTENT_SECURITY_POLICY);
         policy.or_insert(HeaderValue::from_static(CONTENT_SECURITY_POLICY));
 

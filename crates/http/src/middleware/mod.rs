@@ -10,8 +10,10 @@ mod host;
 mod host_name;
 mod identity;
 mod proxies;
+mod site;
 
 pub use cors::cors_layer;
 pub use gate::{Gate, GateRules};
 pub use headers::{AnsweredBy, ClusterHeader};
 pub use host_name::HostName;
+pub use site::Site;

@@ -28,6 +28,7 @@ pub(super) struct RemedyProcessShare {
     name = "remedy.process_share",
     target = all_nodes,
     access = read,
+    effect = reads,
     partition = any,
     timeout = "1s",
     concurrency = 8,

@@ -27,6 +27,7 @@ async fn send(names: &[&str], peer: &str, request: Builder) -> (StatusCode, Head
     std::fs::write(&path, READ_TOKEN).unwrap();
     let tokens = Tokens { current, accepted: None, reading: Some(Token::read(&path).unwrap()) };
     let rules = GateRules {
+        site: None,
         names: names.iter().map(|name| HostName::parse(name).unwrap()).collect(),
         refuses_local_reads: !names.is_empty(),
         trusted: vec!["10.0.0.0/24".parse().unwrap()],

@@ -2,6 +2,8 @@
 //!
 //! The gate only authenticates. Whether the caller's role is sufficient for an operation is decided later, in dispatch.
 
+mod outsiders;
+
 use std::{
     convert::Infallible,
     sync::Arc,
@@ -27,11 +29,12 @@ use ipnet::IpNet;
 use tower_service::Service;
 
 use super::{
-    HostName, cross_site,
+    HostName, Site, cross_site,
     headers::AnsweredBy,
     host,
     identity::{self, LocalReads},
     proxies::{self, ForwardedHeaders},
+    site::MCP_PATH,
 };
 use crate::{
     connections::OnlyProbes,
@@ -55,17 +58,14 @@ pub struct GateRules {
     pub sessions: Sessions,
     /// The headers that identify the node in its responses.
     pub answered_by: AnsweredBy,
+    /// The operations and routes of the program. Without them, every route is closed.
+    pub site: Option<Site>,
 }
 
 impl GateRules {
     /// Returns the caller, if every rule admits the request.
     fn admit(&self, request: &Parts) -> Result<Principal, Denial> {
-        let is_beyond_limit = request.extensions.get::<OnlyProbes>().is_some();
-        if is_beyond_limit && !PROBE_PATHS.contains(&request.uri.path()) {
-            let detail =
-                "this server has reached its maximum of HTTP connections (--http-connections)";
-            return Err(OperationError::new(Code::Overloaded, detail).into());
-        }
+        Self::check_connections(request)?;
 
         let forwarded = ForwardedHeaders::of(request, &self.trusted);
         // A browser never adds a token by itself, so a request with a token needs no protection against other sites.
@@ -83,11 +83,23 @@ impl GateRules {
         Ok(identity::without_token(request, host.as_ref(), &self.sessions, local_reads)?)
     }
 
+    /// Refuses a request on a connection beyond the limit, unless it is a probe.
+    #[inline]
+    fn check_connections(request: &Parts) -> Result<(), OperationError> {
+        let is_beyond_limit = request.extensions.get::<OnlyProbes>().is_some();
+        if is_beyond_limit && !PROBE_PATHS.contains(&request.uri.path()) {
+            let detail =
+                "this server has reached its maximum of HTTP connections (--http-connections)";
+            return Err(OperationError::new(Code::Overloaded, detail));
+        }
+        Ok(())
+    }
+
     /// Adds the address and the surface of a request to its caller, for the audit.
     fn with_origin(&self, caller: Principal, request: &Parts) -> Principal {
         let user_agent = request.headers.get(header::USER_AGENT);
         let user_agent = user_agent.map(HeaderValue::as_bytes).unwrap_or_default();
-        let surface = if request.uri.path() == "/mcp" {
+        let surface = if request.uri.path() == MCP_PATH {
             Surface::Mcp
         } else if user_agent.starts_with(b"arsenal/") {
             Surface::Cli
@@ -102,9 +114,20 @@ impl GateRules {
     /// Records a refusal, and returns the future of its response.
     #[cold]
     fn refuse(&self, denial: &Denial, head: Parts, body: Body) -> Refusal {
+        self.refuse_with(problem(denial.error(), &head.headers), denial, head, body)
+    }
+
+    /// As [`Self::refuse`], with a response that has the shape of the program's errors.
+    #[cold]
+    fn refuse_with(
+        &self,
+        mut response: Response,
+        denial: &Denial,
+        head: Parts,
+        body: Body,
+    ) -> Refusal {
         let error = denial.error();
         tracing::debug!(%error, method = %head.method, path = head.uri.path(), "refused");
-        let mut response = problem(error, &head.headers);
         if is_denial(error) {
             self.audit_refusal(denial, &head, &response);
         }
@@ -192,32 +215,46 @@ where
         if head.uri.path().starts_with("//") {
             head.uri = with_one_leading_slash(&head.uri);
         }
+        self.decide(head, body, true)
+    }
+}
+
+impl<S> Gate<S>
+where
+    S: Service<Request, Response = Response, Error = Infallible> + Clone + Send + 'static,
+    S::Future: Send,
+{
+    /// Passes a request on, or refuses it. `may_ask_provider` is false once the identity provider has been asked.
+    #[inline]
+    fn decide(&mut self, head: Parts, body: Body, may_ask_provider: bool) -> GateFuture<S::Future> {
+        if self.rules.site.as_ref().is_some_and(Site::is_in_use) {
+            let rules = Arc::clone(&self.rules);
+            let site = rules.site.as_ref().expect("it is in use");
+            return self.call_site(site, head, body, may_ask_provider);
+        }
         match self.rules.admit(&head) {
             Ok(caller) => Either::Right(self.pass_on(caller, head, body)),
             #[cfg(feature = "sso")]
-            Err(denial) if denial.is_provisional() => {
-                // `poll_ready` was called on this instance of the routes, so the request takes it along and leaves a clone.
-                let ready_gate = std::mem::replace(self, self.clone());
-                Either::Left(Box::pin(ready_gate.decide_after_asking_provider(head, body)))
+            Err(denial) if denial.is_provisional() && may_ask_provider => {
+                self.ask_provider(head, body)
             }
             Err(denial) => Either::Left(Box::pin(self.rules.refuse(&denial, head, body))),
         }
     }
-}
 
-impl<S: Service<Request, Response = Response, Error = Infallible>> Gate<S> {
     /// Fetches the key or the claims that the check of an access token has lacked, and decides about its request for good.
     #[cfg(feature = "sso")]
-    async fn decide_after_asking_provider(mut self, head: Parts, body: Body) -> Outcome {
-        if let Some(sso) = &self.rules.sessions.sso
-            && let Some(token) = bearer_token(&head.headers)
-        {
-            sso.provider.fetch_missing(token).await;
-        }
-        match self.rules.admit(&head) {
-            Ok(caller) => self.pass_on(caller, head, body).await,
-            Err(denial) => self.rules.refuse(&denial, head, body).await,
-        }
+    fn ask_provider(&mut self, head: Parts, body: Body) -> GateFuture<S::Future> {
+        // `poll_ready` was called on this instance of the routes, so the request takes it along and leaves a clone.
+        let mut gate = std::mem::replace(self, self.clone());
+        Either::Left(Box::pin(async move {
+            if let Some(sso) = &gate.rules.sessions.sso
+                && let Some(token) = bearer_token(&head.headers)
+            {
+                sso.provider.fetch_missing(token).await;
+            }
+            gate.decide(head, body, false).await
+        }))
     }
 
     /// Passes an admitted request on to the routes, with its caller.
@@ -265,5 +302,4 @@ fn add_response_headers((outcome, rules): (Outcome, Arc<GateRules>)) -> Outcome 
 }
 
 #[cfg(test)]
-#[path = "gate_tests.rs"]
 mod tests;

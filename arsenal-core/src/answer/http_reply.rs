@@ -1,0 +1,213 @@
+//! An encoded answer that is more than JSON: it has a status, headers or another body.
+
+use std::{fmt, io, ops::Range};
+
+use bytes::Bytes;
+use futures_util::stream::BoxStream;
+use http::{
+    HeaderMap, HeaderName, HeaderValue,
+    header::{CONTENT_LOCATION, LOCATION, SET_COOKIE},
+};
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
+use schemars::JsonSchema;
+use serde::Serialize;
+use serde_json::Value;
+
+use super::{Cookie, Reply};
+use crate::error::OperationError;
+
+/// The characters that no address may contain (RFC 3986). Browsers read a backslash as a slash, so it is among them.
+const NOT_IN_ADDRESSES: &AsciiSet = &CONTROLS
+    .add(b' ')
+    .add(b'"')
+    .add(b'<')
+    .add(b'>')
+    .add(b'\\')
+    .add(b'^')
+    .add(b'`')
+    .add(b'{')
+    .add(b'|')
+    .add(b'}');
+
+/// An answer with the parts of an HTTP response.
+#[derive(Debug)]
+pub struct HttpReply {
+    /// The status; `None` for that of the operation.
+    pub(crate) status: Option<u16>,
+    pub(crate) headers: HeaderMap,
+    pub(crate) payload: Payload,
+    /// True if this is the answer to an earlier request with the same idempotency key.
+    pub(crate) is_replayed: bool,
+}
+
+/// The bytes of a stream.
+pub(crate) type ByteStream = BoxStream<'static, io::Result<Bytes>>;
+
+/// The body of an [`HttpReply`].
+pub(crate) enum Payload {
+    /// No body.
+    Empty,
+    /// One JSON value.
+    Json(Bytes),
+    /// Bytes in memory, whose media type is among the headers.
+    Bytes(Bytes),
+    /// Bytes that can be read from any position. Nothing is read before the response is sent.
+    Seekable {
+        /// The positions that are to be sent.
+        range: Range<u64>,
+        /// Starts to read these positions.
+        open: Box<dyn FnOnce(Range<u64>) -> ByteStream + Send>,
+    },
+    /// Bytes that can be read only from their beginning.
+    Stream(ByteStream),
+}
+
+impl HttpReply {
+    pub(crate) const fn new(headers: HeaderMap, payload: Payload) -> Self {
+        Self { status: None, headers, payload, is_replayed: false }
+    }
+
+    /// Returns the JSON of the body, which is `null` if there is no body.
+    pub(crate) fn into_json(self) -> Result<Bytes, OperationError> {
+        match self.payload {
+            Payload::Json(json) => Ok(json),
+            Payload::Empty => Ok(Bytes::from_static(b"null")),
+            Payload::Bytes(_) | Payload::Seekable { .. } | Payload::Stream(_) => {
+                Err(OperationError::internal().because("expected JSON, got text or a file"))
+            }
+        }
+    }
+}
+
+/// The steps by which the expansion of `#[derive(Answer)]` builds a reply.
+#[doc(hidden)]
+impl HttpReply {
+    /// Begins with the encoded body.
+    pub fn of(body: Reply) -> Result<Self, OperationError> {
+        match body {
+            Reply::Http(reply) => Ok(*reply),
+            Reply::Json(_) | Reply::Replayed(_) | Reply::DryRun(_) | Reply::Stream(_) => {
+                Ok(Self::new(HeaderMap::new(), Payload::Json(body.into_json()?)))
+            }
+        }
+    }
+
+    /// Sets the status.
+    pub const fn set_status(&mut self, status: u16) {
+        self.status = Some(status);
+    }
+
+    /// Sets a header, in place of any that the body has brought. `null` changes nothing, and a list gives one line for each
+    /// item.
+    pub fn set_header<T: HeaderField>(
+        &mut self,
+        name: &str,
+        value: &T,
+    ) -> Result<(), OperationError> {
+        let internal = |reason: String| {
+            OperationError::internal().because(format!("header `{name}`: {reason}"))
+        };
+        let name = HeaderName::try_from(name).map_err(|error| internal(error.to_string()))?;
+        let items = match serde_json::to_value(value)
+            .map_err(|error| internal(error.to_string()))?
+        {
+            Value::Null => return Ok(()),
+            Value::Array(items) => items,
+            single @ (Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Object(_)) => {
+                vec![single]
+            }
+        };
+        self.headers.remove(&name);
+        for item in items {
+            let text = item.as_str().map_or_else(|| item.to_string(), str::to_owned);
+            let is_address = name == LOCATION || name == CONTENT_LOCATION;
+            let value = if is_address { address_value(&text) } else { text_value(&text) };
+            self.headers.append(&name, value);
+        }
+        Ok(())
+    }
+
+    /// Adds a cookie, unless the field is `None`.
+    pub fn set_cookie<T: CookieField>(&mut self, name: &str, field: T) {
+        if let Some(cookie) = field.into_cookie() {
+            self.headers.append(SET_COOKIE, text_value(&cookie.header_line(name)));
+        }
+    }
+}
+
+/// Returns a text as the value of a header. Control characters are percent-encoded, so that no text begins another header.
+pub(super) fn text_value(text: &str) -> HeaderValue {
+    let mut value = Vec::with_capacity(text.len());
+    for byte in text.bytes() {
+        if byte.is_ascii_control() {
+            value.extend(percent_encoding::percent_encode_byte(byte).bytes());
+        } else {
+            value.push(byte);
+        }
+    }
+    HeaderValue::from_bytes(&value).expect("only control characters are forbidden")
+}
+
+/// Returns an address as the value of a header, in ASCII. Escapes that it has already stay as they are.
+pub(super) fn address_value(address: &str) -> HeaderValue {
+    text_value(&utf8_percent_encode(address, NOT_IN_ADDRESSES).to_string())
+}
+
+/// The type of a field `#[answer(header)]`.
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` cannot be the value of a header",
+    label = "not a value",
+    note = "a header is a text, a number, or an option or a list of them: it implements `Serialize` and `JsonSchema`"
+)]
+pub trait HeaderField: Serialize + JsonSchema {}
+
+#[diagnostic::do_not_recommend]
+impl<T: Serialize + JsonSchema> HeaderField for T {}
+
+/// Returns the schema of a header.
+pub fn header_schema<T: HeaderField>(
+    generator: &mut schemars::SchemaGenerator,
+) -> schemars::Schema {
+    generator.subschema_for::<T>()
+}
+
+/// The type of a field `#[answer(cookie)]`.
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` is not a cookie",
+    label = "not a `Cookie`",
+    note = "use `arsenal::answer::Cookie`, or an option of it: `Cookie::new(value)`"
+)]
+pub trait CookieField {
+    /// Returns the cookie that is to be set, if any.
+    fn into_cookie(self) -> Option<Cookie>;
+}
+
+impl CookieField for Cookie {
+    fn into_cookie(self) -> Option<Cookie> {
+        Some(self)
+    }
+}
+
+impl CookieField for Option<Cookie> {
+    fn into_cookie(self) -> Self {
+        self
+    }
+}
+
+impl From<HttpReply> for Reply {
+    fn from(reply: HttpReply) -> Self {
+        Self::Http(Box::new(reply))
+    }
+}
+
+impl fmt::Debug for Payload {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Empty => formatter.write_str("Empty"),
+            Self::Json(json) => write!(formatter, "Json({} bytes)", json.len()),
+            Self::Bytes(bytes) => write!(formatter, "Bytes({} bytes)", bytes.len()),
+            Self::Seekable { range, .. } => write!(formatter, "Seekable({range:?})"),
+            Self::Stream(_) => formatter.write_str("Stream"),
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! A caller whom the program has identified, as a [`Principal`](crate::principal::Principal) carries it.
+
+use std::{
+    any::{Any, type_name},
+    fmt,
+    sync::Arc,
+};
+
+use serde::{Deserialize, Serialize};
+use serde_json::value::{RawValue, to_raw_value};
+
+use super::{CallerKind, Identity, kind::short_name};
+use crate::decode::read_answer;
+
+/// The beginning of the name of every such caller. No name of an operator begins with it, so that none of them owns a
+/// caller's runs or keys by accident.
+const NAME_PREFIX: &str = "caller:";
+
+/// The value of an [`Identity`], without its type.
+#[derive(Clone)]
+pub(crate) struct Identified {
+    /// `caller:TYPE:ID`. The type is part of the name, because two types may count their ids separately.
+    name: Arc<str>,
+    value: Held,
+}
+
+/// The two forms of the value.
+#[derive(Clone)]
+enum Held {
+    /// This node has identified the caller.
+    Typed(Arc<dyn AnyIdentity>),
+    /// Another node has, and has sent this JSON. It is decoded when an operation names its type.
+    Received(Arc<RawValue>),
+}
+
+/// The functions of [`Identity`] that need no type.
+trait AnyIdentity: Any + Send + Sync {
+    fn has_scope(&self, scope: &str) -> bool;
+    fn to_json(&self) -> serde_json::Result<Box<RawValue>>;
+}
+
+impl<T: Identity> AnyIdentity for T {
+    fn has_scope(&self, scope: &str) -> bool {
+        Identity::has_scope(self, scope)
+    }
+
+    fn to_json(&self) -> serde_json::Result<Box<RawValue>> {
+        to_raw_value(self)
+    }
+}
+
+/// An identified caller in an envelope.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct SentIdentity {
+    name: Arc<str>,
+    value: Box<RawValue>,
+}
+
+impl Identified {
+    pub(super) fn new<T: Identity>(caller: Arc<T>) -> Self {
+        let name = format!("{NAME_PREFIX}{}:{}", short_name(type_name::<T>()), caller.id());
+        Self { name: name.into(), value: Held::Typed(caller) }
+    }
+
+    /// Returns the name under which the caller owns runs, keys and rate limits.
+    pub(crate) fn name(&self) -> &Arc<str> {
+        &self.name
+    }
+
+    /// Returns true if the caller is of this kind. The registry ensures that no two kinds have one name.
+    pub(crate) fn is_of(&self, kind: &CallerKind) -> bool {
+        self.has_type_name(kind.name())
+    }
+
+    fn has_type_name(&self, name: &str) -> bool {
+        let type_and_id = self.name.strip_prefix(NAME_PREFIX).unwrap_or_default();
+        type_and_id.split_once(':').is_some_and(|(own_name, _id)| own_name == name)
+    }
+
+    /// Returns the value, if it has this type.
+    pub(crate) fn value<T: Identity>(&self) -> Option<T> {
+        match &self.value {
+            Held::Typed(value) => (&**value as &dyn Any).downcast_ref().cloned(),
+            Held::Received(json) if self.has_type_name(short_name(type_name::<T>())) => {
+                let decoded = read_answer(json.get().as_bytes());
+                let report = |_error: &serde_json::Error| {
+                    // The message of the error could quote a secret of the caller.
+                    tracing::error!(caller = %self.name, "cannot decode the caller that another node has sent");
+                };
+                decoded.inspect_err(report).ok()
+            }
+            Held::Received(_) => None,
+        }
+    }
+
+    /// Returns true if the caller has a scope. Only the node that has identified the caller asks in this way.
+    pub(crate) fn has_scope(&self, scope: &str) -> bool {
+        matches!(&self.value, Held::Typed(value) if value.has_scope(scope))
+    }
+
+    /// Returns the form for another node. A value that cannot be encoded travels as `null`, and is refused there.
+    pub(crate) fn to_sent(&self) -> SentIdentity {
+        let value = match &self.value {
+            Held::Typed(value) => value.to_json().unwrap_or_else(|_| RawValue::NULL.to_owned()),
+            Held::Received(json) => RawValue::to_owned(json),
+        };
+        SentIdentity { name: Arc::clone(&self.name), value }
+    }
+}
+
+impl From<SentIdentity> for Identified {
+    fn from(sent: SentIdentity) -> Self {
+        Self { name: sent.name, value: Held::Received(sent.value.into()) }
+    }
+}
+
+/// Two values are equal if they stand for the same caller.
+impl PartialEq for Identified {
+    fn eq(&self, other: &Self) -> bool {
+        self.name == other.name
+    }
+}
+
+impl Eq for Identified {}
+
+// Written by hand, because the value may contain the caller's credentials.
+impl fmt::Debug for Identified {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.name)
+    }
+}

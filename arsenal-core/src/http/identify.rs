@@ -1,0 +1,198 @@
+//! Identifies the callers of a program's own from the head of a request, before its body is read.
+
+use std::{panic::AssertUnwindSafe, sync::Arc};
+
+use futures_util::FutureExt as _;
+use http::{
+    header::{AUTHORIZATION, HOST},
+    request::Parts,
+    uri::Authority,
+};
+use tokio::time::{Instant, timeout_at};
+
+use super::cross_site::{CheckedOrigin, foreign_origin};
+use crate::{
+    caller::{CallerKind, Credentials, Identified, Scheme, SchemeKind},
+    context::{Invocation, NodeContext, NodeParts},
+    effect::Effect,
+    error::{Code, OperationError},
+    execution::{check_rate, count_attempt, panic_text},
+    limits::TIMEOUT_DEFAULT,
+    principal::{Principal, Role},
+    request_id::RequestId,
+    spec::OperationSpec,
+    supplement::{Audience, RateScope},
+};
+
+/// Returns the caller of an operation: the holder of the program's credentials in the request, or else the caller of the
+/// context, whom the server has found.
+///
+/// # Errors
+///
+/// The credentials are wrong, lack a scope, or are missing although the operation needs them.
+pub(super) async fn caller_of(
+    spec: &'static OperationSpec,
+    context: &NodeContext,
+    head: &Parts,
+) -> Result<Principal, OperationError> {
+    let supplement = spec.supplement();
+    let sender = context.principal();
+    let identities = if sender.is_identified() {
+        // `/mcp` has identified its client already.
+        sender.identities().to_vec()
+    } else {
+        let search = Search {
+            context,
+            head,
+            is_change: !head.method.is_safe() || spec.effect() != Effect::Reads,
+            is_optional: supplement.audience != Audience::Callers,
+        };
+        // A rate for each address is the protection against guessing, so wrong credentials count towards it.
+        let counts_attempts = supplement.rate_scope == RateScope::Address;
+        if counts_attempts {
+            check_rate(spec, context)?;
+        }
+        let identified = search.identities(context.registry().callers_of(spec)).await;
+        if counts_attempts && identified.is_err() {
+            count_attempt(spec, context);
+        }
+        identified?
+    };
+    let Some(caller) = &supplement.caller else { return Ok(with_identities(sender, identities)) };
+    match identities.into_iter().find(|identity| identity.is_of(&caller.kind)) {
+        Some(identity) => {
+            caller.check_scopes(&|scope| identity.has_scope(scope))?;
+            Ok(sender.clone().identified_as(vec![identity]))
+        }
+        None if supplement.audience == Audience::Callers => Err(caller.kind.missing()),
+        None => Ok(sender.clone()),
+    }
+}
+
+/// Returns the caller of a request that may lead to any operation, as a request to `/mcp` does. The caller is identified as
+/// each kind that accepts its credentials.
+///
+/// # Errors
+///
+/// The request has credentials of the program, and no kind of caller accepts them.
+pub async fn identify(node: &Arc<NodeParts>, head: &Parts) -> Result<Principal, OperationError> {
+    let sender = head.extensions.get::<Principal>().cloned().unwrap_or_else(Principal::nobody);
+    let invocation = Invocation::new(sender, RequestId::new(), Instant::now() + TIMEOUT_DEFAULT);
+    let context = NodeContext::new(Arc::clone(node), invocation);
+    let search = Search { context: &context, head, is_change: true, is_optional: true };
+    let identities = search.identities(node.registry.callers()).await?;
+    Ok(with_identities(context.principal(), identities))
+}
+
+/// Returns the sender as the holder of these identities. An operator with credentials keeps the role. A reader on this machine
+/// does not, so that a user sees the same on a developer's machine as in production.
+fn with_identities(sender: &Principal, identities: Vec<Identified>) -> Principal {
+    if sender.credential().is_some() && sender.role() != Role::Nobody {
+        sender.clone().with_identities(identities)
+    } else {
+        sender.clone().identified_as(identities)
+    }
+}
+
+/// The search for credentials in one request.
+struct Search<'a> {
+    context: &'a NodeContext,
+    head: &'a Parts,
+    /// True if the request may change something, which a page of another origin must not ask for in the user's name.
+    is_change: bool,
+    /// True if the request may also be anonymous.
+    is_optional: bool,
+}
+
+impl Search<'_> {
+    /// Returns an identity for each kind that accepts credentials of the request. Fails only if there are credentials, and
+    /// none of them are accepted.
+    async fn identities(&self, kinds: &[CallerKind]) -> Result<Vec<Identified>, OperationError> {
+        let mut identities = Vec::new();
+        let mut first_refusal = None;
+        for kind in kinds {
+            for scheme in kind.schemes {
+                match self.by_scheme(kind, scheme).await {
+                    Ok(None) => {}
+                    Ok(Some(identity)) => {
+                        identities.push(identity);
+                        break;
+                    }
+                    Err(refusal) if self.overlooks(scheme, &refusal) => {}
+                    Err(refusal) => first_refusal = first_refusal.or(Some(refusal)),
+                }
+            }
+        }
+        match first_refusal {
+            Some(refusal) if identities.is_empty() => Err(refusal),
+            Some(_) | None => Ok(identities),
+        }
+    }
+
+    async fn by_scheme(
+        &self,
+        kind: &CallerKind,
+        scheme: &Scheme,
+    ) -> Result<Option<Identified>, OperationError> {
+        let Some(credentials) = scheme.read(&self.head.headers)? else { return Ok(None) };
+        // A token of Arsenal is none of the program's business, which might pass it on to have it checked. The token of an
+        // identity provider may be meant for both.
+        if self.is_operators(scheme) && !is_json_web_token(credentials.secret()) {
+            return Ok(None);
+        }
+        if scheme.is_ambient() && self.is_change && self.is_from_foreign_page() {
+            return Err(OperationError::forbidden(
+                "a web page of another origin may not request this",
+            ));
+        }
+        self.ask_program(kind, credentials).await.map(Some)
+    }
+
+    /// Runs the program's check within the deadline. A panic fails only this request.
+    async fn ask_program(
+        &self,
+        kind: &CallerKind,
+        credentials: Credentials,
+    ) -> Result<Identified, OperationError> {
+        let checking = AssertUnwindSafe((kind.identify)(credentials, self.context)).catch_unwind();
+        match timeout_at(self.context.invocation.deadline, checking).await {
+            Ok(Ok(outcome)) => outcome.map_err(OperationError::before_run),
+            Ok(Err(panic)) => {
+                let reason =
+                    format!("`{}::identify` has panicked: {}", kind.name(), panic_text(&*panic));
+                Err(OperationError::internal().because(reason))
+            }
+            Err(_elapsed) => Err(OperationError::new(
+                Code::Overloaded,
+                "the credentials could not be checked in time; the operation did not run",
+            )),
+        }
+    }
+
+    /// Returns true if refused credentials count as none. A browser keeps sending the cookie of a session that has ended, also
+    /// to the page on which its user could sign in again.
+    fn overlooks(&self, scheme: &Scheme, refusal: &OperationError) -> bool {
+        let is_cookie = matches!(scheme.kind, SchemeKind::Cookie(_));
+        refusal.status() == 401 && self.is_optional && (is_cookie || self.is_operators(scheme))
+    }
+
+    /// Returns true if a scheme reads the header in which the server has found the credentials of an operator.
+    fn is_operators(&self, scheme: &Scheme) -> bool {
+        self.context.principal().credential().is_some()
+            && AUTHORIZATION.as_str().eq_ignore_ascii_case(scheme.header_name())
+    }
+
+    fn is_from_foreign_page(&self) -> bool {
+        if self.head.extensions.get::<CheckedOrigin>().is_some() {
+            return false;
+        }
+        let in_header = || Authority::try_from(self.head.headers.get(HOST)?.as_bytes()).ok();
+        let host = self.head.uri.authority().cloned().or_else(in_header);
+        foreign_origin(&self.head.headers, host.as_ref(), &|_name| false).is_some()
+    }
+}
+
+/// Returns true for three parts with dots between them, of which the first is a JSON object in base64.
+fn is_json_web_token(text: &str) -> bool {
+    text.starts_with("ey") && text.split('.').count() == 3
+}

@@ -1,0 +1,24 @@
+//! Arguments that are more than a plain value: partial updates, uploaded files, and values that are created for each
+//! request.
+
+mod patch;
+mod per_request;
+mod probe;
+mod spool;
+mod upload;
+
+pub(crate) use self::{
+    patch::PATCH_NAME,
+    spool::{Spool, SpooledFile},
+    upload::{UPLOAD_KEYWORD, Uploads},
+};
+pub use self::{patch::Patch, per_request::PerRequest, upload::Upload};
+#[doc(hidden)]
+pub use self::{
+    per_request::{
+        CallerOf, Created, Handover, OptionalCaller, PerRequestOf, Provided, RequiredCaller,
+        with_provided,
+    },
+    probe::{OrdinaryType, TypeProbe},
+    spool::UploadFolder,
+};

@@ -1,0 +1,18 @@
+//! A program for the public, as a real process.
+
+#![expect(
+    clippy::unwrap_used,
+    clippy::indexing_slicing,
+    clippy::disallowed_methods,
+    reason = "a test fails if something is missing, and waits in real time"
+)]
+
+mod answers;
+mod arguments;
+mod callers;
+mod document;
+mod errors;
+mod in_process;
+mod other_origins;
+mod server;
+mod uploads;
