@@ -312,7 +312,7 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::{error::Code, principal::Role};
+    use crate::error::Code;
 
     fn envelope(arguments: OwnedArguments) -> Envelope {
         Envelope {
