@@ -22,6 +22,8 @@ pages! {
     GuideOperations: "docs/guide/operations.md",
     GuideActors: "docs/guide/actors.md",
     Actors: "docs/actors.md",
+    Answers: "docs/answers.md",
+    Callers: "docs/callers.md",
     CommandLine: "docs/command-line.md",
     Embedding: "docs/embedding.md",
     Health: "docs/health.md",

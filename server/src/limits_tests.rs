@@ -20,9 +20,10 @@ use arsenal_cluster::{
     trace::{DURATION_MS_MAX, EVENTS_MAX},
 };
 use arsenal_core::limits::{
-    BODY_BYTES_MAX, BODY_READ_MAX, EVENT_BYTES_MAX, IDEMPOTENCY_KEPT, IDEMPOTENCY_KEYS_MAX,
-    RUN_KEPT, RUN_RESULT_BYTES_MAX, RUNS_KEPT_BYTES_MAX, RUNS_KEPT_MAX, RUNS_MAX, STREAMS_MAX,
-    TIMEOUT_DEFAULT, TREE_BYTES_MAX,
+    BODY_BYTES_MAX, BODY_READ_MAX, EVENT_BYTES_MAX, FORM_FIELDS_MAX, IDEMPOTENCY_KEPT,
+    IDEMPOTENCY_KEYS_MAX, RATE_KEYS_MAX, RUN_KEPT, RUN_RESULT_BYTES_MAX, RUNS_KEPT_BYTES_MAX,
+    RUNS_KEPT_MAX, RUNS_MAX, STREAMS_MAX, TIMEOUT_DEFAULT, TREE_BYTES_MAX,
+    UPLOAD_IN_JSON_BYTES_MAX, UPLOAD_PROGRESS_BYTES_MIN, UPLOADS_MAX,
 };
 use arsenal_http::{
     connections::{HEAD_BYTES_MAX, HEAD_MAX},
@@ -82,6 +83,24 @@ fn rows_of_requests() -> Vec<[String; 3]> {
             "",
         ),
         row("time to receive a request body", &time(BODY_READ_MAX), ""),
+        row(
+            "bytes of an upload that must arrive in each such time",
+            &bytes(UPLOAD_PROGRESS_BYTES_MIN),
+            "",
+        ),
+        row("uploads that a node receives at once", &number(UPLOADS_MAX), ""),
+        row("fields of a form, files included", &number(FORM_FIELDS_MAX), ""),
+        row("text in a form with files", &bytes(BODY_BYTES_MAX), ""),
+        row(
+            "files in JSON, as over MCP, or for an operation that only other nodes have",
+            &bytes(UPLOAD_IN_JSON_BYTES_MAX),
+            "",
+        ),
+        row(
+            "callers or addresses whose `rate` an operation counts on a node; then some begin again",
+            &number(RATE_KEYS_MAX),
+            "",
+        ),
         row("duration of an operation", &time(TIMEOUT_DEFAULT), "`#[operation(timeout = …)]`"),
         row("open streams of a node", &number(STREAMS_MAX), ""),
         row("size of an event", &bytes(EVENT_BYTES_MAX), ""),
