@@ -36,7 +36,7 @@
 #[path = "testing_tests.rs"]
 mod tests;
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
 use bytes::{BufMut as _, Bytes, BytesMut};
 use futures_util::{
@@ -51,11 +51,12 @@ use crate::{
     answer::{Emitted, EventStream, HttpReply, JSON_MEDIA_TYPE, Payload, Reply},
     arguments::Arguments,
     authorize::authorize,
-    caller::Identity,
+    caller::{Credentials, Identity},
     context::{Invocation, NodeContext, NodeParts, Services},
     dispatch::dispatch,
     error::OperationError,
     execution::start_function,
+    limits::TIMEOUT_DEFAULT,
     membership::{Alone, Mode},
     name::NodeName,
     principal::{Principal, Role},
@@ -125,6 +126,12 @@ impl TestNode {
     #[must_use]
     pub fn signed_in<T: Identity>(self, caller: T) -> Self {
         self.caller(Principal::of(caller))
+    }
+
+    /// Checks credentials with [`Identity::identify`], which has the states of this node.
+    pub fn identify<T: Identity>(self, credentials: Credentials) -> Outcome<T> {
+        let context = self.caller(Principal::nobody()).into_context(TIMEOUT_DEFAULT);
+        async move { T::identify(credentials, &context).await }.boxed()
     }
 
     /// Runs an operation as [`TestNode::call`] does, and returns its answer with status, headers and the whole body.
@@ -234,13 +241,17 @@ impl TestNode {
         }
         let input = serde_json::to_vec(input)
             .unwrap_or_else(|error| misused(format!("the input is not JSON: {error}")));
+        (spec, self.into_context(spec.timeout), input)
+    }
+
+    fn into_context(self, timeout: Duration) -> NodeContext {
         let name: NodeName = "alone".parse().expect("a valid name");
         let cluster = Arc::new(Alone::new(name.clone()));
         let registry = Arc::new(self.registry);
         let node = NodeParts::new(name, cluster, registry, self.services, Mode::Cluster);
-        let deadline = Instant::now() + spec.timeout;
+        let deadline = Instant::now() + timeout;
         let invocation = Invocation::new(self.caller, RequestId::new(), deadline);
-        (spec, NodeContext::new(Arc::new(node), invocation), input)
+        NodeContext::new(Arc::new(node), invocation)
     }
 }
 

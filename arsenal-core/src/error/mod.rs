@@ -187,7 +187,9 @@ impl OperationError {
         self.0.violations.iter().enumerate().map(|(position, violation)| {
             let breach = self.0.breaches.get(position);
             let kind = breach.map_or(RuleKind::Other, |breach| breach.rule);
-            BrokenRule { violation, kind, limit: breach.and_then(|breach| breach.limit.as_ref()) }
+            let limit = breach.and_then(|breach| breach.limit.as_ref());
+            let is_empty = breach.is_some_and(|breach| breach.is_empty);
+            BrokenRule { violation, kind, limit, is_empty }
         })
     }
 

@@ -47,6 +47,8 @@ pub struct BrokenRule<'a> {
     pub kind: RuleKind,
     /// The bound that the value is beyond, for the rules of a range or a length.
     pub limit: Option<&'a Number>,
+    /// True if a value that is too short has no content at all. Many contracts word that as they word a missing value.
+    pub is_empty: bool,
 }
 
 impl BrokenRule<'_> {
@@ -68,6 +70,8 @@ pub(crate) struct Breach {
     pub(super) rule: RuleKind,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) limit: Option<Number>,
+    #[serde(default, rename = "empty", skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_empty: bool,
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
@@ -94,12 +98,14 @@ impl Breach {
             Rule::Pattern(_) => (RuleKind::Pattern, None),
             Rule::Items(_) => (RuleKind::Other, None),
         };
-        Self { rule, limit }
+        let is_empty =
+            rule == RuleKind::MinLength && !obeys(&Rule::Length { min: Some(1), max: None });
+        Self { rule, limit, is_empty }
     }
 }
 
 impl From<RuleKind> for Breach {
     fn from(rule: RuleKind) -> Self {
-        Self { rule, limit: None }
+        Self { rule, ..Self::default() }
     }
 }

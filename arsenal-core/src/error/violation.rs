@@ -48,6 +48,8 @@ fn describe_rule(schema: &mut Schema) {
     let limit = "The bound of the range or of the length that the value is beyond.";
     properties.insert(String::from("rule"), json!({ "type": "string", "description": rule }));
     properties.insert(String::from("limit"), json!({ "type": "number", "description": limit }));
+    let empty = "True if a value that breaks `min_length` is empty.";
+    properties.insert(String::from("empty"), json!({ "type": "boolean", "description": empty }));
 }
 
 impl Violation {
