@@ -19,7 +19,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, metadata, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 48] = [
+const OURS: [(&str, &[&str]); 49] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
@@ -202,6 +202,7 @@ const OURS: [(&str, &[&str]); 48] = [
     ("greeter", &["arsenal"]),
     ("notes", &["arsenal"]),
     ("own-component", &["arsenal"]),
+    ("realworld", &["arsenal"]),
     ("slow-shop", &["arsenal"]),
     ("arsenal-compiler-tests", &[]),
     (

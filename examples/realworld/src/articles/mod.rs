@@ -1,0 +1,7 @@
+//! Articles, with their tags, favorites and comments.
+
+mod article;
+mod comments;
+mod favorites;
+mod lists;
+mod writing;
