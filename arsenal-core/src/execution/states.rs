@@ -12,7 +12,7 @@ use crate::{
     profiling::{Label, Subject},
     registry::Registry,
     spec::OperationSpec,
-    telemetry::OperationMetrics,
+    telemetry::{OperationMetrics, is_listed},
 };
 
 /// The state of one operation on one node.
@@ -21,6 +21,8 @@ pub(crate) struct OperationState {
     pub(super) admission: Admission,
     pub(crate) metrics: OperationMetrics,
     pub(crate) hooks: OperationHooks,
+    /// True if its requests are logged and listed as changes.
+    pub(crate) is_listed: bool,
     pub(super) label: Label,
     pub(super) pending: PendingOperations,
 }
@@ -31,6 +33,7 @@ impl OperationState {
             admission: Admission::new(spec),
             metrics: OperationMetrics::new(spec),
             hooks: OperationHooks::default(),
+            is_listed: is_listed(spec),
             label: Label::of(Subject::Operation(spec.name)).simulated(is_simulated),
             pending: PendingOperations::default(),
         }

@@ -254,53 +254,59 @@ pub(super) fn in_steps(
     }
 }
 
-async fn read_and_dispatch(
+#[expect(clippy::manual_async_fn, reason = "as for `in_steps`")]
+fn read_and_dispatch(
     route: &ServedOperation,
     context: NodeContext,
     request: Request,
     audited: Option<&mut Audited<'_>>,
     mut prepared: Option<&mut Prepared>,
-) -> Result<Answered, OperationError> {
-    let ServedOperation { spec, template, .. } = *route;
-    let (parts, body) = request.into_parts();
-    let object = parts.extensions.get::<JsonArguments>();
-    let mut bytes = match (object, &mut prepared) {
-        (Some(JsonArguments(object)), _) => Ok(object.clone()),
-        (None, Some(prepared)) => std::mem::replace(&mut prepared.body, Ok(Bytes::new())),
-        (None, None) => read(spec, &parts.headers, body, context.invocation.deadline).await,
-    };
-    if let Some(audited) = audited {
-        let given = match (&bytes, object) {
-            (Err(_), _) => Given::Unread,
-            (Ok(object), Some(_)) => Given::Json(object.clone()),
-            (Ok(body), None) => {
-                let has_any =
-                    spec.parameters.iter().any(|parameter| parameter.location == Location::Header);
-                let headers = has_any.then(|| Box::new(parameter_headers(spec, &parts.headers)));
-                Given::Http { template, headers, body: body.clone() }
-            }
+) -> impl Future<Output = Result<Answered, OperationError>> {
+    async move {
+        let ServedOperation { spec, template, .. } = *route;
+        let (parts, body) = request.into_parts();
+        let object = parts.extensions.get::<JsonArguments>();
+        let mut bytes = match (object, &mut prepared) {
+            (Some(JsonArguments(object)), _) => Ok(object.clone()),
+            (None, Some(prepared)) => std::mem::replace(&mut prepared.body, Ok(Bytes::new())),
+            (None, None) => read(spec, &parts.headers, body, context.invocation.deadline).await,
         };
-        audited.begin(spec, &context, &parts.uri, given);
-        if audited.queue.is_strict() && bytes.is_ok() {
-            bytes = Box::pin(audited.announce()).await.and(bytes);
+        if let Some(audited) = audited {
+            let given = match (&bytes, object) {
+                (Err(_), _) => Given::Unread,
+                (Ok(object), Some(_)) => Given::Json(object.clone()),
+                (Ok(body), None) => {
+                    let has_any = spec
+                        .parameters
+                        .iter()
+                        .any(|parameter| parameter.location == Location::Header);
+                    let headers =
+                        has_any.then(|| Box::new(parameter_headers(spec, &parts.headers)));
+                    Given::Http { template, headers, body: body.clone() }
+                }
+            };
+            audited.begin(spec, &context, &parts.uri, given);
+            if audited.queue.is_strict() && bytes.is_ok() {
+                bytes = Box::pin(audited.announce()).await.and(bytes);
+            }
         }
+        let bytes = bytes.inspect_err(|error| {
+            telemetry::refused(&context.node, spec, context.request_id(), error);
+        })?;
+        let arguments = match object {
+            Some(_) => Arguments::Json(&bytes),
+            None => arguments(template, &parts.uri, &parts.headers, &bytes),
+        };
+        let is_json = object.is_some();
+        let running = match prepared {
+            Some(prepared) => {
+                std::mem::take(&mut prepared.uploads).lend(|| dispatch(spec, context, arguments))
+            }
+            None => dispatch(spec, context, arguments),
+        };
+        drop((parts, bytes));
+        running.await.map_err(|error| if is_json { error } else { in_terms_of_body(spec, error) })
     }
-    let bytes = bytes.inspect_err(|error| {
-        telemetry::refused(&context.node, spec, context.request_id(), error);
-    })?;
-    let arguments = match object {
-        Some(_) => Arguments::Json(&bytes),
-        None => arguments(template, &parts.uri, &parts.headers, &bytes),
-    };
-    let is_json = object.is_some();
-    let running = match prepared {
-        Some(prepared) => {
-            std::mem::take(&mut prepared.uploads).lend(|| dispatch(spec, context, arguments))
-        }
-        None => dispatch(spec, context, arguments),
-    };
-    drop((parts, bytes));
-    running.await.map_err(|error| if is_json { error } else { in_terms_of_body(spec, error) })
 }
 
 /// Names the violations of a body that is one argument by their fields, because a client has never seen the name of that

@@ -10,7 +10,7 @@ use crate::{
     arguments::Arguments,
     context::{NodeContext, NodeParts},
     request_id::RequestId,
-    spec::{Access, Method, OperationSpec},
+    spec::{Access, OperationSpec},
 };
 
 /// The target of these lines in log filters.
@@ -50,23 +50,21 @@ pub(super) struct Change {
 
 /// Returns true if the requests for an operation are listed: those that the audit records, and the reads of Arsenal's own that
 /// need more than read access.
-fn is_listed(spec: &OperationSpec) -> bool {
+pub(crate) fn is_listed(spec: &OperationSpec) -> bool {
     is_change(spec) || (spec.access != Access::Read && spec.is_built_in())
 }
 
 impl Change {
-    /// Returns `None` for requests that only read, for dry runs, and if no log wants the request.
+    /// Returns `None` for dry runs, and if no log wants the request.
     pub(super) fn of(
         spec: &OperationSpec,
         context: &NodeContext,
         arguments: &Arguments<'_>,
     ) -> Option<Box<Self>> {
         let invocation = &context.invocation;
-        // Most requests are plain reads, and are known as such without a look at the supplement.
-        let is_plain_read = spec.access == Access::Read && spec.method == Method::Get;
         let is_wanted =
             || context.node.changes.is_some() || tracing::enabled!(target: TARGET, Level::INFO);
-        if is_plain_read || invocation.is_dry_run || !is_wanted() || !is_listed(spec) {
+        if invocation.is_dry_run || !is_wanted() {
             return None;
         }
         let path = arguments.path(spec);

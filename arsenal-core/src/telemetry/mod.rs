@@ -75,6 +75,7 @@ mod trace_context;
 mod trace_ids;
 
 pub use apart::finish_log;
+pub(crate) use change::is_listed;
 pub use change::{ChangeLog, ChangeMade};
 pub use exposition::{Exposition, Family, Kind, Labels, MetricsFormat, MetricsSource};
 pub use metrics::metrics;

@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 use tokio::time::Instant;
 
 use super::{
-    change::Change,
+    change::{Change, is_listed},
     log,
     span::{InvocationSpan, SpanKind},
     tally::Ending,
@@ -83,14 +83,17 @@ impl Run {
         let parent = context.invocation.trace;
         let came_in = parent.is_from_outside() && !context.invocation.is_from_peer;
         context.invocation.trace = parent.child_in_family();
-        let change = if came_in { Change::of(spec, context, arguments) } else { None };
+        let index = context.node.operations.index(spec);
+        let state = index.and_then(|index| context.node.operations.at(index));
+        let is_change = came_in && state.map_or_else(|| is_listed(spec), |state| state.is_listed);
+        let change = if is_change { Change::of(spec, context, arguments) } else { None };
         Self {
             change,
             kind,
             spec,
             span: InvocationSpan::new(kind, spec, context, parent, arguments),
             node: Arc::clone(&context.node),
-            state: context.node.operations.index(spec),
+            state: index,
             started: Instant::now(),
             observed: None,
             has_ended: false,
