@@ -7,6 +7,8 @@ use std::fmt::Display;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
+use crate::path_template::Segment;
+
 /// The characters that may have a meaning in a path, in a query, or in a shell.
 const RESERVED: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'@').remove(b':');
@@ -44,5 +46,26 @@ pub fn past_fixed_route(segment: &str) -> String {
         // A segment that begins with `%` has an encoded first byte already.
         (Some(first), Some(rest)) if first != b'%' => format!("%{first:02X}{rest}"),
         _ => segment.to_owned(),
+    }
+}
+
+/// Returns the value of a parameter as its part of a path, spelled so that it selects no more specific route.
+///
+/// The last byte is encoded as well as the first, because `a.csv` for `/reports/{name}` would otherwise select
+/// `/reports/{name}.csv`. Arsenal's own routes have no such text after a capture.
+pub(crate) fn pinned_value(value: &str, segment: Segment<'_>, is_built_in: bool) -> String {
+    let pinned = |part: &str| {
+        let encoded = past_fixed_route(&address("{}", &[&part]));
+        let ends_with_escape = encoded.bytes().rev().nth(2) == Some(b'%');
+        match encoded.as_bytes().split_last() {
+            Some((last, before)) if !is_built_in && !ends_with_escape => {
+                format!("{}%{last:02X}", String::from_utf8_lossy(before))
+            }
+            Some(_) | None => encoded,
+        }
+    };
+    match segment {
+        Segment::Wildcard(_) => value.split('/').map(pinned).collect::<Vec<_>>().join("/"),
+        Segment::Capture { .. } | Segment::Fixed(_) => pinned(value),
     }
 }

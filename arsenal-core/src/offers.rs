@@ -36,6 +36,9 @@ pub trait Tunnel: Send + Sync {
 pub struct Offers {
     /// The operations that only other nodes have, sorted by name.
     pub added: Vec<Arc<DescribedOperation>>,
+    /// The operations for runs, as those nodes have them that identify owners of runs whom this node does not know. A
+    /// request with the credentials of such an owner goes to one of them.
+    pub for_run_owners: Vec<Arc<DescribedOperation>>,
     /// The nodes that lack an operation of this program, by the name of the operation.
     pub lacking: BTreeMap<String, BTreeSet<NodeName>>,
     /// The names of the operations of this program that another node has in a different version.
@@ -61,8 +64,12 @@ impl Offers {
 
     /// Returns true if no other node differs from this node.
     fn is_empty(&self) -> bool {
-        let Self { added, lacking, differing, sandbox_peers } = self;
-        added.is_empty() && lacking.is_empty() && differing.is_empty() && sandbox_peers.is_empty()
+        let Self { added, for_run_owners, lacking, differing, sandbox_peers } = self;
+        added.is_empty()
+            && for_run_owners.is_empty()
+            && lacking.is_empty()
+            && differing.is_empty()
+            && sandbox_peers.is_empty()
     }
 }
 

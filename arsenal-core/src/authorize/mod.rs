@@ -52,16 +52,13 @@ fn authorize_without_role(
     }
 }
 
-/// Refuses a caller as [`authorize`] does, for an operation of another program.
+/// Refuses a caller who may not run an operation of another program as an operator. It does not matter whether the operation
+/// is open: another cluster gets the request with the token of this node, and may be out of the public's reach.
 #[doc(hidden)]
 pub fn authorize_foreign(
     operation: &DescribedOperation,
     principal: &Principal,
 ) -> Result<(), OperationError> {
-    // The program that has the operation identifies its callers.
-    if operation.audience.is_open() {
-        return Ok(());
-    }
     check_role(&operation.name, operation.access, principal)?;
     check_credential(Action::Foreign(operation), principal)
 }

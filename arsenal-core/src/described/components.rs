@@ -5,7 +5,11 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde_json::{Value, value::RawValue};
 
+use super::DescribedScheme;
 use crate::schema::references_in;
+
+/// The kind of the components that describe credentials.
+pub(super) const SECURITY_SCHEMES: &str = "securitySchemes";
 
 /// The components by kind and name. Each stays text until an operation needs it.
 #[derive(Debug, Default, Deserialize)]
@@ -45,11 +49,23 @@ impl Components {
         reached
     }
 
+    /// Returns the schemes by which the program identifies its own callers.
+    pub(super) fn caller_schemes(&self) -> Vec<DescribedScheme> {
+        let names = self.0.get(SECURITY_SCHEMES).into_iter().flat_map(BTreeMap::keys);
+        let read = |name: &String| DescribedScheme::read(name, &self.get(SECURITY_SCHEMES, name)?);
+        names.filter_map(read).collect()
+    }
+
+    /// Parses the component of this kind and name.
+    pub(super) fn get(&self, kind: &str, name: &str) -> Option<Value> {
+        let text = self.0.get(kind)?.get(name)?;
+        serde_json::from_str(text.get()).ok()
+    }
+
     /// Parses the component to which a reference points.
     fn parse(&self, reference: &str) -> Option<Value> {
         let path = ComponentPath::parse(reference)?;
-        let text = self.0.get(path.kind)?.get(path.name)?;
-        serde_json::from_str(text.get()).ok()
+        self.get(path.kind, path.name)
     }
 }
 

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 use serde::{Deserialize, de::IgnoredAny};
 use serde_json::{Value, json, value::RawValue};
 
-use super::{Components, Definition, DescribedOperation, merge};
+use super::{Components, Definition, DescribedOperation, DescribedScheme, merge};
 use crate::{
     effect::Effect,
     lean::SharedSort as _,
@@ -87,6 +87,9 @@ struct OperationObject {
     x_arsenal_audience: String,
     x_arsenal_audit: Option<bool>,
     x_arsenal_effect: String,
+    x_arsenal_scopes: Vec<String>,
+    /// The alternatives for credentials, each with the names of its schemes.
+    security: Vec<BTreeMap<String, IgnoredAny>>,
     summary: String,
     description: String,
     deprecated: bool,
@@ -106,13 +109,15 @@ struct OperationObject {
     x_arsenal_timeout_ms: u32,
 }
 
-/// The members of a Parameter Object that are read. Both are empty for a reference to a header of the framework.
+/// The members of a Parameter Object that are read. They are empty for a reference to a header of the framework.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct ParameterObject {
     name: String,
     #[serde(rename = "in")]
     location: String,
+    #[serde(rename = "x-arsenal-wildcard")]
+    is_wildcard: bool,
 }
 
 /// The members of `x-arsenal-limits` that are read.
@@ -130,6 +135,7 @@ impl ApiDocument {
     pub fn read(json: &[u8]) -> Option<Self> {
         let DocumentObject { info, paths, components, release, base_path } =
             serde_json::from_slice(json).ok()?;
+        let schemes = components.caller_schemes();
         let components = Arc::new(components);
         let mut operations = Vec::new();
         let mut has_cluster = false;
@@ -145,7 +151,7 @@ impl ApiDocument {
                     components: Arc::clone(&components),
                 };
                 let operation =
-                    object.into_operation(&method, &path, release.as_deref(), definition);
+                    object.into_operation(&method, &path, release.as_deref(), &schemes, definition);
                 operations.extend(operation.map(Arc::new));
             }
         }
@@ -190,11 +196,13 @@ impl ApiDocument {
 
 impl OperationObject {
     /// Returns the operation at a route of a document that `release` has written; `None` if it is not understood.
+    /// `schemes` are those of all callers in that document.
     fn into_operation(
         self,
         method: &str,
         path: &str,
         release: Option<&str>,
+        schemes: &[DescribedScheme],
         definition: Definition,
     ) -> Option<DescribedOperation> {
         let method = [Method::Get, Method::Post, Method::Put, Method::Patch, Method::Delete]
@@ -207,8 +215,14 @@ impl OperationObject {
         let (tag, _verb) = name.split_once('.')?;
         let is_built_in = self.x_arsenal_package.is_none()
             && (release.is_some() || TAGS_OF_RELEASE_0_1.contains(&tag));
-        let headers =
-            self.parameters.into_iter().filter(|parameter| parameter.location == "header");
+        let names_in = |location: &str| {
+            let there = self.parameters.iter().filter(|parameter| parameter.location == location);
+            there.map(|parameter| parameter.name.clone()).collect()
+        };
+        let wildcard = self.parameters.iter().find(|parameter| parameter.is_wildcard);
+        let is_accepted = |scheme: &&DescribedScheme| {
+            self.security.iter().any(|alternative| alternative.contains_key(&scheme.name))
+        };
         Some(DescribedOperation {
             tag: tag.to_owned(),
             scope: self.x_arsenal_scope.unwrap_or_else(|| tag.to_owned()),
@@ -220,11 +234,15 @@ impl OperationObject {
             description: self.description,
             access,
             audience: Audience::parse(&self.x_arsenal_audience),
+            schemes: schemes.iter().filter(is_accepted).cloned().collect(),
+            caller_scopes: self.x_arsenal_scopes,
             declared_effect: Effect::parse(&self.x_arsenal_effect),
             is_audited: self.x_arsenal_audit,
             timeout: Duration::from_millis(self.x_arsenal_timeout_ms.into()),
             body_bytes_max: self.x_arsenal_limits.body_bytes,
-            headers: headers.map(|header| header.name).collect(),
+            headers: names_in("header"),
+            cookies: names_in("cookie"),
+            wildcard: wildcard.map(|parameter| parameter.name.clone()),
             is_stream: self.x_arsenal_stream,
             is_long: self.x_arsenal_long,
             is_idempotent: self.x_arsenal_idempotent,

@@ -7,8 +7,14 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use serde_json::{Map, Value, json};
 
-use super::{Definition, DescribedOperation, components::ComponentPath};
-use crate::schema::{Reference, redirect_references};
+use super::{
+    Components, Definition, DescribedOperation,
+    components::{ComponentPath, SECURITY_SCHEMES},
+};
+use crate::{
+    schema::{Reference, redirect_references},
+    supplement::Audience,
+};
 
 /// Adds operations to a document, with their tags and the components that they use. Linked operations are skipped.
 pub fn merge(document: &mut Value, operations: &[Arc<DescribedOperation>]) {
@@ -24,6 +30,9 @@ pub fn merge(document: &mut Value, operations: &[Arc<DescribedOperation>]) {
             }
         }
         renaming.apply(&mut object);
+        for scheme in &operation.schemes {
+            add_scheme(document, &mut object, &scheme.name, components);
+        }
         let method = operation.method.as_str().to_ascii_lowercase();
         insert_at(document, &["paths", &operation.path, &method], object);
         add_tag(document, &operation.tag);
@@ -41,7 +50,37 @@ fn object_as_served(operation: &DescribedOperation) -> Value {
     insert_at(&mut object, &["x-aliases"], json!(operation.aliases));
     insert_at(&mut object, &["x-arsenal-scope"], json!(operation.scope));
     insert_at(&mut object, &["x-arsenal-nodes"], json!(operation.nodes));
+    // An operation of a sandbox is for operators, whatever its program says.
+    if operation.audience == Audience::Operators
+        && let Some(members) = object.as_object_mut()
+        && members.remove("x-arsenal-audience").is_some()
+    {
+        members.insert(String::from("security"), json!([{ "bearer": [] }]));
+    }
     object
+}
+
+/// Adds the security scheme with this name to a document. If the document has another scheme of that name, the added one gets
+/// a number, also in the requirements of the Operation Object.
+fn add_scheme(document: &mut Value, object: &mut Value, name: &str, components: &Components) {
+    let Some(scheme) = components.get(SECURITY_SCHEMES, name) else { return };
+    let existing = document.get("components").and_then(|all| all.get(SECURITY_SCHEMES));
+    let is_taken = |candidate: &str| {
+        existing.and_then(|schemes| schemes.get(candidate)).is_some_and(|other| *other != scheme)
+    };
+    let mut new_name = name.to_owned();
+    let mut number = 1;
+    while is_taken(&new_name) {
+        number += 1;
+        new_name = format!("{name}_{number}");
+    }
+    let requirements = object.get_mut("security").and_then(Value::as_array_mut);
+    for requirement in requirements.into_iter().flatten().filter_map(Value::as_object_mut) {
+        if let Some(scopes) = requirement.remove(name) {
+            requirement.insert(new_name.clone(), scopes);
+        }
+    }
+    insert_at(document, &["components", SECURITY_SCHEMES, &new_name], scheme);
 }
 
 /// Adds a tag to the list of a document, if the document has such a list and lacks the tag.

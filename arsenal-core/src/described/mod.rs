@@ -4,7 +4,10 @@
 //! operations travel between nodes and between clusters: [`ApiDocument::read`] parses it, and [`merge`] writes its
 //! operations into another document.
 
+mod answer;
+mod body;
 mod components;
+mod credentials;
 mod document;
 mod merge;
 mod request;
@@ -15,6 +18,12 @@ mod tests;
 
 use std::{sync::Arc, time::Duration};
 
+pub use answer::{DescribedHeader, TypedAnswer};
+#[cfg(feature = "routes")]
+pub(crate) use credentials::is_json_web_token;
+pub use credentials::{
+    CredentialPlace, DescribedScheme, is_own_cookie, named_cookie, presented_credentials,
+};
 pub use document::ApiDocument;
 pub use merge::merge;
 pub use search::search;
@@ -24,8 +33,8 @@ use self::components::Components;
 use crate::{
     effect::Effect,
     name::NodeName,
-    path_template,
-    spec::{Access, Location, Method, OperationSpec},
+    path_template::{self, Segment},
+    spec::{Access, Location, Method, OperationSpec, Parameter},
     supplement::Audience,
     telemetry::audit::changes,
 };
@@ -54,6 +63,10 @@ pub struct DescribedOperation {
     pub access: Access,
     /// Those who may call the operation, beside or in place of operators with that role.
     pub audience: Audience,
+    /// The ways in which the program's own callers identify themselves to the operation.
+    pub schemes: Vec<DescribedScheme>,
+    /// The scopes that such a caller must have.
+    pub caller_scopes: Vec<String>,
     /// The key `effect`, if the operation has it.
     declared_effect: Option<Effect>,
     /// The key `audit`, if the operation has it.
@@ -64,6 +77,10 @@ pub struct DescribedOperation {
     pub body_bytes_max: usize,
     /// The names of the headers that are parameters.
     pub headers: Vec<String>,
+    /// The names of the cookies that are parameters.
+    pub cookies: Vec<String>,
+    /// The name of the parameter that takes the rest of the path, with its slashes. The templates do not show that.
+    pub wildcard: Option<String>,
     /// True if the answer is a stream of events.
     pub is_stream: bool,
     /// True if the answer is a run, which clients follow until it has a result.
@@ -96,8 +113,16 @@ enum Definition {
 
 impl From<&'static OperationSpec> for DescribedOperation {
     fn from(spec: &'static OperationSpec) -> Self {
-        let headers =
+        let in_head =
             spec.parameters.iter().filter(|parameter| parameter.location == Location::Header);
+        let (cookies, headers): (Vec<&Parameter>, Vec<&Parameter>) =
+            in_head.partition(|parameter| parameter.is_cookie());
+        let caller = spec.supplement().caller;
+        let schemes = caller.map_or(&[][..], |caller| caller.kind.schemes);
+        let scopes = caller.map_or(&[][..], |caller| caller.scopes);
+        let wildcard = path_template::segments(spec.path)
+            .find(|segment| matches!(segment, Segment::Wildcard(_)))
+            .and_then(Segment::name);
         Self {
             name: spec.name.to_owned(),
             tag: spec.tag.to_owned(),
@@ -109,11 +134,15 @@ impl From<&'static OperationSpec> for DescribedOperation {
             description: spec.description.to_owned(),
             access: spec.access,
             audience: spec.supplement().audience,
+            schemes: schemes.iter().map(DescribedScheme::from).collect(),
+            caller_scopes: scopes.iter().map(|scope| (*scope).to_owned()).collect(),
             declared_effect: spec.supplement().effect,
             is_audited: spec.supplement().is_audited,
             timeout: spec.timeout,
             body_bytes_max: spec.buffered_bytes_max(),
-            headers: headers.map(|header| header.name.to_owned()).collect(),
+            headers: headers.iter().map(|header| header.name.to_owned()).collect(),
+            cookies: cookies.iter().map(|cookie| cookie.name.to_owned()).collect(),
+            wildcard: wildcard.map(str::to_owned),
             is_stream: spec.is_stream(),
             is_long: spec.is_long(),
             is_idempotent: spec.is_idempotent,
@@ -162,6 +191,17 @@ impl DescribedOperation {
     /// Returns all path templates: the path, and then the aliases.
     pub fn templates(&self) -> impl Iterator<Item = &str> {
         std::iter::once(&self.path).chain(&self.aliases).map(String::as_str)
+    }
+
+    /// Returns [`Self::templates`] as requests are matched against them: with `{*name}` for a wildcard.
+    pub fn routes(&self) -> impl Iterator<Item = String> {
+        self.templates().map(|template| {
+            let with_wildcard = self.wildcard.as_ref().and_then(|name| {
+                let before = template.strip_suffix(&format!("/{{{name}}}"))?;
+                Some(format!("{before}/{{*{name}}}"))
+            });
+            with_wildcard.unwrap_or_else(|| template.to_owned())
+        })
     }
 
     /// Returns the row of the operation in the list of the page `/docs`.

@@ -1,17 +1,26 @@
 //! Turns named arguments into the HTTP request for an operation of another program. That program checks the values.
 
 use bytes::Bytes;
-use http::{Request, header::CONTENT_TYPE, request::Builder};
+use http::{
+    Request,
+    header::{ACCEPT, CONTENT_TYPE, COOKIE},
+    request::Builder,
+};
 use serde_json::{Map, Value};
 
 use super::{
     DescribedOperation,
-    schemas::{DocumentedParameter, parameters},
+    body::{EncodedBody, texts},
+    schemas::{DocumentedParameter, body_content, parameters},
 };
 use crate::{
-    address::{address, past_fixed_route},
+    address::{address, pinned_value},
     answer::JSON_MEDIA_TYPE,
-    error::{Code, OperationError, Violation},
+    cookies,
+    error::{ACCEPT_PROBLEMS, Code, OperationError, Violation},
+    path_template,
+    request::UPLOAD_KEYWORD,
+    schema::SchemaView,
     spec::Location,
 };
 
@@ -25,9 +34,10 @@ impl DescribedOperation {
         &self,
         mut arguments: Map<String, Value>,
     ) -> Result<Request<Bytes>, OperationError> {
+        let object = self.object();
         let mut draft = RequestDraft::new(self);
         let mut violations = Vec::new();
-        for parameter in parameters(&self.object()) {
+        for parameter in parameters(&object) {
             let argument = arguments.remove(&parameter.name);
             match argument.filter(|value| can_be_sent(value, parameter.location)) {
                 Some(value) => draft = draft.with(parameter, value),
@@ -43,10 +53,8 @@ impl DescribedOperation {
         if !violations.is_empty() {
             return Err(OperationError::invalid_input(violations));
         }
-        draft.finish().map_err(|error| {
-            let detail = format!("the arguments cannot be sent: {error}");
-            OperationError::new(Code::InvalidInput, detail)
-        })
+        let content = object.get("requestBody").and_then(body_content);
+        draft.finish(content.map_or(JSON_MEDIA_TYPE, |(media_type, _)| media_type))
     }
 }
 
@@ -63,73 +71,93 @@ fn can_be_sent(value: &Value, location: Location) -> bool {
 }
 
 /// A request whose arguments are being put into their places.
-struct RequestDraft {
+struct RequestDraft<'a> {
+    operation: &'a DescribedOperation,
     /// The method and the headers.
     head: Builder,
-    /// The path template, whose captures are replaced one by one.
-    path: String,
+    /// The values of the path, by the names of their parameters.
+    path_values: Map<String, Value>,
     /// The pairs `name=value` of the query, escaped.
     query: Vec<String>,
-    /// The arguments that are fields of a JSON body.
+    /// The arguments that are fields of the body.
     body_fields: Map<String, Value>,
-    /// The argument that is the whole body.
-    whole_body: Option<String>,
-    /// The media type of the body.
-    media_type: String,
+    /// The argument that is the whole body, with its parameter.
+    whole_body: Option<(DocumentedParameter, Value)>,
 }
 
-impl RequestDraft {
-    fn new(operation: &DescribedOperation) -> Self {
+impl<'a> RequestDraft<'a> {
+    fn new(operation: &'a DescribedOperation) -> Self {
+        let head = Request::builder().method(operation.method.as_str());
         Self {
-            head: Request::builder().method(operation.method.as_str()),
-            path: operation.path.clone(),
+            operation,
+            head: head.header(ACCEPT, ACCEPT_PROBLEMS),
+            path_values: Map::new(),
             query: Vec::new(),
             body_fields: Map::new(),
             whole_body: None,
-            media_type: JSON_MEDIA_TYPE.to_owned(),
         }
     }
 
     /// Puts a value into the place of its parameter.
     fn with(mut self, parameter: DocumentedParameter, value: Value) -> Self {
-        let name = parameter.name;
+        let name = &parameter.name;
         match parameter.location {
-            Location::Path => {
-                let segment = past_fixed_route(&address("{}", &[&texts(&value).join(",")]));
-                self.path = self.path.replace(&format!("{{{name}}}"), &segment);
-            }
+            Location::Path => drop(self.path_values.insert(parameter.name, value)),
             Location::Query => {
-                self.query
-                    .extend(texts(&value).iter().map(|text| address("{}={}", &[&name, text])));
+                self.query.extend(texts(&value).iter().map(|text| address("{}={}", &[name, text])));
+            }
+            Location::Header if parameter.is_cookie => {
+                let cookie = format!("{name}={}", cookies::encode(&texts(&value).join(",")));
+                self.head = self.head.header(COOKIE, cookie);
             }
             Location::Header => self.head = self.head.header(name, texts(&value).join(",")),
-            Location::Body => {
-                self.body_fields.insert(name, value);
-            }
-            Location::WholeBody => self.whole_body = Some(value.to_string()),
-            Location::RawBody => {
-                let media_type = parameter.schema.get("contentMediaType").and_then(Value::as_str);
-                media_type.unwrap_or_default().clone_into(&mut self.media_type);
-                self.whole_body = Some(texts(&value).concat());
-            }
+            Location::Body => drop(self.body_fields.insert(parameter.name, value)),
+            Location::WholeBody | Location::RawBody => self.whole_body = Some((parameter, value)),
         }
         self
     }
 
-    /// Builds the request. Fails if a value is not allowed in an address or a header.
-    fn finish(self) -> http::Result<Request<Bytes>> {
-        let head = self.head.uri(format!("{}?{}", self.path, self.query.join("&")));
-        let body = match self.whole_body {
-            Some(body) => body,
-            None if self.body_fields.is_empty() => return head.body(Bytes::new()),
-            None => Value::Object(self.body_fields).to_string(),
+    /// Builds the request, whose body has this media type unless it is a file.
+    fn finish(self, media_type: &str) -> Result<Request<Bytes>, OperationError> {
+        let uri = format!("{}?{}", self.path(), self.query.join("&"));
+        let body = self.body(media_type)?;
+        let head = self.head.uri(uri);
+        let request = match body {
+            Some(body) => head.header(CONTENT_TYPE, body.media_type).body(body.bytes),
+            None => head.body(Bytes::new()),
         };
-        head.header(CONTENT_TYPE, self.media_type).body(body.into())
+        request.map_err(|error| {
+            let detail = format!("the arguments cannot be sent: {error}");
+            OperationError::new(Code::InvalidInput, detail)
+        })
     }
-}
 
-/// Returns a value, or each item of a list, as it is written in an address or a header: a text has no quotes.
-fn texts(value: &Value) -> Vec<String> {
-    let items = value.as_array().map_or_else(|| std::slice::from_ref(value), Vec::as_slice);
-    items.iter().map(|item| item.as_str().map_or_else(|| item.to_string(), str::to_owned)).collect()
+    fn path(&self) -> String {
+        let route = self.operation.routes().next().unwrap_or_default();
+        path_template::fill(&route, |segment, name| {
+            let text = self.path_values.get(name).map(texts).unwrap_or_default().join(",");
+            pinned_value(&text, segment, self.operation.is_built_in)
+        })
+    }
+
+    /// Encodes the body; `None` if no argument belongs there.
+    fn body(&self, media_type: &str) -> Result<Option<EncodedBody>, OperationError> {
+        let input = Value::Object(self.operation.input_schema());
+        let input = SchemaView::new(&input, &input);
+        let body = match &self.whole_body {
+            None if self.body_fields.is_empty() => return Ok(None),
+            None => EncodedBody::of_fields(&self.body_fields, &input, media_type)?,
+            Some((parameter, file)) if parameter.schema.get(UPLOAD_KEYWORD).is_some() => {
+                EncodedBody::of_file(&parameter.name, file, media_type)?
+            }
+            Some((parameter, text)) if parameter.location == Location::RawBody => {
+                EncodedBody::new(media_type, texts(text).concat())
+            }
+            Some((parameter, Value::Object(fields))) => {
+                EncodedBody::of_fields(fields, &input.field(&parameter.name), media_type)?
+            }
+            Some((_, value)) => EncodedBody::new(media_type, value.to_string()),
+        };
+        Ok(Some(body))
+    }
 }

@@ -1,8 +1,13 @@
 //! Finds out whether a request comes from a web page of another origin. Pure.
 
-use http::{HeaderMap, header::ORIGIN, uri::Authority};
+use http::{
+    HeaderMap,
+    header::{AUTHORIZATION, COOKIE, HOST, ORIGIN},
+    request::Parts,
+    uri::Authority,
+};
 
-use crate::headers::CSRF;
+use crate::{caller::Scheme, headers::CSRF};
 
 /// The header in which a browser says how the page of a request relates to its target.
 const FETCH_SITE: &str = "sec-fetch-site";
@@ -11,6 +16,28 @@ const FETCH_SITE: &str = "sec-fetch-site";
 /// knows more about its own names than the operations do, and has removed those credentials if the page may not.
 #[derive(Clone, Copy, Debug)]
 pub struct CheckedOrigin;
+
+/// Removes the cookies and the basic credentials of a request that a page of another origin has sent, unless the server has
+/// judged that page already. For requests that are passed on without their origin.
+pub fn remove_credentials_of_foreign_page(head: &mut Parts) {
+    if !is_from_foreign_page(head) {
+        return;
+    }
+    head.headers.remove(COOKIE);
+    if !matches!(Scheme::basic().read(&head.headers), Ok(None)) {
+        head.headers.remove(AUTHORIZATION);
+    }
+}
+
+/// Returns true if a page of another origin has sent a request, and the server has not judged that page.
+pub(super) fn is_from_foreign_page(head: &Parts) -> bool {
+    if head.extensions.get::<CheckedOrigin>().is_some() {
+        return false;
+    }
+    let in_header = || Authority::try_from(head.headers.get(HOST)?.as_bytes()).ok();
+    let host = head.uri.authority().cloned().or_else(in_header);
+    foreign_origin(&head.headers, host.as_ref(), &|_name| false).is_some()
+}
 
 /// Returns the origin of the page that has sent a request, if the page does not belong to this server. Clients other than
 /// browsers send no origin.

@@ -2,23 +2,22 @@
 
 use std::{panic::AssertUnwindSafe, sync::Arc};
 
+use axum::response::Response;
 use futures_util::FutureExt as _;
-use http::{
-    header::{AUTHORIZATION, HOST},
-    request::Parts,
-    uri::Authority,
-};
+use http::{HeaderMap, StatusCode, header::AUTHORIZATION, request::Parts};
 use tokio::time::{Instant, timeout_at};
 
-use super::cross_site::{CheckedOrigin, foreign_origin};
+use super::{cross_site::is_from_foreign_page, problem, respond::set_challenges};
 use crate::{
     caller::{CallerKind, Credentials, Identified, Scheme, SchemeKind},
     context::{Invocation, NodeContext, NodeParts},
+    described::is_json_web_token,
     effect::Effect,
     error::{Code, OperationError},
     execution::{check_rate, count_attempt, panic_text},
     limits::TIMEOUT_DEFAULT,
     principal::{Principal, Role},
+    registry::Registry,
     request_id::RequestId,
     spec::OperationSpec,
     supplement::{Audience, RateScope},
@@ -80,8 +79,43 @@ pub async fn identify(node: &Arc<NodeParts>, head: &Parts) -> Result<Principal, 
     let invocation = Invocation::new(sender, RequestId::new(), Instant::now() + TIMEOUT_DEFAULT);
     let context = NodeContext::new(Arc::clone(node), invocation);
     let search = Search { context: &context, head, is_change: true, is_optional: true };
-    let identities = search.identities(node.registry.callers()).await?;
+    let mut guards = Vec::new();
+    for kind in node.registry.callers() {
+        if kind.schemes.iter().any(|scheme| !matches!(scheme.read(&head.headers), Ok(None))) {
+            let of_kind = guards_against_guessing(&node.registry, kind);
+            // The credentials are checked as long as any operation would check them.
+            let verdicts = of_kind.iter().map(|spec| check_rate(spec, &context));
+            verdicts.reduce(Result::or).transpose()?;
+            guards.extend(of_kind);
+        }
+    }
+    let identities = search.identities(node.registry.callers()).await.inspect_err(|_wrong| {
+        for spec in guards {
+            count_attempt(spec, &context);
+        }
+    })?;
     Ok(with_identities(context.principal(), identities))
+}
+
+/// Returns the response for an error of [`identify`]. With the status 401, it names the schemes of the program.
+pub fn unidentified(node: &NodeParts, error: &OperationError, request: &HeaderMap) -> Response {
+    let mut response = problem(error, request);
+    if response.status() == StatusCode::UNAUTHORIZED {
+        set_challenges(&node.registry, node.registry.schemes().collect(), response.headers_mut());
+    }
+    response
+}
+
+/// Returns the operations that identify a kind of caller, if each of them counts wrong credentials by address. Otherwise
+/// the program does not rely on these rates, and the list is empty.
+fn guards_against_guessing(registry: &Registry, kind: &CallerKind) -> Vec<&'static OperationSpec> {
+    let identifies = |spec: &&OperationSpec| {
+        spec.supplement().caller.is_some_and(|caller| caller.kind.name() == kind.name())
+    };
+    let operations: Vec<_> = registry.operations().iter().copied().filter(identifies).collect();
+    let all_count =
+        operations.iter().all(|spec| spec.supplement().rate_scope == RateScope::Address);
+    if all_count { operations } else { Vec::new() }
 }
 
 /// Returns the sender as the holder of these identities. An operator with credentials keeps the role. A reader on this machine
@@ -140,7 +174,7 @@ impl Search<'_> {
         if self.is_operators(scheme) && !is_json_web_token(credentials.secret()) {
             return Ok(None);
         }
-        if scheme.is_ambient() && self.is_change && self.is_from_foreign_page() {
+        if scheme.is_ambient() && self.is_change && is_from_foreign_page(self.head) {
             return Err(OperationError::forbidden(
                 "a web page of another origin may not request this",
             ));
@@ -181,18 +215,4 @@ impl Search<'_> {
         self.context.principal().credential().is_some()
             && AUTHORIZATION.as_str().eq_ignore_ascii_case(scheme.header_name())
     }
-
-    fn is_from_foreign_page(&self) -> bool {
-        if self.head.extensions.get::<CheckedOrigin>().is_some() {
-            return false;
-        }
-        let in_header = || Authority::try_from(self.head.headers.get(HOST)?.as_bytes()).ok();
-        let host = self.head.uri.authority().cloned().or_else(in_header);
-        foreign_origin(&self.head.headers, host.as_ref(), &|_name| false).is_some()
-    }
-}
-
-/// Returns true for three parts with dots between them, of which the first is a JSON object in base64.
-fn is_json_web_token(text: &str) -> bool {
-    text.starts_with("ey") && text.split('.').count() == 3
 }

@@ -7,9 +7,10 @@ use http::{HeaderValue, Method as HttpMethod, Request, Uri, header::ACCEPT};
 
 use super::body::too_large;
 use crate::{
-    address::past_fixed_route,
+    address::pinned_value,
     arguments::Arguments,
     error::{ACCEPT_PROBLEMS, OperationError},
+    path_template,
     spec::{Method, OperationSpec},
 };
 
@@ -31,19 +32,19 @@ impl JsonArguments {
 pub fn json_request(spec: &OperationSpec, arguments: Bytes) -> Request<Body> {
     let mut request = Request::new(Body::empty());
     *request.method_mut() = method(spec.method);
-    let path = past_fixed_routes(spec.path, &Arguments::Json(&arguments).path(spec));
+    let path = path_of(spec, Arguments::Json(&arguments));
     *request.uri_mut() = Uri::try_from(path).unwrap_or_else(|_| Uri::from_static(spec.path));
     request.headers_mut().insert(ACCEPT, HeaderValue::from_static(ACCEPT_PROBLEMS));
     request.extensions_mut().insert(JsonArguments(arguments));
     request
 }
 
-/// Encodes each value in a path so that it is no fixed segment of another route.
-fn past_fixed_routes(template: &str, path: &str) -> String {
-    let segments = template.split('/').zip(path.split('/')).map(|(pattern, segment)| {
-        if pattern.starts_with('{') { past_fixed_route(segment) } else { segment.to_owned() }
-    });
-    segments.collect::<Vec<_>>().join("/")
+/// Returns the path that leads to an operation, and to no other. A missing value is `-`.
+fn path_of(spec: &OperationSpec, arguments: Arguments<'_>) -> String {
+    path_template::fill(spec.path, |segment, name| {
+        let value = arguments.text(name).filter(|value| !value.is_empty());
+        pinned_value(value.as_deref().unwrap_or("-"), segment, spec.is_built_in())
+    })
 }
 
 /// Converts the method of an operation to the type that HTTP requests have.

@@ -46,7 +46,7 @@ mod tests;
 #[doc(hidden)]
 pub use crate::media_types::media_type_of;
 #[doc(hidden)]
-pub use cross_site::{CheckedOrigin, foreign_origin};
+pub use cross_site::{CheckedOrigin, foreign_origin, remove_credentials_of_foreign_page};
 #[doc(hidden)]
 pub use direct::{Answering, Direct};
 pub use documents::documents_router;
@@ -57,7 +57,7 @@ pub use events::problem_event;
 #[doc(hidden)]
 pub use files::accepts_gzip;
 #[doc(hidden)]
-pub use identify::identify;
+pub use identify::{identify, unidentified};
 pub use json::json_request;
 #[doc(hidden)]
 pub use location::relative;

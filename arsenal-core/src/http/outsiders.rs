@@ -20,6 +20,7 @@ use crate::{
     path_template,
     principal::{Principal, Role},
     spec::OperationSpec,
+    supplement::Audience,
 };
 
 /// The routes of all operations of a node, each with those who may call it.
@@ -39,6 +40,23 @@ pub struct OperationRoute {
     pub is_own: bool,
     /// `None` if only other nodes have it.
     spec: Option<&'static OperationSpec>,
+}
+
+/// The route of an operation that only other nodes have.
+struct OfferedRoute {
+    route: OperationRoute,
+    /// The [`path_template::precedence`] of the template that a request has matched.
+    precedence: Vec<usize>,
+}
+
+impl OperationRoute {
+    /// Returns the [`path_template::precedence`] of the template by which a path leads to this operation.
+    fn precedence(self, path: &str) -> Vec<usize> {
+        let templates =
+            self.spec.into_iter().flat_map(|spec| spec.aliases.iter().chain([&spec.path]));
+        let matching = templates.filter(|template| path_template::matches(template, path));
+        matching.map(|template| path_template::precedence(template)).min().unwrap_or_default()
+    }
 }
 
 impl OperationRoutes {
@@ -69,14 +87,32 @@ impl OperationRoutes {
     /// Returns the operation that a request is for, on this node or on another.
     pub fn find(&self, request_method: &Method, path: &str) -> Option<OperationRoute> {
         let wanted = if request_method == Method::HEAD { &Method::GET } else { request_method };
-        let own = self.table.find(wanted, path).copied();
-        own.or_else(|| self.offered(path, &|operation| method(operation.method) == wanted))
+        let own = self.table.find(wanted, path).map(|route| self.with_runs_of_other_nodes(*route));
+        let offered = self.offered(path, &|operation| method(operation.method) == wanted);
+        // As among the routes of one node, the more specific template gets the request.
+        match (own, offered) {
+            (Some(own), Some(offered)) if own.precedence(path) <= offered.precedence => Some(own),
+            (own, offered) => offered.map(|offered| offered.route).or(own),
+        }
     }
 
     /// Returns an operation that has this path with any method, and preferably one that admits outsiders.
     pub fn of_any_method(&self, path: &str) -> Option<OperationRoute> {
         let own = self.table.of_any_method(path).copied();
-        own.chain(self.offered(path, &|_| true)).max_by_key(|route| route.admits_outsiders)
+        let offered = self.offered(path, &|_| true).map(|offered| offered.route);
+        own.chain(offered).max_by_key(|route| route.admits_outsiders)
+    }
+
+    /// Opens a route for runs to outsiders, if they can start a long operation that only other nodes have.
+    fn with_runs_of_other_nodes(&self, mut route: OperationRoute) -> OperationRoute {
+        if !route.admits_outsiders
+            && let Some(offers) = self.node().offers()
+            && let Some(spec) = route.spec
+        {
+            route.admits_outsiders = spec.supplement().audience == Audience::RunOwners
+                && offers.for_run_owners.iter().any(|operation| operation.name == spec.name);
+        }
+        route
     }
 
     /// Returns the operation with this path among those that only other nodes have.
@@ -84,22 +120,22 @@ impl OperationRoutes {
         &self,
         path: &str,
         is_wanted: &dyn Fn(&DescribedOperation) -> bool,
-    ) -> Option<OperationRoute> {
+    ) -> Option<OfferedRoute> {
         let offers = self.node().offers()?;
         let precedence = |operation: &DescribedOperation| {
-            let matching =
-                operation.templates().filter(|template| path_template::matches(template, path));
-            matching.map(path_template::precedence).min()
+            let matching = operation.routes().filter(|route| path_template::matches(route, path));
+            matching.map(|route| path_template::precedence(&route)).min()
         };
         let wanted = offers.added.iter().filter(|operation| is_wanted(operation));
         let ranked = wanted.filter_map(|operation| Some((precedence(operation)?, operation)));
-        let (_, operation) = ranked.min_by(|(left, _), (right, _)| left.cmp(right))?;
-        Some(OperationRoute {
-            admits_outsiders: operation.audience.is_open(),
+        let (precedence, operation) = ranked.min_by(|(left, _), (right, _)| left.cmp(right))?;
+        let route = OperationRoute {
+            admits_outsiders: operation.audience != Audience::Operators,
             is_change: operation.effect() != Effect::Reads,
             is_own: !operation.is_built_in,
             spec: None,
-        })
+        };
+        Some(OfferedRoute { route, precedence })
     }
 
     /// Returns the response for an error, in the shape of the program's errors unless the route is Arsenal's own.

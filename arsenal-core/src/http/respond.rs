@@ -140,15 +140,7 @@ impl Responder {
             // The operation signs users in. A challenge for basic credentials would make a browser ask for them, too.
             schemes.extend(registry.schemes().find(|scheme| scheme.kind != SchemeKind::Basic));
         }
-        if !schemes.is_empty() {
-            headers.remove(WWW_AUTHENTICATE);
-        }
-        let realm = registry.program().map_or("api", |(name, _)| name);
-        for scheme in schemes {
-            if let Ok(challenge) = HeaderValue::try_from(scheme.challenge(realm)) {
-                headers.append(WWW_AUTHENTICATE, challenge);
-            }
-        }
+        set_challenges(registry, schemes, headers);
     }
 
     fn error_response(
@@ -278,6 +270,19 @@ impl Responder {
             headers.insert(headers::STALE, boolean(answered.is_stale));
         }
         response
+    }
+}
+
+/// Replaces the challenges of a response by those of some schemes, if there are any.
+pub(super) fn set_challenges(registry: &Registry, schemes: Vec<&Scheme>, headers: &mut HeaderMap) {
+    if !schemes.is_empty() {
+        headers.remove(WWW_AUTHENTICATE);
+    }
+    let realm = registry.program().map_or("api", |(name, _)| name);
+    for scheme in schemes {
+        if let Ok(challenge) = HeaderValue::try_from(scheme.challenge(realm)) {
+            headers.append(WWW_AUTHENTICATE, challenge);
+        }
     }
 }
 
