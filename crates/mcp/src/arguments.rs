@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 
 use arsenal_core::{
     decode::without_position,
-    error::{Code, OperationError, Problem, Violation, ViolationPlace},
+    error::{Code, OperationError, Violation, ViolationPlace},
     lean::from_json,
     sizes::{TooManyValues, check_json},
 };
 use serde::Deserialize;
 use serde_json::{Map, Value, value::RawValue};
+
+use crate::problem::WholeProblem;
 
 /// The fields of an object, whose values are not read yet. Of a repeated name, the last value counts.
 pub(crate) type Fields<'a> = BTreeMap<String, &'a RawValue>;
@@ -38,7 +40,7 @@ impl Arguments {
     }
 
     /// Decodes the arguments of a general tool.
-    pub(crate) fn parse<'a, T: Deserialize<'a>>(&'a self) -> Result<T, Box<Problem>> {
+    pub(crate) fn parse<'a, T: Deserialize<'a>>(&'a self) -> Result<T, WholeProblem> {
         from_json(&self.0).map_err(|error| {
             // Line and column refer to the converted arguments, which the client has never seen.
             invalid_argument("", without_position(&error))
@@ -70,9 +72,9 @@ impl From<Map<String, Value>> for Arguments {
 }
 
 /// Returns the problem for an invalid argument of a general tool. An empty name stands for all arguments.
-pub(crate) fn invalid_argument(name: &str, message: impl Into<String>) -> Box<Problem> {
+pub(crate) fn invalid_argument(name: &str, message: impl Into<String>) -> WholeProblem {
     let violation = Violation::of(ViolationPlace::Body, name, message);
-    OperationError::invalid_input([violation]).to_problem("").into()
+    OperationError::invalid_input([violation]).into()
 }
 
 /// Returns the refusal of arguments that have too many values.

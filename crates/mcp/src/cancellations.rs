@@ -4,7 +4,10 @@
 //! first one by its id. All clients count their ids from the start, so each gets a session id to tell
 //! them apart. Nothing is stored for a session, and so it stays valid after a restart.
 
-use std::sync::{Arc, Mutex, Weak};
+use std::{
+    net::IpAddr,
+    sync::{Arc, Mutex, Weak},
+};
 
 use arsenal_core::{locks::IgnorePoison as _, principal::Principal};
 use http::{HeaderName, request::Parts};
@@ -19,16 +22,20 @@ pub(crate) const SESSION: HeaderName = HeaderName::from_static("mcp-session-id")
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct CallKey {
     caller: String,
+    /// The address of a caller without credentials. All of these have one name.
+    address: Option<IpAddr>,
     session: Vec<u8>,
     /// The id of the JSON-RPC request, as JSON.
     request_id: String,
 }
 
 impl CallKey {
-    /// Returns `None` for a request without a caller or without a session. Such a call cannot be cancelled by its id.
+    /// Returns `None` for a request without a session. Such a call cannot be cancelled by its id.
     fn of(request: &Parts, id: &Value) -> Option<Self> {
+        let caller = request.extensions.get().cloned().unwrap_or_else(Principal::nobody);
         Some(Self {
-            caller: request.extensions.get::<Principal>()?.name().to_owned(),
+            caller: caller.name().to_owned(),
+            address: caller.origin().address.filter(|_| !caller.is_authenticated()),
             session: request.headers.get(SESSION)?.as_bytes().to_vec(),
             request_id: id.to_string(),
         })

@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use arsenal_core::{
-    described::{ApiDocument, DescribedOperation, search},
+    described::{ApiDocument, DescribedOperation, DescribedScheme, search},
     lean::SharedSort as _,
     nearest::{nearest, text_distance},
+    offers::Offers,
     registry::Registry,
 };
 
@@ -14,8 +15,12 @@ use arsenal_core::{
 pub(crate) struct Catalogue {
     /// The operations, sorted by name.
     operations: Vec<Arc<DescribedOperation>>,
-    /// False in a program that only serves its own operations.
+    /// The schemes of the callers of these operations, each once.
+    schemes: Vec<DescribedScheme>,
+    /// False in a program that only serves its own operations, and for outsiders, who learn nothing of a cluster.
     pub(crate) has_cluster: bool,
+    /// True if the catalogue has only what callers without a token of Arsenal may see.
+    pub(crate) is_for_outsiders: bool,
 }
 
 impl Catalogue {
@@ -24,19 +29,53 @@ impl Catalogue {
         let own = registry.documented().in_api_version();
         let operations =
             own.operations().iter().map(|spec| Arc::new(DescribedOperation::from(*spec)));
-        Self { operations: operations.collect(), has_cluster: !registry.is_standalone() }
+        Self::of(operations.collect(), !registry.is_standalone())
     }
 
-    /// Returns the operations of another cluster.
+    /// Returns the operations of this program that outsiders may call.
+    pub(crate) fn for_outsiders(registry: &Registry) -> Self {
+        Self { has_cluster: false, is_for_outsiders: true, ..Self::new(&registry.for_outsiders()) }
+    }
+
+    /// Returns the operations of another cluster. No credential of a caller is sent there, so it has no schemes.
     pub(crate) fn of_other_cluster(document: &ApiDocument) -> Self {
-        Self { operations: document.operations.clone(), has_cluster: document.has_cluster }
+        Self { schemes: Vec::new(), ..Self::of(document.operations.clone(), document.has_cluster) }
     }
 
-    /// Adds the operations that only other nodes have.
-    pub(crate) fn with(&self, added: &[Arc<DescribedOperation>]) -> Self {
-        let mut operations = [&self.operations, added].concat();
+    fn of(operations: Vec<Arc<DescribedOperation>>, has_cluster: bool) -> Self {
+        let schemes = schemes_of(&operations);
+        Self { operations, schemes, has_cluster, is_for_outsiders: false }
+    }
+
+    /// Adds the operations that only other nodes have, as far as the clients of this catalogue may see them.
+    pub(crate) fn with(&self, offers: &Offers) -> Self {
+        let mut operations = Vec::new();
+        if self.is_for_outsiders {
+            // These replace the linked operations for runs, whose requests cannot be passed on to another node.
+            operations.extend(offers.for_run_owners.iter().cloned());
+        }
+        let added = offers.added.iter();
+        let visible =
+            added.filter(|operation| !self.is_for_outsiders || operation.audience.is_open());
+        operations.extend(visible.chain(&self.operations).cloned());
+        let schemes = schemes_of(&operations);
+        // The sort is stable, so the first of several with one name stays.
         operations.shared_sort_by(|left, right| left.name.cmp(&right.name));
-        Self { operations, has_cluster: self.has_cluster }
+        operations.dedup_by(|later, earlier| later.name == earlier.name);
+        Self { operations, schemes, ..*self }
+    }
+
+    /// Returns the ways in which the program's own callers identify themselves.
+    pub(crate) fn schemes(&self) -> &[DescribedScheme] {
+        &self.schemes
+    }
+
+    /// Returns the schemes whose credentials are in the answer of an operation.
+    pub(crate) fn issued_by(
+        &self,
+        operation: &DescribedOperation,
+    ) -> impl Iterator<Item = &DescribedScheme> {
+        self.schemes.iter().filter(|scheme| scheme.issuers.contains(&operation.name))
     }
 
     /// Returns the operation with this name, as Arsenal spells it or as tools are named.
@@ -92,6 +131,17 @@ impl Catalogue {
         ranked.shared_sort_by_key(|(word_count, _)| std::cmp::Reverse(*word_count));
         ranked.into_iter().map(|(_, operation)| operation).collect()
     }
+}
+
+/// Returns the schemes of some operations, each once.
+fn schemes_of(operations: &[Arc<DescribedOperation>]) -> Vec<DescribedScheme> {
+    let mut schemes = Vec::new();
+    for scheme in operations.iter().flat_map(|operation| &operation.schemes) {
+        if !schemes.contains(scheme) {
+            schemes.push(scheme.clone());
+        }
+    }
+    schemes
 }
 
 /// Minimum length of a word that counts by itself. Shorter words, such as `a` and `of`, occur in every description.

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use arsenal_core::context::NodeParts;
+use arsenal_core::{context::NodeParts, http::is_outsider, principal::Principal};
 use axum::Router;
 use http::request::Parts;
 use rmcp::{
@@ -39,6 +39,8 @@ pub(crate) struct Handler {
     node: Arc<NodeParts>,
     /// The operations of this program.
     catalogue: Arc<Catalogue>,
+    /// Those of them that callers without a token of Arsenal may see.
+    open_catalogue: Arc<Catalogue>,
     /// The routes to which each call of an operation is sent.
     operations: Router,
     cancellations: Cancellations,
@@ -65,11 +67,12 @@ impl Handler {
         cancellations: Cancellations,
     ) -> Self {
         let catalogue = Arc::new(Catalogue::new(&node.registry));
-        Self { node, catalogue, operations, cancellations }
+        let open_catalogue = Arc::new(Catalogue::for_outsiders(&node.registry));
+        Self { node, catalogue, open_catalogue, operations, cancellations }
     }
 
     /// Returns the caller that runs operations for the sender of a request.
-    fn caller(&self, context: &Context, profile: &CheckedProfile) -> Result<Caller, ErrorData> {
+    fn caller(&self, context: &Context, view: &ClientView) -> Result<Caller, ErrorData> {
         let request = request(context)?;
         let disconnected = context.ct.clone();
         let cancellation = self.cancellations.watch(request, &serde_json::json!(context.id));
@@ -83,38 +86,55 @@ impl Handler {
         let listener =
             progress_token.map(|token| ProgressListener { client: context.peer.clone(), token });
         let mut caller = Caller::new(self.operations.clone(), request);
+        caller.present_credentials(view.catalogue.schemes(), request);
         // The profile lowers the role, too, because some operations answer by the role of their caller, such as those
         // for runs.
-        if let Some(access) = profile.access {
+        if let Some(access) = view.profile.access {
             caller.principal = caller.principal.at_most(arsenal_core::authorize::role_for(access));
         }
         caller.waiter = Arc::new(Waiter::new(cancelled, listener));
         Ok(caller)
     }
 
-    /// Returns the text that clients give the model about this server.
-    fn instructions(&self, view: &ClientView) -> String {
-        let program = self.program().name;
-        if view.catalogue.has_cluster {
-            format!(
-                "This server runs operations on a cluster of actors. Begin with `diagnose`. For \
-                 anything else, {SEARCHING}."
-            )
-        } else if view.toolbox().has_general() {
-            format!("This server runs the operations of `{program}`. If no tool fits, {SEARCHING}.")
-        } else {
-            format!("This server runs the operations of `{program}`. Each of them is a tool.")
+    /// Returns what the server says about itself to the sender of a request.
+    async fn introduction(&self, context: &Context) -> Result<ServerConfig, ErrorData> {
+        let view = self.view(context).await?;
+        let request = request(context)?;
+        let mut info = self.info(self.own_catalogue(request));
+        let mut instructions = instructions(&info.server_info.name, &view);
+        let caller = request.extensions.get().cloned().unwrap_or_else(Principal::nobody);
+        if let Some(about_callers) = tools::instructions_about_callers(&view.catalogue, &caller) {
+            instructions = format!("{instructions} {about_callers}");
         }
+        info.instructions = Some(instructions);
+        Ok(info)
     }
 
-    /// Returns the name and the version of the server: those of the program, or those of Arsenal for a cluster.
-    fn program(&self) -> Implementation {
-        match self.node.registry.program() {
-            Some((name, version)) if !self.catalogue.has_cluster => {
-                Implementation::new(name, version)
-            }
+    /// Returns the name and the capabilities of the server, for the clients of a catalogue. The name is that of the program,
+    /// or that of Arsenal for a cluster.
+    fn info(&self, catalogue: &Catalogue) -> ServerConfig {
+        let mut capabilities = ServerCapabilities::builder()
+            .enable_tools()
+            .enable_resources()
+            .enable_prompts()
+            .build();
+        let mut server = match self.node.registry.program() {
+            Some((name, version)) if !catalogue.has_cluster => Implementation::new(name, version),
             _ => Implementation::new("arsenal", env!("CARGO_PKG_VERSION")),
+        };
+        if catalogue.has_cluster {
+            server = server.with_title(format!("Arsenal, node {}", self.node.name));
+        } else {
+            capabilities.prompts = None;
         }
+        let mut info = ServerConfig::new(capabilities);
+        info.server_info = server;
+        info
+    }
+
+    /// Returns the operations of this program that the sender of a request may see.
+    fn own_catalogue(&self, request: &Parts) -> &Arc<Catalogue> {
+        if is_outsider(&self.node, request) { &self.open_catalogue } else { &self.catalogue }
     }
 
     /// Returns what the sender of a request sees.
@@ -134,10 +154,22 @@ impl Handler {
         if let Some(document) = foreign {
             return Ok(Arc::new(Catalogue::of_other_cluster(&document)));
         }
-        Ok(match self.node.offers() {
-            Some(offers) => Arc::new(self.catalogue.with(&offers.added)),
-            None => Arc::clone(&self.catalogue),
-        })
+        let own = self.own_catalogue(request);
+        Ok(self.node.offers().map_or_else(|| Arc::clone(own), |offers| Arc::new(own.with(&offers))))
+    }
+}
+
+/// Returns the text that clients give the model about the tools of a program.
+fn instructions(program: &str, view: &ClientView) -> String {
+    if view.catalogue.has_cluster {
+        format!(
+            "This server runs operations on a cluster of actors. Begin with `diagnose`. For \
+             anything else, {SEARCHING}."
+        )
+    } else if view.toolbox().has_general() {
+        format!("This server runs the operations of `{program}`. If no tool fits, {SEARCHING}.")
+    } else {
+        format!("This server runs the operations of `{program}`. Each of them is a tool.")
     }
 }
 
@@ -148,21 +180,9 @@ fn request(context: &Context) -> Result<&Parts, ErrorData> {
 }
 
 impl ServerHandler for Handler {
+    /// The library may show this to anybody. `initialize` and `discover` know their client, and say more.
     fn get_info(&self) -> ServerConfig {
-        let mut capabilities = ServerCapabilities::builder()
-            .enable_tools()
-            .enable_resources()
-            .enable_prompts()
-            .build();
-        let mut server = self.program();
-        if self.catalogue.has_cluster {
-            server = server.with_title(format!("Arsenal, node {}", self.node.name));
-        } else {
-            capabilities.prompts = None;
-        }
-        let mut info = ServerConfig::new(capabilities);
-        info.server_info = server;
-        info
+        self.info(&self.open_catalogue)
     }
 
     async fn initialize(
@@ -170,16 +190,17 @@ impl ServerHandler for Handler {
         request: InitializeRequestParams,
         context: Context,
     ) -> Result<InitializeResult, ErrorData> {
-        let view = self.view(&context).await?;
+        let info = self.introduction(&context).await?;
         context.peer.set_peer_info(request.clone());
         let mut result = self.negotiate_initialize(&request)?;
-        result.instructions = Some(self.instructions(&view));
+        result.capabilities = info.capabilities;
+        result.server_info = info.server_info;
+        result.instructions = info.instructions;
         Ok(result)
     }
 
     async fn discover(&self, context: Context) -> Result<DiscoverResult, ErrorData> {
-        let mut info = self.get_info();
-        info.instructions = Some(self.instructions(&self.view(&context).await?));
+        let info = self.introduction(&context).await?;
         let versions = self.supported_protocol_versions().into_owned();
         Ok(DiscoverResult::from_server_info(versions, info))
     }
@@ -199,7 +220,7 @@ impl ServerHandler for Handler {
         context: Context,
     ) -> Result<CallToolResponse, ErrorData> {
         let view = self.view(&context).await?;
-        let caller = self.caller(&context, &view.profile)?;
+        let caller = self.caller(&context, &view)?;
         // The middleware `admit` takes the arguments out of each message in which it finds them.
         let taken_out = self::request(&context)?.extensions.get::<Arc<Arguments>>().cloned();
         let left_in = request.arguments.unwrap_or_default();
@@ -213,9 +234,10 @@ impl ServerHandler for Handler {
     async fn list_resources(
         &self,
         _: Option<PaginatedRequestParams>,
-        _: Context,
+        context: Context,
     ) -> Result<ListResourcesResult, ErrorData> {
-        Ok(ListResourcesResult::with_all_items(resources::list(&self.catalogue)))
+        let catalogue = self.own_catalogue(request(&context)?);
+        Ok(ListResourcesResult::with_all_items(resources::list(catalogue)))
     }
 
     async fn list_resource_templates(
@@ -232,7 +254,7 @@ impl ServerHandler for Handler {
         context: Context,
     ) -> Result<ReadResourceResponse, ErrorData> {
         let view = self.view(&context).await?;
-        let caller = self.caller(&context, &view.profile)?;
+        let caller = self.caller(&context, &view)?;
         let contents = resources::read(&view.catalogue, &caller, &request.uri).await?;
         Ok(contents.into())
     }
@@ -240,17 +262,19 @@ impl ServerHandler for Handler {
     async fn list_prompts(
         &self,
         _: Option<PaginatedRequestParams>,
-        _: Context,
+        context: Context,
     ) -> Result<ListPromptsResult, ErrorData> {
-        Ok(ListPromptsResult::with_all_items(prompts::list(&self.catalogue)))
+        let catalogue = self.own_catalogue(request(&context)?);
+        Ok(ListPromptsResult::with_all_items(prompts::list(catalogue)))
     }
 
     async fn get_prompt(
         &self,
         request: GetPromptRequestParams,
-        _: Context,
+        context: Context,
     ) -> Result<GetPromptResponse, ErrorData> {
+        let catalogue = self.own_catalogue(self::request(&context)?);
         let arguments = request.arguments.unwrap_or_default();
-        prompts::get(&self.catalogue, &request.name, &arguments).map(GetPromptResponse::from)
+        prompts::get(catalogue, &request.name, &arguments).map(GetPromptResponse::from)
     }
 }

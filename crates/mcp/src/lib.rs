@@ -5,6 +5,9 @@
 //!
 //! Few tools are enough for all operations: a client searches for an operation, reads its
 //! description and runs it. Each operation of the user's own program is a tool of its own.
+//!
+//! An *outsider* is a client without a token of Arsenal: anonymous, or a caller whom the program identifies. It sees only the
+//! open operations, and those for its own runs.
 
 mod admission;
 mod arguments;
@@ -13,6 +16,8 @@ mod cancellations;
 mod catalogue;
 mod echo;
 mod handler;
+mod places;
+mod problem;
 mod profile;
 mod prompts;
 mod resources;
@@ -24,7 +29,7 @@ mod tools;
 
 pub use profile::{InvalidProfile, Profile};
 pub use routes::{PATH, is_served, router};
-pub use stdio::{StdioServer, serve_stdio};
+pub use stdio::{StdioServer, serve_stdio, serve_stdio_with_headers};
 
 arsenal_core::own_crate!();
 // The client does not depend on core, so it cannot mark itself.

@@ -3,7 +3,8 @@
 use std::{collections::BTreeSet, fmt};
 
 use arsenal_core::{
-    described::DescribedOperation, lean::CollectInserting as _, nearest::meant, spec::Access,
+    described::DescribedOperation, effect::Effect, lean::CollectInserting as _, nearest::meant,
+    spec::Access,
 };
 
 use crate::{catalogue::Catalogue, echo::echoed};
@@ -17,7 +18,7 @@ pub struct Profile {
     /// program are.
     pub tags: Vec<String>,
     /// The highest role that operations may need: `read`, `operate` or `admin`. Without it, only
-    /// the role of the caller counts.
+    /// the role of the caller counts. `read` also rules out every operation that changes something.
     pub access: Option<String>,
 }
 
@@ -77,7 +78,17 @@ impl CheckedProfile {
 
     /// Returns true if clients with this profile may run the operation.
     pub(crate) fn admits(&self, spec: &DescribedOperation) -> bool {
-        self.access.is_none_or(|access| spec.access <= access)
+        self.objection_to(spec).is_none()
+    }
+
+    /// Returns the property for which this profile rules an operation out, as the rest of a sentence.
+    pub(crate) fn objection_to(&self, spec: &DescribedOperation) -> Option<String> {
+        // The role of an open operation says nothing about who may call it.
+        if spec.access > self.access? && !spec.audience.is_open() {
+            return Some(format!("needs the role `{}`", spec.access.as_str()));
+        }
+        let is_change = spec.effect() != Effect::Reads;
+        (is_change && self.is_read_only()).then(|| String::from("may change something"))
     }
 
     /// Returns true if the operation is a tool of its own.

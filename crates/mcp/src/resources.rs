@@ -1,6 +1,6 @@
 //! Resources: data that people attach to a conversation.
 
-use arsenal_core::{error::Problem, lean::CollectInserting as _};
+use arsenal_core::lean::CollectInserting as _;
 use rmcp::model::{ErrorData, ReadResourceResult, Resource, ResourceContents, ResourceTemplate};
 use serde_json::{Map, Value, json};
 
@@ -8,6 +8,7 @@ use crate::{
     calls::{Answer, Call, Caller},
     catalogue::Catalogue,
     echo::echoed,
+    problem::WholeProblem,
     tools::{description, operation_of, shortened, text_of},
 };
 
@@ -55,7 +56,9 @@ pub(crate) async fn read(
         FINDINGS if catalogue.has_cluster => run("cluster.findings").await,
         OPERATIONS => Ok(summaries(catalogue).into()),
         _ => match uri.strip_prefix(OPERATIONS).and_then(|rest| rest.strip_prefix('/')) {
-            Some(name) => operation_of(catalogue, name).map(|spec| description(spec).into()),
+            Some(name) => {
+                operation_of(catalogue, name).map(|spec| description(catalogue, spec).into())
+            }
             None => {
                 return Err(ErrorData::resource_not_found(
                     format!("no resource `{}`", echoed(uri)),
@@ -80,6 +83,6 @@ fn summaries(catalogue: &Catalogue) -> Value {
     Value::Object(rows.collect_inserting())
 }
 
-pub(crate) fn failed(problem: &Problem) -> ErrorData {
-    ErrorData::internal_error(text_of(problem), serde_json::to_value(problem).ok())
+pub(crate) fn failed(problem: &WholeProblem) -> ErrorData {
+    ErrorData::internal_error(text_of(problem), Some(problem.to_json()))
 }

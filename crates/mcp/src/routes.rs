@@ -8,7 +8,12 @@ use rmcp::transport::streamable_http_server::{
     StreamableHttpServerConfig, StreamableHttpService, session::never::NeverSessionManager,
 };
 
-use crate::{admission::admit, cancellations::Cancellations, handler::Handler};
+use crate::{
+    admission::{Admission, admit},
+    cancellations::Cancellations,
+    handler::Handler,
+    places::Places,
+};
 
 /// The path of the endpoint.
 pub const PATH: &str = "/mcp";
@@ -22,8 +27,8 @@ pub fn is_served(registry: &Registry) -> bool {
 /// Returns the route of the endpoint, or no route if [`is_served`] returns false.
 ///
 /// Each call of an operation becomes a request to `operations`, which may serve several clusters.
-/// The program must identify the caller, as for [`arsenal_core::http::router`], and check the host
-/// and the origin of requests.
+/// The program must identify operators, as for [`arsenal_core::http::router`], and check the host
+/// and the origin of their requests. The endpoint does both for the program's own callers.
 pub fn router(node: Arc<NodeParts>, operations: Router) -> Router {
     if !is_served(&node.registry) {
         return Router::new();
@@ -37,9 +42,13 @@ pub fn router(node: Arc<NodeParts>, operations: Router) -> Router {
         .disable_allowed_hosts()
         .disable_allowed_origins();
     let cancellations = Cancellations::default();
-    let admission = from_fn_with_state((Arc::clone(&node), cancellations.clone()), admit);
+    let admission = Admission {
+        node: Arc::clone(&node),
+        cancellations: cancellations.clone(),
+        places: Places::default(),
+    };
     let handler = Handler::new(node, operations, cancellations);
     let sessions = Arc::new(NeverSessionManager::default());
     let service = StreamableHttpService::new(move || Ok(handler.clone()), sessions, config);
-    Router::new().route_service(PATH, service).route_layer(admission)
+    Router::new().route_service(PATH, service).route_layer(from_fn_with_state(admission, admit))
 }

@@ -2,10 +2,7 @@
 
 use std::time::Duration;
 
-use arsenal_core::{
-    error::{OperationError, Problem},
-    lean::{CollectInserting as _, from_json, inserted},
-};
+use arsenal_core::lean::{CollectInserting as _, from_json, inserted};
 use axum::body::Body;
 use futures_util::StreamExt as _;
 use serde_json::{Map, Value};
@@ -13,6 +10,7 @@ use sse_stream::{Sse, SseStream};
 use tokio::time::{Instant, timeout_at};
 
 use super::{Answer, SHOWN_BYTES_MAX};
+use crate::problem::WholeProblem;
 
 /// Maximum number of events in one answer.
 const EVENTS_MAX: usize = 100;
@@ -22,7 +20,7 @@ const WAIT_MAX: Duration = Duration::from_secs(5);
 
 /// Returns the events that arrive within [`WAIT_MAX`], as many as fit into one answer. The client
 /// continues after the last one, so none may be cut off later.
-pub(super) async fn collect(body: Body) -> Result<Answer, Box<Problem>> {
+pub(super) async fn collect(body: Body) -> Result<Answer, WholeProblem> {
     let until = Instant::now() + WAIT_MAX;
     let mut stream = SseStream::new(body);
     let mut events = Vec::new();
@@ -36,7 +34,7 @@ pub(super) async fn collect(body: Body) -> Result<Answer, Box<Problem>> {
         let Some(Ok(event)) = next else { break String::from("the stream was interrupted") };
         match event.event.as_deref() {
             Some("end") => break String::from("the stream has ended"),
-            Some("problem") if events.is_empty() => return Err(problem(&event).into()),
+            Some("problem") if events.is_empty() => return Err(problem(&event)),
             Some("problem") => break format!("the stream failed: {}", problem(&event).detail),
             Some("failure") => notes.push(format!("a node sends no more events: {}", data(&event))),
             _ => {
@@ -55,7 +53,7 @@ pub(super) async fn collect(body: Body) -> Result<Answer, Box<Problem>> {
         notes.push(format!("to continue, pass `after_event`: {id}"));
     }
     let answer = inserted::<_, Map<_, _>>([(String::from("events"), Value::Array(events))]);
-    Ok(Answer { value: answer.into(), notes, mode: None })
+    Ok(Answer { notes, ..Value::Object(answer).into() })
 }
 
 /// Returns an event as `{"id": …, "data": …}`; `None` for a comment.
@@ -70,7 +68,6 @@ fn data(event: &Sse) -> Value {
     from_json(event.data.as_deref().unwrap_or_default()).unwrap_or_default()
 }
 
-fn problem(event: &Sse) -> Problem {
-    let problem = serde_json::from_value(data(event));
-    problem.unwrap_or_else(|_| OperationError::internal().to_problem(""))
+fn problem(event: &Sse) -> WholeProblem {
+    WholeProblem::read(data(event))
 }

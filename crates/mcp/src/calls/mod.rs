@@ -3,17 +3,20 @@
 
 mod events;
 mod shorten;
+mod typed;
 mod waiter;
 
 use std::{convert::Infallible, sync::Arc};
 
 use arsenal_core::{
     answer::{DRY_RUN_MEDIA_TYPE, EVENTS_MEDIA_TYPE},
-    described::{ApiDocument, DescribedOperation},
-    error::{Code, OperationError, Problem},
+    described::{
+        ApiDocument, DescribedOperation, DescribedScheme, TypedAnswer, presented_credentials,
+    },
+    error::{Code, OperationError},
     headers::{
         CLUSTER, DEADLINE_MS, DRY_RUN, IDEMPOTENCY_KEY, IDEMPOTENCY_REPLAYED, LAST_EVENT_ID, MODE,
-        PARTIAL, REQUEST_ID, STALE,
+        OPERATION, PARTIAL, REQUEST_ID, STALE,
     },
     http::json_request,
     limits::HEAD_BYTES_MAX,
@@ -24,6 +27,7 @@ use axum::{
     body::{Body, to_bytes},
     response::Response,
 };
+use bytes::Bytes;
 use http::{
     HeaderMap, HeaderName, HeaderValue, Request,
     header::{CONTENT_TYPE, RETRY_AFTER},
@@ -34,9 +38,11 @@ use tower_service::Service as _;
 
 pub(crate) use self::{
     shorten::{SHOWN_BYTES_MAX, shorten},
+    typed::{BodyKind, File, SetCookie, TypedParts},
     waiter::{ProgressListener, Waiter},
 };
 use crate::arguments::Arguments;
+use crate::problem::WholeProblem;
 
 /// Maximum size of an answer that is read. A larger answer is an error, and is not shortened.
 const ANSWER_BYTES_MAX: usize = 8 << 20;
@@ -53,11 +59,13 @@ pub(crate) struct Answer {
     pub(crate) notes: Vec<String>,
     /// The kind of cluster that answered, if the response says so.
     pub(crate) mode: Option<String>,
+    /// `None` if the answer is plain JSON.
+    pub(crate) typed: Option<Box<TypedParts>>,
 }
 
 impl From<Value> for Answer {
     fn from(value: Value) -> Self {
-        Self { value, notes: Vec::new(), mode: None }
+        Self { value, notes: Vec::new(), mode: None, typed: None }
     }
 }
 
@@ -139,6 +147,8 @@ pub(crate) struct Caller {
     operations: Router,
     pub(crate) principal: Principal,
     headers: HeaderMap,
+    /// The headers with the credentials of the program, by which another node identifies the caller.
+    credentials: HeaderMap,
     pub(crate) waiter: Arc<Waiter>,
 }
 
@@ -150,43 +160,61 @@ impl Caller {
             operations,
             principal: principal.cloned().unwrap_or_else(Principal::nobody),
             headers: PASSED_ON.iter().filter_map(given).collect(),
+            credentials: HeaderMap::new(),
             waiter: Arc::default(),
         }
     }
 
+    /// Keeps the credentials that a request has by these schemes, for the operations that only other nodes have.
+    pub(crate) fn present_credentials(&mut self, schemes: &[DescribedScheme], request: &Parts) {
+        self.credentials = presented_credentials(schemes, &request.headers, &self.principal);
+    }
+
     /// Runs an operation. It ends if the client cancels the call or disconnects.
-    pub(crate) async fn run(&self, call: Call) -> Result<Answer, Box<Problem>> {
-        self.waiter.unless_cancelled(self.run_to_end(call)).await.unwrap_or_else(|| {
-            Err(OperationError::conflict("the call was cancelled").to_problem("").into())
-        })
+    pub(crate) async fn run(&self, call: Call) -> Result<Answer, WholeProblem> {
+        self.waiter
+            .unless_cancelled(self.run_to_end(call))
+            .await
+            .unwrap_or_else(|| Err(OperationError::conflict("the call was cancelled").into()))
     }
 
     /// Runs an operation, whatever the client does.
-    pub(crate) async fn run_to_end(&self, call: Call) -> Result<Answer, Box<Problem>> {
-        call.check_head().map_err(|error| error.to_problem(""))?;
+    pub(crate) async fn run_to_end(&self, call: Call) -> Result<Answer, WholeProblem> {
+        call.check_head()?;
         let mut request = match call.spec.spec() {
             Some(spec) => json_request(spec, call.arguments.into_json().into()),
-            None => {
-                let values = call.arguments.to_values();
-                let request = values.and_then(|values| call.spec.request(values));
-                request.map_err(|error| error.to_problem(""))?.map(Body::from)
-            }
+            None => self.documented_request(&call)?,
         };
         request.headers_mut().extend(self.headers.clone());
+        // Whatever the values in its path are, the request must not run another operation than the profile has admitted.
+        request
+            .headers_mut()
+            .extend(HeaderValue::try_from(&call.spec.name).ok().map(|name| (OPERATION, name)));
         for (name, value) in call.options {
             let value = HeaderValue::try_from(value).map_err(|_invalid| {
                 let detail = format!("the value for `{name}` has characters that are not allowed");
-                OperationError::new(Code::InvalidInput, detail).to_problem("")
+                OperationError::new(Code::InvalidInput, detail)
             })?;
             request.headers_mut().insert(name, value);
         }
-        read(self.send(request).await).await
+        read(self.send(request).await, call.spec.typed_answer()).await
+    }
+
+    /// Returns the request for an operation of another node or of another cluster.
+    fn documented_request(&self, call: &Call) -> Result<Request<Body>, OperationError> {
+        let mut request = call.spec.request(call.arguments.to_values()?)?.map(Body::from);
+        if !self.headers.contains_key(CLUSTER) {
+            for (name, value) in &self.credentials {
+                request.headers_mut().append(name, value.clone());
+            }
+        }
+        Ok(request)
     }
 
     /// Returns the same caller with its requests addressed to a cluster. A client that sends the header `Arsenal-Cluster`
     /// cannot leave the cluster that the header names.
-    pub(crate) fn in_cluster(&self, name: &str) -> Result<Self, Box<Problem>> {
-        let invalid = |why| OperationError::new(Code::InvalidInput, why).to_problem("");
+    pub(crate) fn in_cluster(&self, name: &str) -> Result<Self, WholeProblem> {
+        let invalid = |why| OperationError::new(Code::InvalidInput, why);
         let name = HeaderValue::try_from(name)
             .map_err(|_invalid| invalid("`cluster` is not the name of a cluster"))?;
         let mut caller = self.clone();
@@ -205,7 +233,7 @@ impl Caller {
     }
 
     /// Returns the operations of the cluster that the requests are addressed to; `None` for this server's own cluster.
-    pub(crate) async fn foreign(&self) -> Result<Option<Arc<ApiDocument>>, Box<Problem>> {
+    pub(crate) async fn foreign(&self) -> Result<Option<Arc<ApiDocument>>, WholeProblem> {
         let Some(cluster) = self.headers.get(CLUSTER) else { return Ok(None) };
         let request = Request::get("/openapi.json").header(CLUSTER, cluster).body(Body::empty());
         let response = self.send(request.expect("its parts are valid")).await;
@@ -213,7 +241,7 @@ impl Caller {
             // The relay attaches the parsed document. The routes of this server attach none.
             return Ok(response.extensions().get().cloned());
         }
-        read(response).await.map(|_| None)
+        read(response, None).await.map(|_| None)
     }
 
     async fn send(&self, mut request: Request<Body>) -> Response {
@@ -223,39 +251,51 @@ impl Caller {
     }
 }
 
-async fn read(response: Response) -> Result<Answer, Box<Problem>> {
+/// Reads a response. `declared` describes the successes of the operation, unless they are plain JSON.
+async fn read(response: Response, declared: Option<TypedAnswer>) -> Result<Answer, WholeProblem> {
     let (head, body) = response.into_parts();
-    let media_type = head.headers.get(CONTENT_TYPE).map_or(&b""[..], HeaderValue::as_bytes);
-    if head.status.is_success() && media_type.starts_with(EVENTS_MEDIA_TYPE.as_bytes()) {
-        return events::collect(body).await;
+    let is_redirect = head.status.is_redirection() && declared.is_some();
+    if !head.status.is_success() && !is_redirect {
+        return Err(problem(&read_bytes(body).await?, head.headers.get(RETRY_AFTER)));
     }
+    let media_type = head.headers.get(CONTENT_TYPE).map_or(&b""[..], HeaderValue::as_bytes);
     let is_dry_run = media_type == DRY_RUN_MEDIA_TYPE.as_bytes();
-    let bytes = to_bytes(body, ANSWER_BYTES_MAX).await.map_err(|error| {
+    let (value, typed) = match declared.filter(|_| !is_dry_run) {
+        Some(declared) => {
+            let (value, parts) = typed::read(&declared, &head, body).await?;
+            (value, Some(Box::new(parts)))
+        }
+        None if media_type.starts_with(EVENTS_MEDIA_TYPE.as_bytes()) => {
+            return events::collect(body).await;
+        }
+        None => (read_json(body).await?, None),
+    };
+    let mode = head.headers.get(MODE).and_then(|mode| mode.to_str().ok()).map(str::to_owned);
+    Ok(Answer { value, notes: notes(&head.headers, is_dry_run), mode, typed })
+}
+
+/// Reads a body that is one JSON value, or empty for null.
+async fn read_json(body: Body) -> Result<Value, OperationError> {
+    let bytes = read_bytes(body).await?;
+    let value = if bytes.is_empty() { Ok(Value::Null) } else { serde_json::from_slice(&bytes) };
+    value.map_err(|error| OperationError::internal().because(error))
+}
+
+async fn read_bytes(body: Body) -> Result<Bytes, OperationError> {
+    to_bytes(body, ANSWER_BYTES_MAX).await.map_err(|error| {
         let most = ANSWER_BYTES_MAX >> 20;
         let detail = format!("the operation ran, but its answer exceeds {most} MiB");
         let error = OperationError::new(Code::NotAcceptable, detail).because(error);
-        error
-            .suggest("ask for less, for instance with a filter or a smaller `limit`")
-            .to_problem("")
-    })?;
-    if !head.status.is_success() {
-        return Err(problem(&bytes, head.headers.get(RETRY_AFTER)).into());
-    }
-    let value = if bytes.is_empty() { Ok(Value::Null) } else { serde_json::from_slice(&bytes) };
-    let value = value.map_err(|error| OperationError::internal().because(error).to_problem(""))?;
-    let mode = head.headers.get(MODE).and_then(|mode| mode.to_str().ok()).map(str::to_owned);
-    Ok(Answer { value, notes: notes(&head.headers, is_dry_run), mode })
+        error.suggest("ask for less, for instance with a filter or a smaller `limit`")
+    })
 }
 
-fn problem(body: &[u8], retry_after: Option<&HeaderValue>) -> Problem {
-    let problem = serde_json::from_slice(body);
-    let mut problem = problem.unwrap_or_else(|_| OperationError::internal().to_problem(""));
-    if let Some(seconds) = retry_after.and_then(|value| value.to_str().ok())
-        && problem.suggestion.is_none()
-    {
-        problem.suggestion = Some(format!("try again in {seconds} s"));
+fn problem(body: &[u8], retry_after: Option<&HeaderValue>) -> WholeProblem {
+    let problem = WholeProblem::read(serde_json::from_slice(body).unwrap_or_default());
+    match retry_after.and_then(|value| value.to_str().ok()) {
+        Some(seconds) => problem.or_suggest(format!("try again in {seconds} s")),
+        None => problem,
     }
-    problem
 }
 
 fn notes(headers: &HeaderMap, is_dry_run: bool) -> Vec<String> {

@@ -48,7 +48,7 @@ pub(super) struct Forwarder {
 }
 
 impl Forwarder {
-    pub(super) fn new(settings: &StdioServer) -> io::Result<Self> {
+    pub(super) fn new(settings: &StdioServer, mut further_headers: HeaderMap) -> io::Result<Self> {
         let mut url = Url::parse(&settings.server).map_err(invalid)?;
         let path = format!("{}{PATH}", url.path().trim_end_matches('/'));
         url.set_path(&path);
@@ -64,6 +64,10 @@ impl Forwarder {
         if let Some(mode) = settings.mode {
             headers.insert(MODE, HeaderValue::from_static(mode));
         }
+        for value in further_headers.values_mut() {
+            value.set_sensitive(true);
+        }
+        headers.extend(further_headers);
         let client = client(&settings.server, &settings.authorities).map_err(invalid)?;
         Ok(Self { client, headers, url, version: Arc::default() })
     }
@@ -214,12 +218,28 @@ mod tests {
             let server = server.to_owned();
             let settings =
                 StdioServer { server, token: None, authorities: Vec::new(), mode: None, profile };
-            Forwarder::new(&settings).map(|forwarder| forwarder.url.to_string())
+            Forwarder::new(&settings, HeaderMap::new()).map(|forwarder| forwarder.url.to_string())
         };
         assert_eq!(url("http://a:1", &[]).unwrap(), "http://a:1/mcp?access=read");
         let nested = url("https://a/arsenal/", &["node", "process"]).unwrap();
         assert_eq!(nested, "https://a/arsenal/mcp?tags=node%2Cprocess&access=read");
         assert_eq!(url("a b", &[]).unwrap_err().kind(), io::ErrorKind::InvalidInput);
+    }
+
+    #[test]
+    fn further_headers_replace_the_token_and_stay_out_of_logs() {
+        let settings = StdioServer {
+            server: String::from("http://a:1"),
+            token: Some(String::from("ars_1")),
+            authorities: Vec::new(),
+            mode: None,
+            profile: Profile::default(),
+        };
+        let further =
+            HeaderMap::from_iter([(AUTHORIZATION, HeaderValue::from_static("Token s3cret"))]);
+        let forwarder = Forwarder::new(&settings, further).unwrap();
+        assert_eq!(Vec::from_iter(forwarder.headers.values()), ["Token s3cret"]);
+        assert!(!format!("{forwarder:?}").contains("s3cret"));
     }
 
     #[test]

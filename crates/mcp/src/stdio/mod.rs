@@ -8,6 +8,7 @@ mod message;
 
 use std::io;
 
+use http::HeaderMap;
 use litemap::LiteMap;
 use tokio::{
     io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader, Stdout},
@@ -48,7 +49,17 @@ pub struct StdioServer {
 ///
 /// Fails if the address, the token or a certificate is not valid, or if standard input or output fails.
 pub async fn serve_stdio(settings: StdioServer) -> io::Result<()> {
-    let forwarder = Forwarder::new(&settings)?;
+    serve_stdio_with_headers(settings, HeaderMap::new()).await
+}
+
+/// As [`serve_stdio`], and sends these headers with each request, such as the credentials of a caller of the program's own.
+/// A header `Authorization` replaces the token of the settings.
+///
+/// # Errors
+///
+/// As for [`serve_stdio`].
+pub async fn serve_stdio_with_headers(settings: StdioServer, headers: HeaderMap) -> io::Result<()> {
+    let forwarder = Forwarder::new(&settings, headers)?;
     let mut lines = BufReader::new(tokio::io::stdin()).lines();
     let mut output = tokio::io::stdout();
     let mut waiting = Waiting::new();

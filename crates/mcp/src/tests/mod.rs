@@ -2,6 +2,7 @@
 
 mod alone;
 mod limits;
+mod outsiders;
 
 use std::sync::Arc;
 

@@ -1,15 +1,13 @@
 //! The tool that says what is wrong with the cluster.
 
-use arsenal_core::{
-    error::Problem,
-    lean::{CollectInserting as _, inserted},
-};
+use arsenal_core::lean::{CollectInserting as _, inserted};
 use serde_json::{Map, Value, json};
 
 use super::{lookup::operation_of, next::for_tools};
 use crate::{
     calls::{Answer, Call, Caller},
     catalogue::Catalogue,
+    problem::WholeProblem,
 };
 
 /// The operation that lists the problems of the cluster.
@@ -22,7 +20,7 @@ const STATUS: &str = "cluster.status";
 pub(super) async fn diagnose(
     catalogue: &Catalogue,
     caller: &Caller,
-) -> Result<Answer, Box<Problem>> {
+) -> Result<Answer, WholeProblem> {
     let run = async |name| {
         let call = Call::new(operation_of(catalogue, name)?, Map::new());
         caller.run(call).await
@@ -77,7 +75,7 @@ pub(super) async fn diagnose(
 async fn of_all(
     catalogue: &Catalogue,
     caller: &Caller,
-) -> Result<Option<Map<String, Value>>, Box<Problem>> {
+) -> Result<Option<Map<String, Value>>, WholeProblem> {
     let run = async |name, wait_ms: u32| {
         let arguments = inserted::<_, Map<_, _>>([(String::from("wait_ms"), json!(wait_ms))]);
         let call = Call::new(operation_of(catalogue, name)?, arguments);

@@ -1,6 +1,6 @@
 //! Turns the arguments of `read_operation` and `call_operation` into the call of an operation. Pure.
 
-use arsenal_core::{effect::Effect, error::Problem, lean::from_json, sizes::check_json};
+use arsenal_core::{effect::Effect, lean::from_json, sizes::check_json};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
@@ -12,6 +12,7 @@ use crate::{
     arguments::{Arguments, Fields, invalid_argument, too_many},
     calls::Call,
     catalogue::Catalogue,
+    problem::WholeProblem,
 };
 
 /// The arguments of `read_operation` and `call_operation`.
@@ -36,7 +37,7 @@ pub(super) fn requested_call(
     catalogue: &Catalogue,
     tool: &str,
     arguments: &Arguments,
-) -> Result<Call, Box<Problem>> {
+) -> Result<Call, WholeProblem> {
     let invocation: Invocation<'_> = arguments.parse()?;
     let operation = operation_of(catalogue, &invocation.operation)?;
     // `read_operation` is marked as read-only, so clients may run it without asking the user.
@@ -46,15 +47,19 @@ pub(super) fn requested_call(
     }
     // Some clients send an empty text for each option that they do not use.
     let unless_empty = |option: Option<String>| option.filter(|text| !text.is_empty());
+    let mode = unless_empty(invocation.mode);
+    if mode.is_some() && catalogue.is_for_outsiders {
+        return Err(invalid_argument("mode", "is for operators"));
+    }
     Ok(Call::new(operation, operation_arguments(invocation.arguments)?)
-        .in_mode(unless_empty(invocation.mode))
+        .in_mode(mode)
         .after_event(unless_empty(invocation.after_event))
         .with_key(unless_empty(invocation.idempotency_key))
         .only_checked(invocation.dry_run))
 }
 
 /// Reads the arguments for the operation. For a text that is no JSON object, the error says where the text goes wrong.
-fn operation_arguments(arguments: Option<&RawValue>) -> Result<Arguments, Box<Problem>> {
+fn operation_arguments(arguments: Option<&RawValue>) -> Result<Arguments, WholeProblem> {
     let written = arguments.map_or("{}", RawValue::get);
     let json = match from_json::<String>(written) {
         Ok(text) => text,
@@ -62,7 +67,7 @@ fn operation_arguments(arguments: Option<&RawValue>) -> Result<Arguments, Box<Pr
         Err(_) => return Err(invalid_argument("arguments", "is not a JSON object")),
     };
     // In the check of the whole message, a text has counted as one value.
-    check_json(json.as_bytes()).map_err(|error| too_many(error).to_problem(""))?;
+    check_json(json.as_bytes()).map_err(too_many)?;
     if let Err(error) = from_json::<Fields<'_>>(&json) {
         return Err(invalid_argument("arguments", format!("is not a JSON object: {error}")));
     }

@@ -3,10 +3,7 @@
 use std::{sync::Arc, time::Duration};
 
 use arsenal_client::{Run, RunProgress};
-use arsenal_core::{
-    described::DescribedOperation,
-    error::{OperationError, Problem},
-};
+use arsenal_core::{described::DescribedOperation, error::OperationError};
 use rmcp::model::CallToolResult;
 use serde_json::{Map, Value, json};
 use tokio::time::timeout;
@@ -19,6 +16,7 @@ use super::{
 use crate::{
     calls::{Answer, Call, Caller},
     catalogue::tool_name,
+    problem::WholeProblem,
 };
 
 /// Maximum time for which a call follows a run. Many clients give up after a minute, even if they get
@@ -44,7 +42,7 @@ pub(super) async fn run(toolbox: Toolbox<'_>, caller: &Caller, call: Call) -> Ca
     let requested_mode = call.mode();
     let has_key = call.has_key();
     // The start is not interrupted: without its answer, the run could not be cancelled.
-    let Answer { value, mut notes, mode: answered_mode } = match caller.run_to_end(call).await {
+    let Answer { value, mut notes, mode: answered_mode, .. } = match caller.run_to_end(call).await {
         Ok(started) => started,
         Err(problem) => return tool_result(Err(problem)),
     };
@@ -72,7 +70,9 @@ pub(super) async fn run(toolbox: Toolbox<'_>, caller: &Caller, call: Call) -> Ca
         return CallToolResult::structured(json!({ "notes": notes, "run": run }));
     }
     match run.into_result() {
-        Ok(value) => answered(&operation, Ok(Answer { value, notes, mode })),
+        Ok(value) => {
+            answered(toolbox.catalogue, &operation, Ok(Answer { value, notes, mode, typed: None }))
+        }
         Err(error) => of_problem(json!(error.problem())),
     }
 }
@@ -106,7 +106,7 @@ impl<'a> RunControl<'a> {
     }
 
     /// Updates the run until it has ended, and reports each change of its progress to the client.
-    async fn follow(&self, run: &mut Run) -> Result<(), Box<Problem>> {
+    async fn follow(&self, run: &mut Run) -> Result<(), WholeProblem> {
         #[expect(clippy::cast_precision_loss, reason = "the protocol has no integers for it")]
         let as_float = |count: u64| count as f64;
         let mut reported = RunProgress::default();
@@ -125,7 +125,7 @@ impl<'a> RunControl<'a> {
     }
 
     /// Asks the run to stop, and returns its new state.
-    async fn cancel(&self) -> Result<Run, Box<Problem>> {
+    async fn cancel(&self) -> Result<Run, WholeProblem> {
         self.call(self.cancel_operation, None).await
     }
 
@@ -134,7 +134,7 @@ impl<'a> RunControl<'a> {
         &self,
         operation: &Arc<DescribedOperation>,
         wait_ms: Option<u64>,
-    ) -> Result<Run, Box<Problem>> {
+    ) -> Result<Run, WholeProblem> {
         let mut arguments = Map::new();
         arguments.insert(String::from("id"), self.id.as_str().into());
         if let Some(wait_ms) = wait_ms {
@@ -146,9 +146,8 @@ impl<'a> RunControl<'a> {
 }
 
 /// Decodes an answer that is a run.
-fn parse_run(answer: Value) -> Result<Run, Box<Problem>> {
-    serde_json::from_value(answer)
-        .map_err(|error| OperationError::internal().because(error).to_problem("").into())
+fn parse_run(answer: Value) -> Result<Run, WholeProblem> {
+    serde_json::from_value(answer).map_err(|error| OperationError::internal().because(error).into())
 }
 
 /// Returns the note that tells a model how to follow or stop a run, with the tools that the model has.
@@ -158,6 +157,8 @@ fn how_to_continue(toolbox: Toolbox<'_>, id: &str, mode: Option<&str>) -> String
         _ => operation.to_owned(),
     };
     let tool = if toolbox.has_general() { format!("`{READ}` for ") } else { String::new() };
+    // Outsiders cannot choose the cluster.
+    let mode = mode.filter(|_| !toolbox.catalogue.is_for_outsiders);
     let mode = mode.map(|mode| format!(" in the mode `{mode}`")).unwrap_or_default();
     let arguments = json!({ "id": id, "wait_ms": 30_000 });
     format!(

@@ -2,20 +2,22 @@
 
 use std::sync::Arc;
 
-use arsenal_core::{
-    described::DescribedOperation,
-    effect::Effect,
-    error::{OperationError, Problem},
-};
+use arsenal_core::{described::DescribedOperation, error::OperationError};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Toolbox, general::SEARCH, results::answer_schema};
+use super::{
+    Toolbox,
+    callers::{access_name, way_to_sign_in, who_may_call},
+    general::SEARCH,
+    results::answer_schema,
+};
 use crate::{
     arguments::{Arguments, invalid_argument},
     calls::Answer,
     catalogue::Catalogue,
     echo::{NAME_CHARS_MAX, echoed},
+    problem::WholeProblem,
     profile::known_tag,
 };
 
@@ -41,7 +43,7 @@ struct DescribeArguments {
 pub(super) fn search_operations(
     toolbox: Toolbox<'_>,
     arguments: &Arguments,
-) -> Result<Answer, Box<Problem>> {
+) -> Result<Answer, WholeProblem> {
     let SearchArguments { text, tag } = arguments.parse()?;
     let tag = tag.unwrap_or_default();
     check_length("text", &text)?;
@@ -62,24 +64,25 @@ pub(super) fn search_operations(
     } else if matches.is_empty() {
         notes.push(String::from("no operation was found; try other words, or none for all"));
     }
-    let rows = matches.iter().take(MATCHES_MAX).map(|operation| search_row(operation));
-    Ok(Answer { value: rows.collect(), notes, mode: None })
+    let rows =
+        matches.iter().take(MATCHES_MAX).map(|operation| search_row(toolbox.catalogue, operation));
+    Ok(Answer { value: rows.collect(), notes, ..Answer::default() })
 }
 
 /// Describes the operation that the arguments name.
 pub(super) fn describe_operation(
     catalogue: &Catalogue,
     arguments: &Arguments,
-) -> Result<Answer, Box<Problem>> {
+) -> Result<Answer, WholeProblem> {
     let DescribeArguments { operation } = arguments.parse()?;
-    Ok(description(operation_of(catalogue, &operation)?).into())
+    Ok(description(catalogue, operation_of(catalogue, &operation)?).into())
 }
 
 /// Returns the operation with this name. The error for an unknown name suggests similar names.
 pub(crate) fn operation_of<'a>(
     catalogue: &'a Catalogue,
     name: &str,
-) -> Result<&'a Arc<DescribedOperation>, Box<Problem>> {
+) -> Result<&'a Arc<DescribedOperation>, WholeProblem> {
     if let Some(operation) = catalogue.get(name) {
         return Ok(operation);
     }
@@ -90,17 +93,17 @@ pub(crate) fn operation_of<'a>(
         format!("did you mean {}?", similar.join(" or "))
     };
     let error = OperationError::not_found(format!("there is no operation `{}`", echoed(name)));
-    Err(error.suggest(suggestion).to_problem("").into())
+    Err(error.suggest(suggestion).into())
 }
 
 /// Returns all that a model needs to call an operation, with the schemas of its arguments and its answer.
-pub(crate) fn description(operation: &DescribedOperation) -> Value {
-    json!({
+pub(crate) fn description(catalogue: &Catalogue, operation: &DescribedOperation) -> Value {
+    let mut description = json!({
         "operation": operation.name,
         "summary": operation.summary,
         "description": operation.description,
-        "effect": effect_name(operation),
-        "access": operation.access.as_str(),
+        "effect": operation.effect().as_str(),
+        "access": access_name(catalogue, operation),
         "method": operation.method.as_str(),
         "path": operation.path,
         "idempotent": operation.is_idempotent,
@@ -108,11 +111,19 @@ pub(crate) fn description(operation: &DescribedOperation) -> Value {
         "long": operation.is_long,
         "arguments": operation.input_schema(),
         "answer": answer_schema(operation),
-    })
+    });
+    if let Some(sentence) = who_may_call(operation)
+        && let Value::Object(members) = &mut description
+    {
+        let headers = operation.schemes.iter().map(way_to_sign_in);
+        members.insert(String::from("who_may_call"), sentence.into());
+        members.insert(String::from("credentials"), headers.collect());
+    }
+    description
 }
 
 /// Refuses an argument of a search that is too long.
-fn check_length(argument: &str, text: &str) -> Result<(), Box<Problem>> {
+fn check_length(argument: &str, text: &str) -> Result<(), WholeProblem> {
     if text.chars().nth(NAME_CHARS_MAX).is_none() {
         return Ok(());
     }
@@ -120,19 +131,11 @@ fn check_length(argument: &str, text: &str) -> Result<(), Box<Problem>> {
 }
 
 /// Returns the line of an operation in the result of a search.
-fn search_row(operation: &DescribedOperation) -> Value {
+fn search_row(catalogue: &Catalogue, operation: &DescribedOperation) -> Value {
     json!({
         "operation": operation.name,
         "summary": operation.summary,
-        "effect": effect_name(operation),
-        "access": operation.access.as_str(),
+        "effect": operation.effect().as_str(),
+        "access": access_name(catalogue, operation),
     })
-}
-
-fn effect_name(operation: &DescribedOperation) -> &'static str {
-    match operation.effect() {
-        Effect::Reads => "reads",
-        Effect::Changes => "changes",
-        Effect::Destroys => "destroys",
-    }
 }

@@ -1,6 +1,7 @@
 //! The tools: a few for all operations, and one for each operation that the profile chooses.
 
 mod budget;
+mod callers;
 mod convert;
 mod diagnose;
 mod general;
@@ -12,8 +13,10 @@ mod own;
 mod presentation;
 mod results;
 mod run;
+mod typed;
 
 pub(crate) use self::{
+    callers::instructions as instructions_about_callers,
     lookup::{description, operation_of},
     results::{shortened, text_of},
     run::call,
@@ -68,6 +71,8 @@ impl Toolbox<'_> {
         let calls = |tool: &Tool, spec: &DescribedOperation| {
             catalogue.get(&tool.name).is_some_and(|first| first.name == spec.name)
         };
-        chosen.filter_map(|spec| own::tool(spec).filter(|tool| calls(tool, spec))).collect()
+        chosen
+            .filter_map(|spec| own::tool(catalogue, spec).filter(|tool| calls(tool, spec)))
+            .collect()
     }
 }

@@ -1,6 +1,9 @@
 //! Turns the next steps of a finding, which are HTTP requests, into calls of tools. Pure.
 
-use arsenal_core::described::DescribedOperation;
+use arsenal_core::{
+    described::DescribedOperation,
+    path_template::{self, Segment},
+};
 use percent_encoding::percent_decode_str;
 use serde_json::{Map, Value, json};
 
@@ -17,9 +20,10 @@ pub(super) fn for_tools(catalogue: &Catalogue, step: &Value) -> Option<Value> {
 
 fn arguments(spec: &DescribedOperation, path: &str, body: Option<&Value>) -> Map<String, Value> {
     let (path, query) = path.split_once('?').unwrap_or((path, ""));
-    let captures = spec.path.split('/').zip(path.split('/')).filter_map(|(template, segment)| {
-        let name = template.strip_prefix('{')?.strip_suffix('}')?;
-        Some((name.to_owned(), percent_decode_str(segment).decode_utf8_lossy().into_owned()))
+    let route = spec.routes().next().unwrap_or_default();
+    let captures = path_template::segments(&route).filter_map(Segment::name).filter_map(|name| {
+        let value = path_template::capture(&route, path, name)?;
+        Some((name.to_owned(), percent_decode_str(value).decode_utf8_lossy().into_owned()))
     });
     let query = form_urlencoded::parse(query.as_bytes()).into_owned();
     let mut arguments = Map::new();

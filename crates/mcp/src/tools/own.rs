@@ -2,21 +2,27 @@
 
 use std::sync::Arc;
 
-use arsenal_core::{described::DescribedOperation, effect::Effect, spec::Method};
+use arsenal_core::{
+    described::{CredentialPlace, DescribedOperation},
+    effect::Effect,
+    spec::Method,
+};
 use rmcp::model::{Tool, ToolAnnotations};
 use serde_json::{Map, Value, json};
 
 use super::{
+    callers::who_may_call,
     presentation::allow_columns,
-    results::{answer_schema, output_schema, with_run},
+    results::{answer_schema, output_schema, with_members, with_run},
+    typed::member_schemas,
 };
-use crate::catalogue::tool_name;
+use crate::catalogue::{Catalogue, tool_name};
 
 /// Maximum length of a name. Clients put the name of the server before it, and accept 64 characters.
 const NAME_LENGTH_MAX: usize = 48;
 
 /// Returns the tool for an operation; `None` if clients would not accept its name.
-pub(super) fn tool(spec: &DescribedOperation) -> Option<Tool> {
+pub(super) fn tool(catalogue: &Catalogue, spec: &DescribedOperation) -> Option<Tool> {
     let name = tool_name(spec);
     if name.len() > NAME_LENGTH_MAX || super::general::is_name(&name) {
         return None;
@@ -26,6 +32,10 @@ pub(super) fn tool(spec: &DescribedOperation) -> Option<Tool> {
         description += "\n\n";
         description += &spec.description;
     }
+    if let Some(sentence) = who_may_call(spec) {
+        description += "\n\n";
+        description += &sentence;
+    }
     let tool = Tool::new(name, description, Arc::new(object(spec.input_schema())));
     let tool = tool.with_title(&spec.name).with_annotations(hints(spec));
     if spec.is_stream {
@@ -33,7 +43,13 @@ pub(super) fn tool(spec: &DescribedOperation) -> Option<Tool> {
     }
     let mut answer = answer_schema(spec);
     allow_columns(&mut answer);
-    let result = output_schema(answer.as_object()?);
+    let mut result = output_schema(answer.as_object()?);
+    if let Some(declared) = spec.typed_answer() {
+        let mut issued = catalogue.issued_by(spec);
+        let issues_session =
+            issued.any(|scheme| matches!(scheme.place, CredentialPlace::Cookie(_)));
+        result = with_members(result, member_schemas(&declared, issues_session));
+    }
     Some(tool.with_raw_output_schema(if spec.is_long { with_run(result) } else { result }))
 }
 
@@ -43,7 +59,7 @@ fn hints(spec: &DescribedOperation) -> ToolAnnotations {
     ToolAnnotations::new()
         .read_only(effect == Effect::Reads)
         .destructive(effect == Effect::Destroys)
-        .idempotent(matches!(spec.method, Method::Get | Method::Put | Method::Delete))
+        .idempotent(effect == Effect::Reads || matches!(spec.method, Method::Put | Method::Delete))
         .open_world(false)
 }
 

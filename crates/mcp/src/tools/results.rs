@@ -12,10 +12,16 @@ use rmcp::model::{CallToolResult, ContentBlock};
 use serde::Deserialize as _;
 use serde_json::{Map, Value, json};
 
-use super::presentation::{keep_columns, units};
+use super::{
+    callers::sign_in_notes,
+    presentation::{keep_columns, units},
+    typed,
+};
 use crate::{
     calls::{Answer, SHOWN_BYTES_MAX, shorten},
+    catalogue::Catalogue,
     echo::cut,
+    problem::WholeProblem,
 };
 
 /// Maximum length of each text in a problem that is too long as a whole, because it repeats the request.
@@ -27,7 +33,10 @@ pub(super) fn answer_schema(spec: &DescribedOperation) -> Value {
     if spec.is_built_in && spec.path.starts_with(RUNS_PATH) {
         return json!({ "type": "object" });
     }
-    spec.result_schema().into()
+    match spec.typed_answer() {
+        Some(declared) => typed::value_schema(&declared, spec.result_schema()),
+        None => spec.result_schema().into(),
+    }
 }
 
 /// Returns the schema of results that have an answer with this schema.
@@ -49,37 +58,56 @@ pub(super) fn output_schema(answer: &Map<String, Value>) -> Arc<Map<String, Valu
 }
 
 /// Adds the member that a result has in place of the answer if a long operation has not ended yet.
-pub(super) fn with_run(mut schema: Arc<Map<String, Value>>) -> Arc<Map<String, Value>> {
+pub(super) fn with_run(schema: Arc<Map<String, Value>>) -> Arc<Map<String, Value>> {
     let run = json!({
         "type": "object",
         "description": "In place of `answer`, if the operation still runs. `notes` says how to continue.",
     });
+    with_members(schema, Map::from_iter([(String::from("run"), run)]))
+}
+
+/// Adds further members to the schema of a result.
+pub(super) fn with_members(
+    mut schema: Arc<Map<String, Value>>,
+    further: Map<String, Value>,
+) -> Arc<Map<String, Value>> {
     if let Some(Value::Object(members)) = Arc::make_mut(&mut schema).get_mut("properties") {
-        members.insert(String::from("run"), run);
+        members.extend(further);
     }
     schema
 }
 
-/// Returns the result of a tool that has run an operation. If the answer is too long, its lists lose
-/// fields before they lose items.
+/// Returns the result of a tool that has run an operation.
 pub(super) fn answered(
+    catalogue: &Catalogue,
     spec: &DescribedOperation,
-    outcome: Result<Answer, Box<Problem>>,
+    outcome: Result<Answer, WholeProblem>,
 ) -> CallToolResult {
-    tool_result(outcome.and_then(|mut answer| {
-        let schema = answer_schema(spec);
-        let schema = SchemaView::new(&schema, &schema);
-        if answer.value.to_string().len() > SHOWN_BYTES_MAX {
-            answer.notes.extend(keep_columns(&mut answer.value, &schema));
-        }
-        let mut answer = shortened(answer)?;
-        answer.notes.extend(units(&answer.value, &schema));
-        Ok(answer)
-    }))
+    let mut answer = match outcome.and_then(|answer| presented(spec, answer)) {
+        Ok(answer) => answer,
+        Err(problem) => return tool_result(Err(problem)),
+    };
+    answer.notes.extend(sign_in_notes(catalogue, spec));
+    match answer.typed.take() {
+        Some(parts) => typed::result(catalogue, spec, answer.value, *parts, answer.notes),
+        None => tool_result(Ok(answer)),
+    }
+}
+
+/// Fits an answer to what a model can read, and names its units. Its lists lose fields before they lose items.
+fn presented(spec: &DescribedOperation, mut answer: Answer) -> Result<Answer, WholeProblem> {
+    let schema = answer_schema(spec);
+    let schema = SchemaView::new(&schema, &schema);
+    if answer.value.to_string().len() > SHOWN_BYTES_MAX {
+        answer.notes.extend(keep_columns(&mut answer.value, &schema));
+    }
+    let mut answer = shortened(answer)?;
+    answer.notes.extend(units(&answer.value, &schema));
+    Ok(answer)
 }
 
 /// Returns the result of a tool.
-pub(super) fn tool_result(outcome: Result<Answer, Box<Problem>>) -> CallToolResult {
+pub(super) fn tool_result(outcome: Result<Answer, WholeProblem>) -> CallToolResult {
     match outcome.and_then(shortened) {
         Ok(Answer { value, notes, .. }) if notes.is_empty() => {
             CallToolResult::structured(json!({ "answer": value }))
@@ -87,19 +115,19 @@ pub(super) fn tool_result(outcome: Result<Answer, Box<Problem>>) -> CallToolResu
         Ok(Answer { value, notes, .. }) => {
             CallToolResult::structured(json!({ "notes": notes, "answer": value }))
         }
-        Err(problem) => of_problem(json!(problem)),
+        Err(problem) => of_problem(problem.to_json()),
     }
 }
 
 /// Shortens an answer that is too long for clients, and adds remarks about that.
-pub(crate) fn shortened(mut answer: Answer) -> Result<Answer, Box<Problem>> {
+pub(crate) fn shortened(mut answer: Answer) -> Result<Answer, WholeProblem> {
     let remarks = shorten(&mut answer.value, SHOWN_BYTES_MAX).map_err(|size| {
         let detail = format!(
             "the operation ran, but its answer has {size} bytes, and at most {SHOWN_BYTES_MAX} can \
              be shown"
         );
         let error = OperationError::new(Code::NotAcceptable, detail);
-        error.suggest("ask for less, for instance with a filter").to_problem("")
+        error.suggest("ask for less, for instance with a filter")
     })?;
     answer.notes.extend(remarks);
     Ok(answer)
@@ -113,14 +141,26 @@ pub(super) fn of_problem(mut problem: Value) -> CallToolResult {
         cut_texts(&mut problem);
         drop(shorten(&mut problem, bytes_max));
     }
-    let mut text = Problem::deserialize(&problem)
-        .map_or_else(|_| problem.to_string(), |parsed| text_of(&parsed));
-    if let Some(ran) = problem.get("ran").and_then(Value::as_str) {
-        write!(text, "\nran: {ran}").ok();
-    }
+    let text = match Problem::deserialize(&problem) {
+        Ok(common) => text_of(&common) + &further_members(&problem, &common),
+        Err(_other_shape) => problem.to_string(),
+    };
     let mut result = CallToolResult::structured_error(problem);
     result.content = vec![ContentBlock::text(text)];
     result
+}
+
+/// Returns a line for each member of a problem document that not every problem has: the fields of its error, and whether a
+/// long operation ran. Many clients give a model only the text of an error.
+fn further_members(document: &Value, common: &Problem) -> String {
+    let common = json!(common);
+    let members = document.as_object().into_iter().flatten();
+    let mut lines = String::new();
+    for (name, value) in members.filter(|(name, _)| common.get(name).is_none()) {
+        let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+        write!(lines, "\n{name}: {text}").ok();
+    }
+    lines
 }
 
 fn cut_texts(value: &mut Value) {

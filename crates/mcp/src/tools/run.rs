@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use arsenal_core::error::{OperationError, Problem};
+use arsenal_core::error::OperationError;
 use rmcp::model::{CallToolResult, Tool};
 use serde::Deserialize;
 use serde_json::{Map, json};
@@ -18,9 +18,10 @@ use super::{
     results::{answered, tool_result},
 };
 use crate::{
-    arguments::{Arguments, too_many},
+    arguments::{Arguments, invalid_argument, too_many},
     calls::{Answer, Call, Caller},
     catalogue::Catalogue,
+    problem::WholeProblem,
 };
 
 /// The argument that every general tool has.
@@ -52,15 +53,17 @@ async fn run_in_chosen_cluster(
     caller: &Caller,
     tool: &Tool,
     arguments: &Arguments,
-) -> Result<CallToolResult, Box<Problem>> {
-    let arguments = convert(arguments, Map::clone(&tool.input_schema))
-        .map_err(|error| too_many(error).to_problem(""))?;
+) -> Result<CallToolResult, WholeProblem> {
+    let arguments = convert(arguments, Map::clone(&tool.input_schema)).map_err(too_many)?;
     let ClusterArgument { cluster } = arguments.parse()?;
     let arguments = arguments.without("cluster");
     // Some clients send an empty text for each option that they do not use.
     let Some(cluster) = cluster.filter(|name| !name.is_empty()) else {
         return Ok(run_general_tool(toolbox, caller, &tool.name, arguments).await);
     };
+    if toolbox.catalogue.is_for_outsiders {
+        return Err(invalid_argument("cluster", "is for operators"));
+    }
     let caller = caller.in_cluster(&cluster)?;
     // There is no document if the name is that of this server's own cluster.
     let foreign = caller.foreign().await?.map(|document| Catalogue::of_other_cluster(&document));
@@ -94,17 +97,16 @@ async fn run_general_tool(
 
 /// Runs an operation if the client's profile allows it, and presents the answer as its kind of operation needs.
 async fn run_operation(toolbox: Toolbox<'_>, caller: &Caller, mut call: Call) -> CallToolResult {
-    if !toolbox.profile.admits(&call.spec) {
+    if let Some(objection) = toolbox.profile.objection_to(&call.spec) {
+        let name = &call.spec.name;
         let detail = format!(
-            "`{}` needs the role `{}`, which the address of this server (`access=…`) rules out",
-            call.spec.name,
-            call.spec.access.as_str()
+            "`{name}` {objection}, which the address of this server (`access=…`) rules out"
         );
-        return tool_result(Err(OperationError::forbidden(detail).to_problem("").into()));
+        return tool_result(Err(OperationError::forbidden(detail).into()));
     }
     call.arguments = match convert(&call.arguments, call.spec.input_schema()) {
         Ok(converted) => converted,
-        Err(error) => return tool_result(Err(too_many(error).to_problem("").into())),
+        Err(error) => return tool_result(Err(too_many(error).into())),
     };
     let operation = Arc::clone(&call.spec);
     if call.is_dry_run() && !toolbox.catalogue.has_cluster {
@@ -117,6 +119,6 @@ async fn run_operation(toolbox: Toolbox<'_>, caller: &Caller, mut call: Call) ->
     } else if operation.is_long {
         long::run(toolbox, caller, call).await
     } else {
-        answered(&operation, caller.run(call).await)
+        answered(toolbox.catalogue, &operation, caller.run(call).await)
     }
 }

@@ -7,6 +7,7 @@
     reason = "a test fails if something is missing, and waits in real time"
 )]
 
+mod agents;
 mod answers;
 mod arguments;
 mod callers;
