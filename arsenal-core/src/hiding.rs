@@ -39,6 +39,14 @@ impl Secrets {
             || schema.as_array().is_some_and(|schemas| schemas.iter().any(Self::are_in))
     }
 
+    /// Returns true if a field is secret, or one of its own items or members.
+    pub(crate) fn are_in_field(&self, name: &str) -> bool {
+        let field = SchemaView::new(&self.0, &self.0).field(name);
+        let members = field.names().into_iter().map(|member| field.field(member));
+        let parts = [field.items(), field.values(), field.clone()].into_iter().chain(members);
+        parts.flat_map(|part| [part.items(), part]).any(|part| part.keyword(SECRET).is_some())
+    }
+
     /// Hides the secrets of a value. Null stays, because null says that there is no secret.
     pub fn hide(&self, value: &mut Value) {
         self.hide_by(vec![&self.0], value);

@@ -32,6 +32,9 @@ pub const UPLOADS_MAX: usize = 256;
 /// The largest body with files that is not streamed: JSON with base64, or a request that is passed on to another program.
 pub const UPLOAD_IN_JSON_BYTES_MAX: usize = 16 << 20;
 
+/// Maximum number of members of one object in a query.
+pub const QUERY_MEMBERS_MAX: usize = 100;
+
 /// Maximum number of fields and files in one form.
 pub const FORM_FIELDS_MAX: usize = 1_000;
 

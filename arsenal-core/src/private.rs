@@ -1,10 +1,11 @@
 //! Not public API: the items that the expansions of `#[operation]` and `#[blueprint]` refer to.
 
-pub use std::{borrow::Cow, time::Duration, vec};
+pub use std::{borrow::Cow, format, time::Duration, vec};
 
 pub use futures_util::future::BoxFuture;
 pub use inventory;
-pub use schemars::{Schema, SchemaGenerator};
+pub use schemars::{JsonSchema, Schema, SchemaGenerator};
+pub use serde;
 pub use serde_json::{Error as JsonError, Value, value::RawValue};
 
 pub use crate::{
@@ -19,13 +20,16 @@ pub use crate::{
     },
     context::NodeContext,
     decode::{
-        Argument, ByItems, ByItself, ByNothing, Checked, Defaulted, Each, Field, Fields, Flat,
-        Flattened, Held, HeldSecret, InRange, Inspect, Inspection, Inspector, ItemOf, ItemsOf,
-        LengthOf, Matching, Named, OfLength, Parameters, PatternOf, Place, Probe, RangeOf, Raw,
-        RawOf, Report, Rows, Slots, Subject, Text, TextError, Texts, Typed, UnknownNames, Whole,
-        assert_names_differ, count, decode, decode_for, default_value, deserialize, example_value,
-        inspect, is_optional, is_optional_raw, marked_secret, object_schema, parameter_schema,
-        raw_schema, table,
+        Adapted, Adapter, Argument, ByDigits, ByItself, ByNoNumber, ByNothing, ByRangeValue,
+        Checked, Defaulted, Each, Field, Fields, Flat, Flattened, GENERIC_FIELDS_MAX, Held,
+        HeldSecret, InRange, Inspect, Inspection, Inspector, ItemOf, ItemsOf, ItemsValue, LengthOf,
+        LengthValue, Matching, Named, Newtype, Numeric, OfLength, Parameters, PatternOf,
+        PatternValue, Place, Probe, RangeOf, RangeValue, Raw, RawOf, Report, Rows, Slots, Subject,
+        Text, TextError, Texts, Typed, UnknownNames, Unwrapping, Unwritten, Whole, WritingAdapter,
+        assert_names_differ, count, decode, decode_for, default_value, deserialize,
+        deserialize_newtype, example_value, filled, inspect, is_optional, is_optional_raw,
+        marked_secret, newtype_schema, object_schema, parameter_schema, raw_schema,
+        require_one_spelling, table, with_format,
     },
     effect::Effect,
     error::{
@@ -40,7 +44,7 @@ pub use crate::{
         CallerOf, Created, OptionalCaller, OrdinaryType, PerRequestOf, RequiredCaller, TypeProbe,
         with_provided,
     },
-    secret::Secret,
+    secret::{HIDDEN, Secret},
     spec::{
         Access, Answers, Date, ErrorCase, Limits, Location, Method, Number, OperationSpec,
         Parameter, Partition, Rate, Registration, Rehearsing, Require, Rule, Source,

@@ -22,12 +22,24 @@ pub type ByNode<T> = BTreeMap<NodeName, T>;
 pub struct CallArguments(Vec<u8>);
 
 impl CallArguments {
+    /// The serializer for a parameter that has the key `with`.
+    pub const SERIALIZER: serde_json::value::Serializer = serde_json::value::Serializer;
+
     /// Adds the value of the parameter `name`.
     pub fn add(&mut self, name: &str, value: &impl Serialize) -> Result<(), OperationError> {
         self.begin_member();
         serde_json::to_writer(&mut self.0, name).map_err(unencodable)?;
         self.0.push(b':');
         serde_json::to_writer(&mut self.0, value).map_err(unencodable)
+    }
+
+    /// Adds the value that the function `serialize` of a module of serde has written, to [`Self::SERIALIZER`].
+    pub fn add_written(
+        &mut self,
+        name: &str,
+        written: serde_json::Result<serde_json::Value>,
+    ) -> Result<(), OperationError> {
+        self.add(name, &written.map_err(unencodable)?)
     }
 
     /// Adds each field of a struct as a parameter.

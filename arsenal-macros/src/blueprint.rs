@@ -133,7 +133,7 @@ fn check(
 fn parameter(Argument { ident, ty, kind }: Argument) -> Option<Parameter> {
     let Kind::Parameter { param, description } = kind else { return None };
     let name = parameter::wire_name(&ident, &param, None);
-    Some(Parameter { ident, ty, name, place: Place::Body, description, param: *param })
+    Some(Parameter { ident, ty, name, place: Place::Body, description, param: *param, owner: None })
 }
 
 impl Blueprint {

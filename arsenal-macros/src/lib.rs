@@ -3,6 +3,7 @@
 //! The user's function is always emitted first and stays a plain function. All errors are reported
 //! in one compilation, each at its token.
 
+mod adapter;
 mod answer;
 mod blueprint;
 mod casing;
@@ -95,7 +96,10 @@ use runtime_crate::RuntimeCrate;
 /// | `items(range(…), length(…), pattern = "…")` | the rules of each item of a list |
 /// | `example = "…"` | an example for the document |
 /// | `deprecated` | clients should stop sending the parameter |
-/// | `secret` | the value is never shown; not in the path or the query, and without `default` or `example` |
+/// | `format = "email"` | the format in the document; it is not checked |
+/// | `schema = Type` | the type whose schema describes a parameter of a type without one |
+/// | `with = module` | the module whose `deserialize` reads the parameter, as for serde |
+/// | `secret` | the value is never shown; not in the path, in the query only beside `query`, and without `default` or `example` |
 /// | `flatten` | each field of a struct that derives `Parameters` becomes a parameter |
 /// | `content_type = "image/png"` | the media type of a raw body, whose Rust type is `bytes::Bytes` or `Upload` |
 ///
@@ -125,6 +129,12 @@ pub fn operation(attribute: TokenStream, item: TokenStream) -> TokenStream {
 /// implements `serde::Deserialize` and `schemars::JsonSchema`, so that rules, decoding and schema
 /// have one source. If the struct is also part of an answer, derive `serde::Serialize`, too; its
 /// `#[serde(…)]` must then name the fields as `#[param(name = …)]` does.
+///
+/// `#[param(rename_all = "camelCase")]` on the struct spells all fields. If the struct is also written, use
+/// `#[serde(rename_all = "camelCase")]`, which holds for both directions. The struct may be generic.
+///
+/// A newtype, `struct Email(#[param(length(max = 254))] String);`, has its rules wherever it is used, also inside of types that
+/// serde alone decodes. The place of use may add further rules.
 ///
 /// `#[param(crate = path)]` on the struct sets the path of `arsenal` or `arsenal_core`, if it is
 /// renamed.

@@ -2,8 +2,8 @@
 
 use proc_macro2::{Ident, Span};
 use syn::{
-    Attribute, Expr, LitStr, Meta, parenthesized,
-    parse::{ParseStream, Parser as _},
+    Attribute, Expr, LitStr, Meta, Path, Type, parenthesized,
+    parse::{Parse, ParseStream, Parser as _},
     spanned::Spanned,
 };
 
@@ -38,6 +38,9 @@ pub(crate) struct Param {
     pub(crate) flatten: Option<Ident>,
     pub(crate) content_type: Option<LitStr>,
     pub(crate) values: Option<LitStr>,
+    pub(crate) format: Option<LitStr>,
+    pub(crate) schema: Option<Type>,
+    pub(crate) with: Option<Path>,
 }
 
 /// `(range(…), length(…), pattern = …)`: the rules of each item, at least one of them.
@@ -75,6 +78,9 @@ const KEYS: &[&str] = &[
     "deprecated",
     "secret",
     "flatten",
+    "format",
+    "schema",
+    "with",
 ];
 
 /// A key that exists only if there is a request.
@@ -121,6 +127,9 @@ impl Param {
             "example" => keys::set(&mut self.example, key, keys::value(input)?),
             "pattern" => keys::set(&mut self.pattern, key, keys::value(input)?),
             "values" => keys::set(&mut self.values, key, keys::value(input)?),
+            "format" => keys::set(&mut self.format, key, keys::value(input)?),
+            "schema" => keys::set(&mut self.schema, key, maybe_quoted(input)?),
+            "with" => keys::set(&mut self.with, key, maybe_quoted(input)?),
             "range" => keys::set(&mut self.range, key, Bounds::read(key, input, errors)?),
             "length" => keys::set(&mut self.length, key, Bounds::read(key, input, errors)?),
             "items" => keys::set(&mut self.items, key, Items::read(key, input, errors)?),
@@ -144,6 +153,11 @@ impl Param {
 }
 
 impl Param {
+    /// Returns true if the type is read or described by other means than its own traits.
+    pub(crate) const fn is_adapted(&self) -> bool {
+        self.schema.is_some() || self.with.is_some()
+    }
+
     /// Returns every key that was set, except the place, with its span.
     pub(crate) fn given(&self) -> impl Iterator<Item = (&'static str, Span)> {
         let bounds = |bounds: &Option<Bounds>| bounds.as_ref().map(|bounds| bounds.key.span());
@@ -160,11 +174,19 @@ impl Param {
             ("values", text(&self.values)),
             ("deprecated", self.deprecated.as_ref().map(Ident::span)),
             ("secret", self.secret.as_ref().map(Ident::span)),
+            ("format", text(&self.format)),
+            ("schema", self.schema.as_ref().map(Spanned::span)),
+            ("with", self.with.as_ref().map(Spanned::span)),
             (CONTENT_TYPE, text(&self.content_type)),
         ]
         .into_iter()
         .filter_map(|(key, span)| Some((key, span?)))
     }
+}
+
+/// Reads `= path`, or `= "path"` as serde and schemars write it.
+fn maybe_quoted<T: Parse>(input: ParseStream<'_>) -> syn::Result<T> {
+    if input.peek2(LitStr) { keys::value::<LitStr>(input)?.parse() } else { keys::value(input) }
 }
 
 /// Reads `= "type/subtype"`.

@@ -1,6 +1,6 @@
 //! A parameter whose place and name are known.
 
-use proc_macro2::{Ident, Span};
+use proc_macro2::{Ident, Span, TokenStream};
 use syn::{
     Expr, ExprLit, ExprUnary, GenericArgument, Lit, PathArguments, Type, UnOp, ext::IdentExt as _,
     spanned::Spanned as _,
@@ -19,6 +19,19 @@ pub(crate) struct Parameter {
     pub(crate) place: Place,
     pub(crate) description: String,
     pub(crate) param: Param,
+    /// Set for a field of a generic struct.
+    pub(crate) owner: Option<GenericOwner>,
+}
+
+/// A generic struct, as the header of an `impl` names it.
+#[derive(Clone)]
+pub(crate) struct GenericOwner {
+    /// `<T: Clone>`.
+    pub(crate) params: TokenStream,
+    /// `Page<T>`.
+    pub(crate) ty: TokenStream,
+    /// The `where` clause.
+    pub(crate) bounds: TokenStream,
 }
 
 /// Prefix of the framework's own headers, which no parameter may use.
@@ -143,9 +156,13 @@ fn check_keys(parameter: &Parameter, errors: &mut Errors) {
 /// Reports what would give a secret away.
 fn check_secret(Parameter { param, place, .. }: &Parameter, errors: &mut Errors) {
     let Some(secret) = &param.secret else { return };
-    if matches!(place, Place::Path | Place::Query) {
-        let message = "a secret cannot be in the path or the query: addresses are logged; \
+    if *place == Place::Path {
+        let message = "a secret cannot be in the path: addresses are logged; \
                        put it into the body or a `header`";
+        errors.at(secret.span(), message);
+    } else if *place == Place::Query && param.place.is_none() {
+        let message = "this secret would be in the query, which proxies and browsers record: put it \
+                       into a `header`, or accept that with `#[param(query, secret)]`";
         errors.at(secret.span(), message);
     }
     for (key, span) in param.given() {

@@ -2,12 +2,13 @@
 //! table.
 
 use proc_macro2::{Ident, Span, TokenStream};
-use quote::{format_ident, quote, quote_spanned};
+use quote::{ToTokens as _, format_ident, quote, quote_spanned};
 use syn::{Expr, ExprLit, Lit, ext::IdentExt as _, spanned::Spanned as _};
 
 use crate::{
-    param::{Bounds, Items},
-    parameter::{Parameter, Place, inside_option, whole_number},
+    adapter,
+    param::{Bounds, Items, Param},
+    parameter::{GenericOwner, Parameter, Place, inside_option, whole_number},
 };
 
 /// Returns an identifier of the expansion, which user code cannot refer to.
@@ -17,8 +18,43 @@ pub(crate) fn own(name: &str) -> Ident {
 
 /// Returns the marker type of an argument. It is an `enum`, because a unit struct is also a value
 /// and would capture the patterns of closures.
-pub(crate) fn marker(ident: &Ident) -> Ident {
+fn marker(ident: &Ident) -> Ident {
     format_ident!("__{}", ident.unraw(), span = Span::mixed_site())
+}
+
+/// Generates the marker type of an argument. That of a field of a generic struct has the struct as its argument.
+pub(crate) fn marker_type(parameter: &Parameter) -> TokenStream {
+    with_owner(parameter, &marker(&parameter.ident))
+}
+
+fn with_owner(parameter: &Parameter, marker: &Ident) -> TokenStream {
+    match &parameter.owner {
+        Some(GenericOwner { ty, .. }) => quote!(#marker<#ty>),
+        None => quote!(#marker),
+    }
+}
+
+/// Generates the declaration of a marker type.
+fn declare(parameter: &Parameter, marker: &Ident) -> TokenStream {
+    match parameter.owner {
+        Some(_) => {
+            quote!(struct #marker<__Owner> { _owner: ::core::marker::PhantomData<fn(__Owner)> })
+        }
+        None => quote!(enum #marker {}),
+    }
+}
+
+/// Generates the implementation of the trait `name` of core for a marker type.
+pub(crate) fn implement(
+    parameter: &Parameter,
+    name: &str,
+    marker: &TokenStream,
+    items: &TokenStream,
+) -> TokenStream {
+    let name = own(name);
+    let params = parameter.owner.as_ref().map(|owner| &owner.params);
+    let bounds = parameter.owner.as_ref().map(|owner| &owner.bounds);
+    quote!(impl #params __arsenal::#name for #marker #bounds { #items })
 }
 
 /// Generates a nested list of types or patterns: `(a, (b, ()))`.
@@ -39,7 +75,7 @@ pub(crate) fn slots_in(
     parameters.iter().rev().fold(quote!(()), |rest, parameter| {
         let place = place(parameter);
         if parameter.is_flat() {
-            let marker = marker(&parameter.ident);
+            let marker = marker_type(parameter);
             quote!(__arsenal::Flat<#marker, #place, #rest>)
         } else {
             let slot = slot(parameter, &place);
@@ -66,9 +102,22 @@ pub(crate) fn table(parameters: &[Parameter]) -> TokenStream {
 /// Generates `const __ROWS`, the parts of a table, and the assertion that no name occurs in two of
 /// them.
 pub(crate) fn rows(parameters: &[Parameter]) -> TokenStream {
+    let rows = row_list(parameters);
+    // The assertion is reported at the argument that added the names.
+    let flat = parameters.iter().rfind(|parameter| parameter.is_flat());
+    let span = flat.map_or_else(Span::mixed_site, |flat| flat.ident.span());
+    let assertion = quote_spanned!(span => __arsenal::assert_names_differ(__ROWS));
+    quote! {
+        const __ROWS: &[__arsenal::Rows] = #rows;
+        const _: () = #assertion;
+    }
+}
+
+/// Generates the parts of a table, as a slice.
+pub(crate) fn row_list(parameters: &[Parameter]) -> TokenStream {
     let rows = parameters.iter().map(|parameter| {
         if parameter.is_flat() {
-            let marker = marker(&parameter.ident);
+            let marker = marker_type(parameter);
             let location = location(parameter.place);
             quote!(__arsenal::Rows::of::<#marker>(__arsenal::Location::#location))
         } else {
@@ -77,51 +126,40 @@ pub(crate) fn rows(parameters: &[Parameter]) -> TokenStream {
             quote!(__arsenal::Rows::Own { 0: &[#entry] })
         }
     });
-    // The assertion is reported at the argument that added the names.
-    let flat = parameters.iter().rfind(|parameter| parameter.is_flat());
-    let span = flat.map_or_else(Span::mixed_site, |flat| flat.ident.span());
-    let assertion = quote_spanned!(span => __arsenal::assert_names_differ(__ROWS));
-    quote! {
-        const __ROWS: &[__arsenal::Rows] = &[#(#rows),*];
-        const _: () = #assertion;
-    }
+    quote!(&[#(#rows),*])
 }
 
 /// Generates the marker type, with all requirements for the argument's type. The type consists of
 /// the user's tokens, so that rustc reports errors there.
 pub(crate) fn marker_items(parameter: &Parameter) -> TokenStream {
-    let marker = marker(&parameter.ident);
-    let ty = &parameter.ty;
-    let param = &parameter.param;
-    if parameter.is_flat() {
-        return quote! {
-            enum #marker {}
-            impl __arsenal::Flattened for #marker { type Value = #ty; }
-        };
-    }
-    let named = if parameter.place == Place::RawBody {
-        quote!(impl __arsenal::RawOf for #marker { type Value = #ty; })
-    } else {
-        named(parameter)
+    let Parameter { ty, param, .. } = parameter;
+    let declaration = declare(parameter, &marker(&parameter.ident));
+    let marker = marker_type(parameter);
+    let with_value = |name: &str, ty: &TokenStream| {
+        implement(parameter, name, &marker, &quote!(type Value = #ty;))
     };
+    let ty = ty.to_token_stream();
+    if parameter.is_flat() {
+        let flattened = with_value("Flattened", &ty);
+        return quote!(#declaration #flattened);
+    }
+    let named =
+        if parameter.place == Place::RawBody { with_value("RawOf", &ty) } else { named(parameter) };
     let asked = [
-        ("Defaulted", param.default.is_some()),
-        ("RangeOf", param.range.is_some()),
-        ("LengthOf", param.length.is_some()),
-        ("PatternOf", param.pattern.is_some()),
-        ("ItemsOf", param.items.is_some()),
+        param.is_adapted().then(|| adapter::items(parameter)),
+        param.default.as_ref().map(|_| with_value("Defaulted", &read_type(parameter))),
+        param.range.as_ref().map(|_| implement(parameter, "RangeOf", &marker, &range_items(&ty))),
+        param.length.as_ref().map(|_| with_value("LengthOf", &ty)),
+        param.pattern.as_ref().map(|_| with_value("PatternOf", &ty)),
+        param.items.as_ref().map(|_| with_value("ItemsOf", &ty)),
     ];
-    let asked = asked.iter().filter(|(_, is_asked)| *is_asked).map(|(name, _)| {
-        let name = own(name);
-        quote!(impl __arsenal::#name for #marker { type Value = #ty; })
-    });
     let pattern = param.pattern.as_ref().map(|pattern| {
         let name = pattern_name(parameter, "");
         quote!(static #name: __arsenal::Pattern = __arsenal::Pattern::new(#pattern);)
     });
     let items = param.items.as_ref().map(|items| item_items(parameter, items));
     quote! {
-        enum #marker {}
+        #declaration
         #named
         #(#asked)*
         #pattern
@@ -129,62 +167,88 @@ pub(crate) fn marker_items(parameter: &Parameter) -> TokenStream {
     }
 }
 
+/// Generates the items of `RangeOf`. The compiler chooses how the type yields its number.
+fn range_items(ty: &TokenStream) -> TokenStream {
+    quote! {
+        type Value = #ty;
+        #[inline]
+        fn numeric(__number: &Self::Value) -> ::core::option::Option<__arsenal::Numeric> {
+            use __arsenal::{ByDigits as _, ByNoNumber as _, ByRangeValue as _};
+            (&&&__arsenal::Probe::<Self::Value>::new()).numeric::<#ty>(__number)
+        }
+    }
+}
+
+/// Generates the type that serde reads for an argument.
+fn read_type(parameter: &Parameter) -> TokenStream {
+    if parameter.param.is_adapted() {
+        let marker = marker_type(parameter);
+        quote!(__arsenal::Adapted<#marker>)
+    } else {
+        parameter.ty.to_token_stream()
+    }
+}
+
 /// Generates the argument's type, its default, and the inspector that finds its errors.
 fn named(parameter: &Parameter) -> TokenStream {
-    let marker = marker(&parameter.ident);
     let ty = &parameter.ty;
+    let read_type = read_type(parameter);
+    let is_adapted = parameter.param.is_adapted();
+    let wrap =
+        |value: TokenStream| if is_adapted { quote!(__arsenal::Adapted(#value)) } else { value };
     let default = parameter.param.default.as_ref().map(|default| {
         let default = literal(default);
+        let value = wrap(quote!(value));
         quote! {
-            fn default() -> ::core::option::Option<#ty> {
+            fn default() -> ::core::option::Option<#read_type> {
                 let value: #ty = #default;
-                ::core::option::Option::Some(value)
+                ::core::option::Option::Some(#value)
             }
         }
     });
     // Texts contain nothing to inspect.
     let is_json = matches!(parameter.place, Place::Body | Place::WholeBody);
-    let inspector = is_json.then(|| {
+    let inspector = (is_json && !is_adapted).then(|| {
         quote! {
             fn inspector() -> ::core::option::Option<__arsenal::Inspector> {
-                use __arsenal::{ByItems as _, ByItself as _, ByNothing as _};
-                (&&&__arsenal::Probe::<#ty>::new()).inspector()
+                use __arsenal::{ByItself as _, ByNothing as _};
+                (&&__arsenal::Probe::<#ty>::new()).inspector()
             }
         }
     });
     // serde reads `null` as the outer `None`, which stands for a field that was left out.
     let given = inside_option(ty).and_then(inside_option).map(|_| {
-        quote! {
-            fn given(value: Self::Value) -> Self::Value {
-                ::core::option::Option::Some(value.flatten())
-            }
-        }
+        let options = if is_adapted { quote!(value.0) } else { quote!(value) };
+        let value = wrap(quote!(::core::option::Option::Some(#options.flatten())));
+        quote!(fn given(value: Self::Value) -> Self::Value { #value })
     });
-    quote!(impl __arsenal::Named for #marker { type Value = #ty; #default #given #inspector })
+    let items = quote!(type Value = #read_type; #default #given #inspector);
+    implement(parameter, "Named", &marker_type(parameter), &items)
 }
 
 /// Generates the marker type of a list's items.
 fn item_items(parameter: &Parameter, items: &Items) -> TokenStream {
-    let marker = marker(&parameter.ident);
-    let item = item_marker(&parameter.ident);
+    let marker = marker_type(parameter);
+    let declaration = declare(parameter, &item_marker(&parameter.ident));
+    let item = with_owner(parameter, &item_marker(&parameter.ident));
+    // The type of the items is not written anywhere, so rustc reports errors at the rule.
+    let item_type = |span: Span| quote_spanned!(span => __arsenal::ItemOf<#marker>);
+    let with_value = |name: &str, span: Span| {
+        let ty = item_type(span);
+        implement(parameter, name, &item, &quote!(type Value = #ty;))
+    };
+    let range = items.range.as_ref().map(|bounds| range_items(&item_type(bounds.key.span())));
     let asked = [
-        ("RangeOf", items.range.as_ref().map(|bounds| bounds.key.span())),
-        ("LengthOf", items.length.as_ref().map(|bounds| bounds.key.span())),
-        ("PatternOf", items.pattern.as_ref().map(syn::LitStr::span)),
+        range.map(|range| implement(parameter, "RangeOf", &item, &range)),
+        items.length.as_ref().map(|bounds| with_value("LengthOf", bounds.key.span())),
+        items.pattern.as_ref().map(|pattern| with_value("PatternOf", pattern.span())),
     ];
-    let asked =
-        asked.iter().filter_map(|(name, span)| Some((name, (*span)?))).map(|(name, span)| {
-            let name = own(name);
-            // The type of the items is not written anywhere, so rustc reports errors at the rule.
-            let ty = quote_spanned!(span => __arsenal::ItemOf<#marker>);
-            quote!(impl __arsenal::#name for #item { type Value = #ty; })
-        });
     let pattern = items.pattern.as_ref().map(|pattern| {
         let name = pattern_name(parameter, "ITEMS_");
         quote!(static #name: __arsenal::Pattern = __arsenal::Pattern::new(#pattern);)
     });
     quote! {
-        enum #item {}
+        #declaration
         #(#asked)*
         #pattern
     }
@@ -206,7 +270,7 @@ fn slot_place(place: Place) -> TokenStream {
 
 /// Returns the type of the argument's slot.
 fn slot(parameter: &Parameter, place: &TokenStream) -> TokenStream {
-    let marker = marker(&parameter.ident);
+    let marker = marker_type(parameter);
     let param = &parameter.param;
     let held = if parameter.place == Place::RawBody {
         quote!(__arsenal::Raw<#marker>)
@@ -215,6 +279,8 @@ fn slot(parameter: &Parameter, place: &TokenStream) -> TokenStream {
     } else {
         quote!(__arsenal::Held<#marker, #place>)
     };
+    let held =
+        if param.is_adapted() { quote!(__arsenal::Unwrapping<#marker, #held>) } else { held };
     let tests = [
         ("InRange", param.range.is_some()),
         ("OfLength", param.length.is_some()),
@@ -223,7 +289,7 @@ fn slot(parameter: &Parameter, place: &TokenStream) -> TokenStream {
     let slot = asked(&tests)
         .fold(held, |slot, test| quote!(__arsenal::Checked<__arsenal::#test<#marker>, #slot>));
     let Some(items) = &param.items else { return slot };
-    let item = item_marker(&parameter.ident);
+    let item = with_owner(parameter, &item_marker(&parameter.ident));
     let tests = [
         ("InRange", items.range.is_some()),
         ("OfLength", items.length.is_some()),
@@ -249,9 +315,9 @@ fn location(place: Place) -> Ident {
 }
 
 /// Generates the argument's entry in the table of parameters.
-fn entry(parameter: &Parameter) -> TokenStream {
+pub(crate) fn entry(parameter: &Parameter) -> TokenStream {
     let Parameter { name, description, param, .. } = parameter;
-    let marker = marker(&parameter.ident);
+    let marker = marker_type(parameter);
     let location = location(parameter.place);
     let rules = rules(parameter);
     let default =
@@ -264,7 +330,7 @@ fn entry(parameter: &Parameter) -> TokenStream {
     } else {
         (quote!(__arsenal::parameter_schema::<#marker>), quote!(__arsenal::is_optional::<#marker>))
     };
-    let schema = if param.secret.is_some() { secret_schema(&schema) } else { schema };
+    let schema = with_keywords(param, schema);
     let is_deprecated = param.deprecated.is_some();
     let values = optional(param.values.as_ref().map(|values| quote!(#values)));
     let cookie_mark =
@@ -285,6 +351,17 @@ fn entry(parameter: &Parameter) -> TokenStream {
             media_type: #media_type,
             values: #values,
         }
+    }
+}
+
+/// Generates a function that adds the format and the mark of a secret to the schema of another one.
+fn with_keywords(param: &Param, schema: TokenStream) -> TokenStream {
+    let formatted = |format| quote!(__arsenal::with_format(#schema(__generator), #format));
+    match (param.format.as_ref().map(formatted), &param.secret) {
+        (Some(formatted), Some(_)) => quote!(|__generator| __arsenal::marked_secret(#formatted)),
+        (Some(formatted), None) => quote!(|__generator| #formatted),
+        (None, Some(_)) => secret_schema(&schema),
+        (None, None) => schema,
     }
 }
 

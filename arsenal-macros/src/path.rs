@@ -165,13 +165,15 @@ mod tests {
     }
 
     #[test]
-    fn captures_are_whole_segments() {
-        let (good, errors) = template("/api/nodes/{node}/x/{pid}");
-        assert_eq!((good.captures, errors), (vec!["node".to_owned(), "pid".to_owned()], 0));
-        for bad in ["api", "/a/", "/a//b", "/a{b}", "/{*rest}", "/{}", "/{a}/{a}", "/:a", "/a?b"] {
+    fn a_segment_has_one_capture_and_only_the_last_a_wildcard() {
+        let (good, errors) = template("/api/{node}/v{file-id}.json/{*rest}");
+        assert_eq!(good.captures, ["node", "file-id", "rest"]);
+        assert_eq!((errors, template("/").1, template("/a/").1), (0, 0, 0));
+        let bad_shapes = ["api", "/a//b", "/a?b", "/:a", "/*"];
+        let bad_captures = ["/{}", "/{a}/{a}", "/{a}.{b}", "/{a", "/{*a}/b", "/x{*a}"];
+        for bad in bad_shapes.into_iter().chain(bad_captures) {
             assert_eq!(template(bad).1, 1, "{bad}");
         }
-        assert_eq!(template("/").1, 0);
     }
 
     #[test]

@@ -7,16 +7,19 @@ use serde::{
     Deserializer as _,
     de::{IgnoredAny, MapAccess, Visitor},
 };
-use serde_json::value::RawValue;
+use serde_json::{Value, value::RawValue};
 
 use super::{
     UnknownNames,
     abridged::abridged,
+    cause,
+    inspect::{Finding, Inspector},
     list::Slots,
     object::Fields,
+    piecewise::{Refused, Search},
     pointer,
     report::{NameHint, Report},
-    rules::broken_range,
+    rules::{self, broken_range},
     secret::may_have_secrets,
     slots::GIVEN_TWICE,
     wording::{in_plain_words, narrowed_by},
@@ -25,7 +28,9 @@ use crate::{
     error::{InvalidInput, ViolationPlace},
     limits::VIOLATIONS_LISTED_MAX,
     nearest::meant,
-    spec::Parameter,
+    openapi::read_schema,
+    schema::SchemaNode,
+    spec::{Parameter, Rule},
 };
 
 /// Maximum number of characters that are quoted from a body that is not JSON.
@@ -65,20 +70,23 @@ pub(super) fn fields(
 /// Reports the errors of a body that is a single argument.
 #[cold]
 pub(super) fn whole(
-    slots: &dyn Slots,
+    slots: &mut dyn Slots,
     (index, parameter): (usize, &Parameter),
     body: &[u8],
     error: &serde_json::Error,
     report: &mut Report,
 ) -> Result<(), InvalidInput> {
     refuse_what_is_not_json(body, slice::from_ref(parameter))?;
-    if let (Some(inspector), Ok(json)) = (slots.inspector(index), serde_json::from_slice(body))
-        && report.inspect(index, parameter, json, inspector)
-    {
-        return Ok(());
-    }
     let pointer = pointer::at(body, error.line(), error.column());
-    report.parameter(index, parameter, &pointer, message(error));
+    let first = Finding::all(&pointer, message(error));
+    let Ok(json) = serde_json::from_slice(body) else {
+        report.add_findings((index, parameter), first);
+        return Ok(());
+    };
+    let inspector = slots.inspector(index);
+    let search =
+        Search { attempt: &mut |text| slots.read_body(index, text).err(), lead: String::new() };
+    report_all((index, parameter), Failure { json, first, inspector }, search, report);
     Ok(())
 }
 
@@ -87,29 +95,71 @@ fn field(
     slots: &mut dyn Slots,
     fields: Fields<'_>,
     (index, parameter): (usize, &Parameter),
-    value: &RawValue,
+    json: &RawValue,
     report: &mut Report,
 ) {
-    let alone = format!("{{{}:{}}}", serde_json::Value::from(parameter.name), value.get());
+    let lead = format!("{{{}:", Value::from(parameter.name));
+    let alone = format!("{lead}{}}}", json.get());
     let Err(error) = slots.read_object(fields, alone.as_bytes()) else { return };
-    if let Some((rule, breach)) = broken_range(parameter.rules, value.get()) {
-        return report.broken_rule(index, parameter, rule, breach);
+    let mut first = findings_of(json, &error, lead.len(), parameter.rules);
+    if json.get() == "null" && !parameter.is_required() {
+        for finding in &mut first {
+            finding.message.push_str("; it may be omitted");
+        }
     }
     let inspector = slots.inspector(index);
-    if inspector.is_some_and(|inspector| report.inspect(index, parameter, value, inspector)) {
-        return;
+    let search = Search { attempt: &mut |text| slots.read_object(fields, text).err(), lead };
+    report_all((index, parameter), Failure { json, first, inspector }, search, report);
+}
+
+/// An argument that could not be decoded.
+struct Failure<'a> {
+    json: &'a RawValue,
+    /// The errors that serde has reported.
+    first: Vec<Finding>,
+    inspector: Option<Inspector>,
+}
+
+/// Reports all errors inside of an argument; if none is found, those that serde has reported.
+fn report_all(
+    (index, parameter): (usize, &Parameter),
+    Failure { json, first, inspector }: Failure<'_>,
+    mut search: Search<'_>,
+    report: &mut Report,
+) {
+    let is_explained = match inspector {
+        Some(inspector) => report.inspect(index, parameter, json, inspector),
+        None if json.get().starts_with(['{', '[']) && report.spend_schema() => {
+            let root = Value::Object(read_schema(parameter.schema));
+            let schema = Some(SchemaNode::new(&root, &root));
+            report.inspect(index, parameter, json, |json, inspection| {
+                search.look_inside(Refused { json, schema, first: &first }, inspection);
+            })
+        }
+        None => false,
+    };
+    if !is_explained {
+        report.add_findings((index, parameter), first);
     }
-    let pointer = pointer::at(alone.as_bytes(), error.line(), error.column());
-    // The first segment leads to the field itself.
-    let inside = pointer.get(1..).and_then(|steps| steps.find('/'));
-    let inside = inside.and_then(|start| pointer.get(start + 1..)).unwrap_or("");
-    let message = message(&error);
+}
+
+/// Returns what an error says about a value that was decoded behind `lead_bytes` of other text, on the same line.
+pub(super) fn findings_of(
+    json: &RawValue,
+    error: &serde_json::Error,
+    lead_bytes: usize,
+    rules: &[Rule],
+) -> Vec<Finding> {
+    let rules = cause::rules_behind(error, rules);
+    if let Some((rule, breach)) = broken_range(&rules, json.get()) {
+        return vec![Finding { pointer: String::new(), message: rules::message(rule), breach }];
+    }
+    let lead_columns = if error.line() == 1 { lead_bytes } else { 0 };
+    let column = error.column().saturating_sub(lead_columns);
+    let inside = pointer::at(json.get().as_bytes(), error.line(), column);
+    let message = message(error);
     // The rules apply to the value itself, not to its parts.
-    let is_itself = inside.is_empty();
-    let message = if is_itself { narrowed_by(parameter.rules, message) } else { message };
-    let may_be_left_out = is_itself && value.get() == "null" && !parameter.is_required();
-    let message = if may_be_left_out { format!("{message}; it may be omitted") } else { message };
-    report.parameter(index, parameter, inside, message);
+    Finding::all(&inside, if inside.is_empty() { narrowed_by(&rules, message) } else { message })
 }
 
 fn unknown(fields: Fields<'_>, name: &str, report: &mut Report) {

@@ -1,16 +1,17 @@
 //! Finds all errors inside of one value, each with a JSON pointer.
 //!
 //! serde stops at the first error. Types that can report more implement [`Inspect`]: derived
-//! structs, and lists, options, boxes and maps of them. None of this runs for a valid request.
+//! structs, and lists, options, boxes and maps of them. Other types are searched piece by piece
+//! (`piecewise.rs`). None of this runs for a valid request.
 
 use std::{collections::BTreeMap, marker::PhantomData};
 
-use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
 
 use super::{
+    cause::{self, Reason},
     diagnose, pointer,
-    report::{Report, Subject, rule_of_message},
+    report::{Report, Subject},
 };
 use crate::{error::Breach, limits::VIOLATIONS_LISTED_MAX};
 
@@ -23,16 +24,29 @@ const BYTES_MAX: usize = 8 << 20;
 /// `serde_json` reads at all.
 const DEPTH_MAX: usize = 64;
 
+/// Maximum number of schemas that are built to explain errors.
+const SCHEMAS_MAX: usize = 2 * VIOLATIONS_LISTED_MAX;
+
 /// The remaining budget of one invocation for inspections.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Budget {
     bytes: usize,
     depth: usize,
+    schemas: usize,
+}
+
+impl Budget {
+    /// Returns true if another schema may be built, and counts it.
+    pub(super) fn spend_schema(&mut self) -> bool {
+        let is_left = self.schemas > 0;
+        self.schemas = self.schemas.saturating_sub(1);
+        is_left
+    }
 }
 
 impl Default for Budget {
     fn default() -> Self {
-        Self { bytes: BYTES_MAX, depth: DEPTH_MAX }
+        Self { bytes: BYTES_MAX, depth: DEPTH_MAX, schemas: SCHEMAS_MAX }
     }
 }
 
@@ -65,6 +79,16 @@ pub(super) struct Finding {
     pub(super) breach: Breach,
 }
 
+impl Finding {
+    /// Returns the errors behind one message of the decoder.
+    pub(super) fn all(pointer: &str, message: String) -> Vec<Self> {
+        let reasons = cause::reasons(message).into_iter();
+        let here =
+            |Reason { message, breach }| Self { pointer: pointer.to_owned(), message, breach };
+        reasons.map(here).collect()
+    }
+}
+
 impl Inspection {
     fn new(budget: Budget) -> Self {
         Self { budget, pointer: String::new(), found: Vec::new(), total: 0 }
@@ -89,10 +113,24 @@ impl Inspection {
         }
     }
 
-    fn found(&mut self, inside: &str, message: String) {
-        self.total += 1;
-        let breach = rule_of_message(&message).into();
-        self.keep(inside, message, breach);
+    /// Adds errors of the value at this place.
+    pub(super) fn add(&mut self, findings: Vec<Finding>) {
+        for Finding { pointer, message, breach } in findings {
+            self.total += 1;
+            self.keep(&pointer, message, breach);
+        }
+    }
+
+    /// Returns the number of errors so far.
+    pub(super) const fn total(&self) -> usize {
+        self.total
+    }
+
+    /// Takes bytes from the budget. Returns false if it does not have them.
+    pub(super) fn spend(&mut self, bytes: usize) -> bool {
+        let left = self.budget.bytes.checked_sub(bytes);
+        self.budget.bytes = left.unwrap_or_default();
+        left.is_some()
     }
 
     fn keep(&mut self, inside: &str, message: String, breach: Breach) {
@@ -103,7 +141,12 @@ impl Inspection {
     }
 
     /// Inspects a part of the value if the budget allows it.
-    fn part(&mut self, step: &str, json: &RawValue, look: impl FnOnce(&RawValue, &mut Self)) {
+    pub(super) fn part(
+        &mut self,
+        step: &str,
+        json: &RawValue,
+        look: impl FnOnce(&RawValue, &mut Self),
+    ) {
         let end = self.pointer.len();
         self.pointer.push('/');
         self.pointer.push_str(&pointer::escape(step));
@@ -114,7 +157,7 @@ impl Inspection {
     fn look(&mut self, json: &RawValue, look: impl FnOnce(&RawValue, &mut Self)) {
         let bytes = self.budget.bytes.checked_sub(json.get().len());
         if let (Some(bytes), Some(depth)) = (bytes, self.budget.depth.checked_sub(1)) {
-            self.budget = Budget { bytes, depth };
+            self.budget = Budget { bytes, depth, ..self.budget };
             look(json, self);
             self.budget.depth = depth + 1;
         }
@@ -122,7 +165,11 @@ impl Inspection {
 }
 
 /// Inspects a value if the budget allows it.
-pub(super) fn look(budget: Budget, json: &RawValue, inspector: Inspector) -> Inspection {
+pub(super) fn look(
+    budget: Budget,
+    json: &RawValue,
+    inspector: impl FnOnce(&RawValue, &mut Inspection),
+) -> Inspection {
     let mut inspection = Inspection::new(budget);
     inspection.look(json, inspector);
     inspection
@@ -161,17 +208,18 @@ impl<K, T: Inspect, S> Inspect for std::collections::HashMap<K, T, S> {
     }
 }
 
-fn each_item(
+/// Inspects each item of a list.
+pub(super) fn each_item(
     json: &RawValue,
     inspection: &mut Inspection,
-    look: impl Fn(&RawValue, &mut Inspection),
+    mut look: impl FnMut(&RawValue, &mut Inspection),
 ) {
     let Ok(items) = serde_json::from_str::<Vec<&RawValue>>(json.get()) else {
         // A value that is not a list is reported when it is decoded as a whole.
         return;
     };
     for (index, item) in items.into_iter().enumerate() {
-        inspection.part(&index.to_string(), item, &look);
+        inspection.part(&index.to_string(), item, &mut look);
     }
 }
 
@@ -183,17 +231,6 @@ fn each_entry(
     let mut look_at_entry = |name: &str, value: &RawValue| inspection.part(name, value, &look);
     // A value that is not an object is reported when it is decoded as a whole.
     let _no_object = diagnose::each_field(json.get().as_bytes(), &mut look_at_entry);
-}
-
-/// Decodes the items of a list one by one.
-fn items<T: DeserializeOwned>(json: &RawValue, inspection: &mut Inspection) {
-    each_item(json, inspection, |item, inspection| {
-        let bytes = item.get().as_bytes();
-        if let Err(error) = serde_json::from_slice::<T>(bytes) {
-            let inside = pointer::at(bytes, error.line(), error.column());
-            inspection.found(&inside, diagnose::message(&error));
-        }
-    });
 }
 
 /// Determines in the macro expansion if a concrete type has an inspector (autoref specialisation).
@@ -216,31 +253,13 @@ pub trait ByItself {
     fn inspector(&self) -> Option<Inspector>;
 }
 
-impl<T: Inspect> ByItself for &&Probe<T> {
+impl<T: Inspect> ByItself for &Probe<T> {
     fn inspector(&self) -> Option<Inspector> {
         Some(T::inspect)
     }
 }
 
-/// Second choice: a list, whose items are decoded one by one.
-pub trait ByItems {
-    /// Returns the inspector of the list.
-    fn inspector(&self) -> Option<Inspector>;
-}
-
-impl<T: DeserializeOwned> ByItems for &Probe<Vec<T>> {
-    fn inspector(&self) -> Option<Inspector> {
-        Some(items::<T>)
-    }
-}
-
-impl<T: DeserializeOwned> ByItems for &Probe<Option<Vec<T>>> {
-    fn inspector(&self) -> Option<Inspector> {
-        Some(items::<T>)
-    }
-}
-
-/// Last choice: only serde's first error can be reported.
+/// Second choice: the type has no inspector.
 pub trait ByNothing {
     /// Returns `None`.
     fn inspector(&self) -> Option<Inspector>;

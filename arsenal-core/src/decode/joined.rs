@@ -114,9 +114,10 @@ pub const fn count(mut rows: &[Rows]) -> usize {
     count
 }
 
-/// Builds the whole table. `N` is the [`count`].
+/// Builds the whole table. `N` is at least the [`count`].
 #[expect(clippy::indexing_slicing, reason = "runs in the compiler: a panic is an error there")]
 pub const fn table<const N: usize>(mut rows: &[Rows]) -> [Parameter; N] {
+    assert!(count(rows) <= N, "a generic struct of parameters has too many fields");
     let mut table = [NOTHING; N];
     let mut next = 0;
     while let Some((first, rest)) = rows.split_first() {
@@ -132,6 +133,19 @@ pub const fn table<const N: usize>(mut rows: &[Rows]) -> [Parameter; N] {
         rows = rest;
     }
     table
+}
+
+/// Maximum number of fields of a generic struct that flattens another. The size of an array cannot depend on a generic parameter.
+pub const GENERIC_FIELDS_MAX: usize = 128;
+
+/// Returns the part of a table that the rows have filled.
+///
+/// # Panics
+/// If a name occurs twice. The panic message becomes the compiler's error.
+#[track_caller]
+pub const fn filled(table: &'static [Parameter], rows: &[Rows]) -> &'static [Parameter] {
+    assert_names_differ(rows);
+    table.split_at(count(rows)).0
 }
 
 /// Placeholder for a row that is not filled yet.

@@ -6,6 +6,7 @@ use serde_json::{Value, value::RawValue};
 
 use super::{
     encoding::{Encoding, decoded},
+    members,
     query::values,
     request::capture,
 };
@@ -16,20 +17,21 @@ use crate::{
 
 impl Arguments<'_> {
     /// Returns the text of a parameter in the path, the query or a header of an HTTP request, unchecked; a list if it is
-    /// repeated.
+    /// repeated, and an object if the query has its members.
     pub(crate) fn texts(&self, parameter: &Parameter) -> Option<Value> {
         let Self::Http { query, headers, .. } = *self else { return None };
-        let mut texts: Vec<Value> = match parameter.location {
+        let texts: Vec<Value> = match parameter.location {
             Location::Path => return self.text(parameter.name).map(Value::from),
-            Location::Query => values(query, parameter.name)
-                .filter_map(|raw| decoded(raw, Encoding::Query).map(Value::from))
-                .collect(),
+            Location::Query => {
+                let own = decoded_texts(&mut values(query, parameter.name));
+                return one_or_list(own).or_else(|| object_in(query, parameter.name));
+            }
             Location::Header => (headers.get_all(parameter.name).iter())
                 .filter_map(|value| value.to_str().ok().map(Value::from))
                 .collect(),
             Location::Body | Location::WholeBody | Location::RawBody => return None,
         };
-        if texts.len() > 1 { Some(texts.into()) } else { texts.pop() }
+        one_or_list(texts)
     }
 
     /// Returns the decoded text of a parameter, unchecked. Searches the path, then the query; in
@@ -53,6 +55,23 @@ impl Arguments<'_> {
             }
         }
     }
+}
+
+fn decoded_texts(raw: &mut dyn Iterator<Item = &str>) -> Vec<Value> {
+    raw.filter_map(|raw| decoded(raw, Encoding::Query).map(Value::from)).collect()
+}
+
+fn one_or_list(mut texts: Vec<Value>) -> Option<Value> {
+    if texts.len() > 1 { Some(texts.into()) } else { texts.pop() }
+}
+
+/// Returns the texts of the members that a query has for a parameter; `None` if it has none.
+fn object_in(query: &str, name: &str) -> Option<Value> {
+    let members = members::find(query, name).ok().filter(|members| !members.is_empty())?;
+    let entries = members.iter().filter_map(|member| {
+        Some((member.key.clone(), one_or_list(decoded_texts(&mut member.texts(query).each()))?))
+    });
+    Some(entries.collect())
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ use super::{
     absent,
     inspect::Inspector,
     items::ItemsValue,
-    rules::{LengthValue, PatternValue, RangeValue},
+    rules::{LengthValue, Numeric, PatternValue},
 };
 
 /// A type that an operation accepts as an argument.
@@ -57,7 +57,10 @@ pub trait Defaulted {
 /// An argument with `range`.
 pub trait RangeOf {
     /// The type of the argument.
-    type Value: RangeValue + Send + 'static;
+    type Value: Send + 'static;
+
+    /// Returns the number; `None` if there is nothing to check.
+    fn numeric(value: &Self::Value) -> Option<Numeric>;
 }
 
 /// An argument with `length`.
@@ -84,6 +87,16 @@ pub type ItemOf<A> = <<A as ItemsOf>::Value as ItemsValue>::Item;
 /// Returns the schema of an argument.
 pub fn parameter_schema<A: Named>(generator: &mut SchemaGenerator) -> Schema {
     generator.subschema_for::<A::Value>()
+}
+
+/// Returns a schema with the key `format`; for a list, that is the format of its items.
+pub fn with_format(mut schema: Schema, format: &str) -> Schema {
+    let keywords = schema.ensure_object();
+    match keywords.get_mut("items").and_then(Value::as_object_mut) {
+        Some(items) => items.insert(String::from("format"), format.into()),
+        None => keywords.insert(String::from("format"), format.into()),
+    };
+    schema
 }
 
 /// True if the type of the argument has a value for a missing argument.

@@ -6,9 +6,12 @@
 
 mod abridged;
 mod absent;
+mod adapted;
+mod cause;
 mod collect;
 mod diagnose;
 mod encoding;
+mod foreign_number;
 mod hashed;
 mod inspect;
 mod integral;
@@ -17,9 +20,13 @@ mod joined;
 mod list;
 mod lookup;
 mod marker;
+mod members;
 mod misread;
+mod moments;
+mod newtype;
 mod object;
 mod parameters;
+mod piecewise;
 mod pointer;
 mod query;
 mod raw;
@@ -28,27 +35,36 @@ mod request;
 mod rules;
 mod secret;
 mod slots;
+mod spelling;
 mod text;
 mod unknown;
 mod wording;
 
 #[doc(hidden)]
+pub use adapted::{Adapted, Adapter, Unwrapping, WritingAdapter};
 #[doc(hidden)]
 pub use diagnose::without_position;
-pub use inspect::{ByItems, ByItself, ByNothing, Inspect, Inspection, Inspector, Probe};
+#[doc(hidden)]
+pub use foreign_number::{ByDigits, ByNoNumber, ByRangeValue, ForeignNumber};
+#[doc(hidden)]
+pub use inspect::{ByItself, ByNothing, Inspect, Inspection, Inspector, Probe};
 #[doc(hidden)]
 pub use items::Each;
 pub use items::ItemsValue;
 #[doc(hidden)]
-pub use joined::{Flat, Joined, Rows, assert_names_differ, count, table};
+pub use joined::{
+    Flat, GENERIC_FIELDS_MAX, Joined, Rows, assert_names_differ, count, filled, table,
+};
 #[doc(hidden)]
 pub use list::{Slots, Typed};
 #[doc(hidden)]
 pub use marker::{
     Argument, Defaulted, ItemOf, ItemsOf, LengthOf, Named, PatternOf, RangeOf, default_value,
-    example_value, is_optional, parameter_schema,
+    example_value, is_optional, parameter_schema, with_format,
 };
 pub use misread::{Misread, read_value};
+#[doc(hidden)]
+pub use newtype::{Newtype, deserialize_newtype, newtype_schema};
 #[doc(hidden)]
 pub use object::{Fields, FieldsOf};
 pub use parameters::Parameters;
@@ -68,6 +84,8 @@ pub use secret::{HeldSecret, marked_secret, without_value};
 pub use slots::{
     Checked, Field, Held, InRange, Matching, OfLength, Place, Slot, Test, Text, Whole,
 };
+#[doc(hidden)]
+pub use spelling::{AlsoWritten, HasOneSpelling, OnlyRead, Unwritten, require_one_spelling};
 #[doc(hidden)]
 pub use text::{TextError, Texts};
 pub use unknown::UnknownNames;

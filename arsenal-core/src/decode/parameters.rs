@@ -8,7 +8,7 @@ use serde::de::{Deserializer, Error as _, MapAccess, Visitor};
 use serde_json::value::RawValue;
 
 use super::{
-    diagnose,
+    cause, diagnose,
     inspect::Inspection,
     list::{Slots as _, Typed},
     object::{self, Fields, FieldsOf},
@@ -23,7 +23,7 @@ use crate::{openapi, spec::Parameter};
 #[diagnostic::on_unimplemented(
     message = "the fields of `{Self}` are not parameters",
     label = "does not derive `Parameters`",
-    note = "only a struct with `#[derive(Parameters)]` can be flattened"
+    note = "only a struct with named fields and `#[derive(Parameters)]` can be flattened"
 )]
 pub trait Parameters: Sized + Send + 'static {
     /// The slots of the fields while they are collected.
@@ -84,13 +84,15 @@ impl<'de, T: Parameters> Visitor<'de> for Nested<T> {
 
     fn visit_map<M: MapAccess<'de>>(self, map: M) -> Result<T, M::Error> {
         let mut slots = T::Slots::<Field>::EMPTY;
-        object::read_map(&mut slots, fields_of::<T>(), map)?;
+        object::read_map(&mut slots, fields_of::<T>(), map)
+            .inspect_err(|_| cause::note_failed_struct(inspect::<T>))?;
         let mut report = Report::about(Subject::Struct(T::NAME));
         slots.settle(0, T::PARAMETERS, &mut report);
-        match report.first() {
-            None => Ok(slots.into_values()),
-            Some(first) => Err(M::Error::custom(first)),
+        if report.total() == 0 {
+            return Ok(slots.into_values());
         }
+        let reasons = report.into_reasons(|broken| format!("`{}` {}", broken.name, broken.message));
+        Err(M::Error::custom(cause::note_broken_rules(reasons)))
     }
 }
 

@@ -5,10 +5,10 @@ use std::fmt;
 use serde_json::value::RawValue;
 
 use super::{
-    inspect::{self, Budget, Inspector},
-    pointer, rules,
+    cause::Reason,
+    inspect::{self, Budget, Finding, Inspection},
+    moments, pointer, rules,
     secret::IS_HIDDEN,
-    slots::GIVEN_TWICE,
 };
 use crate::{
     error::{Breach, InvalidInput, RuleKind, Violation, ViolationPlace},
@@ -88,9 +88,23 @@ impl Report {
         inside: &str,
         message: impl Into<String>,
     ) {
-        let message = message.into();
-        let breach = rule_of_message(&message).into();
-        self.add((index, parameter), inside, message, breach);
+        self.add_findings((index, parameter), Finding::all(inside, message.into()));
+    }
+
+    /// Records errors of a parameter.
+    pub(super) fn add_findings(&mut self, place: (usize, &Parameter), findings: Vec<Finding>) {
+        for Finding { pointer, message, breach } in findings {
+            let message = self.with_advice(place.1, &pointer, message);
+            self.add(place, &pointer, message, breach);
+        }
+    }
+
+    /// Replaces the advice for any date or time by that for the format of the value.
+    fn with_advice(&mut self, parameter: &Parameter, inside: &str, message: String) -> String {
+        let lead = message.strip_suffix(moments::ANY_MOMENT).filter(|_| self.spend_schema());
+        let precise =
+            lead.and_then(|lead| Some(lead.to_owned() + &moments::advice(parameter, inside)?));
+        precise.unwrap_or(message)
     }
 
     fn add(
@@ -163,15 +177,13 @@ impl Report {
         index: usize,
         parameter: &Parameter,
         json: &RawValue,
-        inspector: Inspector,
+        inspector: impl FnOnce(&RawValue, &mut Inspection),
     ) -> bool {
         let (found, total, budget) = inspect::look(self.budget, json, inspector).into_parts();
         self.budget = budget;
         self.unlisted += total.saturating_sub(found.len());
         let is_said = !found.is_empty();
-        for finding in found {
-            self.add((index, parameter), &finding.pointer, finding.message, finding.breach);
-        }
+        self.add_findings((index, parameter), found);
         is_said
     }
 
@@ -236,11 +248,16 @@ impl Report {
         self.budget
     }
 
-    /// Returns the first violation of a parameter, as a sentence.
-    #[inline]
-    pub(super) fn first(&self) -> Option<String> {
-        let (_, first, _) = self.of_parameters.first()?;
-        Some(format!("`{}` {}", first.name, first.message))
+    /// Takes the right to build one schema from the budget. Returns false if it is used up.
+    pub(super) fn spend_schema(&mut self) -> bool {
+        self.budget.spend_schema()
+    }
+
+    /// Returns the listed violations as the reasons of one error, in the words that a function chooses.
+    #[cold]
+    pub(super) fn into_reasons(self, word: fn(Violation) -> String) -> Vec<Reason> {
+        let reasons = self.into_violations();
+        reasons.map(|(violation, breach)| Reason { message: word(violation), breach }).collect()
     }
 
     /// Returns the listed violations, in the order of the parameters.
@@ -258,17 +275,6 @@ impl Report {
             0 => Ok(()),
             total => Err(InvalidInput::with_rules(self.into_violations(), total)),
         }
-    }
-}
-
-/// Returns the rule behind a message of the decoder. serde passes its errors on as text only.
-pub(super) fn rule_of_message(message: &str) -> RuleKind {
-    if message == "is missing" || message.starts_with("lacks the field ") {
-        RuleKind::Required
-    } else if message == GIVEN_TWICE {
-        RuleKind::Duplicate
-    } else {
-        RuleKind::Type
     }
 }
 

@@ -1,20 +1,23 @@
 //! The texts of an HTTP request: path, query, headers.
 
-use std::iter;
+use std::{collections::BTreeMap, iter};
 
-use http::HeaderMap;
+use http::{HeaderMap, HeaderName};
 
 use super::{
-    UnknownNames,
+    UnknownNames, cause,
     encoding::{Encoding, decoded},
+    inspect::Finding,
     list::Slots,
+    members::key_of,
     query::{is_name, pairs, values},
     report::{NameHint, Report},
     rules::broken_range,
+    slots::GIVEN_TWICE,
     text::{TextError, Texts},
 };
 use crate::{
-    error::ViolationPlace,
+    error::{RuleKind, ViolationPlace},
     limits::VIOLATIONS_LISTED_MAX,
     nearest::meant,
     path_template,
@@ -40,7 +43,12 @@ impl TextSources<'_> {
     ) {
         for (index, parameter) in parameters.iter().enumerate() {
             let found = match self.find(parameter) {
-                Ok(None) => continue,
+                Ok(None) => {
+                    if parameter.location == Location::Header && !parameter.is_cookie() {
+                        self.refuse_other_spelling(parameter, index, report);
+                    }
+                    continue;
+                }
                 Ok(Some(texts)) => texts,
                 Err(error) => {
                     report.parameter(index, parameter, "", error.to_string());
@@ -51,8 +59,62 @@ impl TextSources<'_> {
                 refuse_text(found, &error, (index, parameter), report);
             }
         }
-        if unknown == UnknownNames::Refused {
-            refuse_unknown(self.query, parameters, report);
+        self.collect_other_names(slots, parameters, unknown, report);
+    }
+
+    /// Reads the names of the query that are no parameters: members of an object, or unknown names.
+    fn collect_other_names(
+        &self,
+        slots: &mut dyn Slots,
+        parameters: &[Parameter],
+        unknown: UnknownNames,
+        report: &mut Report,
+    ) {
+        let mut is_object_at = BTreeMap::new();
+        for (raw, _) in pairs(self.query) {
+            if raw == ANY_TIME || in_query(parameters).any(|(_, known)| is_name(raw, known.name)) {
+                continue;
+            }
+            let name = decoded(raw, Encoding::Query).unwrap_or_else(|| raw.into());
+            let owner = in_query(parameters).find(|(_, known)| key_of(&name, known.name).is_some());
+            let is_member = owner.is_some_and(|owner| {
+                let read = || self.collect_members(slots, owner, report);
+                *is_object_at.entry(owner.0).or_insert_with(read)
+            });
+            if !is_member && unknown == UnknownNames::Refused {
+                refuse_unknown(&name, parameters, report);
+            }
+        }
+    }
+
+    /// Reads all members of an object. Returns false if the parameter is no object.
+    #[cold]
+    fn collect_members(
+        &self,
+        slots: &mut dyn Slots,
+        (index, parameter): (usize, &Parameter),
+        report: &mut Report,
+    ) -> bool {
+        match slots.read_texts(index, Texts::of_members(self.query, parameter.name)) {
+            Err(TextError::NoObject) => return false,
+            Err(error) => report.parameter(index, parameter, "", error.to_string()),
+            Ok(()) if values(self.query, parameter.name).next().is_some() => {
+                report.parameter(index, parameter, "", GIVEN_TWICE);
+            }
+            Ok(()) => {}
+        }
+        true
+    }
+
+    /// Reports `api_key` in a request that lacks the header `api-key`. It is not read in its place: a proxy that removes or sets
+    /// one of them lets the other pass.
+    fn refuse_other_spelling(&self, parameter: &Parameter, index: usize, report: &mut Report) {
+        let mut names = self.headers.keys().map(HeaderName::as_str);
+        if let Some(sent) = names.find(|sent| is_spelled_alike(sent, parameter.name)) {
+            let message = format!("is sent as `{sent}`, which is another header");
+            let breach = RuleKind::Unknown.into();
+            let finding = Finding { pointer: String::new(), message, breach };
+            report.add_findings((index, parameter), vec![finding]);
         }
     }
 
@@ -89,10 +151,11 @@ fn refuse_text(
     report: &mut Report,
 ) {
     let number = texts.scalar().unwrap_or_default();
-    match broken_range(parameter.rules, &number) {
+    let rules = cause::rules_behind(error, parameter.rules);
+    match broken_range(&rules, &number) {
         Some((rule, breach)) => report.broken_rule(index, parameter, rule, breach),
         None => {
-            let expected = error.narrowed(parameter.rules);
+            let expected = error.narrowed(&rules);
             report.parameter(index, parameter, "", expected.to_string());
         }
     }
@@ -101,19 +164,24 @@ fn refuse_text(
 /// jQuery and other libraries add this name to a query, with the time, to bypass caches.
 const ANY_TIME: &str = "_";
 
-fn refuse_unknown(query: &str, parameters: &[Parameter], report: &mut Report) {
-    let known = || parameters.iter().filter(|parameter| parameter.location == Location::Query);
-    for (raw, _) in pairs(query) {
-        if raw == ANY_TIME || known().any(|parameter| is_name(raw, parameter.name)) {
-            continue;
-        }
-        let name = decoded(raw, Encoding::Query).unwrap_or_else(|| raw.into());
-        let is_listed = report.unknown_count() < VIOLATIONS_LISTED_MAX;
-        let names = known().map(|parameter| parameter.name);
-        let nearest =
-            is_listed.then(|| elsewhere(&name, names.clone()).or_else(|| meant(&name, names)));
-        report.unknown(ViolationPlace::Query, &name, nearest.flatten().map(NameHint::Nearest));
-    }
+/// Reports a name of the query that no parameter has.
+#[cold]
+fn refuse_unknown(name: &str, parameters: &[Parameter], report: &mut Report) {
+    let is_listed = report.unknown_count() < VIOLATIONS_LISTED_MAX;
+    let names = in_query(parameters).map(|(_, parameter)| parameter.name);
+    let nearest = is_listed.then(|| elsewhere(name, names.clone()).or_else(|| meant(name, names)));
+    report.unknown(ViolationPlace::Query, name, nearest.flatten().map(NameHint::Nearest));
+}
+
+/// Returns the parameters of the query, with their positions.
+fn in_query(parameters: &[Parameter]) -> impl Iterator<Item = (usize, &Parameter)> + Clone {
+    parameters.iter().enumerate().filter(|(_, parameter)| parameter.location == Location::Query)
+}
+
+/// Returns true if the names of two headers differ at most in `_` and `-`.
+fn is_spelled_alike(first: &str, second: &str) -> bool {
+    let plain = |letter: u8| if letter == b'_' { b'-' } else { letter.to_ascii_lowercase() };
+    first.len() == second.len() && first.bytes().map(plain).eq(second.bytes().map(plain))
 }
 
 /// Returns Arsenal's name for a parameter that has this name in other APIs.

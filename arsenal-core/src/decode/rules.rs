@@ -6,6 +6,7 @@ use std::{
     cmp::Ordering,
     collections::{BTreeMap, BTreeSet, VecDeque},
     fmt::Display,
+    num::NonZero,
     sync::Arc,
 };
 
@@ -31,7 +32,7 @@ pub enum Numeric {
 #[diagnostic::on_unimplemented(
     message = "`{Self}` has no range",
     label = "not a number",
-    note = "`range(…)` is for whole numbers, floats and options of them"
+    note = "`range(…)` is for whole numbers, floats, decimals and options of them"
 )]
 pub trait RangeValue {
     /// Returns the number; `None` if there is nothing to check.
@@ -199,6 +200,18 @@ impl RangeValue for isize {
         i128::try_from(*self).ok().map(Numeric::Signed)
     }
 }
+
+macro_rules! nonzero_numbers {
+    ($($number:ty)*) => { $(
+        impl RangeValue for NonZero<$number> {
+            #[inline]
+            fn numeric(&self) -> Option<Numeric> {
+                self.get().numeric()
+            }
+        }
+    )* };
+}
+nonzero_numbers!(i8 i16 i32 i64 i128 isize u8 u16 u32 u64 u128 usize);
 
 impl<T: RangeValue> RangeValue for Option<T> {
     fn numeric(&self) -> Option<Numeric> {

@@ -9,14 +9,14 @@ use serde::de::{DeserializeOwned, Error, MapAccess};
 use serde_json::Value;
 
 use super::{
-    diagnose,
+    cause, diagnose,
     marker::Named,
     report::Report,
     slots::{GIVEN_TWICE, Held, Place, Slot},
     text::{TextError, Texts},
 };
 use crate::{
-    openapi::read_schema,
+    openapi::{SECRET_BY_TYPE, read_schema},
     secret::{HIDDEN, Secret, Secrets},
     spec::Parameter,
 };
@@ -43,8 +43,8 @@ impl<A: Named, P: Place> Slot for HeldSecret<A, P> {
         }
         self.0.read_texts(texts).map_err(|error| match error {
             TextError::Other(message) => TextError::Other(without_value(&message)),
-            // This error names only the bounds of the type.
-            bounds @ TextError::NotWhole { .. } => bounds,
+            // These errors describe only the type.
+            harmless @ (TextError::NotWhole { .. } | TextError::NoObject) => harmless,
         })
     }
     fn read_body(&mut self, body: &[u8]) -> Result<(), serde_json::Error> {
@@ -84,6 +84,9 @@ fn deserialize_secret<T: DeserializeOwned, E: Error>(value: Value) -> Result<T, 
 /// Only Arsenal's own wordings are known. Any other message may come from the parser of a user's type, and is
 /// replaced as a whole.
 pub fn without_value(message: &str) -> String {
+    if cause::is_broken_rule(message) {
+        return message.to_owned();
+    }
     match message.split_once(", not ") {
         Some((expected, _)) if expected.starts_with("must be ") => expected.to_owned(),
         _ if message.starts_with("lacks the field ") || message == IS_HIDDEN => message.to_owned(),
@@ -94,6 +97,7 @@ pub fn without_value(message: &str) -> String {
 /// Returns a schema with the mark of a secret.
 pub fn marked_secret(mut schema: Schema) -> Schema {
     Secret.transform(&mut schema);
+    schema.remove(SECRET_BY_TYPE);
     schema
 }
 

@@ -9,7 +9,7 @@ use super::{
     inspect::Inspector,
     marker::{LengthOf, Named, PatternOf, RangeOf},
     report::Report,
-    rules::{LengthValue as _, PatternValue as _, RangeValue as _, in_range, of_length},
+    rules::{LengthValue as _, PatternValue as _, in_range, of_length},
     text::{TextError, Texts},
 };
 use crate::{
@@ -169,7 +169,7 @@ impl<A: RangeOf + 'static> Test for InRange<A> {
     #[inline]
     fn obeys(value: &A::Value, rule: &Rule) -> bool {
         let Rule::Range { min, max } = rule else { return true };
-        value.numeric().is_none_or(|numeric| in_range(numeric, *min, *max))
+        A::numeric(value).is_none_or(|numeric| in_range(numeric, *min, *max))
     }
 }
 

@@ -55,6 +55,9 @@ argument!(Any: Option<serde_json::Value>);
 
 impl RangeOf for Limit {
     type Value = u32;
+    fn numeric(value: &u32) -> Option<Numeric> {
+        value.numeric()
+    }
 }
 impl LengthOf for Id {
     type Value = String;
@@ -355,7 +358,7 @@ fn a_whole_body_is_one_value() {
     assert!(read("[").unwrap_err().is_malformed());
     let object = Arguments::Json(br#"{"points":[{"x":1}]}"#);
     let found = wrong(decode::<Slots>(&parameters, object, UnknownNames::Refused));
-    assert_eq!((&*found[0].1, &*found[0].2), ("points", "/0"));
+    assert_eq!((&*found[0].1, &*found[0].2), ("points", "/0/y"));
 }
 
 #[test]

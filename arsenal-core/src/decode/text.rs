@@ -8,15 +8,20 @@ use serde::de::{
     DeserializeSeed, Deserializer, Error, IntoDeserializer as _, SeqAccess, Visitor,
     value::CowStrDeserializer,
 };
+use serde_json::{Map, Value};
 
 use super::{
     encoding::{Encoding, decoded},
-    integral, query,
+    integral,
+    members::Members,
+    query,
     rules::narrowed,
     slots::GIVEN_TWICE,
     wording::in_plain_words,
 };
 use crate::spec::Rule;
+
+const NOT_AN_OBJECT: &str = "is an object: send each member as `name[key]=value`, or all as JSON";
 
 /// The error of a parameter, to be read after its name.
 #[derive(Debug)]
@@ -30,6 +35,8 @@ pub enum TextError {
         /// The maximum of the type.
         max: String,
     },
+    /// The query has members of the parameter, whose type is not an object.
+    NoObject,
     /// Any other error.
     Other(String),
 }
@@ -40,6 +47,7 @@ impl fmt::Display for TextError {
             Self::NotWhole { is_empty, min, max } => {
                 write!(formatter, "{} a whole number from {min} to {max}", wrong(*is_empty))
             }
+            Self::NoObject => formatter.write_str("has no members"),
             Self::Other(message) => formatter.write_str(message),
         }
     }
@@ -55,6 +63,7 @@ impl TextError {
                 let (min, max) = narrowed(rules, min, max);
                 Self::NotWhole { is_empty: *is_empty, min, max }
             }
+            Self::NoObject => Self::NoObject,
             Self::Other(message) => Self::Other(message.clone()),
         }
     }
@@ -84,8 +93,20 @@ pub struct Texts<'a> {
 #[derive(Clone, Copy, Debug)]
 enum All<'a> {
     One,
-    Query { query: &'a str, name: &'a str, is_repeated: bool },
-    Headers { headers: &'a HeaderMap, name: &'a str },
+    Query {
+        query: &'a str,
+        name: &'a str,
+        is_repeated: bool,
+    },
+    Headers {
+        headers: &'a HeaderMap,
+        name: &'a str,
+    },
+    /// The pairs `name[key]=value`.
+    Members {
+        query: &'a str,
+        name: &'a str,
+    },
 }
 
 impl<'a> Texts<'a> {
@@ -100,6 +121,10 @@ impl<'a> Texts<'a> {
         name: &'a str,
     ) -> Self {
         Self { first, encoding: Encoding::Query, all: All::Query { query, name, is_repeated } }
+    }
+
+    pub(super) const fn of_members(query: &'a str, name: &'a str) -> Self {
+        Self { first: "", encoding: Encoding::Query, all: All::Members { query, name } }
     }
 
     pub(super) fn of_headers(
@@ -120,9 +145,10 @@ impl<'a> Texts<'a> {
         self.first
     }
 
-    fn each(&self) -> Box<dyn Iterator<Item = &'a str> + 'a> {
+    /// Returns all texts, undecoded.
+    pub(super) fn each(&self) -> Box<dyn Iterator<Item = &'a str> + 'a> {
         match self.all {
-            All::One => Box::new(std::iter::once(self.first)),
+            All::One | All::Members { .. } => Box::new(std::iter::once(self.first)),
             All::Query { query, name, .. } => Box::new(query::values(query, name)),
             All::Headers { headers, name } => Box::new(
                 headers
@@ -135,7 +161,7 @@ impl<'a> Texts<'a> {
 
     fn is_repeated(&self) -> bool {
         match self.all {
-            All::One => false,
+            All::One | All::Members { .. } => false,
             All::Query { is_repeated, .. } => is_repeated,
             All::Headers { headers, name } => headers.get_all(name).iter().nth(1).is_some(),
         }
@@ -151,15 +177,21 @@ impl<'a> Texts<'a> {
             (false, _) => Box::new(split(self.first)),
             // Lines of one header are one list (RFC 9110 §5.3).
             (true, All::Headers { .. }) => Box::new(self.each().flat_map(split)),
-            (true, All::One | All::Query { .. }) => self.each(),
+            (true, All::One | All::Query { .. } | All::Members { .. }) => self.each(),
         }
     }
 
     pub(super) fn scalar(&self) -> Result<Cow<'a, str>, TextError> {
+        self.refuse_members()?;
         if self.is_repeated() {
             return Err(TextError::Other(GIVEN_TWICE.to_owned()));
         }
         decoded(self.first, self.encoding).ok_or_else(not_utf8)
+    }
+
+    #[inline]
+    const fn refuse_members(&self) -> Result<(), TextError> {
+        if matches!(self.all, All::Members { .. }) { Err(TextError::NoObject) } else { Ok(()) }
     }
 
     fn parsed<T: FromStr>(&self, what: &str) -> Result<T, TextError> {
@@ -261,6 +293,7 @@ impl<'de> Deserializer<'de> for Texts<'_> {
         visitor.visit_enum(variant)
     }
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TextError> {
+        self.refuse_members()?;
         visitor.visit_seq(Items { rest: self.items(), encoding: self.encoding, read: 0 })
     }
     fn deserialize_tuple<V: Visitor<'de>>(
@@ -270,12 +303,34 @@ impl<'de> Deserializer<'de> for Texts<'_> {
     ) -> Result<V::Value, TextError> {
         self.deserialize_seq(visitor)
     }
+    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TextError> {
+        if let All::Members { query, name } = self.all {
+            return visitor.visit_map(Members::of(query, name)?);
+        }
+        // Many clients know no style for objects, and send JSON.
+        match serde_json::from_str::<Map<String, Value>>(&self.scalar()?) {
+            Ok(object) => Value::Object(object).deserialize_map(visitor).map_err(TextError::custom),
+            Err(_) => Err(TextError::Other(NOT_AN_OBJECT.to_owned())),
+        }
+    }
+    fn deserialize_struct<V: Visitor<'de>>(
+        self,
+        _: &'static str,
+        _: &'static [&'static str],
+        visitor: V,
+    ) -> Result<V::Value, TextError> {
+        self.deserialize_map(visitor)
+    }
+    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TextError> {
+        self.refuse_members()?;
+        visitor.visit_unit()
+    }
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TextError> {
         self.deserialize_str(visitor)
     }
 
     serde::forward_to_deserialize_any! {
-        string bytes byte_buf unit unit_struct tuple_struct map struct identifier ignored_any
+        string bytes byte_buf unit unit_struct tuple_struct identifier
     }
 }
 

@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use super::rules::narrowed;
+use super::{moments, rules::narrowed};
 use crate::spec::Rule;
 
 /// The start of a message that states the bounds of a type.
@@ -27,17 +27,7 @@ fn plain(message: &str) -> Option<String> {
         | "invalid IPv6 address syntax" => {
             return Some("must be an IP address, such as 10.0.0.7 or ::1".to_owned());
         }
-        // From chrono.
-        "premature end of input"
-        | "trailing input"
-        | "input contains invalid characters"
-        | "input is out of range"
-        | "input is not enough for unique date and time" => {
-            return Some(
-                "must be a date or a time, such as 2026-01-01T00:00:00Z; in a URL, write `+` as `%2B`"
-                    .to_owned(),
-            );
-        }
+        _ if moments::is_about_moment(message) => return Some(moments::ANY_MOMENT.to_owned()),
         // From an enum that received a number, a list or null.
         "expected value" => return Some("is not an allowed value".to_owned()),
         _ => {}

@@ -106,11 +106,14 @@ pub(super) fn schema(spec: &'static OperationSpec, schemas: &mut Schemas) -> Val
 }
 
 /// Returns the schema of an operation's output. Client generators fail on a type that is only
-/// `null`, such as that of `()`.
+/// `null`, such as that of `()`, and on the schema `true`.
 pub(super) fn output(schema: SchemaFn, schemas: &mut Schemas) -> Value {
     let schema = schemas.of(schema);
     if schema == json!({ "type": "null" }) {
         return json!({ "description": "No value: `null`." });
+    }
+    if schema == true {
+        return json!({ "description": "Any JSON value." });
     }
     schema
 }

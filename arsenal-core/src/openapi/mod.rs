@@ -43,7 +43,8 @@ pub use head::BASE_PATH;
 pub use head::DocumentHead;
 #[cfg(feature = "routes")]
 pub(crate) use head::finish;
-pub(crate) use schemas::{Contract, IS_ENFORCED, Schemas};
+pub(crate) use parameter::newtype;
+pub(crate) use schemas::{Contract, INVALID_PATTERN, IS_ENFORCED, SECRET_BY_TYPE, Schemas};
 #[doc(hidden)]
 pub use security::security_schemes;
 pub use standalone::{input_schema, output_schema, parameters_schema, read_schema, written_schema};

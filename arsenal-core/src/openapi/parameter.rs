@@ -4,10 +4,11 @@ use schemars::{Schema, SchemaGenerator};
 use serde_json::{Map, Value, json};
 
 use super::{
-    VALUES,
-    schemas::{Schemas, has_rules, keywords},
+    CHECKS_ITSELF, VALUES,
+    schemas::{INVALID_PATTERN, SECRET_BY_TYPE, Schemas, has_rules, keywords},
 };
 use crate::{
+    decode::marked_secret,
     lean::CollectInserting as _,
     path_template::{self, Segment},
     schema::SchemaNode,
@@ -17,6 +18,7 @@ use crate::{
 /// Returns the parameter object of a value in path, query, header or cookie. `template` is the path of its operation.
 pub(super) fn parameter(parameter: &Parameter, template: &str, schemas: &mut Schemas) -> Value {
     let schema = schemas.of(|generator| schema(parameter, generator));
+    let is_object = is_object(SchemaNode::with_definitions(&schema, schemas.definitions()));
     let mut object = Map::from_iter([
         (String::from("name"), parameter.name.into()),
         (String::from("in"), place(parameter).into()),
@@ -24,6 +26,10 @@ pub(super) fn parameter(parameter: &Parameter, template: &str, schemas: &mut Sch
         (String::from("description"), description(parameter).into()),
         (String::from("schema"), without_null(schema)),
     ]);
+    if is_object && parameter.location == Location::Query {
+        object.insert(String::from("style"), "deepObject".into());
+        object.insert(String::from("explode"), true.into());
+    }
     if let Some(example) = parameter.example {
         object.insert(String::from("example"), example());
     }
@@ -43,6 +49,40 @@ pub(super) fn property(parameter: &Parameter, generator: &mut SchemaGenerator) -
     }
     property.extend(deprecated(parameter));
     property.into()
+}
+
+/// Returns the schema of a newtype, whose only field this is.
+pub(crate) fn newtype(
+    field: &Parameter,
+    is_secret: bool,
+    generator: &mut SchemaGenerator,
+) -> Schema {
+    let mut newtype = property(field, generator);
+    if field.description.is_empty() {
+        newtype.remove("description");
+    }
+    if is_secret {
+        newtype = marked_secret(newtype);
+        newtype.insert(CHECKS_ITSELF.to_owned(), true.into());
+    }
+    if !has_rules(generator) {
+        if is_secret {
+            newtype.insert(SECRET_BY_TYPE.to_owned(), true.into());
+        }
+        if let Some(error) = invalid_pattern(field.rules) {
+            newtype.insert(INVALID_PATTERN.to_owned(), error.into());
+        }
+    }
+    newtype
+}
+
+/// Returns the error of the first pattern that is not a regular expression.
+fn invalid_pattern(rules: &[Rule]) -> Option<String> {
+    rules.iter().find_map(|rule| match rule {
+        Rule::Pattern(pattern) => pattern.error().map(ToString::to_string),
+        Rule::Items(rules) => invalid_pattern(rules),
+        Rule::Range { .. } | Rule::Length { .. } => None,
+    })
 }
 
 /// Returns the doc comment of the argument; without one, a sentence made from its name.
@@ -92,7 +132,9 @@ fn schema(parameter: &Parameter, generator: &mut SchemaGenerator) -> Schema {
 
 fn add_rules(keywords: &mut Map<String, Value>, rules: &[Rule], generator: &SchemaGenerator) {
     let schema = Value::Object(keywords.clone());
-    let is_list = is_list(SchemaNode::with_definitions(&schema, generator.definitions()));
+    let node = SchemaNode::with_definitions(&schema, generator.definitions());
+    let [low, high] =
+        if is_list(node) { ["minItems", "maxItems"] } else { ["minLength", "maxLength"] };
     for rule in rules {
         match rule {
             Rule::Items(rules) => {
@@ -106,8 +148,6 @@ fn add_rules(keywords: &mut Map<String, Value>, rules: &[Rule], generator: &Sche
                 set(keywords, "maximum", max.and_then(number));
             }
             Rule::Length { min, max } => {
-                let [low, high] =
-                    if is_list { ["minItems", "maxItems"] } else { ["minLength", "maxLength"] };
                 set(keywords, low, min.map(Value::from));
                 set(keywords, high, max.map(Value::from));
             }
@@ -136,6 +176,12 @@ fn is_list(schema: SchemaNode<'_>) -> bool {
     schema.has_type("array")
         || schema.target().is_some_and(|target| target.has_type("array"))
         || schema.subschemas("anyOf").into_iter().flatten().any(is_list)
+}
+
+/// True for the schema of a struct or a map, or of an optional one.
+fn is_object(schema: SchemaNode<'_>) -> bool {
+    let inner = schema.inside_option().unwrap_or(schema);
+    inner.resolved().and_then(SchemaNode::only_type) == Some("object")
 }
 
 /// Removes null from a schema. In path, query and header a value is absent or present, never null.

@@ -32,6 +32,12 @@ const WITHOUT_RULES: &str = "without-rules";
 /// types are enforced.
 pub(crate) const IS_ENFORCED: &str = "x-is-enforced";
 
+/// Marks a newtype whose field is secret, in schemas without rules.
+pub(crate) const SECRET_BY_TYPE: &str = "x-secret-by-type";
+
+/// Holds the error of a newtype's pattern that is not a regular expression, in schemas without rules.
+pub(crate) const INVALID_PATTERN: &str = "x-invalid-pattern";
+
 /// True if schemas contain the rules of parameters.
 pub(super) fn has_rules(generator: &SchemaGenerator) -> bool {
     generator.settings().meta_schema.as_deref() != Some(WITHOUT_RULES)
@@ -107,6 +113,11 @@ impl Schemas {
         Self::with_settings(Contract::Read, |settings| {
             settings.meta_schema = Some(WITHOUT_RULES.into());
         })
+    }
+
+    /// Returns the definitions so far.
+    pub(super) fn definitions(&self) -> &Map<String, Value> {
+        self.generator.definitions()
     }
 
     /// Returns all definitions by name.

@@ -4,6 +4,7 @@
 mod checks;
 mod columns;
 mod error;
+mod newtypes;
 mod openness;
 mod places;
 mod precedence;

@@ -33,13 +33,30 @@ fn problem(parameter: &Parameter) -> Option<String> {
     let mut schemas = Schemas::new(Contract::Read);
     let schema = schemas.of(parameter.schema);
     let definitions = schemas.into_definitions();
-    let is_object = is_object(SchemaNode::with_definitions(&schema, &definitions), REFERENCES_MAX);
-    is_object.then(|| {
+    let schema = SchemaNode::with_definitions(&schema, &definitions);
+    if parameter.location == Location::Query && is_flat_object(schema) {
+        return None;
+    }
+    is_object(schema, REFERENCES_MAX).then(|| {
+        if parameter.location == Location::Query {
+            return format!(
+                "its parameter `{name}` cannot be read from the query: there, an object can hold \
+                 only texts, numbers and lists of them, and cannot be in a list; take it from the body"
+            );
+        }
         format!(
             "its parameter `{name}` cannot be read from {place}: its type is an object and the \
              value there is text; flatten it (`#[param(flatten)]`) or take it from the body"
         )
     })
+}
+
+/// Returns true for a struct or a map, or an optional one, whose members are no objects.
+fn is_flat_object(schema: SchemaNode<'_>) -> bool {
+    let Some(object) = schema.inside_option().unwrap_or(schema).resolved() else { return false };
+    let of_map = object.keyword("additionalProperties").map(|values| object.child(values));
+    let mut members = object.properties().map(|(_, field)| field).chain(of_map);
+    object.only_type() == Some("object") && !members.any(|member| is_object(member, REFERENCES_MAX))
 }
 
 /// Maximum depth to which references, options and lists are followed. Types that contain only
@@ -90,10 +107,10 @@ mod tests {
 
     #[test]
     fn an_object_does_not_come_from_text() {
-        let query = found::<BTreeMap<String, u8>>(Location::Query).unwrap();
+        let query = found::<BTreeMap<String, Item>>(Location::Query).unwrap();
         assert!(query.contains("`own` cannot be read from the query"), "{query}");
         assert!(found::<Item>(Location::Header).unwrap().contains("from a header"));
-        assert!(found::<Option<Item>>(Location::Query).is_some());
+        assert!(found::<Vec<Item>>(Location::Query).is_some());
         assert!(found::<Vec<Item>>(Location::Path).unwrap().contains("from the path"));
         assert_eq!(found::<Item>(Location::Body), None);
     }
@@ -102,6 +119,7 @@ mod tests {
     fn what_is_read_from_text_is_let_through() {
         for problem in [
             found::<String>(Location::Path),
+            found::<Option<BTreeMap<String, Vec<u8>>>>(Location::Query),
             found::<Option<u8>>(Location::Query),
             found::<Vec<Word>>(Location::Query),
             found::<Option<BTreeSet<Word>>>(Location::Header),

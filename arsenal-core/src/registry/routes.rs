@@ -172,13 +172,13 @@ mod tests {
 
     #[test]
     fn a_template_is_plain_segments_and_captures() {
-        for good in ["/a", "/-a", "/a/{id}", "/a/{id}/b-c", "/docsy"] {
+        let plain = ["/", "/a", "/a/", "/-a", "/docsy"];
+        let with_captures = ["/a/{id}", "/a/{id}/b-c", "/a/v{file-id}.json", "/a/{*path}"];
+        for good in plain.into_iter().chain(with_captures) {
             assert_eq!(template_problem(good), None, "{good}");
         }
-        for bad in [
-            "a", "/", "/a/", "/a//b", "/a/{id}x", "/a/{*id}", "/a/:id", "/docs", "/docs/a",
-            "/metrics", "/-/a",
-        ] {
+        let malformed = ["a", "/a//b", "/a/:id", "/a/*", "/{*a}/b", "/{a}{b}", "/{a", "/{}"];
+        for bad in malformed.into_iter().chain(["/docs", "/docs/a", "/metrics", "/-/a"]) {
             assert!(template_problem(bad).is_some(), "{bad}");
         }
         assert_eq!(erased("/a/{id}/b"), "/a/{}/b");

@@ -92,10 +92,10 @@ fn the_paths_of_the_documents_are_taken() {
 }
 
 #[test]
-fn an_answer_says_what_it_is() {
+fn an_answer_may_be_any_json() {
     let spec = operation("own.one", Method::Get, "/own");
-    let problem = refused_with(OperationSpec { output: schema::<Value>, ..spec });
-    assert!(problem.contains("allows anything"), "{problem}");
+    let specs = leaked(vec![OperationSpec { output: schema::<Value>, ..spec }]);
+    assert!(Registry::from_specs(specs).is_ok());
 }
 
 const fn case(status: u16) -> ErrorCase {

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
-use super::error::whence;
+use super::{error::whence, newtypes};
 use crate::{
     extensions::SECRET,
     openapi::{CHECKS_ITSELF, IS_ENFORCED, Schemas},
@@ -51,20 +51,23 @@ fn unenforced(parameter: &Parameter) -> impl Iterator<Item = String> {
     let mut schemas = Schemas::without_rules();
     let own = schemas.of(parameter.schema);
     let definitions = schemas.into_definitions();
+    let all: Vec<&Value> = std::iter::once(&own).chain(definitions.values()).collect();
+    let of_newtypes = newtypes::problems(parameter, &all);
     let mut found = BTreeSet::new();
     search(&own, "its type", &mut found);
     for (name, definition) in &definitions {
         search(definition, &format!("`{name}`"), &mut found);
     }
     let parameter = parameter.name;
-    found.into_iter().map(move |FieldConstraint { owner, field, keyword }| {
+    let of_fields = found.into_iter().map(move |FieldConstraint { owner, field, keyword }| {
         format!(
             "the schema of its parameter `{parameter}` has `{keyword}` at `{field}` of {owner}, \
              which is not enforced; derive `Parameters` for {owner} instead of `Deserialize` and \
              `JsonSchema`, with `#[param(…)]` on the field; if the field's type checks itself, add \
              this to the field: `#[schemars(extend(\"{CHECKS_ITSELF}\" = true))]`"
         )
-    })
+    });
+    of_fields.chain(of_newtypes)
 }
 
 /// A constraint on a field.

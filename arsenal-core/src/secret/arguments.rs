@@ -11,6 +11,7 @@ use serde_json::{Map, Value};
 use crate::{
     arguments::Arguments,
     context::NodeParts,
+    extensions::HIDDEN,
     hiding::Secrets,
     openapi::input_schema,
     spec::{Location, OperationSpec},
@@ -35,18 +36,21 @@ pub fn arguments_without_secrets(
     arguments: Arguments<'_>,
 ) -> Value {
     let mut redacted = Value::Object(arguments_outside_address(spec, arguments));
-    secrets_of(spec).hide(&mut redacted);
+    let secrets = secrets_of(spec);
+    secrets.hide(&mut redacted);
     for nested in inventory::iter::<NestedSecrets> {
         (nested.0)(spec, &mut redacted);
     }
     if let Value::Object(fields) = &mut redacted {
-        // These are added after the hiding. A secret is never in the address, and a single text may stand for a list
-        // there, which the schema of the list does not describe.
+        // These are added after the hiding. In the address, a single text may stand for a list, which the schema of the
+        // list does not describe.
         for parameter in spec.parameters {
             if matches!(parameter.location, Location::Path | Location::Query)
                 && let Some(texts) = arguments.texts(parameter)
             {
-                fields.insert(parameter.name.to_owned(), texts);
+                let shown =
+                    if secrets.are_in_field(parameter.name) { HIDDEN.into() } else { texts };
+                fields.insert(parameter.name.to_owned(), shown);
             }
         }
     }

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     errors::Errors,
-    parameter::{Parameter, Place, is_last_segment},
+    parameter::{Parameter, Place, inside_option, is_last_segment},
 };
 
 /// The key `call` or `call -> TYPE`, as the user wrote it.
@@ -62,21 +62,7 @@ pub(super) fn expand(operation: &Operation, visibility: &Visibility) -> Option<T
     let parameters =
         operation.parameters.iter().map(|Parameter { ident, ty, .. }| quote!(#ident: #ty));
     let add_arguments =
-        operation.parameters.iter().map(|parameter @ Parameter { ident, name, ty, .. }| {
-            if parameter.is_flat() {
-                quote!(#arguments.flatten(&#ident)?;)
-            } else if is_last_segment(ty, "Patch") {
-                quote!({
-                    #[allow(unused_imports, reason = "only a type of the program with this name needs it")]
-                    use __arsenal::OrdinaryType as _;
-                    if !<__arsenal::TypeProbe<#ty>>::is_left_out(&#ident) {
-                        #arguments.add(#name, &#ident)?;
-                    }
-                })
-            } else {
-                quote!(#arguments.add(#name, &#ident)?;)
-            }
-        });
+        operation.parameters.iter().map(|parameter| add_argument(parameter, &arguments));
     let (last_parameter, send) = match operation.returned.stream {
         None => (None, quote!(invoke(#context, __NAME))),
         Some(_) => (
@@ -105,6 +91,35 @@ pub(super) fn expand(operation: &Operation, visibility: &Visibility) -> Option<T
             #arguments.#send.await
         }
     })
+}
+
+/// Generates the statement that adds a parameter to the variable `arguments`, unless its value stands for none.
+fn add_argument(parameter: &Parameter, arguments: &Ident) -> TokenStream {
+    let Parameter { ident, name, ty, param, .. } = parameter;
+    if parameter.is_flat() {
+        return quote!(#arguments.flatten(&#ident)?;);
+    }
+    let add = match &param.with {
+        Some(module) => quote! {
+            #arguments.add_written(
+                #name,
+                #module::serialize(&#ident, __arsenal::CallArguments::SERIALIZER),
+            )?;
+        },
+        None => quote!(#arguments.add(#name, &#ident)?;),
+    };
+    if is_last_segment(ty, "Patch") {
+        quote!({
+            #[allow(unused_imports, reason = "only a type of the program with this name needs it")]
+            use __arsenal::OrdinaryType as _;
+            if !<__arsenal::TypeProbe<#ty>>::is_left_out(&#ident) { #add }
+        })
+    } else if inside_option(ty).and_then(inside_option).is_some() {
+        // `null` would arrive as `Some(None)`.
+        quote!(if #ident.is_some() { #add })
+    } else {
+        add
+    }
 }
 
 /// Generates the type that the caller gets, which depends on the target, on `stream` and on `gather`.

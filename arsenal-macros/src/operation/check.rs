@@ -201,7 +201,9 @@ fn sort(arguments: Vec<Argument>, attribute: &Attribute) -> Sorted {
                 let name = name_in_request(&ident, &param, attribute.rename_all, captures);
                 let place = place(&name, &param, &ty, attribute.method, captures);
                 let param = *param;
-                sorted.parameters.push(Parameter { ident, ty, name, place, description, param });
+                let parameter =
+                    Parameter { ident, ty, name, place, description, param, owner: None };
+                sorted.parameters.push(parameter);
                 Passed::Parameter(sorted.parameters.len() - 1)
             }
         });

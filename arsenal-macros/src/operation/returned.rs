@@ -187,14 +187,16 @@ mod tests {
     }
 
     #[test]
-    fn a_result_of_a_module_has_the_error_beside_it() {
-        let of = |ty: TokenStream| {
-            result_types(&syn::parse2(ty).unwrap())
-                .map(|(_, error)| error.to_token_stream().to_string())
+    fn the_compiler_is_asked_for_the_error_of_an_alias() {
+        let error_of = |ty: &TokenStream| {
+            result_types(&syn::parse2(ty.clone()).unwrap())
+                .map(|(_, error)| error.to_token_stream().to_string().replace(' ', ""))
         };
-        assert_eq!(of(quote!(anyhow::Result<u32>)).unwrap(), "anyhow :: Error");
-        assert_eq!(of(quote!(::std::io::Result<u32>)).unwrap(), ":: std :: io :: Error");
-        assert_eq!(of(quote!(Result<u32>)), None, "it may be of any module");
+        for alias in [quote!(anyhow::Result<u32>), quote!(Result<u32>), quote!(ApiResult<u32>)] {
+            let expected = quote!(<#alias as __arsenal::Fallible>::Error).to_string();
+            assert_eq!(error_of(&alias), Some(expected.replace(' ', "")));
+        }
+        assert_eq!(error_of(&quote!(Option<u32>)), None);
     }
 
     #[test]

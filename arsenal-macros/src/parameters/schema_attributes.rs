@@ -4,7 +4,7 @@ use syn::{
     Attribute, Expr, LitStr, Token, parenthesized, parse::ParseStream, spanned::Spanned as _,
 };
 
-use crate::errors::Errors;
+use crate::{errors::Errors, keys};
 
 /// The error for every other use of `#[schemars(…)]`.
 const UNSUPPORTED: &str =
@@ -30,7 +30,9 @@ pub(super) fn extensions(attributes: &[Attribute], errors: &mut Errors) -> Vec<(
 /// Reports each `#[schemars(…)]` among the attributes of a field, where the derive would ignore it.
 pub(super) fn refuse(attributes: &[Attribute], errors: &mut Errors) {
     for attribute in schemars_attributes(attributes) {
-        errors.at(attribute.span(), UNSUPPORTED);
+        let is_type = keys::has_word(attribute, "schemars", "with");
+        let message = if is_type { "write `#[param(schema = Type)]` instead" } else { UNSUPPORTED };
+        errors.at(attribute.span(), message);
     }
 }
 

@@ -7,35 +7,43 @@ use syn::{
     parse::{ParseStream, Parser as _},
 };
 
-use crate::{errors::Errors, keys, param::Param};
+use crate::{
+    errors::Errors,
+    keys,
+    parameter::{Parameter, is_last_segment},
+};
 
 /// Keys that only affect how the struct is written.
 const WRITTEN: &[&str] =
     &["bound", "crate", "getter", "serialize_with", "skip_serializing", "skip_serializing_if"];
 
-/// Checks the attributes of the struct itself.
-pub(super) fn check_struct(attributes: &[Attribute], errors: &mut Errors) {
-    each(attributes, errors, |key, _| {
-        let instead = match key.to_string().as_str() {
-            "rename_all" | "rename_all_fields" => "name each field with `#[param(name = \"…\")]`",
-            "default" => "give each field its `#[param(default = …)]`",
-            "deny_unknown_fields" => "unknown fields are refused anyway",
+/// Checks the attributes of the struct itself, and returns the value of `rename_all`.
+pub(super) fn check_struct(
+    attributes: &[Attribute],
+    is_newtype: bool,
+    errors: &mut Errors,
+) -> Option<LitStr> {
+    let mut rename_all = None;
+    each(attributes, errors, |key, value| {
+        let instead = match (key.to_string().as_str(), value) {
+            ("rename_all", Some(casing)) => return keys::set(&mut rename_all, key, casing.clone()),
+            ("transparent", _) if is_newtype => return Ok(()),
+            ("default", _) => "give each field its `#[param(default = …)]`",
+            ("deny_unknown_fields", _) => "unknown fields are refused anyway",
             _ => "serde does not read structs of parameters",
         };
         Err(ignored(key, instead))
     });
+    rename_all
 }
 
-/// Checks the attributes of a field that clients call `name`.
-pub(super) fn check_field(
-    attributes: &[Attribute],
-    name: &str,
-    param: &Param,
-    errors: &mut Errors,
-) {
+/// Checks the attributes of a field, and takes over `with`.
+pub(super) fn check_field(attributes: &[Attribute], field: &mut Parameter, errors: &mut Errors) {
+    let may_be_absent = field.is_spelled_optional() || is_last_segment(&field.ty, "Patch");
+    let Parameter { name, param, .. } = field;
     each(attributes, errors, |key, value| {
         let instead = match (key.to_string().as_str(), value) {
-            ("rename", Some(new)) if new.value() == name => return Ok(()),
+            ("rename", Some(new)) if new.value() == *name => return Ok(()),
             ("rename", Some(new)) => {
                 let message = format!(
                     "clients send this field as `{name}`: `#[param(name = \"{}\")]` renames it",
@@ -43,6 +51,11 @@ pub(super) fn check_field(
                 );
                 return Err(syn::Error::new(new.span(), message));
             }
+            ("with", Some(module)) => return keys::set(&mut param.with, key, module.parse()?),
+            ("deserialize_with", _) => {
+                "write `with = \"module\"`, whose `deserialize` reads the field"
+            }
+            ("default", None) if may_be_absent => return Ok(()),
             ("default", _) => "write `#[param(default = …)]`, or make it an `Option`",
             ("flatten", _) if param.flatten.is_some() => return Ok(()),
             ("flatten", _) => "write `#[param(flatten)]`",
@@ -70,7 +83,7 @@ fn ignored(key: &Ident, instead: &str) -> syn::Error {
 fn each(
     attributes: &[Attribute],
     errors: &mut Errors,
-    check: impl Fn(&Ident, Option<&LitStr>) -> syn::Result<()>,
+    mut check: impl FnMut(&Ident, Option<&LitStr>) -> syn::Result<()>,
 ) {
     for attribute in attributes.iter().filter(|attribute| attribute.path().is_ident("serde")) {
         let Meta::List(list) = &attribute.meta else { continue };

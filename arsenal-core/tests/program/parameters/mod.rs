@@ -7,11 +7,17 @@
     reason = "a test binary"
 )]
 
+mod addresses;
 mod bytes;
 mod document;
 mod extremes;
 mod flattened;
+mod foreign_types;
+mod generic;
 mod nested;
+mod newtypes;
+mod patches;
+mod serde_types;
 mod sets;
 mod texts;
 
@@ -58,6 +64,10 @@ async fn post(uri: &str, body: &str) -> (u16, Value) {
     send(request.body(Body::from(body.to_owned())).unwrap()).await
 }
 
+async fn document() -> Value {
+    fine(get("/openapi.json").await)
+}
+
 /// Returns the answer to a valid request.
 fn fine((status, answer): (u16, Value)) -> Value {
     assert_eq!(status, 200, "{answer}");
@@ -75,4 +85,16 @@ fn violations((status, problem): (u16, Value)) -> Vec<String> {
         format!("{place} {name} {}: {}", text(violation, "pointer"), text(violation, "message"))
     });
     all.collect()
+}
+
+/// Returns every violation as `place rule limit: message`. The place is the pointer, or the name outside of a body.
+fn broken_rules((status, problem): (u16, Value)) -> Vec<String> {
+    assert_eq!(status, 422, "{problem}");
+    let describe = |violation: &Value| {
+        let text = |key: &str| violation[key].as_str().unwrap_or_default();
+        let place = if text("in") == "body" { text("pointer") } else { text("name") };
+        let limit = violation.get("limit").map(|limit| format!(" {limit}")).unwrap_or_default();
+        format!("{place} {}{limit}: {}", text("rule"), text("message"))
+    };
+    problem["violations"].as_array().unwrap().iter().map(describe).collect()
 }

@@ -101,7 +101,7 @@ async fn every_mistake_has_its_pointer() {
             "body person /children/2/children/0/age: must be at most 150",
             "body person /children/2/nam: is not a field of `Person`; did you mean `name`?",
             "body person /homes/a~1b/zip: must match `^[0-9]{5}$`",
-            "body person /contact/letter: `zip` must match `^[0-9]{5}$`",
+            "body person /contact/letter/zip: must match `^[0-9]{5}$`",
             "body person /type/0: must be at least 1",
             "body person /type/2: must be at least 1",
             "body person /adress: is not a field of `Person`; did you mean `address`?",
