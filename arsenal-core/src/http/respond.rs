@@ -67,6 +67,8 @@ pub(super) struct Responder {
     request_id: RequestId,
     /// True if the program has a shape for its errors, and the client has not asked for problem documents.
     shapes_errors: bool,
+    /// True if the program has open operations, and the client is a page that asks for passwords itself.
+    has_own_prompt: bool,
 }
 
 impl Responder {
@@ -75,7 +77,8 @@ impl Responder {
         let given = headers.get(&headers::REQUEST_ID).and_then(|value| value.to_str().ok());
         let request_id = given.and_then(RequestId::from_client).unwrap_or_else(RequestId::new);
         let shapes_errors = surface.registry().shapes_errors() && !accept::names_problems(headers);
-        Self { surface, request_id, shapes_errors }
+        let has_own_prompt = surface.registry().has_open_operations() && is_from_script(headers);
+        Self { surface, request_id, shapes_errors, has_own_prompt }
     }
 
     pub(super) fn node(&self) -> &NodeParts {
@@ -139,6 +142,11 @@ impl Responder {
         if schemes.is_empty() {
             // The operation signs users in. A challenge for basic credentials would make a browser ask for them, too.
             schemes.extend(registry.schemes().find(|scheme| scheme.kind != SchemeKind::Basic));
+        }
+        if self.has_own_prompt && schemes.iter().any(|scheme| scheme.kind == SchemeKind::Basic) {
+            // At this challenge, a browser holds the response back and opens a dialog of its own.
+            schemes.retain(|scheme| scheme.kind != SchemeKind::Basic);
+            headers.remove(WWW_AUTHENTICATE);
         }
         set_challenges(registry, schemes, headers);
     }
@@ -284,6 +292,11 @@ pub(super) fn set_challenges(registry: &Registry, schemes: Vec<&Scheme>, headers
             headers.append(WWW_AUTHENTICATE, challenge);
         }
     }
+}
+
+/// Returns true if a request has the header with which the scripts of web pages conventionally mark theirs.
+fn is_from_script(headers: &HeaderMap) -> bool {
+    headers.get("x-requested-with").is_some_and(|value| value == "XMLHttpRequest")
 }
 
 /// Number of headers of a response, with the `Content-Length` that axum adds. The space is reserved

@@ -51,6 +51,18 @@ fn without_its_caller_an_operation_answers_401_with_the_challenges_of_the_progra
 }
 
 #[test]
+fn a_script_gets_no_challenge_at_which_its_browser_would_ask_for_a_password() {
+    let gallery = Gallery::start();
+    let response = gallery.request("GET /me").header("x-requested-with", "XMLHttpRequest").send();
+    assert_eq!(response.status, 401);
+    let challenges: Vec<_> = response.headers.get_all("www-authenticate").iter().collect();
+    assert_eq!(
+        challenges,
+        ["Token realm=\"gallery\"", "Cookie realm=\"gallery\", name=\"session\""]
+    );
+}
+
+#[test]
 fn an_optional_caller_may_be_absent_but_not_wrong() {
     let gallery = Gallery::start();
     let greeting = || gallery.request("GET /greeting");
