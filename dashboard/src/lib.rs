@@ -15,8 +15,9 @@ pub use files::AddedPage;
 
 arsenal_core::own_crate!(built_ins);
 
-/// Returns the routes of the dashboard: the page at `/`, and its live data. The page gets its data
-/// from `operations`, behind the access rules that the program has added.
+/// Returns the routes of the dashboard: the page at `/-` and at `/`, and its live data. An operation
+/// of the program may take `/`. The page gets its data from `operations`, behind the access rules
+/// that the program has added.
 ///
 /// ```
 /// # use std::sync::Arc;
@@ -39,7 +40,7 @@ arsenal_core::own_crate!(built_ins);
 /// The routes may be nested under any prefix. The program must identify the caller, as for
 /// [`arsenal_core::http::router`].
 pub fn router(node: Arc<NodeParts>, operations: Router) -> Router {
-    files::routes().merge(live::routes(node, operations))
+    files::routes(&node.registry).merge(live::routes(node, operations))
 }
 
 #[doc(hidden)]

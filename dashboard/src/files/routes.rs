@@ -3,6 +3,7 @@
 use arsenal_core::{
     error::{Code, OperationError},
     http::{accepts_gzip, media_type_of, problem},
+    registry::{DASHBOARD_PATH, Registry},
 };
 use axum::{
     Router,
@@ -40,12 +41,16 @@ const FOR_EVER: HeaderValue = HeaderValue::from_static("public, max-age=31536000
 /// `304 Not Modified`.
 const ASK_AGAIN: HeaderValue = HeaderValue::from_static("no-cache");
 
-/// Returns the routes: the page at `/`, and its files below `/-/assets/`.
-pub(crate) fn routes() -> Router {
-    Router::new()
-        .route("/", read_only(get(page)))
-        .route("/-/assets/{version}/{*file}", read_only(get(asset)))
-        .with_state(Source::new())
+/// Returns the routes: the page at `/-`, its files below `/-/assets/`, and the page at `/` unless
+/// an operation has that path. Relative addresses mean the same at both places.
+pub(crate) fn routes(registry: &Registry) -> Router {
+    let mut routes = Router::new()
+        .route(DASHBOARD_PATH, read_only(get(page)))
+        .route("/-/assets/{version}/{*file}", read_only(get(asset)));
+    if !registry.has_path("/") {
+        routes = routes.route("/", read_only(get(page)));
+    }
+    routes.with_state(Source::new())
 }
 
 fn read_only(reads: MethodRouter<Source>) -> MethodRouter<Source> {
@@ -121,6 +126,7 @@ fn body(file: &File, headers: &HeaderMap) -> (Bytes, bool) {
 
 #[cfg(test)]
 mod tests {
+    use arsenal_core::prelude::operation;
     use http_body_util::BodyExt as _;
     use tower::ServiceExt as _;
 
@@ -147,7 +153,7 @@ mod tests {
 
     #[tokio::test]
     async fn the_page_is_asked_for_each_time_and_its_files_once() {
-        let program = routes();
+        let program = routes(&Registry::default());
         let (head, page) = get(&program, "/", &[]).await;
         assert_eq!(head.headers()[CACHE_CONTROL], "no-cache");
         let tag = head.headers()[ETAG].to_str().unwrap();
@@ -166,9 +172,24 @@ mod tests {
         assert_eq!(get(&program, "/-/assets/0/none.js", &[]).await.0.status(), 404);
     }
 
+    /// Returns the start page of a program.
+    #[operation(get, "/", name = "page.start")]
+    async fn start() -> Result<String, OperationError> {
+        Ok(String::from("own"))
+    }
+
+    #[tokio::test]
+    async fn the_page_leaves_the_root_to_an_operation_and_keeps_its_other_address() {
+        let (_, usual) = get(&routes(&Registry::default()), "/", &[]).await;
+        let operations = Registry::linked().filter(|spec| spec.path == "/").collect();
+        let program = routes(&Registry::from_specs(operations).unwrap());
+        assert_eq!(get(&program, "/", &[]).await.0.status(), 404);
+        assert_eq!(get(&program, "/-", &[]).await.1, usual);
+    }
+
     #[tokio::test]
     async fn below_a_prefix_the_page_finds_its_files_without_a_slash() {
-        let program = Router::new().nest("/inner/arsenal", routes());
+        let program = Router::new().nest("/inner/arsenal", routes(&Registry::default()));
         let (_, page) = get(&program, "/inner/arsenal", &[]).await;
         let script = script(&page);
         assert!(script.starts_with("/inner/arsenal/-/assets/"), "{script}");

@@ -21,7 +21,7 @@ const FORWARDING_HEADERS: [&str; 3] = ["forwarded", "x-real-ip", "via"];
 const FORWARDING_HEADER_PREFIX: &str = "x-forwarded-";
 
 /// Paths that are open to everybody: the health checks, the sign-in page, and the route to sign in.
-const OPEN_PATHS: [&str; 4] = ["/healthz", "/readyz", "/", SESSION_PATH];
+const OPEN_PATHS: [&str; 5] = ["/healthz", "/readyz", "/", "/-", SESSION_PATH];
 
 /// The path prefix of the sign-in page's files.
 const ASSETS_PREFIX: &str = "/-/assets/";
