@@ -10,15 +10,16 @@ import { clientOf, program, until } from "./cluster.mjs";
 export const shop = join(dirname(program), "shop");
 const PORT = 4540;
 
-/** Starts `shop`, or another server. @param {{ file?: string, port?: number, args?: string[] }} options */
-export async function startService({ file = shop, port = PORT, args = [] } = {}) {
+/** Starts `shop`, or another server. @param {{ file?: string, port?: number, args?: string[], env?: Record<string, string> }} options */
+export async function startService({ file = shop, port = PORT, args = [], env = {} } = {}) {
   const folder = mkdtempSync(join(tmpdir(), "arsenal-docs-"));
   const url = `http://127.0.0.1:${port}`;
   /** @type {import("node:child_process").ChildProcess} */
   let child;
   const endNow = () => void child.kill("SIGKILL");
   const start = async () => {
-    child = spawn(file, [...args, "--http", `127.0.0.1:${port}`, "--data-dir", folder], { stdio: "ignore" });
+    const flags = [...args, "--http", `127.0.0.1:${port}`, "--data-dir", folder];
+    child = spawn(file, flags, { stdio: "ignore", env: { ...process.env, ...env } });
     await once(child, "spawn");
     await until("the service answers", () =>
       fetch(`${url}/readyz`).then(
