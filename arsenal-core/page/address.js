@@ -1,5 +1,6 @@
 /**
- * Converts between a place in `/docs` and its address: `#/operations/NAME?with=…` or `#/types/NAME`. Pure functions.
+ * Converts between a place in `/docs` and its address: `#/operations/NAME?with=…`, `#/types/NAME` or `#/overview`.
+ * Pure functions.
  */
 
 /** @typedef {import("./reference/page.js").Place} Place */
@@ -10,6 +11,7 @@
  * @returns {Place}
  */
 export function placeOf(hash) {
+  if (hash === "#/overview") return { overview: "yes" };
   const [, kind, encodedName = "", query] = /^#\/(operations|types)\/([^?]+)(?:\?(.*))?$/s.exec(hash) ?? [];
   let name = encodedName;
   try {
@@ -24,9 +26,9 @@ export function placeOf(hash) {
 }
 
 /** Returns the fragment of the address of a place. @param {Place} place */
-export function hashOf({ operation, type, with: input }) {
+export function hashOf({ operation, type, overview, with: input }) {
   if (type !== undefined) return `#/types/${encodeURIComponent(type)}`;
-  if (operation === undefined) return "#/";
+  if (operation === undefined) return overview === undefined ? "#/" : "#/overview";
   const query = input ? `?${new URLSearchParams({ with: input })}` : "";
   return `#/operations/${encodeURIComponent(operation)}${query}`;
 }

@@ -1,8 +1,23 @@
 /** The HTTP client of the API: requests, problems, server-sent events, and the same request as a `curl` command. */
 
-/** @typedef {{ method: string, path: string, body?: unknown, headers?: Record<string, string> }} Request */
-/** @typedef {{ data: any, node: string, isStale: boolean, status: number, took: number }} Answer */
-/** @typedef {{ headers?: Record<string, string>, dryRun?: boolean, signal?: AbortSignal | undefined, parse?: (text: string) => any }} Options */
+/**
+ * @typedef {{ method: string, path: string, body?: unknown, headers?: Record<string, string>, cookies?: string[] }} Request
+ *   `body` is sent as JSON, unless it is a form or a blob; `reference/channel.js` sends the `cookies`
+ */
+/**
+ * @typedef {{ data: any, node: string, isStale: boolean, status: number, took: number, headers?: Headers }} Answer
+ *   `status` is 0 for a redirect that was not followed
+ */
+/**
+ * @typedef {object} Options
+ * @property {Record<string, string>=} headers
+ * @property {boolean=} dryRun
+ * @property {AbortSignal=} signal
+ * @property {((text: string) => any)=} parse
+ * @property {((response: Response) => Promise<any> | undefined)=} read reads a body that is neither JSON nor text
+ * @property {RequestInit=} init further options of `fetch`
+ * @property {boolean=} isForPublic true if the request must neither have nor ask for a token of Arsenal
+ */
 /** @typedef {{ in: string, name: string, pointer: string, message: string }} Violation */
 /** @typedef {{ node: string, code: string, ran: string, detail: string }} Failure the problem of one node */
 /**
@@ -41,25 +56,32 @@ export const silentIn = (failures) => (failures ?? []).filter(({ code }) => !MIS
 export const inBytes = (text) => String.fromCharCode(...new TextEncoder().encode(text));
 
 /**
- * Sends a request, and returns the response with its body unread. Throws a `Problem` unless the status is a success.
+ * Sends a request, and returns the response with its body unread. Throws a `Problem` if the status is an error.
  * @param {URL} url
  * @param {Request} request
  * @param {Options} options
  */
 export async function open(url, { method, body, headers: requestHeaders }, options) {
-  const headerEntries = Object.entries({ ...requestHeaders, ...options.headers });
+  // A program whose errors have a shape of their own sends problem documents only to clients that name them.
+  const headerEntries = Object.entries({
+    Accept: "*/*, application/problem+json",
+    ...requestHeaders,
+    ...options.headers,
+  });
   const headers = new Headers(
     headerEntries.map(([name, value]) => /** @type {[string, string]} */ ([name, inBytes(value)])),
   );
-  if (body !== undefined) headers.set("Content-Type", "application/json");
+  const isJson = body !== undefined && ![Blob, FormData, URLSearchParams].some((kind) => body instanceof kind);
+  if (isJson) headers.set("Content-Type", "application/json");
   if (method !== "GET") headers.set("Arsenal-Csrf", "1");
   if (options.dryRun) headers.set("Arsenal-Dry-Run", "true");
-  const init = { method, headers, signal: options.signal ?? null, body: JSON.stringify(body) ?? null };
+  const content = isJson ? JSON.stringify(body) : /** @type {BodyInit | undefined} */ (body);
+  const init = { ...options.init, method, headers, signal: options.signal ?? null, body: content ?? null };
   const response = await fetch(url, init).catch((error) => {
     if (error.name === "AbortError") throw error;
     throw new Problem({ code: "unreachable", title: "No response", detail: "The server does not respond." });
   });
-  if (response.ok) return response;
+  if (response.status < 400) return response;
   const data = await readBody(response);
   throw new Problem({ status: response.status, ...(typeof data === "object" ? data : { detail: data }) });
 }
@@ -75,7 +97,8 @@ export async function send(url, request, options = {}) {
   const startedAt = performance.now();
   const response = await open(url, request, options);
   return {
-    data: await readBody(response, options.parse),
+    data: await (options.read?.(response) ?? readBody(response, options.parse)),
+    headers: response.headers,
     status: response.status,
     took: performance.now() - startedAt,
     node: response.headers.get("Arsenal-Node") ?? "",

@@ -4,9 +4,17 @@ import { textOf } from "./shapes.js";
 /** @typedef {{ id: string, method: string, path: string, tag: string, about: any, others?: string[] }} Operation
  *   `about` is its part of the OpenAPI document, `others` are all paths with its method */
 /** @typedef {Record<string, any>} Schema */
-/** @typedef {{ in: string, name: string, required?: boolean, description?: string, schema: Schema }} Parameter */
+/** @typedef {{ in: string, name: string, required?: boolean, description?: string, schema: Schema, "x-arsenal-wildcard"?: boolean }} Parameter */
+/** @typedef {{ kind: "json" | "form" | "multipart" | "file", mediaType: string, schema: Schema }} BodyFormat */
 
 const BODY = "body"; // the name of a body that has no fields of its own
+const CAPTURE = /\{([^}]+)\}/g;
+/** The formats of a body with values, the preferred one first. @type {Omit<BodyFormat, "schema">[]} */
+const VALUE_FORMATS = [
+  { kind: "json", mediaType: "application/json" },
+  { kind: "form", mediaType: "application/x-www-form-urlencoded" },
+  { kind: "multipart", mediaType: "multipart/form-data" },
+];
 
 /** The operations of an OpenAPI document. @param {any} root @returns {Operation[]} */
 export const operationsOf = (root) =>
@@ -14,7 +22,10 @@ export const operationsOf = (root) =>
     Object.entries(methods)
       .filter(([, about]) => about.operationId)
       .map(([method, about]) => {
-        return { id: about.operationId, method: method.toUpperCase(), path, tag: about.tags?.[0] ?? "other", about };
+        // `operationId` may be that of somebody else's contract.
+        const id = about["x-arsenal-name"] ?? about.operationId;
+        const wholePath = (root["x-arsenal-base-path"] ?? "") + path;
+        return { id, method: method.toUpperCase(), path: wholePath, tag: about.tags?.[0] ?? "other", about };
       }),
   );
 
@@ -24,15 +35,21 @@ export const operationsOf = (root) =>
  */
 export const parametersOf = ({ about }) => (about.parameters ?? []).filter((/** @type {Parameter} */ each) => each.in);
 
-/** The schema of the JSON body, if there is one. @param {Operation} operation @returns {Schema | undefined} */
-export const bodyOf = ({ about }) => about.requestBody?.content?.["application/json"]?.schema;
-
 /**
- * The type of a body that is not JSON, such as an image. A form cannot send it.
- * @param {Operation} operation @returns {string | undefined}
+ * Returns the format in which a form sends the body of an operation, if that has one. Bytes of any type are one file.
+ * @param {Operation} operation @returns {BodyFormat | undefined}
  */
-export const foreignBodyOf = (operation) =>
-  bodyOf(operation) ? undefined : Object.keys(operation.about.requestBody?.content ?? {})[0];
+export function bodyFormatOf({ about: { requestBody } }) {
+  const content = requestBody?.content ?? {};
+  for (const { kind, mediaType } of VALUE_FORMATS) {
+    const schema = content[mediaType]?.schema;
+    if (schema && schema.format !== "binary") return { kind, mediaType, schema };
+  }
+  const [mediaType] = Object.keys(content);
+  if (!mediaType) return undefined;
+  const schema = { type: "string", "x-arsenal-upload": true, description: requestBody.description };
+  return { kind: "file", mediaType, schema };
+}
 
 /**
  * The whole input of an operation as one object, as on the command line and for agents: the
@@ -43,7 +60,7 @@ export const foreignBodyOf = (operation) =>
  */
 export function inputOf(operation, resolve) {
   const parameters = parametersOf(operation);
-  const given = bodyOf(operation);
+  const given = bodyFormatOf(operation)?.schema;
   const body = given && resolve(given);
   const names = new Set(parameters.map(({ name }) => name));
   const fields = Object.entries(body?.properties ?? {});
@@ -77,33 +94,63 @@ function withValues(path, query) {
   return text.size > 0 ? `${path}?${text}` : path;
 }
 
+/** Splits a segment of a template into the fixed texts around its capture. @param {string} segment */
+function affixesOf(segment) {
+  const [prefix = "", name, suffix = ""] = segment.split(CAPTURE);
+  // The server prefers the route with the most fixed text.
+  return { prefix, name, suffix, rank: name === undefined ? Infinity : prefix.length + suffix.length };
+}
+
+/** True if a segment of a template takes this segment of a path. @param {string} segment @param {string} text */
+function takes(segment, text) {
+  const { prefix, name, suffix, rank } = affixesOf(segment);
+  return name === undefined ? text === segment : text.length > rank && text.startsWith(prefix) && text.endsWith(suffix);
+}
+
+/** Percent-encodes a character of ASCII that would not need it. @param {string} character */
+const escaped = (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
+
 /**
- * Fills in the captures. A value that another route has as a fixed segment would select that route,
- * so its first letter is percent-encoded.
+ * Fills in the captures. A value that matches the fixed text of another route would select that route,
+ * so its first or last letter is percent-encoded.
  * @param {Operation} operation @param {Record<string, unknown>} values
  */
-function pathOf({ path, others = [] }, values) {
-  const own = path.split("/");
-  const filled = own.map((segment) =>
-    segment.replace(/\{(\w+)\}/g, (all, name) => {
-      const value = values[name];
-      return value === undefined || value === "" ? all : encodeURIComponent(textOf(value));
-    }),
-  );
-  const rivals = others
+function pathOf(operation, values) {
+  const wildcard = parametersOf(operation).find((parameter) => parameter["x-arsenal-wildcard"])?.name;
+  const own = operation.path.split("/").map((segment) => {
+    const affixes = affixesOf(segment);
+    const value = affixes.name === undefined ? undefined : values[affixes.name];
+    if (value === undefined || value === "") return { ...affixes, value: "", text: segment };
+    const parts = affixes.name === wildcard ? textOf(value).split("/") : [textOf(value)];
+    const encoded = parts.map(encodeURIComponent).join("/");
+    return { ...affixes, value: encoded, text: affixes.prefix + encoded + affixes.suffix };
+  });
+  const rivals = (operation.others ?? [])
     .map((other) => other.split("/"))
-    .filter(
-      (other) =>
-        other.length === own.length && other.every((segment, at) => segment === filled[at] || segment[0] === "{"),
-    );
-  const isHidden = (/** @type {number} */ at) =>
-    filled[at] !== own[at] && rivals.some((rival) => rival[at] === filled[at]);
-  return filled
-    .map((segment, at) =>
-      isHidden(at) ? `%${segment.charCodeAt(0).toString(16).toUpperCase()}${segment.slice(1)}` : segment,
-    )
-    .join("/");
+    .filter((other) => other.length === own.length && own.every(({ text }, at) => takes(other[at] ?? "", text)));
+  const segments = own.map(({ prefix, suffix, rank, value, text }, at) => {
+    const preferred = rivals.map((rival) => affixesOf(rival[at] ?? "")).filter((rival) => rival.rank > rank);
+    if (value === "" || preferred.length === 0) return text;
+    let distinct = value;
+    if (preferred.some((rival) => rival.suffix.length > suffix.length))
+      distinct = distinct.replace(/(?<!%.?)[^%]$/, escaped);
+    if (preferred.some((rival) => rival.suffix.length <= suffix.length)) distinct = distinct.replace(/^[^%]/, escaped);
+    return prefix + distinct + suffix;
+  });
+  return segments.join("/");
 }
+
+/** The text of a header or a cookie: a list has commas. @param {unknown} value */
+const lineOf = (value) => [value].flat().map(textOf).join(",");
+
+/**
+ * The cookies of a request, each as `name=value`. The server decodes the values.
+ * @param {Operation} operation @param {Record<string, unknown>} values
+ */
+export const cookiesOf = (operation, values) =>
+  parametersOf(operation)
+    .filter((each) => each.in === "cookie" && values[each.name] !== undefined)
+    .map(({ name }) => `${name}=${encodeURIComponent(lineOf(values[name]))}`);
 
 /** @param {Operation} operation @param {Record<string, unknown>} values @param {boolean} hasFields @returns {import("./http.js").Request} */
 export function requestOf(operation, values, hasFields) {
@@ -116,16 +163,17 @@ export function requestOf(operation, values, hasFields) {
   const names = new Set(parameters.map(({ name }) => name));
   const own = Object.entries(values).filter(([name]) => !names.has(name));
   const isNeeded = operation.about.requestBody?.required ?? false;
-  const body = !bodyOf(operation)
+  const format = bodyFormatOf(operation);
+  const body = !format
     ? undefined
-    : !hasFields && BODY in values
+    : format.kind === "file" || (!hasFields && BODY in values)
       ? values[BODY]
       : own.length > 0 || isNeeded
         ? Object.fromEntries(own)
         : undefined;
   const headers = parameters
     .filter((each) => each.in === "header" && values[each.name] !== undefined)
-    .map(({ name }) => [name, [values[name]].flat().map(textOf).join(",")]);
+    .map(({ name }) => [name, lineOf(values[name])]);
   return {
     method,
     path: withValues(filled, query),

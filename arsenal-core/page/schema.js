@@ -5,6 +5,7 @@
  */
 import { fold } from "./fold.js";
 import { decidedBy, offersOf, schemaFor, sourceOf } from "./host.js";
+import { complaint, files, told, withNull } from "./inputs.js";
 import { prose } from "./notes.js";
 import { guarded, HIDDEN, withoutSecrets } from "./secrets.js";
 import { brief, fits, numberOf, onlyField, parseExactly, resolve, ruleOf, shapeOf, textOf, titleOf } from "./shapes.js";
@@ -34,6 +35,7 @@ export { brief, resolve };
  * @property {((name: string) => unknown)=} sibling the value of another field of the same object
  * @property {boolean=} isRow true for one of several in a list, which shows only its main fields at first
  * @property {Record<string, unknown>=} fixed values of the same object that have no field
+ * @property {boolean=} offersNull true if an optional field that may be null has a switch for that
  */
 
 const DEPTH_MAX = 12; // deeper parts are typed as JSON
@@ -47,15 +49,18 @@ export const field = (schema, root, isRequired = false, name = "") =>
 
 /**
  * The fields of an object, the required ones first.
- * @param {Schema} schema @param {Schema} root @param {Record<string, unknown>} fixed values that have no field @returns {Field}
+ * @param {Schema} schema @param {Schema} root @param {Record<string, unknown>} fixed values that have no field
+ * @param {boolean} offersNull @returns {Field}
  */
-export const fields = (schema, root, fixed = {}) =>
-  object(resolve(schema, root), { root, name: "", isRequired: true, depth: 0, fixed });
+export const fields = (schema, root, fixed = {}, offersNull = false) =>
+  object(resolve(schema, root), { root, name: "", isRequired: true, depth: 0, fixed, offersNull });
 
 /** @param {Schema} given @param {Place} place @returns {Field} */
 function make(given, place) {
   const schema = resolve(given, place.root);
   const shape = shapeOf(schema, place.root);
+  if (schema["x-arsenal-upload"]) return files(place, false);
+  if (shape.kind === "list" && resolve(shape.items, place.root)["x-arsenal-upload"]) return files(place, true);
   if (schema["x-arsenal-secret"]) return secret(schema, place, shape);
   if (place.depth > DEPTH_MAX) return free(schema, place);
   const inner = { ...place, depth: place.depth + 1 };
@@ -99,28 +104,6 @@ const tuple = (items, place) =>
     (value) => items.map((_, i) => value[i + 1] ?? null), // an empty part must not move the others
     (step) => String(Number(step) + 1),
   );
-
-/** The error of one value, shown below it. @param {string | undefined} id */
-function complaint(id) {
-  const text = cell("");
-  return {
-    text,
-    view: html`${() => (text.value ? html`<p class="wrong" id=${id ? `${id}-wrong` : null}>${prose(text.value)}</p>` : null)}`,
-    /** @param {readonly string[]} path @param {string} message */
-    blame: (path, message) => {
-      text.value = path.length > 0 ? `${path.join(" / ")}: ${message}` : message;
-      return true;
-    },
-    forgive: () => void (text.value = ""),
-  };
-}
-
-/** The attributes of a control for screen readers. @param {Place} place */
-const told = ({ id, name }) => ({
-  id: id ?? null,
-  label: id ? null : name || "value",
-  about: id ? `${id}-about ${id}-wrong` : null,
-});
 
 /** @param {unknown} value @returns {Field} */
 const constant = (value) => ({ view: null, value: () => value, fill: () => {}, blame: () => false, forgive: () => {} });
@@ -570,15 +553,10 @@ function object(schema, place, pack = (value) => value, unpack = (step) => step)
       const isRequired = schema.required?.includes(name) ?? false;
       const id = `field-${made++}`;
       const by = decidedBy(name, names);
-      const propertyField = make(property, {
-        root: place.root,
-        name,
-        isRequired,
-        id,
-        depth: place.depth,
-        sibling,
-        ...(by && { decidedBy: by }),
-      });
+      const { root, depth, offersNull } = place;
+      const propertyPlace = { root, name, isRequired, id, depth, sibling, offersNull, ...(by && { decidedBy: by }) };
+      const input = make(property, propertyPlace);
+      const propertyField = offersNull && property.isNullable && !isRequired ? withNull(input, propertyPlace) : input;
       known.set(name, propertyField);
       return { name, isRequired, id, property, field: propertyField };
     });

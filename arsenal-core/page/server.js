@@ -65,11 +65,13 @@ async function withSignIn(attempt) {
 }
 
 /**
- * Sends a request, and asks for a token if the server requires one.
+ * Sends a request, and asks for a token if the server requires one. A request for the public has nothing to do with
+ * the token.
  * @param {Request} request
  * @param {Options} options
  */
-export const send = (request, options = {}) => withSignIn(() => sendQuietly(request, options));
+export const send = (request, options = {}) =>
+  options.isForPublic ? sendTo(urlOf(request), request, options) : withSignIn(() => sendQuietly(request, options));
 
 /**
  * Sends a request, and fails instead of asking for a token.
@@ -84,7 +86,9 @@ export const sendQuietly = (request, options = {}) => sendTo(urlOf(request), req
  * @param {Options} options
  */
 export const open = (request, options) =>
-  withSignIn(() => openAt(urlOf(request), request, withToken(options, bearerToken)));
+  options.isForPublic
+    ? openAt(urlOf(request), request, options)
+    : withSignIn(() => openAt(urlOf(request), request, withToken(options, bearerToken)));
 
 /**
  * Opens a session with a token, or with the code of a sign-in link.

@@ -7,7 +7,8 @@ import { cell } from "../view.js";
 /**
  * @typedef {{ name: string, method: string, path: string, aliases: string[], summary: string, is_own: boolean, is_stream: boolean,
  *   is_long: boolean, is_deprecated: boolean, nodes?: string[] }} Row an entry of the list; `nodes` names the nodes that have the operation, if the answering node lacks it
- * @typedef {{ title: string, version: string, command: string, has_cluster: boolean, has_swagger: boolean, operations: Row[] }} Index
+ * @typedef {{ title: string, version: string, command: string, has_cluster: boolean, has_swagger: boolean, operations: Row[],
+ *   is_for_outsiders?: boolean, schemes?: Record<string, any>, info?: Record<string, any> | null }} Index `info` is the head of the document, if the program has a public or a head
  * @typedef {{ operation: import("../routes.js").Operation, root: any }} Described an operation, and the document that its references point into
  * @typedef {ReturnType<typeof catalogueOf>} Catalogue
  */

@@ -32,6 +32,7 @@ export function typeOf(unresolved, root) {
   const name = nameOf(unresolved);
   if (name) return { words: "", name };
   const schema = resolve(unresolved, root);
+  if (schema["x-arsenal-upload"]) return { words: "file" };
   const shape = shapeOf(schema, root);
   const element = elementOf(shape);
   if (element) {
@@ -136,7 +137,7 @@ export function rulesOf(schema) {
     range(schema.minLength || undefined, schema.maxLength, "character"),
     !schema.prefixItems && range(schema.minItems || undefined, schema.maxItems, "item"),
     schema.uniqueItems && "no duplicates",
-    schema.type === "string" && schema.format,
+    schema.type === "string" && !schema["x-arsenal-upload"] && schema.format,
     schema.pattern && `matches ${schema.pattern}`,
     schema.default !== undefined && schema.default !== null && `default ${JSON.stringify(schema.default)}`,
     schema.examples?.length > 0 && `example ${JSON.stringify(schema.examples[0])}`,

@@ -55,13 +55,16 @@ export function listView(host, chosen) {
   /** Renders the operations in groups by their tags, with a divider before the built-in operations. */
   const allOperations = () => {
     const groups = [...Map.groupBy(operations(), ({ name, is_own }) => `${is_own} ${name.split(".")[0]}`).values()];
-    return groups.map((rows, index) => [
+    const groupViews = groups.map((rows, index) => [
       groups[index - 1]?.[0]?.is_own && !rows[0]?.is_own && html`<p class="divider">Built in</p>`,
       group(
         rows[0]?.name.split(".")[0] ?? "",
         rows.map((row) => operationRow(row, row.name.replace(/^.*?\./, ""))),
       ),
     ]);
+    const overviewRow = () =>
+      html`<a data-row data-overview href=${host.link({ overview: "yes" })}><span>Overview</span></a>`;
+    return [catalogue.index.value?.info && overviewRow(), groupViews];
   };
   const allTypes = () => [
     group(null, types.value.slice(0, TYPES_MAX).map(typeRow)),
@@ -99,15 +102,16 @@ export function listView(host, chosen) {
   const rows = () =>
     /** @type {HTMLElement[]} */ ([...(nav?.querySelectorAll(".entries > :not([hidden]) [data-row]") ?? [])]);
   effect(() => {
-    const { operation, type } = chosen.value;
+    const { operation, type, overview } = chosen.value;
     // The rows change with these values, so reading them makes the effect mark the new rows.
     [visibleList.value, search.value, types.value, operations()];
     const focusedOperation = document.activeElement?.getAttribute("data-operation");
     queueMicrotask(() => {
       for (const row of nav?.querySelectorAll("a[aria-current]") ?? []) row.removeAttribute("aria-current");
-      const row = rows().find(({ dataset }) =>
-        type ? dataset.type === type : operation && dataset.operation === operation,
-      );
+      const row = rows().find(({ dataset }) => {
+        if (overview) return "overview" in dataset;
+        return type ? dataset.type === type : operation && dataset.operation === operation;
+      });
       row?.setAttribute("aria-current", "true");
       if (!search.peek()) row?.scrollIntoView({ block: "nearest" });
       // Rebuilding the rows drops the focus, which goes back to the row of the same operation.

@@ -2,18 +2,20 @@
 import { list, many } from "../format.js";
 import { jsonView } from "../json-view.js";
 import { mark, prose } from "../notes.js";
-import { bodyOf, foreignBodyOf, parametersOf } from "../routes.js";
+import { bodyFormatOf, parametersOf } from "../routes.js";
 import { resolve } from "../shapes.js";
 import { cell, html, untracked } from "../view.js";
 import { descriptionOf, exampleOf, membersOf } from "./describe.js";
-import { errorsOf, factsOf, resultOf, successOf } from "./facts.js";
+import { errorsOf, factsOf, resultOf, successesOf } from "./facts.js";
 import { tryOut } from "./form.js";
 import { paragraphs } from "./text.js";
 import { rules, tree, typeLabel } from "./tree.js";
 
 /** @typedef {import("./tree.js").Context} Context */
 
-const PARAMETER_SECTIONS = { path: "Path parameters", query: "Query parameters", header: "Headers" };
+const PARAMETER_SECTIONS = { path: "Path parameters", query: "Query parameters", header: "Headers", cookie: "Cookies" };
+/** The description of a response for which the program has written none. */
+const USUAL_DESCRIPTION = "The answer of the operation.";
 
 /**
  * Renders the page of an operation.
@@ -24,21 +26,22 @@ export function operationView(described, host) {
   const { operation, root } = described;
   const { id, method, path, about } = operation;
   const context = { root, link: host.link };
+  const facts = factsOf(described, Boolean(host.catalogue.index.peek()?.is_for_outsiders));
   return html`
     <header>
       <h1 tabindex="-1">${id}</h1>
       <p class="lead">${prose(about.summary)}</p>
-      <p class="route"><b data-method=${method}>${method}</b><code>${path.split(/(\{\w+\})/).map((part, index) => (index % 2 ? html`<var>${part}</var>` : part))}</code></p>
+      <p class="route"><b data-method=${method}>${method}</b><code>${path.split(/(\{[^}]+\})/).map((part, index) => (index % 2 ? html`<var>${part}</var>` : part))}</code></p>
       ${about.deprecated ? deprecationNotice(about, host) : null}
       ${() => availabilityNote(rowOf(host, id))}
     </header>
     <div class="described">
-      <dl class="limits">${factsOf(about).map(({ title, value }) => html`<div><dt>${title}</dt><dd>${value}</dd></div>`)}</dl>
+      <dl class="limits">${facts.map(({ title, value }) => html`<div><dt>${title}</dt><dd>${value}</dd></div>`)}</dl>
       ${about.description ? html`<div class="prose">${paragraphs(about.description)}</div>` : null}
       ${inputSections(operation, { ...context, isInput: true })}
     </div>
     <div class="beside">${tryOut(described, host)}</div>
-    <div class="described">${resultSection(about, context)}${responseSection(about, context)}${errorSection(about, context)}</div>`;
+    <div class="described">${resultSection(about, context)}<section aria-label="Response">${responses(about, context)}</section>${errorSection(about, context)}</div>`;
 }
 
 /**
@@ -83,12 +86,17 @@ function inputSections(operation, context) {
       });
     return members.length > 0 && html`<section><h2>${title}</h2>${tree(members, context)}</section>`;
   });
-  const body = bodyOf(operation);
-  const foreign = foreignBodyOf(operation);
+  const format = bodyFormatOf(operation);
+  if (!format) return parameters;
+  const { kind, schema } = format;
+  const mediaTypes = Object.keys(operation.about.requestBody.content).join(", ");
   return [
     parameters,
-    foreign && html`<section><h2>Body <span>${foreign}</span></h2></section>`,
-    body && html`<section><h2>Body ${typeLabel(body, context)}</h2>${schemaView(body, context)}</section>`,
+    html`
+      <section>
+        <h2>Body ${typeLabel(schema, context)}${mediaTypes === "application/json" ? null : html`<span>${mediaTypes}</span>`}</h2>
+        ${kind === "file" ? html`<div class="prose">${paragraphs(schema.description)}</div>` : schemaView(schema, context)}
+      </section>`,
   ];
 }
 
@@ -106,21 +114,27 @@ function resultSection(about, context) {
 }
 
 /**
- * Renders the response to a successful request.
+ * Renders the responses to a successful request. A type that several of them have is explained at the first.
  * @param {any} about
  * @param {Context} context
  */
-function responseSection(about, context) {
-  const { status, mediaType, schema, description } = successOf(about, context.root);
-  const isJson = mediaType === "application/json";
-  const isTyped = schema !== undefined && (isJson || about["x-arsenal-stream"]);
-  const needsDescription = about["x-arsenal-stream"] || about["x-arsenal-long"];
-  return html`
-    <section aria-label="Response">
-      <h2>Response <b data-status="ok">${status}</b>${isTyped ? typeLabel(schema, context) : null}${isJson ? null : html`<span>${mediaType ?? "no content"}</span>`}</h2>
+function responses(about, context) {
+  const successes = successesOf(about, context.root);
+  const hasSpecialKind = about["x-arsenal-stream"] || about["x-arsenal-long"] || successes.length > 1;
+  const schemaTexts = successes.map(({ schema }) => JSON.stringify(schema));
+  return successes.map(({ status, mediaType, schema, description, headers, isFile, isRedirect }, index) => {
+    const isJson = mediaType === "application/json" && !isFile;
+    const isTyped = schema !== undefined && (isJson || about["x-arsenal-stream"]);
+    const isExplained = schemaTexts.indexOf(schemaTexts[index] ?? "") < index;
+    const needsDescription = hasSpecialKind || (!isTyped && description !== USUAL_DESCRIPTION);
+    const content = isRedirect ? "redirect" : isFile ? `file, ${mediaType}` : (mediaType ?? "no content");
+    return html`
+      <h2>Response <b data-status="ok">${status}</b>${isTyped ? typeLabel(schema, context) : null}${isJson ? null : html`<span>${content}</span>`}</h2>
       ${needsDescription ? html`<div class="prose">${paragraphs(description)}</div>` : null}
-      ${isTyped ? schemaView(schema, context) : null}
-    </section>`;
+      ${headers.length > 0 ? html`<p class="note faint">Headers</p>${tree(headers, context)}` : null}
+      ${isTyped && !isExplained && headers.length > 0 ? html`<p class="note faint">Body</p>` : null}
+      ${isTyped && !isExplained ? schemaView(schema, context) : null}`;
+  });
 }
 
 /**
@@ -148,10 +162,10 @@ function errorSection(about, context) {
   const own = allErrors.filter(({ isOwn }) => isOwn);
   const usual = allErrors.filter(({ isOwn }) => !isOwn);
   const rows = (/** @type {ReturnType<typeof errorsOf>} */ listedErrors) =>
-    html`<ul class="members codes">${listedErrors.map(({ status, code, text }) => html`<li><b data-status="failed">${status}</b><div>${code ? html`<code>${code}</code>` : null}<p class="prose">${prose(text)}</p></div></li>`)}</ul>`;
+    html`<ul class="members codes">${listedErrors.map(({ status, code, text, fields }) => html`<li><b data-status="failed">${status}</b><div>${code ? html`<code>${code}</code>` : null}<p class="prose">${prose(text)}</p>${fields && tree(membersOf(fields, context.root), context)}</div></li>`)}</ul>`;
   return html`
     <section aria-label="Errors">
-      <h2>Errors ${typeLabel({ $ref: "#/components/schemas/Problem" }, context)}</h2>
+      <h2>Errors ${typeLabel(allErrors[0]?.type ?? { $ref: "#/components/schemas/Problem" }, context)}</h2>
       ${own.length > 0 ? rows(own) : null}
       <details><summary>${many(usual.length, "general error")}</summary>${rows(usual)}</details>
     </section>`;

@@ -2,13 +2,15 @@
 import { problemOf } from "../http.js";
 import { mark, trouble } from "../notes.js";
 import { cell, computed, effect, html, onEnd, steady, untracked } from "../view.js";
+import { callerDialog } from "./caller-views.js";
 import { listView } from "./list.js";
 import { operationView, rowOf } from "./operation.js";
+import { overview } from "./overview.js";
 import { typeView } from "./type.js";
 
 /** @typedef {import("../http.js").Request} Request */
 /** @typedef {import("./form.js").Ending} Ending */
-/** @typedef {{ operation?: string | undefined, type?: string | undefined, with?: string | undefined, run?: string | undefined }} Place `with` is the input of the form, as JSON */
+/** @typedef {{ operation?: string | undefined, type?: string | undefined, overview?: string | undefined, with?: string | undefined, run?: string | undefined }} Place `with` is the input of the form, as JSON */
 /** @typedef {{ operation: string, values: Record<string, unknown>, isDry: boolean }} Sent */
 /**
  * @typedef {object} History the requests that forms have sent
@@ -19,6 +21,7 @@ import { typeView } from "./type.js";
 /**
  * @typedef {object} Host the page around the reference
  * @property {import("./catalogue.js").Catalogue} catalogue
+ * @property {import("./callers.js").Callers} callers
  * @property {string} address of the server, with a slash at its end
  * @property {import("../view.js").Cell<Place>} place
  * @property {(place: Place) => string} link
@@ -27,7 +30,7 @@ import { typeView } from "./type.js";
  * @property {(request: Request, options: import("../http.js").Options) => Promise<Response>} open returns the response unread
  * @property {((path: string, onEvent: (event: unknown) => void, onOver: (problem?: import("../http.js").Problem) => void, onFailure: (failure: import("../http.js").Failure) => void) => void)=} follow
  *   replaces `open` for a stream that has only a path, until the calling effect ends
- * @property {() => boolean} isSignedIn
+ * @property {() => boolean} isSignedIn true for an operator who has signed in
  * @property {((place: Place) => void)=} onOpen
  * @property {((access: any, path: string, method: string) => { why: string, view: () => unknown } | undefined)=} refusal why the form may not be sent now
  * @property {((path: string) => string | undefined)=} modeFor
@@ -45,8 +48,10 @@ export const referencePage = (host) =>
     const defaultOperation =
       index.operations.find(({ is_own, name }) => is_own || name === "cluster.status") ?? index.operations[0];
     const chosen = steady(() => {
-      const { operation = defaultOperation?.name, type } = host.place.value;
-      return /** @type {Place} */ (type === undefined ? { operation } : { type });
+      const { operation, type } = host.place.value;
+      if (type !== undefined) return /** @type {Place} */ ({ type });
+      if (operation === undefined && index.info) return { overview: "yes" };
+      return { operation: operation ?? defaultOperation?.name };
     });
     /** @type {HTMLElement | undefined} */
     let article;
@@ -75,6 +80,7 @@ export const referencePage = (host) =>
           () => host.catalogue.type(type),
           (root) => arrive(root ? typeView(type, root, host) : unknownNote("type", type)),
         );
+      if (chosen.value.overview) return html`${() => arrive(overview(host.catalogue.index.value ?? index, host))}`;
       if (operation === undefined) return html`<p class="empty">This program has no operations.</p>`;
       // An operation that goes away keeps its form: its node may only be restarting.
       let wasListed = false;
@@ -90,12 +96,13 @@ export const referencePage = (host) =>
       return html`${() => (isKnown.value ? view() : unknownNote("operation", operation))}`;
     };
     return html`
-      <section class="reference" data-chosen=${() => (host.place.value.operation ?? host.place.value.type) !== undefined} @click=${(/** @type {any} */ event) => (wasLinkClicked = Boolean(event.target.closest("a")))}>
+      <section class="reference" data-chosen=${() => (host.place.value.operation ?? host.place.value.type ?? host.place.value.overview) !== undefined} @click=${(/** @type {any} */ event) => (wasLinkClicked = Boolean(event.target.closest("a")))}>
         ${listView(host, chosen)}
         <article tabindex="-1" ref=${(/** @type {HTMLElement} */ element) => (article = element)}>
           <a class="to-list" href=${() => host.link({})}>‹ All operations</a>
           <div class="sheet">${content}</div>
         </article>
+        ${callerDialog(host)}
       </section>`;
   });
 

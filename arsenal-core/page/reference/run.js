@@ -4,7 +4,7 @@ import { Problem, problemOf } from "../http.js";
 import { mark, trouble } from "../notes.js";
 import { parseExactly, textOf } from "../shapes.js";
 import { cell, computed, html, onEnd, untracked } from "../view.js";
-import { valueView } from "./answer.js";
+import { troubleWithFields, valueView } from "./answer.js";
 
 /**
  * @typedef {{ id: string, state: string, elapsed_ms?: number, progress: { done?: number, total?: number, step?: string },
@@ -106,7 +106,7 @@ function endView({ state, elapsed_ms, result, error }, typed) {
   if (state === "lost") remark = ": it is unknown whether the operation ran";
   if (state === "cancelled" && result !== undefined) remark = ", with a partial result";
   const title = html`${mark(end?.markState ?? "plain", state)}<b>${end?.title}</b>${time}${remark}`;
-  const errorView = error && trouble(new Problem(error));
+  const errorView = error && troubleWithFields(new Problem(error));
   return result === undefined
     ? html`<header><p role="status">${title}</p></header>${errorView}`
     : valueView(result, typed, title, errorView);

@@ -39,23 +39,36 @@ files! {
     "host.js",
     "http.js",
     "icon.svg",
+    "inputs.js",
     "json-view.js",
     "notes.js",
     "reference/answer.js",
+    "reference/bodies.js",
+    "reference/caller-views.js",
+    "reference/callers.js",
     "reference/calls.js",
     "reference/catalogue.js",
+    "reference/channel.js",
     "reference/code.js",
     "reference/columns.js",
     "reference/describe.js",
+    "reference/download.js",
     "reference/facts.js",
+    "reference/form-address.js",
     "reference/form.js",
     "reference/list.js",
     "reference/literals.js",
+    "reference/oauth.js",
     "reference/operation.js",
+    "reference/overview.js",
     "reference/page.js",
+    "reference/program-calls.js",
     "reference/reference.css",
     "reference/run.js",
+    "reference/schemes.js",
     "reference/search.js",
+    "reference/sender.js",
+    "reference/shell-calls.js",
     "reference/stream.js",
     "reference/text.js",
     "reference/tree.js",
@@ -100,9 +113,21 @@ pub(super) fn index(registry: &Registry, added: &[Arc<DescribedOperation>]) -> V
         "has_cluster": !registry.is_standalone(),
         "has_swagger": cfg!(feature = "swagger"),
         "is_for_outsiders": registry.is_for_outsiders(),
+        "info": public_info(registry),
         "schemes": openapi::security_schemes(registry.schemes()),
         "operations": operations.iter().map(|operation| operation.row()).collect::<Value>(),
     })
+}
+
+/// Returns the head of the document for the public, which has only what the program itself says. Returns `None` if the program
+/// has neither a public nor a head, so that its page begins with an operation.
+fn public_info(registry: &Registry) -> Option<Value> {
+    if !registry.is_for_outsiders() && !registry.has_open_operations() && registry.head().is_none()
+    {
+        return None;
+    }
+    let mut frame = openapi::unfinished(&registry.for_outsiders().only(None));
+    frame.get_mut("info").map(Value::take)
 }
 
 #[cfg(test)]

@@ -5,6 +5,8 @@ import "../sign-on.test.mjs";
 import "../sign-on-habits.test.mjs";
 import "../forms.test.mjs";
 import "../docs.test.mjs";
+import "../public.test.mjs";
+import "../public-calls.test.mjs";
 import "../secrets.test.mjs";
 import "../experiments.test.mjs";
 import "../clusters.test.mjs";

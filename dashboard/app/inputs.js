@@ -1,0 +1,1 @@
+../../arsenal-core/page/inputs.js
