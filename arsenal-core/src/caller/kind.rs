@@ -44,6 +44,11 @@ impl CallerKind {
         }
     }
 
+    /// Returns the ways in which callers of this kind send their credentials.
+    pub const fn schemes(&self) -> &'static [Scheme] {
+        self.schemes
+    }
+
     /// Returns the name of the type without its modules.
     pub(crate) fn name(&self) -> &'static str {
         short_name((self.type_path)())
