@@ -5,10 +5,10 @@ use std::{fmt, time::Duration};
 use bytes::Bytes;
 use futures_util::{Stream, TryStreamExt as _};
 use http::{
-    HeaderName, HeaderValue,
-    header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE},
+    HeaderMap, HeaderName, HeaderValue,
+    header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, COOKIE},
 };
-use reqwest::Response;
+use reqwest::{RequestBuilder, Response};
 use serde::de::DeserializeOwned;
 
 use crate::{
@@ -24,6 +24,13 @@ const ANSWER_MAX: Duration = Duration::from_secs(70);
 /// account of a timeout arrives.
 const MARGIN: Duration = Duration::from_secs(1);
 
+/// The header `Accept` for any answer. A program whose errors have a shape of their own sends problem documents only to a
+/// client that names them.
+pub(crate) const ACCEPT_ANY: &str = "*/*, application/problem+json";
+
+/// The header `Accept` for a stream of events.
+const ACCEPT_EVENTS: &str = "text/event-stream, application/problem+json";
+
 /// A client of one server. Cloning it is cheap, and clones share their connections.
 ///
 /// Proxies come from the environment (`HTTPS_PROXY`, `NO_PROXY`, …), trusted authorities from the
@@ -32,7 +39,8 @@ const MARGIN: Duration = Duration::from_secs(1);
 pub struct Client {
     http: reqwest::Client,
     server: String,
-    token: Option<HeaderValue>,
+    /// The headers with the token, or with the credentials of a caller.
+    credentials: HeaderMap,
     mode: Option<HeaderValue>,
     cluster: Option<String>,
     trace: Option<String>,
@@ -58,7 +66,8 @@ impl Client {
     pub fn with_authorities(server: &str, certificates: &[u8]) -> Result<Self, Error> {
         let server = address(server)?;
         let http = transport::client(&server, certificates)?;
-        Ok(Self { http, server, token: None, mode: None, cluster: None, trace: None })
+        let credentials = HeaderMap::new();
+        Ok(Self { http, server, credentials, mode: None, cluster: None, trace: None })
     }
 
     /// Sets the bearer token.
@@ -74,7 +83,20 @@ impl Client {
                 ))
             })?;
         value.set_sensitive(true);
-        self.token = Some(value);
+        self.credentials.insert(AUTHORIZATION, value);
+        Ok(self)
+    }
+
+    /// Sets a header with the credentials of a caller of the program, such as `Authorization: Token …`, `X-Api-Key: …` or
+    /// `Cookie: session=…`. All requests have it, also those that follow or cancel a run.
+    ///
+    /// # Errors
+    ///
+    /// The name or the value has characters that cannot be sent.
+    pub fn with_credential(mut self, header: &str, value: &str) -> Result<Self, Error> {
+        let (name, mut value) = header_of(header, value)?;
+        value.set_sensitive(true);
+        self.credentials.insert(name, value);
         Ok(self)
     }
 
@@ -148,7 +170,7 @@ impl Client {
     ///
     /// See [`Error`].
     pub async fn bytes(&self, request: &Request) -> Result<Answer<Bytes>, Error> {
-        let response = self.respond(request, "*/*", true).await?;
+        let response = self.respond(request, ACCEPT_ANY, true).await?;
         let about = About::read(response.status().as_u16(), response.headers());
         let value = response.bytes().await.map_err(|error| self.failed(&error))?;
         if about.status < 300 || about.status == 304 {
@@ -166,7 +188,7 @@ impl Client {
         &self,
         request: &Request,
     ) -> Result<Answer<impl Stream<Item = Result<Bytes, Error>> + use<>>, Error> {
-        let response = self.respond(request, "*/*", false).await?;
+        let response = self.respond(request, ACCEPT_ANY, false).await?;
         let about = About::read(response.status().as_u16(), response.headers());
         if about.status >= 300 {
             let body = response.bytes().await.map_err(|error| self.failed(&error))?;
@@ -183,7 +205,7 @@ impl Client {
     ///
     /// See [`Error`].
     pub async fn events(&self, request: &Request) -> Result<Answer<Events>, Error> {
-        let response = self.respond(request, "text/event-stream", false).await?;
+        let response = self.respond(request, ACCEPT_EVENTS, false).await?;
         let about = About::read(response.status().as_u16(), response.headers());
         if about.status >= 300 {
             let body = response.bytes().await.map_err(|error| self.failed(&error))?;
@@ -198,14 +220,24 @@ impl Client {
         accept: &'static str,
         ends: bool,
     ) -> Result<Response, Error> {
+        let mut sent = self.prepare(request, accept)?;
+        if ends {
+            sent = sent.timeout(time_limit(request).unwrap_or(ANSWER_MAX));
+        }
+        sent.send().await.map_err(|error| self.failed(&error))
+    }
+
+    /// Returns a request with its address, its headers and its body, and without a time limit.
+    pub(crate) fn prepare(
+        &self,
+        request: &Request,
+        accept: &'static str,
+    ) -> Result<RequestBuilder, Error> {
         if request.path.split('/').any(|segment| UNSENDABLE.contains(&segment)) {
             return Err(Error::Unusable(String::from("`.` and `..` cannot be part of a path")));
         }
         let url = format!("{}{}", self.server, request.path_and_query());
         let mut sent = self.http.request(request.method.clone(), url).header(ACCEPT, accept);
-        if let Some(token) = &self.token {
-            sent = sent.header(AUTHORIZATION, token);
-        }
         if let Some(mode) = &self.mode {
             sent = sent.header("arsenal-mode", mode);
         }
@@ -215,12 +247,7 @@ impl Client {
         if let Some(trace) = &self.trace {
             sent = sent.header("traceparent", trace);
         }
-        for (name, value) in &request.headers {
-            let name = HeaderName::from_bytes(name.as_bytes());
-            let name = name.map_err(|error| Error::Unusable(format!("a header: {error}")))?;
-            // A header may hold any text but line breaks.
-            let value = HeaderValue::from_bytes(value.as_bytes())
-                .map_err(|error| Error::Unusable(format!("the header {name}: {error}")))?;
+        for (name, value) in &self.headers_of(request)? {
             sent = sent.header(name, value);
         }
         sent = match &request.body {
@@ -233,13 +260,28 @@ impl Client {
         if let Some(timeout) = request.timeout {
             sent = sent.header("arsenal-deadline-ms", timeout.as_millis().max(1).to_string());
         }
-        if ends {
-            sent = sent.timeout(request.timeout.map_or(ANSWER_MAX, |timeout| timeout + MARGIN));
-        }
-        sent.send().await.map_err(|error| self.failed(&error))
+        Ok(sent)
     }
 
-    fn failed(&self, error: &reqwest::Error) -> Error {
+    /// Returns the credentials and the headers of a request. All cookies are in one header, as HTTP/1.1 demands.
+    fn headers_of(&self, request: &Request) -> Result<HeaderMap, Error> {
+        let mut headers = self.credentials.clone();
+        for (name, value) in &request.headers {
+            let (name, value) = header_of(name, value)?;
+            headers.append(name, value);
+        }
+        let cookies: Vec<&[u8]> =
+            headers.get_all(COOKIE).iter().map(HeaderValue::as_bytes).collect();
+        if cookies.len() > 1 {
+            let mut joined = HeaderValue::from_bytes(&cookies.join(b"; ".as_slice()))
+                .map_err(|error| Error::Unusable(format!("the cookies: {error}")))?;
+            joined.set_sensitive(true);
+            headers.insert(COOKIE, joined);
+        }
+        Ok(headers)
+    }
+
+    pub(crate) fn failed(&self, error: &reqwest::Error) -> Error {
         let (server, reason) = (self.server.clone(), reason(error));
         if error.is_connect() {
             Error::Unreachable { server, reason }
@@ -250,7 +292,7 @@ impl Client {
         }
     }
 
-    fn refused(&self, about: &About, body: &[u8]) -> Error {
+    pub(crate) fn refused(&self, about: &About, body: &[u8]) -> Error {
         let is_problem = about.media_type.starts_with("application/problem+json");
         match serde_json::from_slice::<Problem>(body) {
             Ok(problem) if is_problem => Error::Problem(Box::new(problem)),
@@ -265,6 +307,20 @@ impl Client {
             }
         }
     }
+}
+
+/// Returns the time after which the client gives a request up, if the request has a timeout.
+pub(crate) fn time_limit(request: &Request) -> Option<Duration> {
+    request.timeout.map(|timeout| timeout + MARGIN)
+}
+
+/// Parses a header. Its value may hold any text but line breaks, and no error quotes it.
+fn header_of(name: &str, value: &str) -> Result<(HeaderName, HeaderValue), Error> {
+    let name = HeaderName::from_bytes(name.as_bytes())
+        .map_err(|error| Error::Unusable(format!("a header: {error}")))?;
+    let value = HeaderValue::from_bytes(value.as_bytes())
+        .map_err(|error| Error::Unusable(format!("the header {name}: {error}")))?;
+    Ok((name, value))
 }
 
 impl fmt::Debug for Client {
@@ -317,6 +373,17 @@ mod tests {
             assert_eq!(refusal.is_none(), cfg!(feature = "tls"));
             assert!(refusal.is_none_or(|text| text.contains("the feature `tls`")));
         }
+    }
+
+    #[test]
+    fn a_request_asks_for_problems_and_has_one_line_of_cookies() {
+        let client = Client::new("http://127.0.0.1:4000").unwrap();
+        let client = client.with_credential("Cookie", "session=s").unwrap();
+        let request = Request::get("/").header("cookie", "theme=dark");
+        let sent = client.prepare(&request, ACCEPT_ANY).unwrap().build().unwrap();
+        let cookies: Vec<_> = sent.headers().get_all(COOKIE).iter().collect();
+        assert_eq!(cookies, ["session=s; theme=dark"]);
+        assert_eq!(sent.headers()[ACCEPT], "*/*, application/problem+json");
     }
 
     #[test]

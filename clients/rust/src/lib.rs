@@ -37,7 +37,8 @@
 //! # }
 //! ```
 //!
-//! A long operation answers with a [`Run`], which [`Client::follow`] follows to its end.
+//! A long operation answers with a [`Run`], which [`Client::follow`] follows to its end. [`Client::send`] returns an answer
+//! with its headers, for files and redirects. [`Client::with_credential`] signs in as a caller of your program.
 
 mod answer;
 #[cfg(feature = "operations")]
@@ -58,6 +59,7 @@ mod gathered;
 mod generated;
 #[cfg(feature = "operations")]
 mod prelude;
+mod raw;
 mod request;
 mod run;
 #[doc(hidden)]
@@ -76,6 +78,7 @@ pub use client::{Client, address};
 pub use error::{Error, NodeFailure, Problem, Violation};
 pub use events::{Event, Events};
 pub use gathered::{FromNode, Gathered, NodeCount, Page};
+pub use raw::{RawAnswer, StreamedBody};
 pub use request::{Method, Request};
 pub use run::{Run, RunProgress, RunStatus};
 pub use transport::is_loopback;

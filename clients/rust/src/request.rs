@@ -50,11 +50,12 @@ impl Request {
         Self::new(Method::GET, template)
     }
 
-    /// Sets a value of the path template.
+    /// Sets a value of the path template. The value of a wildcard, `{*name}`, keeps its slashes.
     #[must_use]
     pub fn path(mut self, name: &str, value: impl Display) -> Self {
         let segment = utf8_percent_encode(&value.to_string(), SEGMENT).to_string();
         self.path = self.path.replace(&format!("{{{name}}}"), &segment);
+        self.path = self.path.replace(&format!("{{*{name}}}"), &segment.replace("%2F", "/"));
         self
     }
 
@@ -92,6 +93,12 @@ impl Request {
         self.json(serde_json::to_value(body).unwrap_or_default())
     }
 
+    /// Sets the body to a form without files. A list has the same name several times.
+    #[must_use]
+    pub fn form(self, fields: &[(String, String)]) -> Self {
+        self.raw("application/x-www-form-urlencoded", urlencoded(fields).into_bytes())
+    }
+
     /// Sets a body that is not JSON.
     #[must_use]
     pub fn raw(mut self, media_type: impl Into<String>, bytes: Vec<u8>) -> Self {
@@ -120,17 +127,11 @@ impl Request {
 
     /// Returns the path with the query, as it is sent.
     pub fn path_and_query(&self) -> String {
-        let encoded = |text: &str| utf8_percent_encode(text, SEGMENT).to_string();
-        let pairs: Vec<_> = self
-            .query
-            .iter()
-            .map(|(name, value)| format!("{}={}", encoded(name), encoded(value)))
-            .collect();
         let mark = if self.path.contains('?') { '&' } else { '?' };
-        if pairs.is_empty() {
+        if self.query.is_empty() {
             self.path.clone()
         } else {
-            format!("{}{mark}{}", self.path, pairs.join("&"))
+            format!("{}{mark}{}", self.path, urlencoded(&self.query))
         }
     }
 
@@ -155,6 +156,14 @@ impl Request {
     }
 }
 
+/// Returns names and values as a query or a form has them.
+fn urlencoded(fields: &[(String, String)]) -> String {
+    let pair = |(name, value): &(String, String)| {
+        format!("{}={}", utf8_percent_encode(name, SEGMENT), utf8_percent_encode(value, SEGMENT))
+    };
+    fields.iter().map(pair).collect::<Vec<_>>().join("&")
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -170,6 +179,12 @@ mod tests {
             .query("between", "ä+");
         let expected = "/nodes/a%2Fb%20%3F%23%25/@x:1?between=a%26b%3Dc&between=%C3%A4%2B";
         assert_eq!(request.path_and_query(), expected);
+    }
+
+    #[test]
+    fn a_wildcard_keeps_only_its_slashes() {
+        let request = Request::get("/files/{*path}").path("path", "a b/%2F?.txt");
+        assert_eq!(request.path_and_query(), "/files/a%20b/%252F%3F.txt");
     }
 
     #[test]
