@@ -10,11 +10,14 @@ use crate::{
 };
 
 /// The variables that commands read.
-const VARIABLES: [(&str, &str); 7] = [
+const VARIABLES: [(&str, &str); 10] = [
     ("ARSENAL_SERVER", "The address of a server or of a proxy"),
     ("ARSENAL_CONTEXT", "The name of a saved server"),
     ("ARSENAL_TOKEN", "The token"),
     ("ARSENAL_TOKEN_FILE", "A file with the token"),
+    ("ARSENAL_CREDENTIAL", "The token, key or USER:PASSWORD of a caller of the program"),
+    ("ARSENAL_CREDENTIAL_FILE", "A file with that credential"),
+    ("ARSENAL_SCHEME", "The scheme by which that credential is sent"),
     ("ARSENAL_CA_FILE", "A file with certificates of authorities that are trusted, too"),
     ("ARSENAL_OUTPUT", "The format of results: table, wide, json, jsonl, yaml or name"),
     ("PAGER, NO_COLOR, HTTPS_PROXY, NO_PROXY", "As for other programs"),

@@ -60,7 +60,10 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
     let code = match chosen(program, &catalogue, &matches) {
         Some((operation, matches)) => {
             let running = commands::run_operation(program, &catalogue, operation, matches);
-            let done = runtime.block_on(running).map_err(explain);
+            let done = runtime.block_on(running);
+            // An open operation asks for no token of Arsenal.
+            let done =
+                if operation.callers().audience.is_open() { done } else { done.map_err(explain) };
             let format = matches.try_get_one::<Format>("output").ok().flatten();
             let is_json = matches!(format, Some(Format::Json | Format::Jsonl));
             ended(program, &done, Some(operation), is_json)
@@ -195,15 +198,14 @@ fn own(
     if let Some(done) = commands::cluster::run(matches, runtime) {
         return done;
     }
-    #[cfg(feature = "sso")]
     if let Ok(command) = commands::login::LoginCommand::from_arg_matches(matches) {
-        return runtime.block_on(unless_interrupted(command.run()));
+        return runtime.block_on(command.run(program));
     }
     let command = OwnCommand::from_arg_matches(matches);
     let text = match command.map_err(|error| Failure::usage(error.to_string()))? {
         OwnCommand::Context(command) => commands::run_context(command)?,
         OwnCommand::Api(flags) => {
-            return runtime.block_on(unless_interrupted(commands::run_api(flags)));
+            return runtime.block_on(unless_interrupted(commands::run_api(catalogue, flags)));
         }
         OwnCommand::Completions { shell } => shell::script(program, &shell)?,
         OwnCommand::Man => manual::page(&with_own(program), catalogue),

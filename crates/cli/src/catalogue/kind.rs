@@ -11,6 +11,9 @@ use serde_json::Value;
 /// The number of levels of nested objects that are described. Deeper levels take any JSON.
 const DEPTH_MAX: u8 = 4;
 
+/// The extension of a file that a request carries.
+const UPLOAD: &str = "x-arsenal-upload";
+
 /// The kind of values that a parameter takes.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Kind {
@@ -30,6 +33,8 @@ pub(crate) enum Kind {
     Word,
     /// One of these texts.
     Choice(Vec<String>),
+    /// A file, which the user names by its path.
+    File,
     /// A list.
     List(Box<Self>),
     /// An object: the kinds of its named fields, and the kind of any further field if such fields are described.
@@ -45,6 +50,9 @@ impl Kind {
     /// Returns the kind of a schema, as far as `depth` levels of it tell.
     fn within(schema: SchemaNode<'_>, depth: u8) -> Self {
         let Some(schema) = schema.resolved() else { return Self::Any };
+        if schema.keyword(UPLOAD).is_some() {
+            return Self::File;
+        }
         if depth == 0 {
             return Self::Any;
         }
@@ -73,6 +81,11 @@ impl Kind {
             }
             _ => Self::Any,
         }
+    }
+
+    /// Returns true for a file, and for a list of files.
+    pub(crate) fn has_files(&self) -> bool {
+        if let Self::List(item) = self { **item == Self::File } else { *self == Self::File }
     }
 
     /// Returns true if no value contains a comma, so that a list can be written with commas.

@@ -2,6 +2,7 @@
 
 use arsenal_core::{
     duration::milliseconds,
+    effect::Effect,
     openapi::{input_schema, output_schema},
     registry::Registry,
     spec::{Location, OperationSpec},
@@ -10,8 +11,9 @@ use serde_json::{Map, Value};
 
 use super::{
     answer::AnswerSchema,
-    operation::{Details, Parameter, Place, with_flags},
-    schema,
+    callers::Callers,
+    operation::{BodyFormats, Details, Parameter, Place, with_flags},
+    responses, schema,
 };
 
 /// Returns everything about the operation but its name and summary.
@@ -21,15 +23,19 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
     let object = |name: &str| input.get(name).and_then(Value::as_object).unwrap_or(&none);
     let properties = object("properties");
     let definitions = object("$defs");
+    let supplement = spec.supplement();
+    let formats = supplement.body_formats;
     let parameters = spec.parameters.iter().flat_map(|parameter| {
         let schema = properties.get(parameter.name).unwrap_or(&Value::Null);
         let is_required = parameter.is_required();
         let place = match parameter.location {
             Location::Path => Place::Path,
             Location::Query => Place::Query,
+            Location::Header if parameter.is_cookie() => Place::Cookie,
             Location::Header => Place::Header,
             Location::Body => Place::Field,
             Location::RawBody => Place::Raw,
+            Location::WholeBody if formats.upload => Place::Raw,
             Location::WholeBody => {
                 return schema::of_body(schema, definitions, is_required);
             }
@@ -37,10 +43,11 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
         vec![Parameter {
             place,
             is_required,
-            media_type: parameter.media_type.map(str::to_owned),
+            media_type: parameter.media_type.filter(|_| place == Place::Raw).map(str::to_owned),
             ..schema::parameter(parameter.name, schema, definitions)
         }]
     });
+    let callers = Callers::linked(spec);
     Details {
         description: spec.description.to_owned(),
         method: spec.method.as_str().to_owned(),
@@ -55,7 +62,15 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
         is_long: spec.is_long(),
         has_cluster: Registry::linked().any(|spec| spec.name == "cluster.status"),
         answer: answer(spec),
-        parameters: with_flags(parameters.collect()),
+        parameters: with_flags(parameters.collect(), &callers),
+        callers,
+        declared_effect: supplement.effect.map(Effect::as_str).unwrap_or_default().to_owned(),
+        body_formats: BodyFormats {
+            json: formats.json,
+            form: formats.form,
+            multipart: formats.multipart,
+        },
+        responses: responses::linked(spec),
     }
 }
 

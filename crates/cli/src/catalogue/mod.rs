@@ -3,25 +3,33 @@
 
 mod answer;
 mod cache;
+mod callers;
 mod document;
 mod kind;
 mod linked;
 mod operation;
+mod responses;
 mod schema;
 
 use std::collections::BTreeMap;
 
-use arsenal_core::{lean::CollectInserting as _, registry::Registry};
+use arsenal_core::{lean::CollectInserting as _, path_template, registry::Registry};
 
 pub(crate) use answer::{is_document, is_file};
 pub(crate) use cache::{Cache, now};
+pub(crate) use callers::{Audience, Callers, Carrier, Scheme};
 pub(crate) use kind::Kind;
+#[cfg(test)]
+pub(crate) use operation::BodyFormats;
 pub(crate) use operation::{Details, Operation, Parameter, Place};
+pub(crate) use responses::{NO_CONTENT, Response, is_json, is_redirect, is_text};
 
 /// The operations that can be called, by tag and verb.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Catalogue {
     operations: BTreeMap<String, Operation>,
+    /// True if the server has shown only what the public may call, so that it may have more.
+    is_public_view: bool,
 }
 
 impl Catalogue {
@@ -29,7 +37,7 @@ impl Catalogue {
     pub(crate) fn linked() -> Self {
         let shown = Registry::linked().filter(|spec| !spec.is_internal);
         let named = shown.map(|spec| (spec.name.to_owned(), Operation::linked(spec)));
-        Self { operations: named.collect_inserting() }
+        Self { operations: named.collect_inserting(), is_public_view: false }
     }
 
     /// Returns the operations of the committed OpenAPI document.
@@ -47,12 +55,63 @@ impl Catalogue {
         if served.is_empty() {
             return self;
         }
+        self.is_public_view = served
+            .iter()
+            .all(|operation| operation.details().callers.audience != Audience::Operators);
         for operation in self.operations.values_mut() {
             operation.is_missing_there = true;
         }
         let named = served.into_iter().map(|operation| (operation.name.clone(), operation));
         self.operations.extend(named);
         self
+    }
+
+    /// Returns true if the server has shown only what the public may call.
+    pub(crate) const fn is_public_view(&self) -> bool {
+        self.is_public_view
+    }
+
+    /// Returns the schemes of each operation of the server that identifies its callers. Those of one operation are the ways
+    /// of one kind of caller.
+    pub(crate) fn schemes_by_caller(&self) -> Vec<Vec<Scheme>> {
+        let mut kinds = Vec::new();
+        for operation in self.operations.values().filter(|operation| !operation.is_missing_there) {
+            let Callers { audience, schemes, .. } = operation.callers().into_owned();
+            if audience.is_open() && !schemes.is_empty() && !kinds.contains(&schemes) {
+                kinds.push(schemes);
+            }
+        }
+        kinds
+    }
+
+    /// Returns all schemes of the server's callers, each once.
+    pub(crate) fn schemes(&self) -> Vec<Scheme> {
+        let mut schemes = Vec::new();
+        for scheme in self.schemes_by_caller().into_iter().flatten() {
+            if !schemes.contains(&scheme) {
+                schemes.push(scheme);
+            }
+        }
+        schemes
+    }
+
+    /// Returns the operation that gets a request.
+    pub(crate) fn routed(&self, method: &str, path: &str) -> Option<&Operation> {
+        let routes = self.operations.values().flat_map(|operation| {
+            operation.templates(method).into_iter().map(move |template| (template, operation))
+        });
+        let matching = routes.filter(|(template, _)| path_template::matches(template, path));
+        let (_, operation) =
+            matching.min_by_key(|(template, _)| path_template::precedence(template))?;
+        Some(operation)
+    }
+
+    /// Returns true if a path that was meant for an operation leads to another one, whose template is more specific.
+    pub(crate) fn diverts(&self, details: &Details, path: &str) -> bool {
+        let routed = self.routed(&details.method, path);
+        routed.is_some_and(|routed| {
+            !routed.templates(&details.method).contains(&details.path.as_str())
+        })
     }
 
     /// Returns the operations of each tag.
@@ -103,5 +162,26 @@ mod tests {
         let values = ["all", "old", "new", "mine", "{name}"];
         let hidden = values.map(|value| catalogue.hides(&details, "{name}", value));
         assert_eq!(hidden, [true, true, false, false, false]);
+    }
+
+    #[test]
+    fn the_document_of_a_contract_has_the_names_and_paths_of_the_program() {
+        let wildcard =
+            json!({ "name": "path", "in": "path", "schema": {}, "x-arsenal-wildcard": true });
+        let served = document::operations(json!({
+            "x-arsenal-base-path": "/api",
+            "paths": { "/files/{path}": { "post": {
+                "operationId": "FindFile",
+                "x-arsenal-name": "file.find",
+                "x-arsenal-audience": "public",
+                "x-arsenal-effect": "reads",
+                "parameters": [wildcard],
+            } } },
+        }));
+        let catalogue = Catalogue::default().overlaid(served);
+        let found = catalogue.routed("POST", "/api/files/a/b").unwrap();
+        assert_eq!(found.name, "file.find");
+        assert_eq!(found.details().path, "/api/files/{*path}");
+        assert!(found.details().is_repeatable() && catalogue.is_public_view());
     }
 }

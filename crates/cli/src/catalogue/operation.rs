@@ -6,7 +6,7 @@ use arsenal_core::{effect::Effect, registry::Registry, spec::OperationSpec};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{answer::AnswerSchema, kind::Kind, linked};
+use super::{answer::AnswerSchema, callers::Callers, kind::Kind, linked, responses::Response};
 
 /// An operation that can be called.
 #[derive(Clone, Debug)]
@@ -44,8 +44,16 @@ pub(crate) struct Details {
     /// Further path templates.
     #[serde(default)]
     pub aliases: Vec<String>,
-    /// The role that a caller needs.
+    /// The role that an operator needs. It says nothing about an open operation.
     pub access: String,
+    /// Those who may call the operation, and how.
+    pub callers: Callers,
+    /// The effect that the operation declares; empty if it follows from the method and the role.
+    pub declared_effect: String,
+    /// The encodings in which the operation takes the fields of its body.
+    pub body_formats: BodyFormats,
+    /// The responses of a success; none if the operation returns a plain value, a run or events.
+    pub responses: Vec<Response>,
     /// The time limit in ms.
     pub timeout_ms: u64,
     /// The size limit of the body; absent if the server does not tell it.
@@ -65,6 +73,23 @@ pub(crate) struct Details {
     pub answer: AnswerSchema,
     /// The parameters.
     pub parameters: Vec<Parameter>,
+}
+
+/// The encodings in which an operation takes the fields of its body.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct BodyFormats {
+    /// `application/json`.
+    pub json: bool,
+    /// `application/x-www-form-urlencoded`.
+    pub form: bool,
+    /// `multipart/form-data`.
+    pub multipart: bool,
+}
+
+impl Default for BodyFormats {
+    fn default() -> Self {
+        Self { json: true, form: false, multipart: false }
+    }
 }
 
 /// A parameter of an operation.
@@ -109,7 +134,9 @@ pub(crate) enum Place {
     Query,
     /// A header.
     Header,
-    /// A field of the JSON body.
+    /// A cookie.
+    Cookie,
+    /// A field of the body.
     Field,
     /// The whole JSON body, which is no object with known fields.
     Body,
@@ -118,21 +145,40 @@ pub(crate) enum Place {
 }
 
 /// Gives each parameter a flag of its own.
-pub(super) fn with_flags(mut parameters: Vec<Parameter>) -> Vec<Parameter> {
+pub(super) fn with_flags(mut parameters: Vec<Parameter>, callers: &Callers) -> Vec<Parameter> {
     let mut taken: Vec<String> = vec![String::from("help")];
     for parameter in &mut parameters {
-        let flag = parameter.name.replace('_', "-").to_ascii_lowercase();
+        // Scripts rely on `--covertext` for `coverText` in the operations that could always be written.
+        let name = if callers.audience.is_open() {
+            with_words_apart(&parameter.name)
+        } else {
+            parameter.name.clone()
+        };
+        let flag = name.replace('_', "-").to_ascii_lowercase();
         let place = match parameter.place {
             // Parameters in the path have no flag.
             Place::Path => continue,
             Place::Query => "query",
             Place::Header => "header",
+            Place::Cookie => "cookie",
             Place::Field | Place::Body | Place::Raw => "body",
         };
         parameter.flag = if taken.contains(&flag) { format!("{place}-{flag}") } else { flag };
         taken.push(parameter.flag.clone());
     }
     parameters
+}
+
+/// Puts a hyphen before each capital that follows a small letter.
+fn with_words_apart(name: &str) -> String {
+    let mut apart = String::new();
+    for letter in name.chars() {
+        if letter.is_ascii_uppercase() && apart.ends_with(|last: char| last.is_ascii_lowercase()) {
+            apart.push('-');
+        }
+        apart.push(letter);
+    }
+    apart
 }
 
 impl Operation {
@@ -156,6 +202,14 @@ impl Operation {
         match &self.details {
             Source::Linked(spec) => Cow::Owned(linked::details(spec)),
             Source::Served(details) => Cow::Borrowed(details),
+        }
+    }
+
+    /// Returns the callers of the operation, without computing its schemas.
+    pub(crate) fn callers(&self) -> Cow<'_, Callers> {
+        match &self.details {
+            Source::Linked(spec) => Cow::Owned(Callers::linked(spec)),
+            Source::Served(details) => Cow::Borrowed(&details.callers),
         }
     }
 
@@ -195,12 +249,36 @@ impl Operation {
 impl Details {
     /// Returns the effect of the operation.
     pub(crate) fn effect(&self) -> Effect {
-        Effect::of(&self.method, &self.access)
+        Effect::parse(&self.declared_effect)
+            .unwrap_or_else(|| Effect::of(&self.method, &self.access))
     }
 
-    /// Returns true if the operation only reads, and answers at once.
+    /// Returns true if the operation only reads, and answers at once with something to print.
     pub(crate) fn is_repeatable(&self) -> bool {
-        self.effect() == Effect::Reads && !self.is_stream && !self.is_long
+        self.effect() == Effect::Reads
+            && !self.is_stream
+            && !self.is_long
+            && !self.may_return_file()
+    }
+
+    /// Returns true if an answer may be a file, which is saved.
+    pub(crate) fn may_return_file(&self) -> bool {
+        self.responses.iter().any(Response::may_be_file)
+    }
+
+    /// Returns true if `--save` can save an answer: it is a file or a text.
+    pub(crate) fn has_raw_answer(&self) -> bool {
+        self.responses.iter().any(Response::has_raw_body)
+    }
+
+    /// Returns the response that the operation declares for a status.
+    pub(crate) fn response(&self, status: u16) -> Option<&Response> {
+        self.responses.iter().find(|response| response.status == status)
+    }
+
+    /// Returns the first parameter in this part of the request.
+    pub(crate) fn parameter_at(&self, place: Place) -> Option<&Parameter> {
+        self.parameters.iter().find(|parameter| parameter.place == place)
     }
 
     /// Returns true if a request has a body.
@@ -211,9 +289,8 @@ impl Details {
 
     /// Returns the list in the body that may be sent in batches.
     pub(crate) fn batched(&self) -> Option<&Parameter> {
-        self.parameters
-            .iter()
-            .find(|parameter| parameter.place == Place::Field && !parameter.batch_key.is_empty())
+        let mut fields = self.parameters.iter().filter(|parameter| parameter.place == Place::Field);
+        fields.find(|field| self.body_formats.json && !field.batch_key.is_empty())
     }
 
     /// Returns the largest body that the operation takes.
@@ -242,7 +319,16 @@ mod tests {
             parameter("X-Trace", Place::Header),
             parameter("help", Place::Query),
         ];
-        let flags: Vec<String> = with_flags(all.to_vec()).into_iter().map(|one| one.flag).collect();
+        let flags: Vec<String> =
+            with_flags(all.to_vec(), &Callers::default()).into_iter().map(|one| one.flag).collect();
         assert_eq!(flags, ["", "name", "body-name", "x-trace", "query-help"]);
+    }
+
+    #[test]
+    fn the_words_of_a_name_in_camel_case_are_parted() {
+        assert_eq!(
+            ["coverText", "ETag", "userID"].map(with_words_apart),
+            ["cover-Text", "ETag", "user-ID"]
+        );
     }
 }

@@ -1,12 +1,19 @@
 //! `api`: any request, with the credentials of the command line.
 
-use arsenal_client::{Client, Method, Request};
+use std::io::{self, IsTerminal as _};
+
+use arsenal_client::{Client, Method, RawAnswer, Request};
 use clap::Args;
-use futures_util::TryStreamExt as _;
+use http::header::LOCATION;
 use serde_json::{Map, Value};
 
-use super::values;
-use crate::{catalogue::Kind, error::Failure, output::write_bytes, settings::ServerFlags};
+use super::{connect::Route, receive::header_text, values};
+use crate::{
+    catalogue::{Cache, Callers, Catalogue, Kind, is_redirect, is_text},
+    error::Failure,
+    output::{say, write_bytes},
+    settings::{CallerFlags, CallerSettings, Given, ServerFlags},
+};
 
 /// Any request, with the credentials of the command line.
 #[derive(Clone, Debug, Args)]
@@ -25,6 +32,8 @@ pub(crate) struct ApiFlags {
     #[arg(long, value_name = "NAME")]
     cluster: Option<String>,
     #[command(flatten)]
+    caller: CallerFlags,
+    #[command(flatten)]
     server: ServerFlags,
 }
 
@@ -33,7 +42,7 @@ pub(crate) struct ApiFlags {
 /// # Errors
 ///
 /// See [`Failure`].
-pub(crate) async fn run(flags: ApiFlags) -> Result<(), Failure> {
+pub(crate) async fn run(catalogue: &Catalogue, flags: ApiFlags) -> Result<(), Failure> {
     let method = flags.method.to_ascii_uppercase();
     let method = Method::from_bytes(method.as_bytes())
         .map_err(|_invalid| Failure::usage(format!("`{}` is not a method", flags.method)))?;
@@ -54,9 +63,83 @@ pub(crate) async fn run(flags: ApiFlags) -> Result<(), Failure> {
         request = request.header(name, value.trim());
     }
     let request = if body.is_empty() { request } else { request.json(Value::Object(body)) };
-    let client = flags.cluster.iter().fold(flags.server.client()?, Client::with_cluster);
-    let mut answer = std::pin::pin!(client.chunks(&request).await?.value);
-    while let Some(chunk) = answer.try_next().await? {
+    let client = client_for(&request, catalogue, &flags).await?;
+    print(client.send(&request).await?).await
+}
+
+/// Returns a client with the credentials that the operation of a request takes. A request for no operation has Arsenal's token,
+/// unless a flag asks for the credential of a caller.
+async fn client_for(
+    request: &Request,
+    known: &Catalogue,
+    flags: &ApiFlags,
+) -> Result<Client, Failure> {
+    let address = request.path_and_query();
+    let path = address.split('?').next().unwrap_or_default();
+    let method = request.method().as_str();
+    let mut catalogue = known;
+    let current;
+    if known.routed(method, path).is_none() && flags.cluster.is_none() {
+        let client = flags.server.client()?;
+        current =
+            Catalogue::linked().overlaid(Cache::of_client(&client).refreshed(&client, false).await);
+        catalogue = &current;
+    }
+    let has_caller_flags = flags.caller != CallerFlags::default();
+    let callers = match catalogue.routed(method, path) {
+        Some(operation) => operation.callers().into_owned(),
+        None if has_caller_flags => Callers::of_own_route(catalogue.schemes()),
+        None => Callers::default(),
+    };
+    if has_caller_flags && callers.schemes.is_empty() {
+        return Err(Failure::usage(format!("{method} {path} takes no credential of a caller")));
+    }
+    let mut caller =
+        if callers.schemes.is_empty() { CallerSettings::default() } else { flags.caller.read()? };
+    // A server refuses a request that has the header of a credential twice.
+    let is_typed = |name: &str| {
+        flags
+            .header
+            .iter()
+            .filter_map(|header| header.split_once(':'))
+            .any(|(typed, _)| typed.eq_ignore_ascii_case(name))
+    };
+    if callers
+        .schemes
+        .iter()
+        .any(|scheme| !scheme.is_cookie() && is_typed(scheme.carrier.header_name()))
+    {
+        caller.given = Given::Withheld;
+    }
+    let route = Route { server: &flags.server, caller: &caller, cluster: flags.cluster.as_deref() };
+    Ok(route.connect(route.place(&callers)?, &callers)?.client)
+}
+
+/// Prints the body of an answer as it is, and the target of a redirect on standard error.
+async fn print(mut answer: RawAnswer) -> Result<(), Failure> {
+    let about = answer.about();
+    if is_redirect(about.status) {
+        let target = header_text(answer.headers(), LOCATION.as_str());
+        let note = format!(
+            "status {}{}",
+            about.status,
+            target.map(|target| format!(", location: {target}")).unwrap_or_default()
+        );
+        // Arsenal sends the id of the request with every answer. Any other redirect is that of a proxy.
+        if about.request_id.is_empty() {
+            return Err(Failure::failed(format!(
+                "something other than Arsenal answers with {note}"
+            )));
+        }
+        say(format_args!("{note}"));
+    }
+    if io::stdout().is_terminal() && !about.media_type.is_empty() && !is_text(&about.media_type) {
+        return Err(Failure::failed(format!(
+            "the answer is {}, and not text; add `> FILE` to save it",
+            about.media_type
+        )));
+    }
+    while let Some(chunk) = answer.chunk().await? {
         write_bytes(&chunk)?;
     }
     Ok(())

@@ -1,11 +1,14 @@
 //! Builds the request for an operation from its flags, its `--file` and its secrets.
 //!
-//! The JSON body is returned beside the request, because the caller may still split the body into batches.
+//! The body is returned beside the request, because the caller may still split it into batches. `body` encodes it.
 
-use std::path::Path;
+use std::{fmt::Write as _, path::Path};
 
 use arsenal_client::{Method, Request};
-use arsenal_core::{address::past_fixed_route, sizes::json_length};
+use arsenal_core::{
+    address::past_fixed_route, cookies, media_types::BYTES_MEDIA_TYPE, path_template,
+    sizes::json_length,
+};
 use clap::ArgMatches;
 use serde_json::{Map, Value, value::RawValue};
 
@@ -14,17 +17,16 @@ use super::{
     file::{self, BodyFile, BodySource, ExpectedFile},
     flags::RequestFlags,
     lines::Document,
-    secrets, tree, values,
+    nulls, secrets, tree,
+    upload::FileArgument,
+    values,
 };
 use crate::{
     catalogue::{Catalogue, Details, Kind, Parameter, Place},
     error::Failure,
 };
 
-/// The media type of a raw body whose operation accepts any type.
-const ANY_BYTES: &str = "application/octet-stream";
-
-/// The JSON body that a request still needs.
+/// The body that a request still needs.
 pub(super) struct Body {
     /// The body; `None` if the request has no JSON body.
     pub(super) value: Option<Value>,
@@ -32,6 +34,8 @@ pub(super) struct Body {
     pub(super) long_list: Option<Vec<Box<RawValue>>>,
     /// The file that has given the body, if mistakes can be shown at its lines.
     pub(super) source: Option<BodySource>,
+    /// The files to upload: as fields beside those of `value`, or one as the whole body.
+    pub(super) files: Vec<FileArgument>,
 }
 
 /// The parts of a JSON body that flags have given.
@@ -56,8 +60,9 @@ pub(super) fn request(
 ) -> Result<(Request, Body), Failure> {
     let method = Method::from_bytes(details.method.as_bytes())
         .map_err(|error| Failure::failed(format!("{}: {error}", details.method)))?;
-    let mut request = Request::new(method, path_template(catalogue, details, matches));
+    let mut request = Request::new(method, route(catalogue, details, matches));
     let mut body_flags = BodyFlags::default();
+    let mut files = Vec::new();
     for parameter in &details.parameters {
         let Ok(Some(texts)) = matches.try_get_many::<String>(&tree::id(parameter)) else {
             continue;
@@ -70,25 +75,59 @@ pub(super) fn request(
         if parameter.place == Place::Path && last_of(&texts).is_empty() {
             return Err(Failure::usage(format!("{} is empty", tree::flag(parameter))));
         }
+        if flags.null.iter().any(|name| *name == parameter.name || *name == parameter.flag)
+            && parameter.place == Place::Field
+        {
+            return Err(Failure::usage(format!(
+                "give {} a value or null, not both",
+                tree::flag(parameter)
+            )));
+        }
+        if parameter.place == Place::Field && parameter.kind.has_files() {
+            for path in texts {
+                files.push(FileArgument::new(parameter, Path::new(path))?);
+            }
+            continue;
+        }
         refuse_broken_json(parameter, &texts)?;
         request = add_argument(request, &mut body_flags, parameter, &texts);
     }
 
     let mut body_file = None;
-    if let Some(path) = &flags.file {
-        if let Some(raw) = parameter_at(details, Place::Raw) {
-            let bytes = file::read(path, details.body_bytes_max())?;
-            request = request.raw(raw.media_type.as_deref().unwrap_or(ANY_BYTES), bytes);
-        } else {
-            body_file = Some((path, file::read_body(path, ExpectedFile { catalogue, details })?));
+    match (details.parameter_at(Place::Raw), &flags.file) {
+        (Some(upload), Some(path)) if upload.kind == Kind::File => {
+            files.push(FileArgument::new(upload, path)?)
         }
+        // The server would take the missing body for an empty file.
+        (Some(upload), None) if upload.kind == Kind::File && upload.is_required => {
+            return Err(Failure::usage("the operation needs a file; name it with `-f FILE`"));
+        }
+        (Some(raw), Some(path)) => {
+            let bytes = file::read(path, details.body_bytes_max())?;
+            request = request.raw(raw.media_type.as_deref().unwrap_or(BYTES_MEDIA_TYPE), bytes);
+        }
+        (None, Some(path)) => {
+            body_file = Some((path, file::read_body(path, ExpectedFile { catalogue, details })?))
+        }
+        (_, None) => {}
     }
-    let body = match body_file {
+    let mut body = match body_file {
         Some((path, body_file)) => body_with_file(details, path, body_file, body_flags)?,
-        None => Body { value: body_of_flags(details, body_flags), long_list: None, source: None },
+        None => Body {
+            value: body_of_flags(details, body_flags),
+            long_list: None,
+            source: None,
+            files: Vec::new(),
+        },
     };
+    nulls::add(&mut body.value, details, &flags.null)?;
     let (request, value) = secrets::add((request, body.value), details, &flags.secret)?;
-    Ok((with_request_options(request, flags), Body { value, ..body }))
+    Ok((with_request_options(request, flags), Body { value, files, ..body }))
+}
+
+/// Adds a cookie to a request.
+pub(super) fn with_cookie(request: Request, name: &str, value: &str) -> Request {
+    request.header("Cookie", format_args!("{name}={}", cookies::encode(value)))
 }
 
 /// Refuses a body that is too large for its operation.
@@ -108,19 +147,44 @@ pub(super) fn refuse_large(details: &Details, body: &Value) -> Result<(), Failur
 
 /// Returns the path template of an operation.
 ///
-/// A value can equal a fixed segment of another route, which would then get the request. Such a value is
-/// filled in here, in a spelling that the fixed route does not match.
-fn path_template(catalogue: &Catalogue, details: &Details, matches: &ArgMatches) -> String {
+/// A value can equal a fixed segment of another route, or end as `{name}.csv` does. That route would then get the
+/// request. Such a value is filled in here, in a spelling that the other route does not match.
+fn route(catalogue: &Catalogue, details: &Details, matches: &ArgMatches) -> String {
+    let value_of = |name: &str| {
+        let mut in_path =
+            details.parameters.iter().filter(|parameter| parameter.place == Place::Path);
+        let parameter = in_path.find(|parameter| parameter.name == name)?;
+        matches.try_get_one::<String>(&tree::id(parameter)).ok().flatten()
+    };
+    let names = path_template::segments(&details.path).filter_map(path_template::Segment::name);
+    let values: Vec<(&str, &String)> =
+        names.filter_map(|name| Some((name, value_of(name)?))).collect();
     let mut template = details.path.clone();
-    for parameter in details.parameters.iter().filter(|parameter| parameter.place == Place::Path) {
-        let capture = format!("{{{}}}", parameter.name);
-        if let Ok(Some(value)) = matches.try_get_one::<String>(&tree::id(parameter))
-            && catalogue.hides(details, &capture, value)
-        {
+    for (name, value) in &values {
+        let capture = format!("{{{name}}}");
+        if catalogue.hides(details, &capture, value) {
             template = template.replace(&capture, &past_fixed_route(value));
         }
     }
-    template
+    let filled = values
+        .iter()
+        .fold(Request::get(&template), |request, (name, value)| request.path(name, value));
+    // The client refuses `.` and `..`, but would not recognise them in another spelling.
+    let has_dots = values.iter().any(|(_, value)| [".", ".."].contains(&value.as_str()));
+    if has_dots || !catalogue.diverts(details, &filled.path_and_query()) {
+        return template;
+    }
+    path_template::fill(&details.path, |_, name| {
+        value_of(name).map(|value| wholly_encoded(value)).unwrap_or_default()
+    })
+}
+
+/// Returns a text with an escape for each byte, so that it matches no fixed text of any route.
+fn wholly_encoded(text: &str) -> String {
+    text.bytes().fold(String::new(), |mut encoded, byte| {
+        write!(encoded, "%{byte:02X}").expect("a string takes all text");
+        encoded
+    })
 }
 
 /// Refuses a text that begins like a JSON object or array, but is not valid JSON. Sent as a text, it would
@@ -150,6 +214,7 @@ fn add_argument(
     match parameter.place {
         Place::Path => request = request.path(name, last_of(texts)),
         Place::Header => request = request.header(name, text_items(texts, kind).join(",")),
+        Place::Cookie => request = with_cookie(request, name, &text_items(texts, kind).join(",")),
         Place::Query => {
             for item in text_items(texts, kind) {
                 request = request.query(name, item);
@@ -193,7 +258,7 @@ fn text_items(texts: &[&str], kind: &Kind) -> Vec<String> {
 /// Returns the JSON body of a command without a file.
 fn body_of_flags(details: &Details, BodyFlags { fields, whole }: BodyFlags) -> Option<Value> {
     // An operation whose parameters are fields needs an object, even if no flag was given.
-    let has_fields = parameter_at(details, Place::Field).is_some();
+    let has_fields = details.parameter_at(Place::Field).is_some();
     whole.or_else(|| has_fields.then_some(Value::Object(fields)))
 }
 
@@ -228,7 +293,7 @@ fn body_with_file(
     {
         source.document.refuse_empty_keys()?;
     }
-    Ok(Body { value: Some(value), long_list: content.long_list, source })
+    Ok(Body { value: Some(value), long_list: content.long_list, source, files: Vec::new() })
 }
 
 /// Adds the options that every operation has: the dry run, the idempotency key and the time limit.
@@ -243,9 +308,4 @@ fn with_request_options(mut request: Request, flags: &RequestFlags) -> Request {
         request = request.timeout(timeout);
     }
     request
-}
-
-/// Returns the first parameter of an operation in this part of the request.
-fn parameter_at(details: &Details, place: Place) -> Option<&Parameter> {
-    details.parameters.iter().find(|parameter| parameter.place == place)
 }

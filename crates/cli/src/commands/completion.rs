@@ -3,13 +3,14 @@
 use std::{ffi::OsStr, time::Duration};
 
 use arsenal_client::{Client, Request};
-use clap::Arg;
+use clap::{Arg, ValueHint};
 use clap_complete::{ArgValueCompleter, CompletionCandidate};
 
-use super::server_flags;
+use super::{connect::Route, server_flags};
 use crate::{
     catalogue::{Cache, Catalogue, Parameter},
     output::{Tree, listed},
+    settings::CallerFlags,
     shell::typed_words,
 };
 
@@ -20,6 +21,9 @@ const OFFERED_MAX: usize = 200;
 
 /// Adds live values to an argument whose parameter says where they come from.
 pub(crate) fn offering(arg: Arg, parameter: &Parameter) -> Arg {
+    if parameter.kind.has_files() {
+        return arg.value_hint(ValueHint::FilePath);
+    }
     let Some(source) = parameter.values.clone() else { return arg };
     arg.add(ArgValueCompleter::new(move |typed: &OsStr| values(&source, &typed.to_string_lossy())))
 }
@@ -27,11 +31,7 @@ pub(crate) fn offering(arg: Arg, parameter: &Parameter) -> Arg {
 /// Returns the values that begin with what was typed. Failures offer nothing: a completion has no
 /// place for messages.
 fn values(source: &str, typed: &str) -> Vec<CompletionCandidate> {
-    let Ok(client) = server_flags(&typed_words()).client() else { return Vec::new() };
-    let catalogue = Catalogue::linked().overlaid(Cache::of(client.server()).known());
-    let Some(path) = catalogue.get(source).map(|operation| operation.details().path.clone()) else {
-        return Vec::new();
-    };
+    let Some((client, path)) = source_of_values(source) else { return Vec::new() };
     if path.contains('{') {
         return Vec::new();
     }
@@ -45,6 +45,17 @@ fn values(source: &str, typed: &str) -> Vec<CompletionCandidate> {
         .take(OFFERED_MAX)
         .map(|(value, hint)| CompletionCandidate::new(value).help(hint.map(Into::into)))
         .collect()
+}
+
+/// Returns the path of the operation that lists values, and a client with the credentials for that operation.
+fn source_of_values(name: &str) -> Option<(Client, String)> {
+    let server = server_flags(&typed_words());
+    let place = server.place().ok()?;
+    let catalogue = Catalogue::linked().overlaid(Cache::of(&place.server).known());
+    let details = catalogue.get(name)?.details();
+    let caller = CallerFlags::default().read().ok()?;
+    let route = Route { server: &server, caller: &caller, cluster: None };
+    Some((route.connect(place, &details.callers).ok()?.client, details.path.clone()))
 }
 
 async fn asked(client: &Client, path: String) -> Option<Tree> {

@@ -23,11 +23,18 @@ pub(super) async fn confirm(call: &Call<'_>, dry_run: Option<Tree>) -> Result<()
     if !io::stdin().is_terminal() {
         let name = &call.operation.name;
         let subject = if call.details.has_cluster { "cluster" } else { "server" };
-        let hint = format!("it removes something or changes the {subject}; confirm it with --yes");
+        let effect = if call.details.callers.audience.is_open() {
+            String::from("it removes something")
+        } else {
+            format!("it removes something or changes the {subject}")
+        };
+        let hint = format!("{effect}; confirm it with --yes");
         return Err(Failure::usage(format!("`{name}` was not run: {hint}")));
     }
     let dry_run = match dry_run {
         Some(dry_run) => dry_run,
+        // A dry run would send all files once more, and use up those that come through a pipe.
+        None if call.upload.is_some() => Tree::Null,
         None => call.client.call::<Tree>(&call.request.clone().dry_run()).await?.value,
     };
     say(format_args!("{}", call.operation.summary));

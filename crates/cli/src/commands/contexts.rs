@@ -8,8 +8,9 @@ use clap_complete::{ArgValueCompleter, CompletionCandidate};
 
 use crate::{
     error::Failure,
+    harmless::plain,
     output::say,
-    settings::{Context, Contexts, ServerFlags, contexts_file, expanded},
+    settings::{Context, Contexts, KeptCredentials, ServerFlags, contexts_file, expanded},
 };
 
 /// Names servers, and chooses the one that commands use
@@ -124,9 +125,12 @@ fn shown(flags: &ServerFlags) -> Result<String, Failure> {
         (None, Some(note)) => format!("no: {note}"),
         (None, None) => String::from("no; reading may work without one"),
     };
+    let kept = KeptCredentials::read(&place.server)?.scheme_names().join(", ");
+    let caller =
+        if kept.is_empty() { kept } else { format!("caller    signed in by {}\n", plain(&kept)) };
     let file = contexts_file()?;
     Ok(format!(
-        "server    {} ({})\ntoken     {token}\ncontexts  {}\n",
+        "server    {} ({})\ntoken     {token}\n{caller}contexts  {}\n",
         place.server,
         place.source,
         file.display()

@@ -4,7 +4,10 @@ use std::{path::PathBuf, time::Duration};
 
 use clap::Args;
 
-use crate::{output::OutputFlags, settings::ServerFlags};
+use crate::{
+    output::OutputFlags,
+    settings::{CallerFlags, ServerFlags},
+};
 
 /// The flags that every operation has.
 #[derive(Clone, Debug, Default, Args)]
@@ -13,6 +16,10 @@ pub(crate) struct CommonFlags {
     pub(crate) request: RequestFlags,
     #[command(flatten)]
     pub(crate) output: OutputFlags,
+    #[command(flatten)]
+    pub(crate) answer: AnswerFlags,
+    #[command(flatten)]
+    pub(crate) caller: CallerFlags,
     #[command(flatten)]
     pub(crate) server: ServerFlags,
 }
@@ -46,6 +53,9 @@ pub(crate) struct RequestFlags {
     /// Takes a text from a file, or asks for it without echo; NAME may be a path such as arguments.password
     #[arg(long, value_name = "NAME[=FILE]")]
     pub(crate) secret: Vec<String>,
+    /// Sends null for a field, which clears it in a partial update; NAME may be a path such as user.bio
+    #[arg(long, value_name = "NAME")]
+    pub(crate) null: Vec<String>,
     /// Leaves out the items of the list that the server refuses, and names them
     #[arg(long)]
     pub(crate) skip_invalid: bool,
@@ -61,4 +71,22 @@ pub(crate) struct RequestFlags {
     /// Repeats a change safely: a request with the same key runs once
     #[arg(long, value_name = "KEY")]
     pub(crate) idempotency_key: Option<String>,
+}
+
+/// The treatment of the parts of an answer that are not JSON.
+#[derive(Clone, Debug, Default, Args)]
+#[command(next_help_heading = "Answer")]
+pub(crate) struct AnswerFlags {
+    /// Saves the answer as this file, or in this folder; `-` writes it to standard output [default for a file: its own name]
+    #[arg(long, value_name = "PATH")]
+    pub(crate) save: Option<PathBuf>,
+    /// Replaces a file that exists
+    #[arg(long)]
+    pub(crate) overwrite: bool,
+    /// Prints the status, the headers and the cookies of the answer together with its body
+    #[arg(long)]
+    pub(crate) include: bool,
+    /// Does not keep the credential of the answer for later commands
+    #[arg(long)]
+    pub(crate) no_keep: bool,
 }

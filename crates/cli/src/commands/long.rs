@@ -4,9 +4,10 @@ use std::{future::pending, pin::pin};
 
 use arsenal_client::{About, Client, Request, Run, RunProgress, RunStatus};
 use arsenal_core::{duration::milliseconds, lean::from_json};
+use http::HeaderMap;
 use tokio::time::{Sleep, sleep};
 
-use super::run::Call;
+use super::{issued, run::Call};
 use crate::{
     error::{Exit, Failure},
     output::{Tree, units::span},
@@ -59,7 +60,9 @@ pub(super) async fn follow(call: &Call<'_>) -> Result<(), Failure> {
     };
     drop(bar);
     let ended_run = ended_run.map_err(|failure| with_inspect_hint(failure, call, &id))?;
-    call.finish(Some(&result_of(ended_run)?), &call.schema.field("result"), &about)
+    let result = result_of(ended_run)?;
+    issued::keep(call, Some(&result), &HeaderMap::new());
+    call.finish(Some(&result), &call.schema.field("result"), &about)
 }
 
 /// Reads the answer to the request that starts a run.

@@ -4,29 +4,35 @@ mod api;
 mod arguments;
 mod batches;
 mod blame;
+mod body;
 #[cfg(feature = "cluster")]
 pub(crate) mod cluster;
 mod completion;
 mod confirm;
+mod connect;
 mod contexts;
+mod download;
 mod empty_keys;
 mod exact;
 mod experiment;
 mod file;
 mod flags;
+mod issued;
 mod lines;
-#[cfg(feature = "sso")]
 pub(crate) mod login;
 mod long;
 mod long_list;
+mod nulls;
 mod pages;
 mod paste;
+mod receive;
 mod report;
 mod run;
 mod secrets;
 mod several;
 mod stream;
 mod tree;
+mod upload;
 mod values;
 mod whole;
 

@@ -3,14 +3,15 @@
 //! This is the inverse of `arguments`: the command must send exactly the suggested request, to the same
 //! server. The values come from the server and may contain anything, so every word is quoted.
 
-use std::{fmt::Write as _, iter};
+use std::{env, fmt::Write as _, iter};
 
+use arsenal_core::path_template;
 use clap::Command;
 use percent_encoding::percent_decode_str;
 
 use super::whole::words_of;
 use crate::{
-    catalogue::{Catalogue, Details, Kind, Place},
+    catalogue::{Catalogue, Details, Kind, Operation, Place},
     harmless::is_harmful,
     output::Tree,
     settings::ServerFlags,
@@ -31,7 +32,40 @@ pub(super) struct CommandWriter<'a> {
     pub(super) cluster: Option<String>,
 }
 
-impl CommandWriter<'_> {
+impl<'a> CommandWriter<'a> {
+    /// Creates the writer of the running command.
+    pub(super) fn new(
+        program: &'a Command,
+        catalogue: &'a Catalogue,
+        server: &ServerFlags,
+        cluster: Option<String>,
+    ) -> Self {
+        let typed_name = env::args_os().next().map(|typed| typed.to_string_lossy().into_owned());
+        let name = typed_name.unwrap_or_else(|| program.get_name().to_owned());
+        Self { name, program, catalogue, server: server.clone(), cluster }
+    }
+
+    /// Returns a command that is no operation, such as `logout`.
+    pub(super) fn own_command(&self, words: &[&str]) -> String {
+        let mut words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
+        words.extend(self.server_flags(None));
+        self.line(&words)
+    }
+
+    /// Returns the command of an operation, to which the user still adds its parameters.
+    pub(super) fn without_parameters(&self, operation: &Operation) -> String {
+        let mut words = words_of(self.program, operation);
+        words.extend(self.server_flags(Some(&operation.details())));
+        self.line(&words)
+    }
+
+    /// Returns the name of the program and these words, each quoted.
+    fn line(&self, words: &[String]) -> String {
+        let quoted_words: Vec<String> =
+            iter::once(&self.name).chain(words).map(|word| shell_quoted(word)).collect();
+        quoted_words.join(" ")
+    }
+
     /// Returns the command for a suggestion in an answer: an object with `operation`, `method` and
     /// `path`, and perhaps with `body`, `cluster` and `context`.
     pub(super) fn suggested(&self, suggestion: &Tree) -> Option<String> {
@@ -58,9 +92,7 @@ impl CommandWriter<'_> {
         let words = self
             .operation_words(operation, address, body)
             .unwrap_or_else(|| self.api_words(method, address, body));
-        let quoted_words: Vec<String> =
-            iter::once(&self.name).chain(&words).map(|word| shell_quoted(word)).collect();
-        quoted_words.join(" ")
+        self.line(&words)
     }
 
     /// Returns the words of the operation's own command, if that command can send the request.
@@ -132,21 +164,15 @@ impl CommandWriter<'_> {
 /// Returns the values of an operation's path parameters, in the order of the parameters. Returns `None`
 /// if the path does not match the template of the operation.
 fn path_values(details: &Details, path: &str) -> Option<Vec<String>> {
-    let template_segments: Vec<&str> = details.path.split('/').collect();
-    let path_segments: Vec<&str> = path.split('/').collect();
-    let mut segment_pairs = template_segments.iter().zip(&path_segments);
-    let matches_template = template_segments.len() == path_segments.len()
-        && segment_pairs.all(|(expected, actual)| expected == actual || expected.starts_with('{'));
-    if !matches_template {
+    if !path_template::matches(&details.path, path) {
         return None;
     }
-    let mut values = Vec::new();
-    for parameter in details.parameters.iter().filter(|parameter| parameter.place == Place::Path) {
-        let capture = format!("{{{}}}", parameter.name);
-        let position = template_segments.iter().position(|&segment| segment == capture)?;
-        values.push(percent_decoded(path_segments.get(position)?));
-    }
-    Some(values)
+    let in_path = details.parameters.iter().filter(|parameter| parameter.place == Place::Path);
+    in_path
+        .map(|parameter| {
+            path_template::capture(&details.path, path, &parameter.name).map(percent_decoded)
+        })
+        .collect()
 }
 
 /// Returns the flags for the query and the body of a request. Returns `None` if a value has no parameter.

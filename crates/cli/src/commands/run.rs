@@ -3,10 +3,7 @@
 //! [`run`] does everything that comes before the request, and puts the result into a [`Call`]. The call is
 //! then carried out once, in batches, repeatedly, as a stream or as a long operation.
 
-use std::{
-    env,
-    time::{Duration, UNIX_EPOCH},
-};
+use std::time::{Duration, UNIX_EPOCH};
 
 use arsenal_client::{About, Client, Request};
 use arsenal_core::{
@@ -14,24 +11,34 @@ use arsenal_core::{
 };
 use clap::{ArgMatches, Command, FromArgMatches as _, parser::ValueSource};
 use serde_json::Value;
-use tokio::time::{sleep, timeout};
+use tokio::time::sleep;
 
 use super::{
-    arguments, batches::Batches, confirm::confirm, experiment, flags::CommonFlags, long, pages,
-    paste::CommandWriter, report::report, several, stream, tree,
+    arguments,
+    batches::Batches,
+    body,
+    confirm::confirm,
+    connect::{Connection, connect},
+    download::Destination,
+    experiment,
+    flags::CommonFlags,
+    login::with_sign_in_advice,
+    long,
+    paste::CommandWriter,
+    report::report,
+    several, stream, tree,
+    upload::Upload,
 };
 use crate::{
-    catalogue::{Catalogue, Details, Operation, is_document, is_file, now},
+    catalogue::{Catalogue, Details, Operation, is_document, is_file, is_json, now},
     error::{Exit, Failure},
-    output::{Format, Reading, Screen, Tree, any, pretty_json, say, write, write_file},
-    waiting::{self, unless_interrupted},
+    output::{Format, Reading, Screen, Tree, any, harmless, pretty_json, say, write, write_file},
+    settings::{CallerFlags, Credential},
+    waiting::unless_interrupted,
 };
 
 /// The shortest time between two requests of `--watch`.
 const WATCH_MIN: Duration = Duration::from_millis(200);
-
-/// The time that an answer may take beyond the time limit of its operation, for its way over the network.
-const ANSWER_GRACE: Duration = Duration::from_secs(3);
 
 /// The tags of the built-in operations that name nodes, and that a program with actors and no cluster has.
 const ACTOR_TAGS: [&str; 7] =
@@ -40,11 +47,8 @@ const ACTOR_TAGS: [&str; 7] =
 /// The names of the parameters in which built-in operations take a time.
 const TIME_PARAMETERS: [&str; 5] = ["since", "until", "from", "to", "at"];
 
-/// The status of an answer without a body.
-const NO_CONTENT: u16 = 204;
-
 /// The mode of the cluster whose clock is not that of this machine.
-const SIMULATED: &str = "simulated";
+pub(super) const SIMULATED: &str = "simulated";
 
 /// The escape sequence that clears a terminal.
 const CLEAR_SCREEN: &str = "\u{1b}[H\u{1b}[2J";
@@ -59,8 +63,14 @@ pub(super) struct Call<'a> {
     /// Turns the requests that an answer suggests into commands.
     pub(super) paste: CommandWriter<'a>,
     pub(super) client: Client,
+    /// The server for which a new credential is kept; `None` if the request goes to another cluster.
+    pub(super) server: Option<String>,
+    /// The credential of the program's caller that the client sends.
+    pub(super) credential: Option<Credential>,
     pub(super) flags: CommonFlags,
     pub(super) request: Request,
+    /// The body of the request, if it has files.
+    pub(super) upload: Option<Upload>,
 }
 
 /// Runs the command of an operation with its parsed command line.
@@ -83,13 +93,16 @@ pub(crate) async fn run(
     let contexts = several::contexts(flags.server.context.as_deref(), flags.request.all_contexts)?;
     match &contexts {
         Some(_) => several::check(operation, &details, &flags)?,
-        None if operation.is_missing_there => return Err(missing(operation, &flags)),
+        // The public is not told of closed operations. The server will say what the request lacks.
+        None if operation.is_missing_there && !catalogue.is_public_view() => {
+            return Err(missing(operation, &flags));
+        }
         None => {}
     }
     refuse_ignored_flags(operation, &details, &flags)?;
     note_times_in_utc(operation, &details, matches);
     let document = experiment::document(&details, matches, &mut flags)?;
-    let (request, arguments::Body { value: mut body, long_list, source }) =
+    let (request, arguments::Body { value: mut body, long_list, source, files }) =
         arguments::request(catalogue, &details, matches, &flags.request)?;
     if let Some(mut document) = document {
         // A value from a flag replaces the value in the file.
@@ -98,7 +111,8 @@ pub(crate) async fn run(
         {
             from_file.extend(from_flags);
         }
-        let client = unless_interrupted(client(&flags)).await?;
+        let Connection { client, .. } =
+            unless_interrupted(connect(&flags, &details.callers)).await?;
         unless_interrupted(experiment::prepare(&client, &details, &document, &mut flags)).await?;
         body = Some(document.value);
     }
@@ -106,40 +120,36 @@ pub(crate) async fn run(
         .as_ref()
         .and_then(|body| Batches::of(&details, body, long_list, flags.request.skip_invalid));
     // Each batch gets a body of its own.
-    let request = match body.filter(|_| batches.is_none()) {
-        Some(body) => {
-            arguments::refuse_large(&details, &body)?;
-            request.json(body)
-        }
-        None => request,
-    };
-    let paste = CommandWriter {
-        name: typed_program_name(program),
-        program,
-        catalogue,
-        server: flags.server.clone(),
-        cluster: flags.request.cluster.clone(),
-    };
+    let (request, upload) =
+        body::encode(request, &details, body.filter(|_| batches.is_none()), files)?;
+    let paste =
+        CommandWriter::new(program, catalogue, &flags.server, flags.request.cluster.clone());
     // A dry run answers with a plan, to which the schema of the operation does not apply.
     let schema = if flags.request.dry_run { any() } else { schema };
+    let call = |Connection { client, server, credential }| Call {
+        operation,
+        details: &details,
+        schema: schema.clone(),
+        paste: paste.clone(),
+        client,
+        server,
+        credential,
+        flags: flags.clone(),
+        request: request.clone(),
+        upload: upload.clone(),
+    };
     if let Some(contexts) = contexts {
-        let call = |client| Call {
-            operation,
-            details: &details,
-            schema: schema.clone(),
-            paste: paste.clone(),
-            client,
-            flags: flags.clone(),
-            request: request.clone(),
-        };
-        return unless_interrupted(several::ask(contexts, &flags, call)).await;
+        return unless_interrupted(several::ask(contexts, &flags, &details.callers, call)).await;
     }
-    let client = unless_interrupted(client(&flags)).await?;
-    let call = Call { operation, details: &details, schema, paste, client, flags, request };
+    let call = call(unless_interrupted(connect(&flags, &details.callers)).await?);
     match (carry_out(&call, batches).await, source) {
         // A program that reads the output gets the problem of the server unchanged.
         (Err(failure), Some(source)) if call.flags.output.drops_data() => {
-            Err(source.locate_mistakes(failure, &call.client, &details).await)
+            let failure = source.locate_mistakes(failure, &call.client, &details).await;
+            Err(with_sign_in_advice(failure, &call))
+        }
+        (Err(failure), None) if call.flags.output.drops_data() => {
+            Err(with_sign_in_advice(failure, &call))
         }
         (outcome, _) => outcome,
     }
@@ -152,8 +162,16 @@ fn settle_output(
     schema: &SchemaView<'_>,
     matches: &ArgMatches,
 ) -> Result<(), Failure> {
-    let printed_schema =
-        if follows_run(details, flags) { schema.field("result") } else { schema.clone() };
+    let printed_schema = if follows_run(details, flags) {
+        schema.field("result")
+    } else if flags.answer.include || details.has_raw_answer() {
+        any()
+    } else {
+        schema.clone()
+    };
+    if details.has_raw_answer() {
+        Destination::of(&flags.answer)?;
+    }
     // A document such as a backup is meant to be saved, and a table would lose parts of it.
     let has_chosen_format = matches.value_source("output") == Some(ValueSource::CommandLine);
     if !has_chosen_format && flags.output.drops_data() && is_document(&printed_schema) {
@@ -170,14 +188,6 @@ fn settle_output(
 /// Returns true if the command waits for the end of a long operation, and prints its result.
 fn follows_run(details: &Details, flags: &CommonFlags) -> bool {
     details.is_long && !flags.request.no_wait && !flags.request.dry_run
-}
-
-/// Returns the name of the program as the user has typed it, so that a suggested command can be pasted.
-fn typed_program_name(program: &Command) -> String {
-    match env::args_os().next() {
-        Some(typed) => typed.to_string_lossy().into_owned(),
-        None => program.get_name().to_owned(),
-    }
 }
 
 /// Sends a request in the way that its operation and the flags need.
@@ -241,6 +251,23 @@ fn refuse_ignored_flags(
     if flags.request.skip_invalid && details.batched().is_none() {
         return Err(Failure::usage(format!("`{name}` has no list whose items can be skipped")));
     }
+    if (flags.answer.save.is_some() || flags.answer.overwrite) && !details.has_raw_answer() {
+        return Err(Failure::usage(format!(
+            "`{name}` returns no file; `-o json > FILE` saves its answer"
+        )));
+    }
+    if flags.answer.save.is_some() && (flags.request.watch.is_some() || flags.request.all) {
+        return Err(Failure::usage("--save takes one answer; leave out --watch and --all"));
+    }
+    if flags.answer.include && (details.is_long || details.is_stream || details.batched().is_some())
+    {
+        return Err(Failure::usage(format!(
+            "`{name}` has no single answer whose head could be included"
+        )));
+    }
+    if flags.caller != CallerFlags::default() && details.callers.schemes.is_empty() {
+        return Err(Failure::usage(format!("`{name}` takes no credential of a caller")));
+    }
     Ok(())
 }
 
@@ -267,42 +294,7 @@ fn note_times_in_utc(operation: &Operation, details: &Details, matches: &ArgMatc
     }
 }
 
-/// Returns a client of the server, or of the node that `--node` names, whose address the server knows.
-async fn client(flags: &CommonFlags) -> Result<Client, Failure> {
-    let place = flags.server.place()?;
-    if place.is_one_of_several {
-        let server = &place.server;
-        say(format_args!("several servers run on this machine; this is {server} (--server)"));
-    }
-    let mut client = flags.server.client_at(&place)?;
-    if let Some(cluster) = &flags.request.cluster {
-        client = client.with_cluster(cluster);
-    }
-    let Some(node) = &flags.request.node else { return Ok(client) };
-    let request = Request::get("/api/v1/cluster/nodes/{node}").path("node", node);
-    let answer = client.call::<Tree>(&request).await?;
-    // A simulated node has no address: the real node passes requests on to it.
-    if answer.about.mode == SIMULATED {
-        return Ok(client.with_mode(&format!("{SIMULATED}; node={node}"))?);
-    }
-    let answer = answer.value;
-    let address = answer.get("http_address").or_else(|| answer.get("node")?.get("http_address"));
-    let address = address.and_then(Tree::text).ok_or_else(|| {
-        Failure::new(Exit::Unreachable, format!("node {node} publishes no HTTP address"))
-    })?;
-    // The address has no scheme. All nodes of a cluster have the same one.
-    let scheme = client.server().split_once("://").map_or("http", |(scheme, _)| scheme);
-    let url = format!("{scheme}://{address}");
-    Ok(client.with_server(&url)?)
-}
-
 impl Call<'_> {
-    /// Sends the request, and prints its answer.
-    async fn once(&self) -> Result<(), Failure> {
-        let (answer, about) = self.send(&self.request).await?;
-        self.finish(answer.as_ref(), &self.schema, &about)
-    }
-
     /// Sends a long list in several requests, after dry runs have checked all of these requests.
     async fn in_batches(&self, mut batches: Batches<'_>) -> Result<(), Failure> {
         let (plan, about) = batches.check(self).await?;
@@ -397,6 +389,14 @@ impl Call<'_> {
         about: &About,
         screen: &Screen,
     ) -> Result<String, Failure> {
+        if let Some(text) =
+            answer.text().filter(|_| self.flags.output.drops_data() && !is_json(&about.media_type))
+        {
+            // A pipe gets the text as it is. In a terminal, the next prompt begins a line of its own.
+            let line_break =
+                if screen.width.is_some() && !text.ends_with('\n') { "\n" } else { "" };
+            return Ok(harmless(text.to_owned(), screen) + line_break);
+        }
         // The times of a simulated cluster are virtual, so their distance from now means nothing.
         let now_ms = if about.mode == SIMULATED { None } else { now_ms() };
         let command = |next: &Tree| self.paste.suggested(next);
@@ -407,52 +407,6 @@ impl Call<'_> {
         let is_alone = is_built_in && !self.details.has_cluster;
         let reading = Reading { schema: schema.clone(), now_ms, is_alone, command: &command };
         self.flags.output.text(answer, &reading, screen)
-    }
-
-    /// Sends a request of this operation. Returns its answer, unless that has no body.
-    pub(super) async fn send(&self, request: &Request) -> Result<(Option<Tree>, About), Failure> {
-        let operation_limit = Duration::from_millis(self.details.timeout_ms);
-        let limit = self.flags.request.timeout.unwrap_or(operation_limit);
-        let sending =
-            waiting::with_spinner(&self.operation.name, limit, self.client.bytes(request));
-        // The server ends the operation at its time limit. If it does not say so, it hangs.
-        let longest_wait = limit.max(operation_limit) + ANSWER_GRACE;
-        let answer = timeout(longest_wait, sending).await.map_err(|_elapsed| {
-            let server = self.client.server();
-            let message = format!("{server} did not answer within {} s", longest_wait.as_secs());
-            Failure::new(Exit::Unreachable, message)
-        })??;
-        let body = answer.value;
-        let about = answer.about;
-        // Arsenal sends this header with every answer. A proxy may remove it.
-        let is_arsenal = !about.request_id.is_empty();
-        if about.status == NO_CONTENT && (is_arsenal || self.schema.keyword("type").is_none()) {
-            return Ok((None, about));
-        }
-        let media_type = about.media_type.split(';').next().unwrap_or_default().trim();
-        if !media_type.ends_with("json") {
-            return Err(self.foreign(&about));
-        }
-        let tree = serde_json::from_slice(&body)
-            .map_err(|error| Failure::failed(format!("cannot read the answer: {error}")))?;
-        if !is_arsenal && !fits(&tree, &self.schema) {
-            return Err(self.foreign(&about));
-        }
-        if !self.flags.request.all {
-            return Ok((Some(tree), about));
-        }
-        let (tree, about) = pages::all(&self.client, request, tree, about).await?;
-        Ok((Some(tree), about))
-    }
-
-    /// Returns the failure for an answer that is not the operation's, such as a page of a proxy.
-    pub(super) fn foreign(&self, about: &About) -> Failure {
-        let server = self.client.server();
-        let name = &self.operation.name;
-        let content = if about.media_type.is_empty() { "nothing" } else { &about.media_type };
-        Failure::failed(format!(
-            "{server} answered with {content}, which is not the answer of `{name}`; check the address"
-        ))
     }
 }
 
@@ -465,19 +419,4 @@ fn unprintable(operation: &str, cause: &Failure) -> Failure {
 fn now_ms() -> Option<i64> {
     let since_epoch = now().duration_since(UNIX_EPOCH).ok()?;
     i64::try_from(since_epoch.as_millis()).ok()
-}
-
-/// Returns true if an answer is the kind of value that its schema describes, with the required fields.
-fn fits(answer: &Tree, schema: &SchemaView<'_>) -> bool {
-    let required = schema.keyword("required").and_then(Value::as_array).into_iter().flatten();
-    let is_plain = schema.keyword("anyOf").or_else(|| schema.keyword("oneOf")).is_none();
-    match schema.keyword("type").and_then(Value::as_str).filter(|_| is_plain) {
-        Some("array") => answer.items().is_some(),
-        Some("object") => {
-            matches!(answer, Tree::Object(_))
-                && required.filter_map(Value::as_str).all(|name| answer.get(name).is_some())
-        }
-        Some(_) => !matches!(answer, Tree::Object(_) | Tree::List(_)),
-        None => true,
-    }
 }

@@ -13,7 +13,7 @@ use arsenal_core::{plain_text::plain_text, sizes::SETTINGS_BYTES_MAX};
 use console::Term;
 use serde_json::{Map, Value};
 
-use super::{file::read, values};
+use super::{arguments::with_cookie, file::read, values};
 use crate::{
     catalogue::{Details, Kind, Parameter, Place},
     error::Failure,
@@ -21,7 +21,7 @@ use crate::{
 };
 
 /// The places of the parameters that `--secret` can fill. Paths and queries appear in logs.
-const SECRET_PLACES: [Place; 3] = [Place::Header, Place::Field, Place::Body];
+const SECRET_PLACES: [Place; 4] = [Place::Header, Place::Cookie, Place::Field, Place::Body];
 
 /// Adds the values of `--secret` to a request and its body. In a terminal, the function also asks for each
 /// required secret that is still missing.
@@ -49,6 +49,8 @@ pub(super) fn add(
     for secret in secrets {
         if secret.parameter.place == Place::Header {
             request = request.header(&secret.parameter.name, secret.read()?);
+        } else if secret.parameter.place == Place::Cookie {
+            request = with_cookie(request, &secret.parameter.name, &secret.read()?);
         } else {
             // The place is looked up first, so that nobody types a secret that is then refused.
             let place = secret.place_in(body.get_or_insert_default())?;
@@ -155,6 +157,7 @@ impl<'a> SecretInput<'a> {
                 | Kind::Number { .. }
                 | Kind::Text
                 | Kind::Word
+                | Kind::File
                 | Kind::Choice(_) => None,
             };
             let Some(inner_kind) = inner_kind else { return &Kind::Text };
@@ -166,7 +169,7 @@ impl<'a> SecretInput<'a> {
 
 /// Returns the steps that a name takes inside of a parameter: `["password"]` for `arguments.password`.
 /// Returns `None` if the name does not begin with the name or the flag of the parameter.
-fn steps_within<'a>(parameter: &Parameter, name: &'a str) -> Option<Vec<&'a str>> {
+pub(super) fn steps_within<'a>(parameter: &Parameter, name: &'a str) -> Option<Vec<&'a str>> {
     let rest = name.strip_prefix(&parameter.name).or_else(|| name.strip_prefix(&parameter.flag))?;
     if rest.is_empty() {
         return Some(Vec::new());
@@ -175,7 +178,7 @@ fn steps_within<'a>(parameter: &Parameter, name: &'a str) -> Option<Vec<&'a str>
 }
 
 /// Returns an item of a list or a field of an object. A missing field is created, but a missing item is not.
-fn step_into<'a>(value: &'a mut Value, step: &str) -> Option<&'a mut Value> {
+pub(super) fn step_into<'a>(value: &'a mut Value, step: &str) -> Option<&'a mut Value> {
     if value.is_null() {
         *value = Map::new().into();
     }
@@ -201,6 +204,6 @@ fn ask(name: &str) -> Result<String, Failure> {
 }
 
 /// Returns true if there is a terminal both for the prompt and for the answer.
-fn has_terminal() -> bool {
+pub(super) fn has_terminal() -> bool {
     io::stdin().is_terminal() && io::stderr().is_terminal()
 }

@@ -4,15 +4,21 @@
 
 use std::{collections::BTreeSet, time::UNIX_EPOCH};
 
-use arsenal_client::{About, Client};
+use arsenal_client::About;
 use futures_util::future::join_all;
 
-use super::{flags::CommonFlags, pages, report::shortfall, run::Call};
+use super::{
+    connect::{Connection, Route},
+    flags::CommonFlags,
+    pages,
+    report::shortfall,
+    run::Call,
+};
 use crate::{
-    catalogue::{Details, Operation, now},
+    catalogue::{Callers, Details, Operation, now},
     error::{Exit, Failure},
     output::{Reading, Screen, Tree, say, write},
-    settings::Contexts,
+    settings::{CallerFlags, CallerSettings, Contexts},
 };
 
 /// Returns the names of the contexts that `--context a,b` or `--all-contexts` chooses; `None` if the flags
@@ -68,6 +74,11 @@ pub(super) fn check(
             "--server, --token-file, --node and --watch take one context at a time",
         ));
     }
+    if flags.caller != CallerFlags::default() || flags.answer.save.is_some() {
+        return Err(Failure::usage(
+            "--credential-file, --scheme and --save take one context at a time",
+        ));
+    }
     Ok(())
 }
 
@@ -84,7 +95,7 @@ struct ContextFailure<'a> {
     failure: Failure,
 }
 
-/// Sends a request to all contexts at once, and prints the answers. `call` builds the request for one client.
+/// Sends a request to all contexts at once, and prints the answers. `call` builds the request for one server.
 ///
 /// # Errors
 ///
@@ -92,10 +103,11 @@ struct ContextFailure<'a> {
 pub(super) async fn ask<'a>(
     contexts: Vec<String>,
     flags: &CommonFlags,
-    call: impl Fn(Client) -> Call<'a>,
+    callers: &Callers,
+    call: impl Fn(Connection) -> Call<'a>,
 ) -> Result<(), Failure> {
     let outcomes =
-        join_all(contexts.iter().map(|context| ask_context(context, flags, &call))).await;
+        join_all(contexts.iter().map(|context| ask_context(context, flags, callers, &call))).await;
     let mut answers = Vec::new();
     let mut failures = Vec::new();
     // All calls are for one operation, so any of them has the schema and the flags for printing.
@@ -129,15 +141,16 @@ pub(super) async fn ask<'a>(
 async fn ask_context<'a>(
     context: &str,
     flags: &CommonFlags,
-    call: &impl Fn(Client) -> Call<'a>,
+    callers: &Callers,
+    call: &impl Fn(Connection) -> Call<'a>,
 ) -> Result<ContextAnswer<'a>, Failure> {
     let mut server = flags.server.clone();
     server.context = Some(context.to_owned());
-    let mut client = server.client_at(&server.place_of_context()?)?;
-    if let Some(cluster) = &flags.request.cluster {
-        client = client.with_cluster(cluster);
-    }
-    let call = call(client);
+    // As a token, a credential in the environment cannot be meant for all servers. Each gets the one that is kept for it.
+    let caller = CallerSettings::default();
+    let route =
+        Route { server: &server, caller: &caller, cluster: flags.request.cluster.as_deref() };
+    let call = call(route.connect(server.place_of_context()?, callers)?);
     let (answer, about) = call.send(&call.request).await?;
     Ok(ContextAnswer { call, answer: answer.unwrap_or(Tree::Null), about })
 }

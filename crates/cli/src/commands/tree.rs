@@ -10,7 +10,7 @@ use clap::{
 
 use super::{completion, experiment, flags::CommonFlags};
 use crate::{
-    catalogue::{Catalogue, Details, Kind, Operation, Parameter, Place},
+    catalogue::{Audience, Callers, Catalogue, Details, Kind, Operation, Parameter, Place},
     offer::SEARCH,
 };
 
@@ -29,7 +29,7 @@ pub(crate) fn groups(catalogue: &Catalogue, wanted: Option<&str>) -> Vec<Command
             .filter(|_| tag == "experiment" && !verbs.iter().any(|verb| verb == "search"));
         verbs.extend(search.map(|_| String::from("search")));
         let commands = operations.iter().map(|operation| {
-            let command = with_names(operation, &verbs);
+            let command = with_names(operation, &verbs, catalogue);
             if is_wanted { with_flags(command, &operation.details()) } else { command }
         });
         named(Command::new(kebab(tag)), tag)
@@ -52,9 +52,13 @@ fn named(command: Command, name: &str) -> Command {
     if name.contains('_') { command.alias(name.to_owned()) } else { command }
 }
 
-fn with_names(operation: &Operation, verbs: &[String]) -> Command {
+fn with_names(operation: &Operation, verbs: &[String], catalogue: &Catalogue) -> Command {
     let verb = operation.verb();
-    let remark = if operation.is_missing_there { " (not on this server)" } else { "" };
+    let remark = match (operation.is_missing_there, catalogue.is_public_view()) {
+        (false, _) => "",
+        (true, true) => " (not for the public)",
+        (true, false) => " (not on this server)",
+    };
     let command = named(Command::new(kebab(verb)), verb)
         .about(format!("{}{remark}", operation.summary.trim_end_matches('.')));
     let short = SHORT.iter().find(|(long, _)| *long == verb);
@@ -68,14 +72,15 @@ fn with_flags(command: Command, details: &Details) -> Command {
     let about = command.get_about().map(ToString::to_string).unwrap_or_default();
     let about = if details.is_deprecated { about + " (deprecated)" } else { about };
     let command = command.about(about.clone());
-    let role = if details.access == "read" {
+    let role = if details.access == "read" || details.callers.audience.is_open() {
         String::new()
     } else {
         format!(", role `{}`", details.access)
     };
     let call = format!("{} {}{role}", details.method, details.path);
     let description = flowing(&details.description);
-    let long = [about.as_str(), &description, &call];
+    let callers = callers_in_words(&details.callers);
+    let long = [about.as_str(), &description, &call, &callers];
     let long = long.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n\n");
     let own: Vec<Arg> = details.parameters.iter().filter_map(argument).collect();
     let taken: Vec<String> =
@@ -84,24 +89,80 @@ fn with_flags(command: Command, details: &Details) -> Command {
     let common = CommonFlags::augment_args(Command::new("common"));
     let common = common.get_arguments().map(|arg| {
         let long = arg.get_long().unwrap_or_default().to_owned();
-        let arg =
-            arg.clone().hide(useless.contains(&long.as_str())).hide_short_help(is_rare(&long));
+        let arg = arg
+            .clone()
+            .hide(useless.contains(&long.as_str()))
+            .hide_short_help(is_rare(&long, details));
+        let is_whole_body = long == "file" && details.parameter_at(Place::Raw).is_some();
+        let arg = if is_whole_body {
+            arg.help("The file to send; `-` reads standard input")
+        } else {
+            arg
+        };
         // The parameters of an operation come first. The others are still there by a longer name.
         if taken.contains(&long) { arg.long(format!("arsenal-{long}")) } else { arg }
     });
     command.long_about(long).args(own).args(experiment::argument(details)).args(common)
 }
 
+/// Says who may call an operation and how, unless only operators may.
+fn callers_in_words(callers: &Callers) -> String {
+    let who = match (callers.audience, callers.schemes.is_empty()) {
+        (Audience::Operators, _) => "",
+        (Audience::Public, true) => "Everybody may call this.",
+        (Audience::Public, false) => "Everybody may call this, also after signing in by a scheme:",
+        (Audience::Callers, _) => "Callers sign in by a scheme:",
+        (Audience::RunOwners, _) => "Callers reach only their own runs, and sign in by a scheme:",
+    };
+    let mut lines = vec![who.to_owned()];
+    let width = callers.schemes.iter().map(|scheme| scheme.name.len()).max().unwrap_or_default();
+    for scheme in &callers.schemes {
+        let issuers: Vec<String> = scheme
+            .issued_by
+            .iter()
+            .map(|name| format!("`{}`", kebab(name).replacen('.', " ", 1)))
+            .collect();
+        let way = if issuers.is_empty() {
+            format!("`login --scheme {}`, with {}", scheme.name, scheme.credential_in_words())
+        } else {
+            issuers.join(" or ")
+        };
+        lines.push(format!("  {:width$}  {way}", scheme.name));
+    }
+    if !callers.scopes.is_empty() {
+        lines.push(format!("They need these scopes: {}.", callers.scopes.join(", ")));
+    }
+    if !callers.issues.is_empty() {
+        lines.push(String::from(
+            "It signs you in: later commands use the credential of its answer.",
+        ));
+    }
+    lines.join("\n").trim_start().to_owned()
+}
+
 /// True for flags that `-h` leaves out, so that the parameters remain in sight.
-fn is_rare(long: &str) -> bool {
-    !["output", "dry-run", "yes", "file", "watch", "all", "no-wait", "server"].contains(&long)
+fn is_rare(long: &str, details: &Details) -> bool {
+    let usual = ["output", "dry-run", "yes", "file", "watch", "all", "no-wait", "server", "save"];
+    !(usual.contains(&long) || (long == "null" && details.method == "PATCH"))
 }
 
 /// Returns the common flags that make no difference for an operation, so that its help leaves them
 /// out.
 fn useless(details: &Details) -> Vec<&'static str> {
     let is_read = details.effect() == Effect::Reads;
+    let has_schemes = !details.callers.schemes.is_empty();
+    let has_json = details.body_formats.json
+        && details.has_body()
+        && details.parameter_at(Place::Raw).is_none();
     let rules = [
+        ("null", !has_json),
+        ("save", !details.has_raw_answer()),
+        ("overwrite", !details.has_raw_answer()),
+        ("include", details.responses.is_empty()),
+        ("no-keep", details.callers.issues.is_empty()),
+        ("credential-file", !has_schemes),
+        ("scheme", !has_schemes),
+        ("token-file", details.callers.audience.is_open()),
         ("file", !details.has_body()),
         (
             "secret",
@@ -128,7 +189,8 @@ pub(super) fn id(parameter: &Parameter) -> String {
 pub(crate) fn flag(parameter: &Parameter) -> String {
     match parameter.place {
         Place::Path => format!("<{}>", parameter.name.to_uppercase()),
-        Place::Query | Place::Header | Place::Field | Place::Body | Place::Raw => {
+        Place::Raw => String::from("--file"),
+        Place::Query | Place::Header | Place::Cookie | Place::Field | Place::Body => {
             format!("--{}", parameter.flag)
         }
     }
@@ -140,7 +202,7 @@ fn argument(parameter: &Parameter) -> Option<Arg> {
         // Undecoded bodies come from a file only.
         Place::Raw => return None,
         Place::Path => arg.required(true).value_name(parameter.name.to_uppercase()),
-        Place::Query | Place::Header | Place::Field | Place::Body => {
+        Place::Query | Place::Header | Place::Cookie | Place::Field | Place::Body => {
             let arg = arg.long(parameter.flag.clone()).help_heading("Parameters");
             let is_other =
                 parameter.name.replace('_', "-") == parameter.flag && parameter.name.contains('_');
@@ -167,6 +229,7 @@ fn shown(kind: &Kind) -> &'static str {
         Kind::Boolean => "BOOL",
         Kind::Number { .. } => "NUMBER",
         Kind::Text | Kind::Word => "TEXT",
+        Kind::File => "FILE",
         Kind::Choice(_) => "VALUE",
         Kind::List(item) => shown(item),
         Kind::Object(..) => "NAME=VALUE,…",
@@ -182,6 +245,7 @@ fn choices(kind: &Kind) -> Vec<String> {
         | Kind::Number { .. }
         | Kind::Text
         | Kind::Word
+        | Kind::File
         | Kind::Object(..) => Vec::new(),
     }
 }
@@ -229,6 +293,7 @@ fn fields(kind: &Kind) -> Option<String> {
         | Kind::Number { .. }
         | Kind::Text
         | Kind::Word
+        | Kind::File
         | Kind::Choice(_)
         | Kind::Object(..) => None,
     }

@@ -11,7 +11,7 @@ use crate::catalogue::Kind;
 /// Returns the value of a flag that was given once.
 pub(super) fn value(text: &str, kind: &Kind) -> Value {
     let converted = match kind {
-        Kind::Text | Kind::Word | Kind::Choice(_) => None,
+        Kind::Text | Kind::Word | Kind::File | Kind::Choice(_) => None,
         Kind::Boolean | Kind::Number { .. } => {
             parse_without_loss(text.trim()).filter(|value| value.is_boolean() || value.is_number())
         }

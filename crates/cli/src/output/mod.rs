@@ -261,6 +261,6 @@ impl OutputFlags {
 
 /// Replaces the control characters of a document if the output is a terminal. A file gets the document
 /// unchanged, so that it can be read back.
-fn harmless(document: String, screen: &Screen) -> String {
+pub(crate) fn harmless(document: String, screen: &Screen) -> String {
     if screen.width.is_some() { plain_lines(&document) } else { document }
 }

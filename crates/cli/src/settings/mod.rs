@@ -1,9 +1,10 @@
 //! The server to which a command connects, and the credentials that the command sends.
 //!
 //! This file has the flags and reads the files that they name. `selection` decides between flags, variables, contexts and
-//! the nodes on this machine.
+//! the nodes on this machine. `credentials` has what signs a user in as a caller of the program.
 
 mod contexts;
+mod credentials;
 mod selection;
 pub(crate) mod sessions;
 
@@ -26,6 +27,7 @@ use arsenal_core::{
 use clap::Args;
 
 pub(crate) use contexts::{Context, Contexts, file as contexts_file};
+pub(crate) use credentials::{CallerFlags, CallerSettings, Credential, Given, KeptCredentials};
 use selection::{ClientEnvironment, Selection, TokenSource};
 
 use crate::error::Failure;
@@ -121,7 +123,6 @@ impl ServerFlags {
     }
 
     /// Returns the selected server without a token, so that a broken token file does not keep a user from signing in or out.
-    #[cfg(feature = "sso")]
     pub(crate) fn place_without_token(&self) -> Result<Place, Failure> {
         let environment = ClientEnvironment::read()?;
         let selection = Selection { token: TokenSource::None, ..self.select(&environment)? };

@@ -20,6 +20,9 @@ const SPINNER_DELAY: Duration = Duration::from_millis(400);
 /// The time between two frames of a spinner.
 const FRAME_INTERVAL: Duration = Duration::from_millis(100);
 
+/// The longest time in which no byte of a file is sent or received. A file as a whole may take any time.
+pub(crate) const STALL_MAX: Duration = Duration::from_mins(1);
+
 /// Waits for some work. If the user presses Ctrl-C first, drops the work and returns the failure `Interrupted`.
 pub(crate) async fn unless_interrupted<T>(
     work: impl Future<Output = Result<T, Failure>>,
@@ -79,6 +82,29 @@ impl Bar {
         self.0.set_length(progress.total.unwrap_or_default());
         self.0.set_position(progress.done.unwrap_or_default());
         self.0.set_message(plain(progress.step.as_deref().unwrap_or_default()));
+    }
+
+    /// Shows the bytes of a file that is sent or received: as a bar if its `length` is known, else as a counter.
+    pub(crate) fn of_bytes(label: &str, length: Option<u64>) -> Self {
+        let amount =
+            if length.is_some() { "[{bar:20}] {bytes}/{total_bytes} {eta}" } else { "{bytes}" };
+        let template = format!("{{spinner}} {{prefix}} {amount} {{bytes_per_sec}}");
+        let bar = ProgressBar::new(length.unwrap_or_default()).with_prefix(plain(label));
+        if let Ok(style) = ProgressStyle::with_template(&template) {
+            bar.set_style(style.progress_chars("=> "));
+        }
+        bar.enable_steady_tick(FRAME_INTERVAL);
+        Self(bar)
+    }
+
+    /// Adds bytes to those that are shown.
+    pub(crate) fn add_bytes(&self, count: usize) {
+        self.0.inc(count as u64);
+    }
+
+    /// Returns the number of bytes that have been added.
+    pub(crate) fn bytes(&self) -> u64 {
+        self.0.position()
     }
 }
 

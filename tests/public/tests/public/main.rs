@@ -11,6 +11,7 @@ mod agents;
 mod answers;
 mod arguments;
 mod callers;
+mod commands;
 mod document;
 mod errors;
 mod in_process;

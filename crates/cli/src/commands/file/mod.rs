@@ -31,7 +31,7 @@ use super::long_list;
 use crate::{catalogue::Parameter, error::Failure, settings::expanded};
 
 /// The path that stands for standard input.
-const STANDARD_INPUT: &str = "-";
+pub(super) const STANDARD_INPUT: &str = "-";
 
 /// The reason against a file without content, which a failed command often leaves behind.
 const EMPTY_FILE: &str = "the file is empty";

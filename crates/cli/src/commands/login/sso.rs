@@ -1,4 +1,4 @@
-//! The commands `login` and `logout`: single sign-on for the command line.
+//! Single sign-on for the command line, by which operators sign in.
 //!
 //! `login` asks the server for its identity provider, and lets the person sign in there in one of two ways:
 //!
@@ -11,18 +11,17 @@
 use std::{
     fs,
     io::{self, Write as _},
-    path::{Path, PathBuf},
+    path::Path,
 };
 
-use arsenal_access::files;
 use arsenal_client::{Client, Request};
 use arsenal_core::principal::Caller;
 use arsenal_sso::{FetchError, Issuer, LoginVerifier, ProviderTokens, PublicClient, SsoError};
-use clap::{Args, Subcommand};
 use http::Method;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::LoginFlags;
 use crate::{
     error::Failure,
     output::say,
@@ -31,35 +30,6 @@ use crate::{
 
 /// The path at which a server describes its sign-in, and begins and ends sessions.
 const SESSION_PATH: &str = "/-/session";
-
-/// The commands of single sign-on.
-#[derive(Debug, Subcommand)]
-pub(crate) enum LoginCommand {
-    /// Signs in at the identity provider of a server, for the following commands
-    Login(LoginFlags),
-    /// Ends the session that `login` has begun
-    Logout(ServerFlags),
-}
-
-/// The flags of `login`.
-#[derive(Debug, Args)]
-pub(crate) struct LoginFlags {
-    /// Signs in through the server and asks for a code from the browser, even if the provider offers the device flow
-    #[arg(long)]
-    no_device_flow: bool,
-    #[command(flatten)]
-    server: ServerFlags,
-}
-
-impl LoginCommand {
-    /// Runs the command.
-    pub(crate) async fn run(self) -> Result<(), Failure> {
-        match self {
-            Self::Login(flags) => login(&flags).await,
-            Self::Logout(flags) => logout(&flags).await,
-        }
-    }
-}
 
 /// The answer of `GET /-/session`.
 #[derive(Deserialize)]
@@ -89,11 +59,11 @@ enum DeviceFlowOutcome {
 }
 
 /// Signs in, and stores the session for this server.
-async fn login(flags: &LoginFlags) -> Result<(), Failure> {
+pub(super) async fn login(flags: &LoginFlags) -> Result<(), Failure> {
     // The client has no token, because a server refuses every request with a token that has expired.
     let Place { server, authorities, .. } = flags.server.place_without_token()?;
     let client = Client::with_authorities(&server, &authorities)?;
-    let file = session_file(&server)?;
+    let file = sessions::required_file(&server)?;
 
     let options: SignInOptions = client.call(&Request::get(SESSION_PATH)).await?.value;
     let Some(sso_client) = options.single_sign_on else {
@@ -132,7 +102,7 @@ async fn login(flags: &LoginFlags) -> Result<(), Failure> {
             )));
         }
     };
-    store_session(&file, &token)
+    sessions::store(&file, &token)
         .map_err(|error| Failure::failed(format!("cannot write {}: {error}", file.display())))?;
 
     let role = caller.limited_to.map_or("", |grant| grant.role.as_str());
@@ -214,17 +184,14 @@ async fn begin_session(
     Ok(client.call(&request).await?.value)
 }
 
-/// Removes the stored session, and ends the session on the server.
-async fn logout(flags: &ServerFlags) -> Result<(), Failure> {
+/// Removes the stored session, and ends the session on the server. Returns false if there is no session.
+pub(super) async fn logout(flags: &ServerFlags) -> Result<bool, Failure> {
     let Place { server, authorities, .. } = flags.place_without_token()?;
-    let file = session_file(&server)?;
+    let file = sessions::required_file(&server)?;
     // The file is removed first, so that the user is signed out on this machine even if the server is down.
     let token = match take_session(&file) {
         Ok(token) => token,
-        Err(error) if error.kind() == io::ErrorKind::NotFound => {
-            say(format_args!("Not signed in to {server}."));
-            return Ok(());
-        }
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(false),
         Err(error) => return Err(Failure::failed(format!("{}: {error}", file.display()))),
     };
     let client = Client::with_authorities(&server, &authorities)?.with_token(&token)?;
@@ -237,23 +204,7 @@ async fn logout(flags: &ServerFlags) -> Result<(), Failure> {
             return Err(error.into());
         }
     }
-    say(format_args!("Signed out of {server}."));
-    Ok(())
-}
-
-/// Returns the path of the file with the session for a server.
-fn session_file(server: &str) -> Result<PathBuf, Failure> {
-    let folder = sessions::folder()
-        .ok_or_else(|| Failure::failed("there is no home folder for the session"))?;
-    Ok(sessions::file(&folder, server))
-}
-
-/// Writes a session to a file that only the user can read.
-fn store_session(file: &Path, token: &str) -> io::Result<()> {
-    if let Some(folder) = file.parent() {
-        files::create_folder(folder)?;
-    }
-    files::replace(file, token)
+    Ok(true)
 }
 
 /// Reads a stored session, and removes its file.

@@ -12,7 +12,6 @@ use self::unparsed::CommandWords;
 pub(crate) use self::unparsed::{
     describing_client, other_cluster, reordered, server_flags, typed_operation,
 };
-#[cfg(feature = "sso")]
 use super::login::LoginCommand;
 use super::{OwnCommand, groups, kebab};
 use crate::{
@@ -119,9 +118,12 @@ fn own_commands(program: &Command) -> Vec<Command> {
             parent = super::cluster::ClusterCommand::augment_subcommands(parent);
         }
     }
-    #[cfg(feature = "sso")]
-    {
-        parent = LoginCommand::augment_subcommands(parent);
+    parent = LoginCommand::augment_subcommands(parent);
+    // Such a program can still sign in to the server of another program.
+    if !cfg!(feature = "sso") && Registry::linked().all(|spec| spec.supplement().caller.is_none()) {
+        for name in ["login", "logout"] {
+            parent = parent.mut_subcommand(name, |command| command.hide(true));
+        }
     }
     parent = OwnCommand::augment_subcommands(parent);
 
@@ -131,6 +133,10 @@ fn own_commands(program: &Command) -> Vec<Command> {
     parent
         .get_subcommands()
         .filter(|command| !gives_way(command.get_name(), &groups_of_program))
+        .filter(|command| {
+            FIRST_COMMANDS.contains(&command.get_name())
+                || program.find_subcommand(command.get_name()).is_none()
+        })
         .cloned()
         .collect()
 }

@@ -16,7 +16,15 @@ use crate::{
 };
 
 /// The flags with a value that may also be typed before the command.
-const SERVER_FLAGS: [&str; 5] = ["--server", "--cluster", "--context", "--token-file", "--ca-file"];
+const SERVER_FLAGS: [&str; 7] = [
+    "--server",
+    "--cluster",
+    "--context",
+    "--token-file",
+    "--ca-file",
+    "--credential-file",
+    "--scheme",
+];
 
 /// The switch that sends a request to the servers of all contexts. It may also be typed before the command.
 const ALL_CONTEXTS: &str = "--all-contexts";
