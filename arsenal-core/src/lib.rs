@@ -96,6 +96,7 @@ pub mod registry;
 mod rehearsal;
 pub mod request;
 pub mod request_id;
+pub mod restarts;
 mod runs;
 #[cfg(test)]
 mod samples;

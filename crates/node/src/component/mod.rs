@@ -6,7 +6,6 @@
 mod access;
 mod order;
 mod register_error;
-mod restarts;
 mod status;
 mod supervision;
 mod table;
@@ -14,11 +13,11 @@ mod table;
 use std::{any::Any, error::Error, future::pending, sync::Arc};
 
 pub use access::ComponentRef;
+pub use arsenal_core::restarts::Restarts;
 use arsenal_core::{context::NodeParts, health::Health};
 use async_trait::async_trait;
 pub use order::NeedError;
 pub use register_error::RegisterError;
-pub use restarts::Restarts;
 pub use status::{ComponentState, ComponentStatus};
 pub use table::Components;
 

@@ -13,6 +13,7 @@ use arsenal_core::{
     health::Health,
     membership::Mode,
     profiling::{Label, Subject},
+    restarts::failures_in_a_row,
 };
 use futures_util::{
     FutureExt as _,
@@ -23,7 +24,7 @@ use tokio::{
     time::{Instant, timeout},
 };
 
-use super::{Component, ComponentError, ComponentState, Restarts, restarts::failures_in_a_row};
+use super::{Component, ComponentError, ComponentState, Restarts};
 
 /// Maximum time for the start and for the end of a component.
 const START_MAX: Duration = Duration::from_secs(30);

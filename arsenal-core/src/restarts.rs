@@ -1,4 +1,4 @@
-//! The delays between restarts of a component that fails. Pure.
+//! The delays between restarts of a component or a background task that fails. Pure.
 
 use std::time::Duration;
 
@@ -38,7 +38,8 @@ impl Restarts {
 
     /// Returns the delay before the next restart after this number of consecutive failures; `None` if
     /// the component is not restarted any more.
-    pub(super) fn delay(&self, failures: u32) -> Option<Duration> {
+    #[doc(hidden)]
+    pub fn delay(&self, failures: u32) -> Option<Duration> {
         if failures > self.in_a_row {
             return None;
         }
@@ -48,7 +49,8 @@ impl Restarts {
 }
 
 /// Returns the number of consecutive failures, counting one after the component ran for this long.
-pub(super) const fn failures_in_a_row(before: u32, ran_for: Duration) -> u32 {
+#[doc(hidden)]
+pub const fn failures_in_a_row(before: u32, ran_for: Duration) -> u32 {
     if ran_for.as_secs() >= RECOVERED_AFTER.as_secs() { 1 } else { before.saturating_add(1) }
 }
 
