@@ -33,7 +33,7 @@ impl Secrets {
     }
 
     /// Returns true if any part of a schema is marked as secret. References are not followed.
-    pub(crate) fn are_in(schema: &Value) -> bool {
+    pub fn are_in(schema: &Value) -> bool {
         is_marked(schema)
             || schema.as_object().is_some_and(|keywords| keywords.values().any(Self::are_in))
             || schema.as_array().is_some_and(|schemas| schemas.iter().any(Self::are_in))

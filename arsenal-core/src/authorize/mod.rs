@@ -16,7 +16,7 @@ pub use scopes::{
 use crate::{
     described::DescribedOperation,
     error::{Code, OperationError},
-    principal::{Principal, Role},
+    principal::{Principal, Role, TokenRole},
     spec::{Access, OperationSpec},
     supplement::Audience,
 };
@@ -61,6 +61,28 @@ pub fn authorize_foreign(
 ) -> Result<(), OperationError> {
     check_role(&operation.name, operation.access, principal)?;
     check_credential(Action::Foreign(operation), principal)
+}
+
+/// Refuses a caller as [`authorize`] does, for a closed route of the program's own. `name` stands for it in messages.
+///
+/// No scope names such a route, and nobody has said that it shows nothing that the role `monitor` must not see.
+#[doc(hidden)]
+pub fn authorize_route(
+    name: &str,
+    access: Access,
+    principal: &Principal,
+) -> Result<(), OperationError> {
+    check_role(name, access, principal)?;
+    let caller = principal.name();
+    match principal.grant() {
+        Some(grant) if grant.role == TokenRole::Monitor => Err(OperationError::forbidden(format!(
+            "`{name}` needs the role `read`, and `{caller}` has `monitor`"
+        ))),
+        Some(grant) if !is_unscoped(grant) => Err(OperationError::forbidden(format!(
+            "`{name}` is no operation, so none of the scopes of `{caller}` allows it"
+        ))),
+        Some(_) | None => Ok(()),
+    }
 }
 
 /// Refuses a revoked token, and an action outside of the token's scopes. A call that an operation makes on behalf of its

@@ -3,7 +3,8 @@
 use std::{error::Error, fmt};
 
 /// Shows an error, followed by its private source and the causes of that source, separated by `: `.
-pub(crate) struct ErrorChain<'a>(pub(crate) &'a dyn Error);
+#[derive(Debug)]
+pub struct ErrorChain<'a>(pub &'a dyn Error);
 
 impl fmt::Display for ErrorChain<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -18,7 +18,8 @@ pub use arsenal_macros::OperationError;
 pub use cases::ErrorCases;
 #[doc(hidden)]
 pub use cases::{CodeBuffer, OwnError, count_cases, join_cases, own_error};
-pub(crate) use chain::ErrorChain;
+#[doc(hidden)]
+pub use chain::ErrorChain;
 pub use code::Code;
 pub(crate) use code::FRAMEWORK_CODES;
 pub(crate) use course::Course;

@@ -4,7 +4,11 @@ use std::{panic::AssertUnwindSafe, sync::Arc};
 
 use axum::response::Response;
 use futures_util::FutureExt as _;
-use http::{HeaderMap, StatusCode, header::AUTHORIZATION, request::Parts};
+use http::{
+    HeaderMap, StatusCode,
+    header::{AUTHORIZATION, UPGRADE},
+    request::Parts,
+};
 use tokio::time::{Instant, timeout_at};
 
 use super::{cross_site::is_from_foreign_page, problem, respond::set_challenges};
@@ -79,22 +83,25 @@ pub async fn identify(node: &Arc<NodeParts>, head: &Parts) -> Result<Principal, 
     let invocation = Invocation::new(sender, RequestId::new(), Instant::now() + TIMEOUT_DEFAULT);
     let context = NodeContext::new(Arc::clone(node), invocation);
     let search = Search { context: &context, head, is_change: true, is_optional: true };
-    let mut guards = Vec::new();
-    for kind in node.registry.callers() {
-        if kind.schemes.iter().any(|scheme| !matches!(scheme.read(&head.headers), Ok(None))) {
-            let of_kind = guards_against_guessing(&node.registry, kind);
-            // The credentials are checked as long as any operation would check them.
-            let verdicts = of_kind.iter().map(|spec| check_rate(spec, &context));
-            verdicts.reduce(Result::or).transpose()?;
-            guards.extend(of_kind);
-        }
-    }
-    let identities = search.identities(node.registry.callers()).await.inspect_err(|_wrong| {
-        for spec in guards {
-            count_attempt(spec, &context);
-        }
-    })?;
+    let identities = search.identities_within_rates(node.registry.callers()).await?;
     Ok(with_identities(context.principal(), identities))
+}
+
+/// Returns the caller of a route of the program's own, if the request has credentials of this kind.
+///
+/// # Errors
+///
+/// The credentials are wrong.
+pub(super) async fn caller_of_route(
+    kind: CallerKind,
+    context: &NodeContext,
+    head: &Parts,
+    is_optional: bool,
+) -> Result<Option<Identified>, OperationError> {
+    // A page can make changes over a WebSocket, although it opens one with GET.
+    let is_change = !head.method.is_safe() || head.headers.contains_key(UPGRADE);
+    let search = Search { context, head, is_change, is_optional };
+    Ok(search.identities_within_rates(&[kind]).await?.pop())
 }
 
 /// Returns the response for an error of [`identify`]. With the status 401, it names the schemes of the program.
@@ -139,6 +146,30 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
+    /// As [`Self::identities`], for a request that is for no particular operation. Wrong credentials count towards the rates
+    /// with which the operations protect these kinds against guessing.
+    async fn identities_within_rates(
+        &self,
+        kinds: &[CallerKind],
+    ) -> Result<Vec<Identified>, OperationError> {
+        let Self { context, head, .. } = self;
+        let mut guards = Vec::new();
+        for kind in kinds {
+            if kind.schemes.iter().any(|scheme| !matches!(scheme.read(&head.headers), Ok(None))) {
+                let of_kind = guards_against_guessing(context.registry(), kind);
+                // The credentials are checked as long as any operation would check them.
+                let verdicts = of_kind.iter().map(|spec| check_rate(spec, context));
+                verdicts.reduce(Result::or).transpose()?;
+                guards.extend(of_kind);
+            }
+        }
+        self.identities(kinds).await.inspect_err(|_wrong| {
+            for spec in guards {
+                count_attempt(spec, context);
+            }
+        })
+    }
+
     /// Returns an identity for each kind that accepts credentials of the request. Fails only if there are credentials, and
     /// none of them are accepted.
     async fn identities(&self, kinds: &[CallerKind]) -> Result<Vec<Identified>, OperationError> {

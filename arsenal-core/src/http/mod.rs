@@ -14,6 +14,7 @@ mod events;
 #[cfg(feature = "swagger")]
 mod examples;
 mod extended;
+mod extract;
 mod files;
 pub(crate) mod form;
 mod identify;
@@ -54,6 +55,9 @@ pub use documents::documents_router;
 pub use documents::{is_docs_file, is_open_document};
 pub use drain::{Refusal, drain};
 pub use events::problem_event;
+#[doc(hidden)]
+pub use extract::RouteFailure;
+pub use extract::{Caller, Closing};
 #[doc(hidden)]
 pub use files::accepts_gzip;
 #[doc(hidden)]
