@@ -18,7 +18,7 @@ use tokio::{
 };
 use tower_service::Service;
 
-use super::{large_head, slots::Slot, stream::TimedStream};
+use super::{large_head, slots::Slot, stream::TimedStream, upgrade::Upgrade};
 
 /// Maximum size of the buffer of one connection. hyper refuses a request head that does not fit.
 const BUFFER_BYTES_MAX: usize = 64 * 1024;
@@ -61,9 +61,23 @@ impl Drop for RequestInProgress {
 impl Connection {
     /// Serves the connection. On shutdown, the connection closes after the current response, or
     /// after the next one if it is idle: see [`LAST_REQUEST_MAX`]. After an upgrade, for example to
-    /// a WebSocket, this method returns, and the connection belongs to the handler that accepted
-    /// the upgrade.
+    /// a WebSocket, the connection belongs to the handler that accepted the upgrade, and this
+    /// method returns when that handler is done with it.
     pub(super) async fn serve<T, S>(self, transport: T, service: S)
+    where
+        T: AsyncRead + AsyncWrite + Unpin + Send + 'static,
+        S: Service<Request<Body>, Response = Response, Error = Infallible> + Clone + Send + 'static,
+        S::Future: Send,
+    {
+        let stream = TimedStream::new(transport, self.slot.phase.clone(), self.closing.clone());
+        let upgrade = Arc::clone(&stream.upgrade);
+        self.serve_requests(stream, service, &upgrade).await;
+        // A WebSocket keeps its slot, so that it counts towards the limit.
+        upgrade.ended().await;
+    }
+
+    /// Answers requests until the connection closes or is upgraded.
+    async fn serve_requests<T, S>(self, stream: TimedStream<T>, service: S, upgrade: &Upgrade)
     where
         T: AsyncRead + AsyncWrite + Unpin + Send + 'static,
         S: Service<Request<Body>, Response = Response, Error = Infallible> + Clone + Send + 'static,
@@ -89,10 +103,9 @@ impl Connection {
                     slot.request_ends();
                     return Ok(large_head::refusal());
                 };
-                Ok::<_, Infallible>(track_response(response.await?, slot, is_last_request))
+                Ok::<_, Infallible>(track_response(response.await?, slot, upgrade, is_last_request))
             }
         });
-        let stream = TimedStream::new(transport, slot.phase.clone(), closing.clone());
         let connection = protocol(idle_max)
             .keep_alive(!slot.is_spare && !is_probe)
             .serve_connection(TokioIo::new(stream), handle_request)
@@ -130,9 +143,15 @@ impl Connection {
 }
 
 /// Arranges that the slot becomes idle when the response ends, and tells the client if no further request is accepted.
-fn track_response(mut response: Response, slot: &Arc<Slot>, is_last_request: bool) -> Response {
+fn track_response(
+    mut response: Response,
+    slot: &Arc<Slot>,
+    upgrade: &Upgrade,
+    is_last_request: bool,
+) -> Response {
     // An upgraded connection never becomes idle again.
     if response.status() == StatusCode::SWITCHING_PROTOCOLS {
+        upgrade.begin(response.extensions_mut().remove());
         return response;
     }
     if is_last_request {

@@ -17,6 +17,7 @@ mod large_head;
 mod server;
 mod slots;
 mod stream;
+mod upgrade;
 
 pub use arsenal_core::limits::HEAD_BYTES_MAX;
 pub use certificate::HttpCertificate;
@@ -27,4 +28,4 @@ pub use encryption::Encryption;
 #[cfg(not(feature = "tls"))]
 pub use encryption::expires_at;
 pub use server::{ListenerSettings, serve};
-pub use stream::HEAD_MAX;
+pub use stream::{HEAD_MAX, STALL_MAX};

@@ -110,7 +110,8 @@ pub async fn serve<S>(
     // The wait includes WebSockets: they run in tasks of their handlers, which may still send a last
     // message.
     if timeout(DRAIN_MAX, announce_closing.closed()).await.is_err() {
-        let still_open = announce_closing.receiver_count();
+        while connections.try_join_next().is_some() {}
+        let still_open = connections.len();
         tracing::warn!("shutdown timeout: closed {still_open} HTTP connections");
     }
 }

@@ -21,10 +21,10 @@ use tokio::{
     time::{Sleep, sleep},
 };
 
-use super::large_head;
+use super::{large_head, upgrade::Upgrade};
 
-/// Maximum time without progress while data waits to be sent.
-const STALL_MAX: Duration = Duration::from_secs(30);
+/// Maximum time without progress while data waits to be sent, or while a route of the program waits for its request body.
+pub const STALL_MAX: Duration = Duration::from_secs(30);
 
 /// Maximum time to receive a request head, from its first byte or from the start of the connection.
 pub const HEAD_MAX: Duration = Duration::from_secs(10);
@@ -66,6 +66,9 @@ pub(super) struct TimedStream<T> {
     head: HeadProgress,
     /// Timer that runs while a write is pending.
     stall_timer: Option<Pin<Box<Sleep>>>,
+    /// Timer that runs while a flush is pending. With TLS, the end of a response waits there, and not in a write.
+    flush_timer: Option<Pin<Box<Sleep>>>,
+    pub(super) upgrade: Arc<Upgrade>,
     /// The unsent rest of the response to a head that was too large.
     refusal: Option<Vec<u8>>,
     /// Marks the connection as open, even after an upgrade to a WebSocket.
@@ -93,6 +96,8 @@ impl<T> TimedStream<T> {
             head_phase: 0,
             head: HeadProgress::Started,
             stall_timer: None,
+            flush_timer: None,
+            upgrade: Arc::default(),
             refusal: None,
             _open: open,
         }
@@ -134,11 +139,36 @@ impl<T> TimedStream<T> {
     ) -> Poll<io::Result<usize>> {
         if written.is_ready() {
             self.stall_timer = None;
+            self.flush_timer = None;
             return written;
         }
-        let stall_timer = self.stall_timer.get_or_insert_with(|| Box::pin(sleep(STALL_MAX)));
-        ready!(stall_timer.as_mut().poll(context));
-        Poll::Ready(Err(io::Error::new(io::ErrorKind::TimedOut, "the peer does not read")))
+        poll_stall(&mut self.stall_timer, context).map(Err)
+    }
+
+    /// As [`Self::fail_if_stalled`], for a flush.
+    fn fail_if_flush_stalled(
+        &mut self,
+        context: &mut Context<'_>,
+        flushed: Poll<io::Result<()>>,
+    ) -> Poll<io::Result<()>> {
+        if flushed.is_ready() {
+            self.flush_timer = None;
+            return flushed;
+        }
+        poll_stall(&mut self.flush_timer, context).map(Err)
+    }
+}
+
+/// Starts the timer unless it runs, and returns an error when it ends.
+fn poll_stall(timer: &mut Option<Pin<Box<Sleep>>>, context: &mut Context<'_>) -> Poll<io::Error> {
+    let timer = timer.get_or_insert_with(|| Box::pin(sleep(STALL_MAX)));
+    ready!(timer.as_mut().poll(context));
+    Poll::Ready(io::Error::new(io::ErrorKind::TimedOut, "the peer does not read"))
+}
+
+impl<T> Drop for TimedStream<T> {
+    fn drop(&mut self) {
+        self.upgrade.end();
     }
 }
 
@@ -148,6 +178,7 @@ impl<T: AsyncRead + Unpin> AsyncRead for TimedStream<T> {
         context: &mut Context<'_>,
         buffer: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
+        self.upgrade.check_read(context)?;
         let before = buffer.filled().len();
         let read = Pin::new(&mut self.transport).poll_read(context, buffer);
         if self.phase.is_idle() {
@@ -169,6 +200,7 @@ impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimedStream<T> {
         context: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
+        self.upgrade.check_write()?;
         if self.is_refusal(bytes) {
             // hyper believes that its response is written. The next flush sends the replacement.
             self.refusal = Some(large_head::refusal_bytes());
@@ -183,6 +215,7 @@ impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimedStream<T> {
         context: &mut Context<'_>,
         slices: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
+        self.upgrade.check_write()?;
         if let Some(first) = slices.first().filter(|first| self.is_refusal(first)) {
             return self.poll_write(context, first);
         }
@@ -206,11 +239,13 @@ impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimedStream<T> {
                 unsent.drain(..count);
             }
         }
-        Pin::new(&mut this.transport).poll_flush(context)
+        let flushed = Pin::new(&mut this.transport).poll_flush(context);
+        this.fail_if_flush_stalled(context, flushed)
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        ready!(Pin::new(&mut self.transport).poll_shutdown(context))?;
+        let closed = Pin::new(&mut self.transport).poll_shutdown(context);
+        ready!(self.fail_if_flush_stalled(context, closed))?;
         // A socket that is closed with unread bytes is reset, and the client may lose the refusal. So the rest of
         // the request is discarded, until the client closes or the timeout of the head ends.
         while self.refusal.is_some() && self.poll_head_timeout(context).is_pending() {
@@ -228,7 +263,7 @@ impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimedStream<T> {
 #[cfg(test)]
 mod tests {
     use tokio::{
-        io::{AsyncReadExt as _, AsyncWriteExt as _, duplex},
+        io::{AsyncReadExt as _, AsyncWriteExt as _, BufWriter, duplex},
         time::Instant,
     };
 
@@ -243,6 +278,32 @@ mod tests {
         assert_eq!(error.kind(), io::ErrorKind::TimedOut);
         assert!(start.elapsed() >= STALL_MAX);
         drop(silent);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_flush_fails_if_the_peer_stops_reading() {
+        let (own, silent) = duplex(1024);
+        // TLS takes bytes into a buffer in the same way.
+        let buffered = BufWriter::new(own);
+        let mut stream = TimedStream::new(buffered, Phase::default(), watch::channel(()).1);
+        stream.write_all(&[0; 4096]).await.unwrap();
+        let flushed = tokio::time::timeout(STALL_MAX * 2, stream.flush()).await;
+        assert_eq!(flushed.unwrap().unwrap_err().kind(), io::ErrorKind::TimedOut);
+        drop(silent);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_peer_that_keeps_reading_may_take_long() {
+        let (own, mut slow) = duplex(1024);
+        let mut stream = TimedStream::new(own, Phase::default(), watch::channel(()).1);
+        let reading = async {
+            for _ in 0..8 {
+                sleep(STALL_MAX / 2).await;
+                slow.read_exact(&mut [0; 1024]).await.unwrap();
+            }
+        };
+        let (written, ()) = tokio::join!(stream.write_all(&[0; 8192]), reading);
+        written.unwrap();
     }
 
     #[tokio::test(start_paused = true)]
