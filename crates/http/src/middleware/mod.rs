@@ -9,6 +9,7 @@ mod headers;
 mod host;
 mod host_name;
 mod identity;
+mod own_routes;
 mod proxies;
 mod site;
 
@@ -16,4 +17,5 @@ pub use cors::cors_layer;
 pub use gate::{Gate, GateRules};
 pub use headers::{AnsweredBy, ClusterHeader};
 pub use host_name::HostName;
+pub use own_routes::{HttpLayer, OwnRoutes};
 pub use site::Site;

@@ -14,10 +14,14 @@ use arsenal_core::{
 use axum::Router;
 use http::{HeaderValue, Method, header::ACCESS_CONTROL_REQUEST_METHOD, request::Parts};
 
+use super::own_routes::paths_of;
 use crate::probes::{HEALTH, READINESS};
 
 /// The path of the endpoint for agents.
 pub(super) const MCP_PATH: &str = "/mcp";
+
+/// The number of segments of a path that no template without a wildcard is expected to have.
+const WILDCARD_DEPTH: usize = 16;
 
 /// What the gate knows about a program, beyond its tokens.
 pub struct Site {
@@ -54,11 +58,15 @@ impl Site {
         }
     }
 
-    /// Adds the routes of the program. They get every request that no other route takes, with a `Principal` that may be
-    /// `nobody`, so those that are not public must refuse it. An empty response with the status 404 means that they have no
-    /// such route.
+    /// Adds the router of [`OwnRoutes`](super::OwnRoutes), which gets every request that no other route takes. Logs a warning
+    /// for each of its routes that no request reaches.
     #[must_use]
     pub fn with_own_routes(self, routes: Router) -> Self {
+        for path in paths_of(&routes).iter().filter(|path| self.hides(path)) {
+            tracing::warn!(
+                "the route `{path}` is never used: an operation or Arsenal has this path, with all its methods"
+            );
+        }
         Self { own_routes: Some(routes), ..self }
     }
 
@@ -103,6 +111,16 @@ impl Site {
             Some(route) => Destination::Closed(Some(route)),
             None => Destination::Unknown,
         }
+    }
+
+    /// Returns true if all requests for the template of a route go to an operation or to Arsenal.
+    fn hides(&self, template: &str) -> bool {
+        // As a path, a capture matches only captures. A wildcard matches only wildcards, if it is deeper than any template.
+        let path = match template.split_once("{*") {
+            Some((prefix, _name)) => format!("{prefix}{}{{}}", "{}/".repeat(WILDCARD_DEPTH)),
+            None => template.to_owned(),
+        };
+        is_arsenals(&path) || self.operations.of_any_method(&path).is_some()
     }
 
     /// Returns true if an operation of the program has exactly a path that Arsenal would otherwise serve.

@@ -157,15 +157,26 @@ impl GateRules {
 
     /// Records in the audit that a request was refused for its credentials.
     fn audit_refusal(&self, denial: &Denial, request: &Parts, response: &Response) {
-        let access = self.sessions.access();
-        access.record(|| {
-            // A token that has expired, was revoked or gives no role still shows who has tried to use it.
-            let named_holder = || access.tokens.holder(bearer_token(&request.headers)?);
-            let holder = denial.verified_caller().or_else(named_holder);
-            let caller = self.with_origin(holder.unwrap_or_else(Principal::nobody), request);
+        // A token that has expired, was revoked or gives no role still shows who has tried to use it.
+        let named_holder = || self.sessions.access().tokens.holder(bearer_token(&request.headers)?);
+        let holder =
+            || denial.verified_caller().or_else(named_holder).unwrap_or_else(Principal::nobody);
+        self.record_refusal(holder, denial.error(), request, response);
+    }
+
+    /// Records a refusal in the audit. The caller is looked up only if there is an audit.
+    fn record_refusal(
+        &self,
+        caller: impl FnOnce() -> Principal,
+        error: &OperationError,
+        request: &Parts,
+        response: &Response,
+    ) {
+        self.sessions.access().record(|| {
+            let caller = self.with_origin(caller(), request);
             let request_id = response.headers().get(REQUEST_ID);
             let request_id = request_id.and_then(|id| RequestId::from_client(id.to_str().ok()?));
-            Record { request_id, ..Record::refusal(caller, &request.uri, denial.error()) }
+            Record { request_id, ..Record::refusal(caller, &request.uri, error) }
         });
     }
 }

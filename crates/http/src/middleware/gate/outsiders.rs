@@ -10,12 +10,7 @@ use arsenal_core::{
     http::{CheckedOrigin, OperationRoute, Refusal, foreign_origin, no_such_route},
     principal::{Principal, Role},
 };
-use axum::{
-    Router,
-    body::{Body, HttpBody as _},
-    extract::Request,
-    response::Response,
-};
+use axum::{Router, body::Body, extract::Request, response::Response};
 use futures_util::{
     FutureExt as _,
     future::{BoxFuture, Either},
@@ -27,6 +22,7 @@ use super::{Gate, GateFuture, GateRules, Outcome};
 use crate::{
     middleware::{
         cross_site, host,
+        own_routes::{Refused, Routed},
         proxies::ForwardedHeaders,
         site::{Destination, Site},
     },
@@ -97,6 +93,29 @@ impl GateRules {
         }
     }
 
+    /// Records that a closed route of the program has refused a request with `error`, and returns the response.
+    ///
+    /// The request got there as one of the public if it lacks a valid token. Its client then hears what is wrong with the token,
+    /// as at any closed route.
+    fn refuse_at_own_route(
+        &self,
+        site: &Site,
+        error: &OperationError,
+        head: Parts,
+        response: Response,
+    ) -> Refusal {
+        match self.admit(&head) {
+            Ok(caller) => {
+                self.record_refusal(|| caller, error, &head, &response);
+                Refusal::new(Request::from_parts(head, Body::empty()), response)
+            }
+            Err(denial) => {
+                let response = site.operations.refusal(None, denial.error(), &head.headers);
+                self.refuse_with(response, &denial, head, Body::empty())
+            }
+        }
+    }
+
     fn page_of(&self, site: &Site, request: &Parts) -> Result<Page, OperationError> {
         let host = match ForwardedHeaders::of(request, &self.trusted).host {
             Some(host) => Some(host),
@@ -109,6 +128,13 @@ impl GateRules {
             Some(_) => Page::Foreign,
         })
     }
+}
+
+/// Returns true if the program's routes have nothing for a path: their fallback has answered 404, without a page for that.
+fn is_unrouted(response: &Response) -> bool {
+    response.status() == StatusCode::NOT_FOUND
+        && response.extensions().get::<Routed>().is_none()
+        && !response.headers().contains_key(header::CONTENT_TYPE)
 }
 
 /// Returns true if a request for a route that operators and outsiders share has a header `Authorization` which the program does
@@ -231,18 +257,17 @@ where
         // `poll_ready` was called on this instance of the routes, so the request takes it along and leaves a clone.
         let mut gate = std::mem::replace(self, self.clone());
         Box::pin(async move {
-            let response = own_routes.call(request).await?;
+            let mut response = own_routes.call(request).await?;
             let rules = Arc::clone(&gate.rules);
-            match &rules.site {
-                Some(site)
-                    if response.status() == StatusCode::NOT_FOUND
-                        && response.body().is_end_stream() =>
-                {
-                    gate.call_unrouted(site, caller, head, Body::empty()).await
-                }
-                // The headers of the program's own responses are the program's business.
-                Some(_) | None => Ok(response),
+            let site = rules.site.as_ref().expect("it has routes");
+            if let Some(Refused(error)) = response.extensions_mut().remove() {
+                return rules.refuse_at_own_route(site, &error, head, response).await;
             }
+            if is_unrouted(&response) {
+                return gate.call_unrouted(site, caller, head, Body::empty()).await;
+            }
+            // The headers of the program's own responses are the program's business.
+            Ok(response)
         })
     }
 
