@@ -1,4 +1,8 @@
-//! The operations as plain axum routers, under any prefix and behind any layers.
+//! Routes of your own beside the operations, and the operations as plain axum routers.
+//!
+//! The handlers of [`Program::routes`](crate::Program::routes) and [`Program::public_routes`](crate::Program::public_routes)
+//! may take a [`NodeContext`](crate::NodeContext), a [`Caller`] and [`Closing`], and may return an
+//! `OperationError`.
 //!
 //! [`Program::router`](crate::Program::router) returns all routes of a program without a cluster; the functions here
 //! return parts of them, for any node. The routers have no tokens: the program says who calls, with a [`Principal`]
@@ -18,6 +22,8 @@
 
 #[doc(inline)]
 pub use arsenal_core::{
-    http::{documents_router, metrics_router, router},
+    http::{Caller, Closing, documents_router, metrics_router, router},
     principal::{Principal, Role},
 };
+#[doc(inline)]
+pub use arsenal_service::HttpLayer;

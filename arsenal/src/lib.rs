@@ -78,7 +78,8 @@
 //! curl 127.0.0.1:4000/api/v1/dishes/soup/quote
 //! ```
 //!
-//! [`Program`] gives the operations states and hooks, or returns them as an axum router. With the feature
+//! [`Program`] gives the operations states and hooks, and adds settings, background tasks, and [routes and layers](http) of
+//! your own. It also returns the operations as an axum router. With the feature
 //! `cluster`, the same line makes a node with all commands of `arsenal`, and `Embedding` starts one inside a
 //! program that has its own `main`.
 //!
@@ -123,6 +124,7 @@
 //! | `cli` | a command of the program for each operation |
 //! | `mcp` | the operations as tools for agents |
 //! | `tls` | HTTPS, for the server and for commands |
+//! | `multipart` | `multipart/form-data`: operations that take [files](request::Upload) beside other arguments |
 //! | `swagger` | Swagger UI at `/docs/swagger` |
 //! | `actors` | `observer`, `profiles`, `experiments`, `remedies` and `fleet` |
 //! | `observer` | `mcp`; `observed`, `observe`, `with_waiting_times` and `factory_stats!`, for a program with any ractor from 0.14.2; the module `dashboard` |
@@ -202,11 +204,15 @@ pub use arsenal_server::repeatable;
 #[cfg(feature = "node")]
 #[doc(inline)]
 pub use arsenal_server::{Embedded, Embedding, EmbeddingError, LOG_FILTER, Program, run};
+/// The crate of a program's own routes, in the version that Arsenal uses, and with the features `http1` and `tokio` only. For
+/// further features, such as `json` or `ws`, depend on axum 0.8 yourself.
+#[doc(no_inline)]
+pub use arsenal_service::axum;
 #[cfg(not(feature = "node"))]
 #[doc(inline)]
 pub use arsenal_service::{Program, run};
 #[doc(inline)]
-pub use arsenal_service::{Setup, StartError};
+pub use arsenal_service::{Setup, StartError, Task, TaskOutcome};
 #[doc(inline)]
 pub use macros::{OperationError, Parameters, operation};
 #[cfg(feature = "observer")]

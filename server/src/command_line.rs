@@ -6,6 +6,7 @@ use arsenal_service::{
     equipment::{Planned, Title},
     exit::{exit_code, on_runtime},
     mcp::{self, McpFlags},
+    settings::OwnSettings,
 };
 use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
@@ -50,8 +51,15 @@ enum Command {
 
 impl CommandLine {
     /// Describes the commands that run in the program itself.
-    pub(crate) fn program(Title { name, version }: Title) -> clap::Command {
-        Self::command().name(name).version(version)
+    pub(crate) fn program(Title { name, version }: Title, own: &OwnSettings) -> clap::Command {
+        let program = Self::command().name(name).version(version);
+        if own.is_empty() {
+            return program;
+        }
+        let with_own_flags = |command: clap::Command| {
+            command.next_help_heading("Settings of the program").args(own.own_table.arguments())
+        };
+        program.mut_subcommand("dev", with_own_flags).mut_subcommand("serve", with_own_flags)
     }
 
     /// Parses the arguments of the program. The first argument is the program's name.
@@ -60,20 +68,35 @@ impl CommandLine {
     /// Returns an error if the arguments are invalid, and for `--help` and `--version`.
     pub(crate) fn read(
         mut command: clap::Command,
+        own: &OwnSettings,
         arguments: impl IntoIterator<Item = OsString>,
     ) -> Result<Self, clap::Error> {
         let matches = command.try_get_matches_from_mut(arguments)?;
-        Self::from_arg_matches(&matches).map_err(|error| error.format(&mut command))
+        let mut line =
+            Self::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
+        match (&mut line.command, matches.subcommand()) {
+            (Some(Command::Dev(flags)), Some((_, given))) => {
+                flags.own = own.own_table.matched(given)
+            }
+            (Some(Command::Serve(flags)), Some((_, given))) => flags.0 = own.table.matched(given),
+            _ => {}
+        }
+        Ok(line)
     }
 
     /// Runs the command and prints errors to standard error. The exit code is 2 if the command line
     /// or the configuration is invalid, and 1 for other failures.
-    pub(crate) fn execute(self, title: Title, program: (Planned, Equipment)) -> ExitCode {
+    pub(crate) fn execute(
+        self,
+        title: Title,
+        own: OwnSettings,
+        program: (Planned, Equipment),
+    ) -> ExitCode {
         let done = match self.command {
-            None => return Self::parse_from([title.name, "dev"]).execute(title, program),
-            Some(Command::Dev(flags)) => on_runtime(dev::run(flags)),
+            None => return Self::parse_from([title.name, "dev"]).execute(title, own, program),
+            Some(Command::Dev(flags)) => on_runtime(dev::run(flags, own)),
             Some(Command::Certs(command)) => certs::run(command),
-            Some(Command::Serve(flags)) => run::serve(flags.0, program),
+            Some(Command::Serve(flags)) => run::serve(flags.0, own, program),
             Some(Command::Mcp(flags)) => on_runtime(mcp::run(flags)),
         };
         exit_code(title.name, done)
@@ -87,8 +110,11 @@ mod tests {
     const SHOP: Title = Title { name: "shop", version: "2.1.0" };
 
     fn said(arguments: &[&str]) -> String {
-        let program = CommandLine::program(SHOP);
-        CommandLine::read(program, arguments.iter().map(OsString::from)).unwrap_err().to_string()
+        let own = Planned::default().settings.beside(crate::config::TABLE);
+        let program = CommandLine::program(SHOP, &own);
+        CommandLine::read(program, &own, arguments.iter().map(OsString::from))
+            .unwrap_err()
+            .to_string()
     }
 
     #[test]

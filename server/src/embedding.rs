@@ -3,7 +3,13 @@
 use std::{env, fmt, net::SocketAddr, path::Path, sync::Arc};
 
 use arsenal_cluster::node::{Node, NodeBuilder};
-use arsenal_service::{StartError, settings::Flags};
+use arsenal_core::{
+    error::{ErrorFormat, ErrorResponse, OperationError},
+    openapi::DocumentHead,
+    schemars::JsonSchema,
+    serde::Serialize,
+};
+use arsenal_service::{OwnRoutes, StartError, settings::Flags};
 use axum::Router;
 use ractor::ActorRef;
 use ractor_cluster::NodeServerMessage;
@@ -87,14 +93,38 @@ impl Embedding {
         Self { equipment: Arc::new(move |builder| equip(earlier(builder))), ..self }
     }
 
+    /// Gives all errors of the program's operations another shape and status, as [`Program::errors`](crate::Program::errors) does.
+    pub fn errors<Body: Serialize + JsonSchema>(
+        self,
+        shape: impl Fn(&OperationError) -> ErrorResponse<Body> + Send + Sync + 'static,
+    ) -> Self {
+        self.with_state(ErrorFormat::new(shape))
+    }
+
+    /// Sets the title, the description, the servers and the tags of the OpenAPI document.
+    pub fn document(self, head: DocumentHead) -> Self {
+        self.with_state(head)
+    }
+
+    fn with_state<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
+        self.node(move |node| {
+            let value = value.clone();
+            node.state(|_runtime| value)
+        })
+    }
+
     /// Starts the node. A process can run only one at a time.
     pub async fn start(self) -> Result<Embedded, EmbeddingError> {
         let config = ServeConfig::load(self.flags, |name| env::var(name).ok());
         let config = config.map_err(StartError::from)?;
         let data_dir = DataDir::open(&config.service.data_dir);
         let data_dir = data_dir.map_err(|error| StartError::Failed(error.into()))?;
-        let surroundings =
-            Surroundings { http: self.http, server: self.server, is_program: false, metrics: None };
+        let surroundings = Surroundings {
+            http: self.http,
+            server: self.server,
+            own_variables: None,
+            metrics: None,
+        };
         let started = run::start(&config, self.equipment, data_dir, surroundings).await?;
         let token_file = config.service.token_file();
         tracing::info!(token_file = %token_file.display(), "the node has started; changes need its token");
@@ -117,7 +147,9 @@ impl Embedded {
     /// `nest_service` of the program's router (`nest` leaves out the prefix with a final `/`). The rules of `arsenal serve` apply: changes, and reads from
     /// other machines, need the token, and web pages of other origins cannot change anything.
     pub fn router(&self) -> Router {
-        Router::new().fallback_service(self.0.guard(surfaces(&self.0.node)))
+        let guarded = self.0.guard(surfaces(&self.0.node), &OwnRoutes::default());
+        Router::new()
+            .fallback_service(guarded.expect("only routes of the program can be in conflict"))
     }
 
     /// Returns the node.

@@ -5,6 +5,7 @@ use std::{env, error::Error, fmt, process::ExitCode, sync::Arc};
 
 use arsenal_cluster::node::NodeBuilder;
 use arsenal_core::{
+    decode::Parameters,
     error::{ErrorResponse, OperationError},
     hooks::Hooks,
     openapi::DocumentHead,
@@ -13,10 +14,10 @@ use arsenal_core::{
     spec::Version,
     telemetry::MetricsSource,
 };
-use arsenal_service::{Setup, StartError, equipment::Title};
+use arsenal_service::{HttpLayer, Setup, StartError, Task, TaskOutcome, equipment::Title};
 use axum::Router;
 
-use crate::{command_line::CommandLine, equipment::Equipment};
+use crate::{command_line::CommandLine, config, equipment::Equipment};
 
 /// The `arsenal` program with every operation that is linked into the calling program.
 ///
@@ -111,6 +112,51 @@ impl Program {
         Self { service: self.service.document(head), ..self }
     }
 
+    /// Adds axum routes for operators, behind the token: reads need the role `read`, all other requests and WebSockets the role
+    /// `operate`. Tokens with scopes or with the role `monitor` are refused.
+    ///
+    /// A handler gets the states from an argument `NodeContext`, and may return an `OperationError`. Operations and Arsenal
+    /// keep their paths, with all methods; the log warns of a route that this hides.
+    pub fn routes(self, routes: Router) -> Self {
+        Self { service: self.service.routes(routes), ..self }
+    }
+
+    /// As [`routes`](Self::routes), for routes that anybody may request. A handler identifies the program's own callers with an
+    /// argument `Caller<T>`.
+    pub fn public_routes(self, routes: Router) -> Self {
+        Self { service: self.service.public_routes(routes), ..self }
+    }
+
+    /// Puts a tower layer around the program's operations and its own routes. A later layer is outside of an earlier one.
+    ///
+    /// A layer sees the HTTP requests that the access rules have admitted. It sees neither Arsenal's own routes nor the calls
+    /// of MCP, so a rule about who may call belongs into a hook.
+    pub fn layer(self, layer: impl HttpLayer) -> Self {
+        Self { service: self.service.layer(layer), ..self }
+    }
+
+    /// Makes each field of a struct a setting: `page_size` is the flag `--page-size`, the variable `ARSENAL_PAGE_SIZE`, and the
+    /// key `page-size` of the configuration file. Doc comments are the help, and `#[param]` has defaults, rules and `secret`.
+    ///
+    /// The value is a state, and [`Setup::settings`] has it, too. Only the command that serves reads it.
+    pub fn settings<T: Parameters + Clone + Sync>(self) -> Self {
+        Self { service: self.service.settings::<T>(), ..self }
+    }
+
+    /// Adds a background task. It starts when all states are open, and is called again after an error or a panic, with a
+    /// growing delay.
+    ///
+    /// When the program stops and its requests have ended, [`Task::stopped`] resolves for one task after the other, the last
+    /// one first. Each has five seconds to return.
+    ///
+    /// Each node runs the task, but for simulated nodes and the processes of sandboxes.
+    pub fn task<F>(self, name: &'static str, work: impl FnMut(Task) -> F + Send + 'static) -> Self
+    where
+        F: Future<Output: TaskOutcome> + Send + 'static,
+    {
+        Self { service: self.service.task(name, work), ..self }
+    }
+
     /// Returns the program's own operations, `/docs`, `/openapi.json` and `/metrics` as a router, without
     /// a node; [`Embedding`](crate::Embedding) starts one. The program says who calls, with a `Principal`
     /// among the extensions of each request.
@@ -149,24 +195,20 @@ impl Program {
     /// development cluster, or a request to a cluster.
     pub fn run(self) -> ExitCode {
         let arguments: Vec<_> = env::args_os().collect();
-        let program = CommandLine::program(self.title);
+        let planned = self.service.into_planned();
+        let own = planned.settings.beside(config::TABLE);
+        let program = CommandLine::program(self.title, &own);
         #[cfg(feature = "search")]
         if crate::search::is_asked(&arguments) {
-            return crate::search::as_command(
-                self.title,
-                &arguments,
-                (self.service.into_planned(), self.equipment),
-            );
+            return crate::search::as_command(self.title, &arguments, (planned, self.equipment));
         }
         #[cfg(feature = "search")]
         arsenal_cli::experiments::offer_search(crate::search::OFFER);
         if arsenal_cli::is_ours(&program, &arguments) {
             return arsenal_cli::run(&program, &arguments);
         }
-        match CommandLine::read(program, arguments) {
-            Ok(command_line) => {
-                command_line.execute(self.title, (self.service.into_planned(), self.equipment))
-            }
+        match CommandLine::read(program, &own, arguments) {
+            Ok(command_line) => command_line.execute(self.title, own, (planned, self.equipment)),
             Err(refusal) => {
                 // Help and version are errors in `clap`, too. If printing fails, only the exit code
                 // remains.

@@ -20,17 +20,18 @@ use arsenal_http::{
     thread_apart::ThreadApart,
 };
 use arsenal_service::{
-    StartError,
+    OwnRoutes, StartError,
     clock::now,
     config::{HttpConfig, ServiceConfig},
-    equipment::Planned,
+    equipment::{Opened, Planned},
     exit::on_runtime,
     guard::{self, Guarded, guard},
     logs::Log,
     reload::{Reloaded, Reread},
     server::{Served, Server},
-    settings::Flags,
+    settings::{Flags, OwnSettings, Settings, Variables},
     signals::Shutdown,
+    tasks::RunningTasks,
 };
 use axum::Router;
 use futures_util::FutureExt as _;
@@ -61,9 +62,18 @@ use crate::{
 const FORMING_MAX: Duration = Duration::from_secs(1);
 
 /// Runs one node until it is asked to stop.
-pub(crate) fn serve(flags: Flags, program: (Planned, Equipment)) -> Result<(), StartError> {
-    let read = move || ServeConfig::load(flags.clone(), |name| env::var(name).ok());
-    let config = read()?;
+pub(crate) fn serve(
+    flags: Flags,
+    own: OwnSettings,
+    (mut planned, equipment): (Planned, Equipment),
+) -> Result<(), StartError> {
+    let read = move || {
+        let mut settings = Settings::read(own.table, flags.clone(), |name| env::var(name).ok())?;
+        let values = own.read(&mut settings);
+        ServeConfig::of(settings).map(|config| (config, values))
+    };
+    let (config, values) = read()?;
+    planned.setting_values = Some(values.clone());
     let refused = |error: anyhow::Error| ConfigError::new(format!("{error:#}"));
     let name = config.name.as_str();
     let otlp = config.collector.as_ref().map(|collector| Otlp::start(collector, name));
@@ -71,10 +81,13 @@ pub(crate) fn serve(flags: Flags, program: (Planned, Equipment)) -> Result<(), S
     let spans = otlp.as_ref().map(|otlp| Box::new(otlp.spans()) as _);
     let log = Log::start(name, &config.service.log, spans).map_err(refused)?;
     let first = config.clone();
-    let reread = Arc::new(move || {
-        read().map(|new| (new.service.clone(), first.differs_beyond_service(&new)))
+    let reread: Reread = Arc::new(move || {
+        let (new, new_values) = read()?;
+        let needs_restart =
+            first.differs_beyond_service(&new) || new_values.variables != values.variables;
+        Ok((new.service, needs_restart))
     });
-    on_runtime(run(&config, reread, (&log, otlp.as_ref()), program))
+    on_runtime(run(&config, reread, (&log, otlp.as_ref()), (planned, equipment)))
 }
 
 async fn run(
@@ -90,19 +103,26 @@ async fn run(
         files.flat_map(|files| [("cluster-cert", files.certificate), ("cluster-ca", files.ca)]);
     let mut server = Server::bind(&config.service, log, shutdown, files.collect())?;
     let http = server.address();
-    let surroundings = Surroundings::of_program(http, server.metrics());
+    let variables = planned.setting_values.as_ref().map(|values| values.variables.clone());
+    let surroundings =
+        Surroundings::of_program(http, server.metrics(), variables.unwrap_or_default());
     let starting = async {
-        let own = planned.open(|| Ok(config.service.data_dir.clone())).await?;
-        start(config, with_own(own, equipment), data_dir, surroundings).await
+        let Opened { equipment: own, routes, tasks } =
+            planned.open(|| Ok(config.service.data_dir.clone())).await?;
+        let started = start(config, with_own(own, equipment), data_dir, surroundings).await?;
+        Ok::<_, StartError>((started, routes, tasks))
     };
-    let Some(started) = server.unless_stopped(starting).await.transpose()? else { return Ok(()) };
+    let Some((started, own_routes, tasks)) = server.unless_stopped(starting).await.transpose()?
+    else {
+        return Ok(());
+    };
     if let Some(otlp) = otlp {
         otlp.measure(started.node.runtime());
     }
     started.node.until_formed(FORMING_MAX).await;
     let served = Served {
         node: Arc::clone(started.node.parts()),
-        routes: started.guard(routes(&started.node)),
+        routes: started.guard(routes(&started.node), &own_routes)?,
         readiness: readiness_of(&started.node),
         sessions: started.sessions.clone(),
         reread,
@@ -115,8 +135,13 @@ async fn run(
     if let Err(error) = readiness(&started.node) {
         tracing::warn!("this node refuses mutating requests for now: {error}");
     }
+    // The process of a sandbox only hosts actors, and its data directory is temporary.
+    let is_sandbox = env::var_os("ARSENAL_SANDBOX").is_some();
+    let tasks =
+        if is_sandbox { RunningTasks::default() } else { tasks.start(started.node.parts()) };
     // The node still answers requests while it leaves, for clients that do not know that yet.
     server.run(served, started.node.leave()).await?;
+    tasks.stop().await;
     started.close().await;
     Ok(())
 }
@@ -149,17 +174,17 @@ pub(crate) struct Started {
 }
 
 impl Started {
-    /// Applies the access rules and the switches to routes.
-    pub(crate) fn guard(&self, routes: Router) -> Guarded<Switched> {
+    /// Applies the access rules and the switches to routes, and adds the routes and the layers of the program.
+    pub(crate) fn guard(
+        &self,
+        routes: Router,
+        own: &OwnRoutes,
+    ) -> anyhow::Result<Guarded<Switched>> {
+        let node = self.node.parts();
         let sessions = self.sessions.clone();
-        let routes = routes.merge(sessions::routes(sessions.clone()));
-        guard(
-            &self.http_rules,
-            self.node.parts(),
-            sessions,
-            self.answered_by.clone(),
-            switched(routes, &self.node),
-        )
+        let routes = switched(routes.merge(sessions::routes(sessions.clone())), &self.node);
+        let site = guard::with_own_routes(guard::site(&self.http_rules, node), own, node, &routes)?;
+        Ok(guard(&self.http_rules, site, sessions, self.answered_by.clone(), routes))
     }
 
     /// Stops the node and its network.
@@ -185,16 +210,16 @@ pub(crate) struct Surroundings {
     pub(crate) http: SocketAddr,
     /// The node server of the program; `None` to start a new one.
     pub(crate) server: Option<ActorRef<NodeServerMessage>>,
-    /// True if the program runs `arsenal serve`, so that it can start itself for a sandbox.
-    pub(crate) is_program: bool,
+    /// The variables with the program's own settings, if it runs `arsenal serve`, so that it can start itself for a sandbox.
+    pub(crate) own_variables: Option<Variables>,
     /// An additional source of metrics.
     pub(crate) metrics: Option<Arc<dyn MetricsSource>>,
 }
 
 impl Surroundings {
     /// Returns the environment of a node that is a program of its own.
-    fn of_program(http: SocketAddr, metrics: Arc<dyn MetricsSource>) -> Self {
-        Self { http, server: None, is_program: true, metrics: Some(metrics) }
+    fn of_program(http: SocketAddr, metrics: Arc<dyn MetricsSource>, variables: Variables) -> Self {
+        Self { http, server: None, own_variables: Some(variables), metrics: Some(metrics) }
     }
 }
 
@@ -203,7 +228,7 @@ pub(crate) async fn start(
     config: &ServeConfig,
     equipment: Equipment,
     data_dir: DataDir,
-    Surroundings { http, server, is_program, metrics }: Surroundings,
+    Surroundings { http, server, own_variables, metrics }: Surroundings,
 ) -> Result<Started, StartError> {
     let generation = data_dir.next_generation(now()).map_err(anyhow::Error::new)?;
     let credentials = Credentials::of(config, &data_dir, now())?;
@@ -227,8 +252,8 @@ pub(crate) async fn start(
         .without_blueprints(if config.allows_faults { &[] } else { &TROUBLESOME });
     let builder = fleet::equip(config.equip(builder), config)?;
     let mut builder = discovery::equip(builder, config, &credentials)?;
-    if is_program {
-        builder = with_launcher(builder, config, &data_dir)?;
+    if let Some(variables) = own_variables {
+        builder = with_launcher(builder, config, &data_dir, variables)?;
     }
     #[cfg(feature = "experiments")]
     if let Some(socket) = env::var_os(crate::outages::VARIABLE) {
@@ -318,9 +343,10 @@ fn with_launcher(
     builder: NodeBuilder,
     config: &ServeConfig,
     data_dir: &DataDir,
+    own_variables: Variables,
 ) -> anyhow::Result<NodeBuilder> {
-    let launcher =
-        crate::sandboxes::Launcher::new(config, data_dir).context("cannot prepare sandboxes")?;
+    let launcher = crate::sandboxes::Launcher::new(config, data_dir, own_variables)
+        .context("cannot prepare sandboxes")?;
     Ok(crate::sandboxes::equip(builder).sandbox_launcher(Arc::new(launcher)))
 }
 
@@ -329,6 +355,7 @@ fn with_launcher(
     builder: NodeBuilder,
     config: &ServeConfig,
     _: &DataDir,
+    _: Variables,
 ) -> anyhow::Result<NodeBuilder> {
     anyhow::ensure!(
         config.sandbox_programs.is_empty() && env::var_os("ARSENAL_SANDBOX").is_none(),

@@ -14,6 +14,7 @@ mod forward;
 mod greedy;
 mod hashing;
 mod hoarding;
+mod kiosk;
 mod mailer;
 mod named;
 mod newer;
@@ -39,6 +40,9 @@ fn main() -> std::process::ExitCode {
         return arsenal_server::Program::new()
             .node(|node| node.component(|_| mailer::Mailer::default()))
             .run();
+    }
+    if std::env::var_os(kiosk::VARIABLE).is_some() {
+        return kiosk::program().run();
     }
     if newer::is_newer() {
         return arsenal_server::Program::new().node(|node| node.called("shop", "2.0.0")).run();

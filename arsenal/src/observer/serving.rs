@@ -55,8 +55,8 @@ impl Guest {
         let config = Config::load(&flags)?;
         let tokens = read_tokens(&config.service)?;
         let registry = registry(&config.service)?;
-        let equipment = planned.open(|| Ok(config.service.data_dir.clone())).await?;
-        let node = start_node(registry, equipment, &config, program_runtime).await?;
+        let opened = planned.open(|| Ok(config.service.data_dir.clone())).await?;
+        let node = start_node(registry, opened.equipment, &config, program_runtime).await?;
         #[cfg_attr(not(feature = "fleet"), expect(unused_mut, reason = "the fleet adds tasks"))]
         let (sessions, mut tasks) = guard::start(&config.service, &tokens, &node)?;
         #[cfg(feature = "fleet")]
@@ -108,7 +108,7 @@ impl Guest {
             .merge(operations);
         guard(
             &self.config.http_rules,
-            node,
+            guard::site(&self.config.http_rules, node),
             self.sessions.clone(),
             self.answered_by.clone(),
             to_clusters(routes, node),

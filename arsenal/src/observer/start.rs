@@ -9,6 +9,12 @@ use std::{
 };
 
 use anyhow::anyhow;
+use arsenal_core::{
+    error::{ErrorResponse, OperationError},
+    openapi::DocumentHead,
+    schemars::JsonSchema,
+    serde::Serialize,
+};
 use arsenal_service::{Program, StartError, settings::Flags};
 use axum::Router;
 use tokio::runtime::{Builder, Handle, Runtime};
@@ -67,6 +73,19 @@ impl Observer {
     /// Adds the value for arguments `#[state] x: T` of operations. Each call gets a clone.
     pub fn state<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
         Self { program: self.program.state(value), ..self }
+    }
+
+    /// Gives all errors of the program's operations another shape and status, as [`Program::errors`](crate::Program::errors) does.
+    pub fn errors<Body: Serialize + JsonSchema>(
+        self,
+        shape: impl Fn(&OperationError) -> ErrorResponse<Body> + Send + Sync + 'static,
+    ) -> Self {
+        Self { program: self.program.errors(shape), ..self }
+    }
+
+    /// Sets the title, the description, the servers and the tags of the OpenAPI document.
+    pub fn document(self, head: DocumentHead) -> Self {
+        Self { program: self.program.document(head), ..self }
     }
 
     /// Starts Arsenal on a port of its own. Prints nothing.

@@ -10,7 +10,7 @@ use crate::{
     config::TABLE,
     equipment::{Planned, Title},
     exit::exit_code,
-    settings::{ConfigError, Flags},
+    settings::{ConfigError, Flags, Table},
     standalone,
 };
 
@@ -33,11 +33,14 @@ pub(crate) fn run(title: Title, planned: Planned) -> ExitCode {
     // The word `serve` is optional.
     let names_serve = first_word == SERVE;
     let flag_words = if names_serve { words.get(1..).unwrap_or_default() } else { &words };
-    let flags = Flags::parse(TABLE, flag_words);
+    let own = planned.settings.beside(TABLE);
+    let table = own.table;
+    let flags = Flags::parse(table, flag_words);
     #[cfg(feature = "cli")]
     {
-        let is_serve = names_serve || flags.is_ok() || commands::is_flag_of_serve(first_word);
-        if let Some(code) = commands::run(title, is_serve) {
+        let is_serve =
+            names_serve || flags.is_ok() || commands::is_flag_of_serve(table, first_word);
+        if let Some(code) = commands::run(title, table, is_serve) {
             return code;
         }
     }
@@ -45,9 +48,11 @@ pub(crate) fn run(title: Title, planned: Planned) -> ExitCode {
     let Title { name, version } = title;
     // The table of settings has neither `--version` nor `--help`, so both end up as errors here.
     let outcome = match flags {
-        Ok(flags) => standalone::serve(title, flags, planned),
+        Ok(flags) => standalone::serve(title, flags, own, planned),
         Err(_) if has_flag("-V", "--version") => return print(&format!("{name} {version}")),
-        Err(_) if has_flag("-h", "--help") || first_word == "help" => return print(&help(name)),
+        Err(_) if has_flag("-h", "--help") || first_word == "help" => {
+            return print(&help(name, table));
+        }
         Err(_) if !names_serve && !first_word.starts_with('-') => {
             Err(unknown_command(first_word).into())
         }
@@ -57,8 +62,8 @@ pub(crate) fn run(title: Title, planned: Planned) -> ExitCode {
 }
 
 /// Returns the help of a program that only serves.
-fn help(program: &str) -> String {
-    let flags = TABLE.help();
+fn help(program: &str, table: Table) -> String {
+    let flags = table.help();
     format!("{ABOUT}\n\nUsage: {program} [{SERVE}] [FLAGS]\n\nFlags:{flags}\n\n{SOURCES}")
 }
 
@@ -85,23 +90,23 @@ mod commands {
 
     use clap::Command;
 
-    use super::{ABOUT, SERVE, TABLE, Title};
+    use super::{ABOUT, SERVE, Table, Title};
 
     /// Returns true if a word is a flag that only `serve` has. A command line that begins with such a flag
     /// is meant for `serve`, even if the rest of it has a mistake.
-    pub(super) fn is_flag_of_serve(word: &str) -> bool {
+    pub(super) fn is_flag_of_serve(table: Table, word: &str) -> bool {
         let Some(flag) = word.strip_prefix("--") else { return false };
         let key = flag.split_once('=').map_or(flag, |(key, _value)| key);
         // The commands of operations have `--token-file`, too.
-        key != "token-file" && TABLE.arguments().any(|argument| argument.get_id() == key)
+        key != "token-file" && table.arguments().any(|argument| argument.get_id() == key)
     }
 
     /// Runs a command other than `serve`; `None` if the command line is not for such a command.
-    pub(super) fn run(title: Title, is_serve: bool) -> Option<ExitCode> {
+    pub(super) fn run(title: Title, table: Table, is_serve: bool) -> Option<ExitCode> {
         let program = arsenal_cli::standalone(Command::new(title.name))
             .version(title.version)
             .about("Serves its operations, and calls them")
-            .subcommand(Command::new(SERVE).about(ABOUT).args(TABLE.arguments()));
+            .subcommand(Command::new(SERVE).about(ABOUT).args(table.arguments()));
         #[cfg(feature = "mcp")]
         let program = program.subcommand(crate::mcp::command());
         let arguments: Vec<OsString> = env::args_os().collect();

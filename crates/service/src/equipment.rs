@@ -1,4 +1,4 @@
-//! The parts of a program besides its operations: its name, states, hooks and metrics.
+//! The parts of a program besides its operations: its name, states, hooks, metrics, settings, routes and tasks.
 //!
 //! A *state* is a value that operations receive as a `#[state]` argument, such as a pool of connections. A node keeps
 //! such values among its *services*, where they are found by their type.
@@ -14,12 +14,19 @@ use std::{
 
 use anyhow::{Context as _, anyhow};
 use arsenal_core::{
-    context::Services, hooks::Hooks, registry::Registry, request::UploadFolder, spec::Version,
-    telemetry::MetricsSource,
+    context::Services, decode::Parameters, hooks::Hooks, registry::Registry, request::UploadFolder,
+    spec::Version, telemetry::MetricsSource,
 };
+use arsenal_http::middleware::OwnRoutes;
 use futures_util::future::BoxFuture;
 
-use crate::{StartError, folders, settings::ConfigError};
+pub use crate::state::AddState;
+use crate::{
+    StartError, folders,
+    settings::{ConfigError, DeclaredSettings, Flags, SettingValues, Settings, Table},
+    state::state_adder,
+    tasks::PlannedTasks,
+};
 
 /// The name and the version of a program.
 #[derive(Clone, Copy, Debug)]
@@ -61,6 +68,8 @@ fn running_file_name() -> Option<&'static str> {
 #[derive(Clone, Debug)]
 pub struct Setup {
     data_dir: PathBuf,
+    /// The structs with the program's settings.
+    settings: Arc<Services>,
 }
 
 impl Setup {
@@ -69,10 +78,21 @@ impl Setup {
     pub fn data_dir(&self) -> &Path {
         &self.data_dir
     }
-}
 
-/// A function that adds one state of the program to the services of a node.
-pub type AddState = Arc<dyn Fn(Services) -> Services + Send + Sync>;
+    /// Returns the settings of the program.
+    ///
+    /// # Panics
+    ///
+    /// The program has not named this type with `Program::settings`.
+    #[track_caller]
+    #[expect(clippy::panic, reason = "no input causes it, and the first start shows it")]
+    pub fn settings<T: Parameters + Sync>(&self) -> &T {
+        match self.settings.get() {
+            Some(settings) => settings,
+            None => panic!("the program lacks `.settings::<{}>()`", T::NAME),
+        }
+    }
+}
 
 /// A function that creates a state when the program starts to serve, such as a pool of connections.
 type OpenState = Box<dyn FnOnce(Setup) -> BoxFuture<'static, anyhow::Result<AddState>> + Send>;
@@ -98,6 +118,25 @@ pub struct Planned {
     pub(crate) equipment: Equipment,
     /// The functions that open the remaining states, in the order in which they were added.
     openings: Vec<OpenState>,
+    /// The structs with the program's settings.
+    pub settings: DeclaredSettings,
+    /// The values of those settings, once the command that serves has read them.
+    pub setting_values: Option<SettingValues>,
+    /// The program's routes and layers.
+    pub routes: OwnRoutes,
+    /// The program's background tasks.
+    pub(crate) tasks: PlannedTasks,
+}
+
+/// The parts of a program whose states are open.
+#[derive(Debug)]
+pub struct Opened {
+    /// The values for each node.
+    pub equipment: Equipment,
+    /// The routes and the layers, for the HTTP server.
+    pub routes: OwnRoutes,
+    /// The background tasks, which run once in the process.
+    pub tasks: PlannedTasks,
 }
 
 impl Planned {
@@ -127,11 +166,19 @@ impl Planned {
 
     /// Opens the states, in the order in which they were added. The data directory is determined
     /// and created only if there is a state to open, or an operation that takes files.
+    ///
+    /// Settings that were not read before come from variables alone.
     pub async fn open(
         self,
         data_dir: impl Fn() -> Result<PathBuf, ConfigError>,
-    ) -> Result<Equipment, StartError> {
-        let Self { mut equipment, openings } = self;
+    ) -> Result<Opened, StartError> {
+        let Self { mut equipment, openings, settings, setting_values, routes, tasks } = self;
+        equipment.metrics.extend(tasks.metrics()?);
+        let values = setting_values.map_or_else(|| read_variables(&settings), Ok)?;
+        let settings =
+            values.states.iter().fold(Services::default(), |services, add| add(services));
+        let settings = Arc::new(settings);
+        equipment.states.extend(values.states);
         // Without a data directory that can be written, uploads go to the temporary folder of the system.
         let has_uploads =
             Registry::linked().any(|spec| spec.supplement().body_formats.has_uploads());
@@ -145,10 +192,17 @@ impl Planned {
         for open in openings {
             let data_dir = data_dir()?;
             folders::create_data_dir(&data_dir)?;
-            equipment.states.push(open(Setup { data_dir }).await?);
+            let setup = Setup { data_dir, settings: Arc::clone(&settings) };
+            equipment.states.push(open(setup).await?);
         }
-        Ok(equipment)
+        Ok(Opened { equipment, routes, tasks })
     }
+}
+
+/// Reads the settings of a program whose command line is not Arsenal's to read.
+fn read_variables(declared: &DeclaredSettings) -> Result<SettingValues, ConfigError> {
+    let own = declared.beside(Table(&[]));
+    own.load(Settings::read(own.table, Flags::default(), |name| env::var(name).ok())?)
 }
 
 /// Creates the folder for files that are being uploaded. It is in the data directory, from where an operation can move them
@@ -158,11 +212,6 @@ fn upload_folder(data_dir: &Path) -> Option<UploadFolder> {
     folders::create_data_dir(data_dir).ok()?;
     fs::create_dir_all(&folder).ok()?;
     Some(UploadFolder::open(folder))
-}
-
-/// Returns the function that gives each node a clone of a state.
-fn state_adder<T: Clone + Send + Sync + 'static>(value: T) -> AddState {
-    Arc::new(move |services| services.with(value.clone()))
 }
 
 impl fmt::Debug for Equipment {

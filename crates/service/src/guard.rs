@@ -1,7 +1,7 @@
 //! Sets up the access control of a server: opens its tokens and its audit, starts their tasks and single
 //! sign-on, and puts the routes behind the gate that authenticates each request.
 
-use std::sync::Arc;
+use std::{convert::Infallible, sync::Arc};
 
 use arsenal_access::{
     Access,
@@ -11,12 +11,14 @@ use arsenal_access::{
 };
 use arsenal_core::context::NodeParts;
 use arsenal_http::{
-    middleware::{AnsweredBy, Gate, GateRules, Site, cors_layer},
+    middleware::{AnsweredBy, Gate, GateRules, OwnRoutes, Site, cors_layer},
     sessions::Sessions,
 };
+use axum::{Router, extract::Request, response::Response};
 use tokio::task::JoinSet;
 use tower::{Layer as _, util::Either};
 use tower_http::cors::Cors;
+use tower_service::Service;
 
 use crate::{
     StartError,
@@ -31,13 +33,13 @@ pub type Guarded<S> = Either<Cors<Gate<S>>, Gate<S>>;
 /// `answered_by` has the headers by which each response names its node and its cluster.
 pub fn guard<S>(
     http: &HttpConfig,
-    node: &Arc<NodeParts>,
+    site: Site,
     sessions: Sessions,
     answered_by: AnsweredBy,
     routes: S,
 ) -> Guarded<S> {
     let HttpConfig { names, trusted, refuses_local_reads, origins, .. } = http.clone();
-    let site = Some(Site::new(Arc::clone(node), origins.clone()));
+    let site = Some(site);
     let rules = GateRules { names, trusted, refuses_local_reads, sessions, answered_by, site };
     let gate = Gate::new(rules, routes);
     if origins.is_empty() {
@@ -45,6 +47,32 @@ pub fn guard<S>(
     } else {
         Either::Left(cors_layer(origins).layer(gate))
     }
+}
+
+/// Describes the operations of a program without routes and layers of its own, for [`guard`].
+pub fn site(http: &HttpConfig, node: &Arc<NodeParts>) -> Site {
+    Site::new(Arc::clone(node), http.origins.clone())
+}
+
+/// Adds the routes and the layers of a program to its site. `routes` are those that [`guard`] gets.
+pub fn with_own_routes<S>(
+    mut site: Site,
+    own: &OwnRoutes,
+    node: &Arc<NodeParts>,
+    routes: &S,
+) -> anyhow::Result<Site>
+where
+    S: Service<Request, Response = Response, Error = Infallible> + Clone + Send + Sync + 'static,
+    S::Future: Send,
+{
+    if let Some(router) = own.router(node).map_err(anyhow::Error::msg)? {
+        site = site.with_own_routes(router);
+    }
+    if !own.layers.is_empty() {
+        let operations = Router::new().fallback_service(routes.clone());
+        site = site.with_layered_operations(own.around_operations(operations, node));
+    }
+    Ok(site)
 }
 
 /// Opens the store of settings of a program without a cluster, with its named tokens and its audit.

@@ -27,10 +27,15 @@ mod service_manager;
 pub mod settings;
 pub mod signals;
 pub mod standalone;
+mod state;
+pub mod tasks;
 
+pub use arsenal_http::middleware::{HttpLayer, OwnRoutes};
+pub use axum;
 pub use equipment::Setup;
 pub use error::StartError;
 pub use program::{Program, run};
 pub use replaced::{warn_of_replaced_operations, warnings_of_replaced_operations};
+pub use tasks::{Task, TaskOutcome};
 
 arsenal_core::own_crate!(built_ins);

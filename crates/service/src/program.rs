@@ -3,6 +3,7 @@
 use std::{error::Error, process::ExitCode, sync::Arc};
 
 use arsenal_core::{
+    decode::Parameters,
     error::{ErrorFormat, ErrorResponse, OperationError},
     hooks::Hooks,
     openapi::DocumentHead,
@@ -14,7 +15,7 @@ use arsenal_core::{
 use axum::Router;
 
 use crate::{
-    Setup, StartError, command_line,
+    HttpLayer, Setup, StartError, Task, TaskOutcome, command_line,
     equipment::{Planned, Title},
     standalone,
 };
@@ -104,6 +105,58 @@ impl Program {
         self.state(head)
     }
 
+    /// Adds axum routes for operators, behind the token: reads need the role `read`, all other requests and WebSockets the role
+    /// `operate`. Tokens with scopes or with the role `monitor` are refused.
+    ///
+    /// A handler gets the states from an argument `NodeContext`, and may return an `OperationError`. Operations and Arsenal
+    /// keep their paths, with all methods; the log warns of a route that this hides.
+    pub fn routes(mut self, routes: Router) -> Self {
+        self.planned.routes.closed.push(routes);
+        self
+    }
+
+    /// As [`routes`](Self::routes), for routes that anybody may request. A handler identifies the program's own callers with an
+    /// argument `Caller<T>`.
+    pub fn public_routes(mut self, routes: Router) -> Self {
+        self.planned.routes.public.push(routes);
+        self
+    }
+
+    /// Puts a tower layer around the program's operations and its own routes. A later layer is outside of an earlier one.
+    ///
+    /// A layer sees the HTTP requests that the access rules have admitted. It sees neither Arsenal's own routes nor the calls
+    /// of MCP, so a rule about who may call belongs into a hook.
+    pub fn layer(mut self, layer: impl HttpLayer) -> Self {
+        self.planned.routes.layers.push(Arc::new(layer));
+        self
+    }
+
+    /// Makes each field of a struct a setting: `page_size` is the flag `--page-size`, the variable `ARSENAL_PAGE_SIZE`, and the
+    /// key `page-size` of the configuration file. Doc comments are the help, and `#[param]` has defaults, rules and `secret`.
+    ///
+    /// The value is a state, and [`Setup::settings`] has it, too. Only the command that serves reads it.
+    pub fn settings<T: Parameters + Clone + Sync>(mut self) -> Self {
+        self.planned.settings.add::<T>();
+        self
+    }
+
+    /// Adds a background task. It starts when all states are open, and is called again after an error or a panic, with a
+    /// growing delay.
+    ///
+    /// When the program stops and its requests have ended, [`Task::stopped`] resolves for one task after the other, the last
+    /// one first. Each has five seconds to return.
+    pub fn task<F>(
+        mut self,
+        name: &'static str,
+        work: impl FnMut(Task) -> F + Send + 'static,
+    ) -> Self
+    where
+        F: Future<Output: TaskOutcome> + Send + 'static,
+    {
+        self.planned.tasks.add(name, work);
+        self
+    }
+
     /// Reads the command line, and returns the exit code when the program has ended.
     pub fn run(self) -> ExitCode {
         command_line::run(self.title.unwrap_or_else(Title::of_program), self.planned)
@@ -112,8 +165,11 @@ impl Program {
     /// Returns the operations, `/docs`, `/openapi.json` and `/metrics` as a router for an axum program, to
     /// nest under any prefix or to merge. Unknown paths are left to that program.
     ///
-    /// The router has no settings, log or tokens. The program says who calls, with a `Principal` among the
-    /// extensions of each request; without one, all operations answer with 401.
+    /// The router has no log and no tokens. The program says who calls, with a `Principal` among the
+    /// extensions of each request; without one, all closed operations and routes answer with 401.
+    ///
+    /// The program's routes and layers are included. Its settings come from variables alone, and its tasks run until the
+    /// router is dropped.
     ///
     /// # Errors
     ///

@@ -291,6 +291,8 @@ pub fn bind(address: SocketAddr, flag: &str) -> anyhow::Result<TcpListener> {
         // Allows a restarted node to bind while the operating system still holds old connections.
         #[cfg(unix)]
         socket.set_reuseaddr(true)?;
+        // Connections inherit this. Otherwise a silent WebSocket whose client has vanished would keep its slot for ever.
+        socket.set_keepalive(true)?;
         socket.bind(address)?;
         socket.listen(LISTEN_BACKLOG)
     };

@@ -26,50 +26,57 @@ use arsenal_http::{
     probes::{self, Readiness},
     sessions::{self, Sessions},
 };
-use axum::{Router, response::Redirect, routing::get};
+use axum::{Extension, Router, response::Redirect, routing::get};
 use tokio::{runtime::Handle, time::timeout};
 
 pub use crate::operations::needs_data;
 use crate::{
     StartError,
-    config::{ServiceConfig, TABLE},
-    equipment::{Equipment, Planned, Title},
+    config::ServiceConfig,
+    equipment::{Equipment, Opened, Planned, Title},
     exit::on_runtime,
     folders,
     guard::{self, guard},
     logs::Log,
     reload::Reread,
     server::{Served, Server},
-    settings::{ConfigError, Flags, Settings},
+    settings::{ConfigError, Flags, OwnSettings, Settings},
     signals::Shutdown,
 };
 
 /// Reads the settings, starts the log and a runtime, and serves until the program is asked to stop.
-pub(crate) fn serve(title: Title, flags: Flags, planned: Planned) -> Result<(), StartError> {
+pub(crate) fn serve(
+    title: Title,
+    flags: Flags,
+    own: OwnSettings,
+    mut planned: Planned,
+) -> Result<(), StartError> {
     if Handle::try_current().is_ok() {
         let advice = "`run` starts a runtime of its own: remove `#[tokio::main]`, and open what is asynchronous \
                       with `Program::state_from`; or use `Program::router` in a server of your own";
         return Err(anyhow::anyhow!(advice).into());
     }
     let read_config = move || {
-        let settings = Settings::read(TABLE, flags.clone(), |name| env::var(name).ok())?;
-        ServiceConfig::load(settings, title.name)
+        let mut settings = Settings::read(own.table, flags.clone(), |name| env::var(name).ok())?;
+        let values = own.read(&mut settings);
+        ServiceConfig::load(settings, title.name).map(|config| (config, values))
     };
-    let config = read_config()?;
+    let (config, values) = read_config()?;
     let mut registry = registry(title, config.keeps_data)?;
     if !cfg!(feature = "cli") {
         registry = registry.without_commands();
     }
     let log = Log::start(NodeName::like(title.name).as_str(), &config.log, None)
         .map_err(|error| ConfigError::new(format!("{error:#}")))?;
-    // Such a program has no settings outside of `ServiceConfig`, so a reload never finds that those have changed.
-    let have_further_settings_changed = false;
-    let reread =
-        Arc::new(move || read_config().map(|config| (config, have_further_settings_changed)));
+    planned.setting_values = Some(values.clone());
+    let reread = Arc::new(move || {
+        read_config().map(|(config, new)| (config, new.variables != values.variables))
+    });
     on_runtime(run(&config, &log, reread, registry, planned))
 }
 
-/// Binds the addresses, opens the states, answers until the program is asked to stop, and writes the rest of the audit.
+/// Binds the addresses, opens the states, answers until the program is asked to stop, ends the tasks, and writes the
+/// rest of the audit.
 async fn run(
     config: &ServiceConfig,
     log: &Log,
@@ -82,12 +89,13 @@ async fn run(
     let (_, access) = guard::open_alone(config)?;
 
     // Opening the states may take long, and the program may be asked to stop meanwhile.
-    let Some(equipment) = server.unless_stopped(planned.open(|| Ok(config.data_dir.clone()))).await
+    let Some(opened) = server.unless_stopped(planned.open(|| Ok(config.data_dir.clone()))).await
     else {
         return Ok(());
     };
+    let Opened { equipment, routes: own_routes, tasks } = opened?;
     let services = Services::default().with(Arc::clone(&access));
-    let node = Arc::new(node(registry, equipment?, services)?.with_metrics(server.metrics()));
+    let node = Arc::new(node(registry, equipment, services)?.with_metrics(server.metrics()));
 
     // The background work of the access rules lasts until these tasks are dropped.
     let (sessions, _access_tasks) = guard::start(config, &tokens, &node)?;
@@ -102,7 +110,10 @@ async fn run(
     }
     // `Direct` serves the operations, beside the other routes.
     let routes = Direct::new(Arc::clone(&node), other_routes);
-    let routes = guard(&config.http_rules, &node, sessions.clone(), AnsweredBy::default(), routes);
+    let site = guard::site(&config.http_rules, &node);
+    let site = guard::with_own_routes(site, &own_routes, &node, &routes)?;
+    let routes = guard(&config.http_rules, site, sessions.clone(), AnsweredBy::default(), routes);
+    let tasks = tasks.start(&node);
     log_addresses(config, server.address(), &node.registry, &sessions);
 
     let served = Served {
@@ -120,6 +131,7 @@ async fn run(
         let _in_time = timeout(2 * RUN_CANCEL_MAX, node.cancel_runs()).await;
     };
     server.run(served, leave).await?;
+    tasks.stop().await;
     node.end_runs();
     access.finish().await;
     Ok(())
@@ -130,9 +142,15 @@ pub(crate) async fn router(title: Title, planned: Planned) -> Result<Router, Sta
     // These routes have no named tokens and no audit, and the program has no commands for its operations.
     let keeps_data = false;
     let registry = registry(title, keeps_data)?.without_commands();
-    let equipment = planned.open(|| folders::default_for(title.name)).await?;
+    let Opened { equipment, routes: own_routes, tasks } =
+        planned.open(|| folders::default_for(title.name)).await?;
     let node = Arc::new(node(registry, equipment, Services::default())?);
-    Ok(http::routes(Arc::clone(&node)).merge(pages(&node)).merge(mcp_routes(&node)))
+    let operations = own_routes.around_operations(http::routes(Arc::clone(&node)), &node);
+    let routes = operations.merge(pages(&node)).merge(mcp_routes(&node));
+    let routes = own_routes.beside(routes, &node).map_err(anyhow::Error::msg)?;
+    let tasks = tasks.start(&node);
+    // The tasks run for as long as the routes exist.
+    Ok(if tasks.is_empty() { routes } else { routes.layer(Extension(Arc::new(tasks))) })
 }
 
 /// Returns the operations of the program. If it keeps data, Arsenal adds the operations for tokens and the audit.

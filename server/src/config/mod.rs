@@ -22,4 +22,4 @@ pub(crate) use arsenal_service::settings::ConfigError;
 pub(crate) use credential_files::{CertificateFiles, CredentialFiles};
 pub(crate) use discover::Discover;
 pub(crate) use flags::ServeFlags;
-pub(crate) use settings::ServeConfig;
+pub(crate) use settings::{ServeConfig, TABLE};

@@ -13,7 +13,11 @@ impl ServeConfig {
         flags: Flags,
         environment: impl Fn(&str) -> Option<String>,
     ) -> Result<Self, ConfigError> {
-        let mut settings = Settings::read(TABLE, flags, environment)?;
+        Self::of(Settings::read(TABLE, flags, environment)?)
+    }
+
+    /// As [`Self::load`], for sources that were read already. The error has their earlier mistakes, too.
+    pub(crate) fn of(mut settings: Settings) -> Result<Self, ConfigError> {
         let config = Self::parse(&mut settings);
         settings.finish()?;
         config

@@ -60,7 +60,7 @@ macro_rules! serve_settings {
         }
 
         /// The flags of all settings, in the order of the help.
-        pub(super) const TABLE: Table = Table(&[$($($flags,)+)+]);
+        pub(crate) const TABLE: Table = Table(&[$($($flags,)+)+]);
 
         impl ServeConfig {
             /// Reads each setting by itself. An invalid value is recorded as a mistake in the

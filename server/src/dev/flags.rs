@@ -61,4 +61,8 @@ pub(crate) struct DevFlags {
         default_value = "warn,arsenal::change=info,ractor=off,ractor_cluster=off"
     )]
     pub(crate) log: arsenal_service::logs::LogFilter,
+
+    // The flags of the program's own settings, which each node gets.
+    #[arg(skip)]
+    pub(crate) own: arsenal_service::settings::Flags,
 }

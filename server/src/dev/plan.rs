@@ -176,7 +176,7 @@ fn arguments(node: &NodePlan, all: &[NodePlan], folder: &Path, flags: &DevFlags)
     }
     let pairs = pairs.into_iter().flat_map(|(flag, value)| [flag.to_owned(), value]);
     let serve = std::iter::once(String::from("serve"));
-    serve.chain(pairs).chain([String::from("--allow-faults")]).collect()
+    serve.chain(pairs).chain([String::from("--allow-faults")]).chain(flags.own.words()).collect()
 }
 
 #[cfg(test)]

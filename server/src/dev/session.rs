@@ -10,6 +10,7 @@ use arsenal_access::secrets::Token;
 use arsenal_service::{
     StartError, folders,
     logs::{Log, LogSettings},
+    settings::{OwnSettings, Settings},
     signals::Shutdown,
 };
 use futures_util::future::{join_all, try_join_all};
@@ -26,7 +27,11 @@ use super::{
 use crate::{config::ConfigError, credentials::Secret, lifeline::parent_is_gone};
 
 /// Runs the cluster until the user stops it.
-pub(crate) async fn run(flags: DevFlags) -> Result<(), StartError> {
+pub(crate) async fn run(flags: DevFlags, own: OwnSettings) -> Result<(), StartError> {
+    if !own.is_empty() {
+        // Otherwise each node would report the same mistakes.
+        own.load(Settings::read(own.table, flags.own.clone(), |name| env::var(name).ok())?)?;
+    }
     let settings = LogSettings { filter: flags.log.clone(), ..Default::default() };
     let _log = Log::start("dev", &settings, None)?;
     let shutdown = Shutdown::listen(parent_is_gone()?)?;

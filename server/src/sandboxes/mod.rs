@@ -20,6 +20,7 @@ use arsenal_cluster::{
         LaunchRequest, SandboxId, SandboxLauncher, SandboxLimits, SandboxProcess, SandboxProgram,
     },
 };
+use arsenal_service::settings::Variables;
 use futures_util::{FutureExt as _, future::BoxFuture};
 use tokio::{
     process::Command,
@@ -60,11 +61,17 @@ pub(crate) struct Launcher {
     /// The address on which they serve other nodes.
     address: IpAddr,
     room: Arc<Semaphore>,
+    /// The variables with the settings of this program, without which it may not start.
+    own_variables: Variables,
 }
 
 impl Launcher {
     /// Prepares the folder of the processes, which may still have the data of an earlier run.
-    pub(crate) fn new(config: &ServeConfig, data_dir: &DataDir) -> io::Result<Self> {
+    pub(crate) fn new(
+        config: &ServeConfig,
+        data_dir: &DataDir,
+        own_variables: Variables,
+    ) -> io::Result<Self> {
         let folder = data_dir.path().join(FOLDER);
         match fs::remove_dir_all(&folder) {
             // Processes of an earlier run may still write there for a moment.
@@ -81,6 +88,7 @@ impl Launcher {
             flags: flags(config, data_dir.path()),
             address: advertised.unwrap_or(config.listen).ip(),
             room: Arc::new(Semaphore::new(PROCESSES_MAX)),
+            own_variables,
         })
     }
 
@@ -123,6 +131,9 @@ impl Launcher {
             if name.to_string_lossy().starts_with("ARSENAL_") {
                 command.env_remove(name);
             }
+        }
+        if request.program.is_none() {
+            command.envs(self.own_variables.0.iter().cloned());
         }
         // systemd would take its messages for those of this node.
         for name in ["NOTIFY_SOCKET", "WATCHDOG_PID", "WATCHDOG_USEC"] {

@@ -61,8 +61,8 @@ fn prepare_nodes(
     // The states get a real runtime, because they may open connections and start tasks that outlive any node.
     let runtime =
         tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
-    let states = runtime.block_on(planned.open(|| data_directory_in(folder)))?;
-    let equipment = with_own(states, equipment);
+    let opened = runtime.block_on(planned.open(|| data_directory_in(folder)))?;
+    let equipment = with_own(opened.equipment, equipment);
     let registry = Registry::from_linked()?;
     Ok(Box::new(move || {
         // The closure owns the runtime, so that the tasks of the states run for as long as nodes can be made.

@@ -81,6 +81,8 @@ mod orphans;
 #[cfg(test)]
 mod own_errors;
 #[cfg(test)]
+mod own_parts;
+#[cfg(test)]
 mod paging;
 #[cfg(test)]
 mod partition;

@@ -3,7 +3,10 @@
 use arsenal_core::lean::CollectInserting as _;
 use clap::{Arg, ArgAction, ArgMatches};
 
-use super::{Flags, Setting, Table, table::Count};
+use super::{
+    Flags, Setting, Table,
+    table::{Count, Owner},
+};
 
 impl Table {
     /// Returns an argument for each setting.
@@ -24,7 +27,7 @@ impl Table {
 /// Returns the values of a setting on the command line, or `None` if its flag is absent.
 fn matched_texts(setting: &Setting, matches: &ArgMatches) -> Option<Vec<String>> {
     let is_switch = setting.value_name.is_none();
-    if is_switch {
+    if is_switch && setting.owner == Owner::Arsenal {
         return matches.get_flag(setting.key).then(|| vec![String::from("true")]);
     }
     Some(matches.get_many(setting.key)?.cloned().collect())
@@ -37,8 +40,20 @@ fn argument(setting: &Setting) -> Arg {
         Some((summary, _details)) => argument.help(summary).long_help(setting.help),
         None => argument.help(setting.help),
     };
-    let Some(value_name) = setting.value_name else { return argument.action(ArgAction::SetTrue) };
-    let argument = argument.value_name(value_name);
+    let argument = match (setting.value_name, setting.owner) {
+        (None, Owner::Arsenal) => return argument.action(ArgAction::SetTrue),
+        // A switch of the program may be on by default, so `--switch=false` must work.
+        (None, Owner::Program | Owner::ProgramSecret) => argument
+            .value_name("BOOL")
+            .num_args(0..=1)
+            .require_equals(true)
+            .default_missing_value("true"),
+        (Some(value_name), Owner::Arsenal) => argument.value_name(value_name),
+        (Some(value_name), Owner::Program | Owner::ProgramSecret) => {
+            argument.value_name(value_name).allow_negative_numbers(true)
+        }
+    };
+    let argument = argument.hide(setting.owner == Owner::ProgramSecret);
     match setting.count {
         Count::One => argument,
         Count::List => argument.action(ArgAction::Append).value_delimiter(','),

@@ -33,7 +33,10 @@ impl Layer {
         check_toml(&text).map_err(|error| unreadable(&format_args!("it {error}")))?;
         let document: toml::Table = text.parse().map_err(|error| {
             let hint = lookalike_hint(&text, &error).unwrap_or_default();
-            ConfigError::new(format!("{file_name} is not TOML: {error}{hint}"))
+            // The full error quotes the line.
+            let reason =
+                if table.has_secrets() { without_line(&text, &error) } else { error.to_string() };
+            ConfigError::new(format!("{file_name} is not TOML: {reason}{hint}"))
         })?;
         Self::from_document(table, path, document)
     }
@@ -58,6 +61,10 @@ impl Layer {
             };
             let texts = match value.as_table() {
                 Some(clusters) if setting.key == CLUSTERS => Some(flatten("", clusters)),
+                _ if setting.takes_any_type => Some(match &value {
+                    Value::Array(items) => items.iter().map(as_text_of_program).collect(),
+                    single => vec![as_text_of_program(single)],
+                }),
                 _ => as_texts(&value),
             };
             let Some(texts) = texts else {
@@ -75,6 +82,12 @@ impl Layer {
         ConfigError::unless_empty(mistakes)?;
         Ok(Self { source, values, lists })
     }
+}
+
+/// Describes a syntax error by the number of its line, and not by its text.
+fn without_line(text: &str, error: &toml::de::Error) -> String {
+    let before_error = error.span().and_then(|span| text.get(..span.start)).unwrap_or_default();
+    format!("line {}: {}", before_error.matches('\n').count() + 1, error.message())
 }
 
 /// Describes a character in the line of a syntax error that only looks like TOML syntax. Such characters come from text
@@ -95,6 +108,30 @@ fn as_texts(value: &Value) -> Option<Vec<String>> {
         Value::Integer(number) => Some(vec![number.to_string()]),
         Value::Array(items) => items.iter().map(|item| item.as_str().map(str::to_owned)).collect(),
         Value::Float(_) | Value::Datetime(_) | Value::Table(_) => None,
+    }
+}
+
+/// Converts a value of a setting of the program to the text that it would have on the command line.
+fn as_text_of_program(value: &Value) -> String {
+    match as_json(value) {
+        serde_json::Value::String(text) => text,
+        other => other.to_string(),
+    }
+}
+
+fn as_json(value: &Value) -> serde_json::Value {
+    match value {
+        Value::String(text) => text.as_str().into(),
+        Value::Boolean(switch) => (*switch).into(),
+        Value::Integer(number) => (*number).into(),
+        Value::Float(number) if number.is_finite() => (*number).into(),
+        // JSON would turn these into `null`, which means that there is no value.
+        Value::Float(number) => number.to_string().into(),
+        Value::Datetime(time) => time.to_string().into(),
+        Value::Array(items) => items.iter().map(as_json).collect(),
+        Value::Table(fields) => {
+            fields.iter().map(|(key, field)| (key.clone(), as_json(field))).collect()
+        }
     }
 }
 

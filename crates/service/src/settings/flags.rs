@@ -45,6 +45,15 @@ impl Flags {
         self
     }
 
+    /// Returns the words of a command line with these flags.
+    pub fn words(&self) -> Vec<String> {
+        let mut words = Vec::new();
+        for (key, values) in &self.0 {
+            words.extend(values.iter().map(|value| format!("--{key}={value}")));
+        }
+        words
+    }
+
     /// Removes the values of a key.
     #[must_use]
     pub fn without(mut self, key: &str) -> Self {

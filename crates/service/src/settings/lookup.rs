@@ -5,7 +5,10 @@
 
 use std::path::Path;
 
-use super::{CONFIG, ConfigError, Flags, Table, layer::Layer};
+use super::{
+    CONFIG, ConfigError, Flags, Table,
+    layer::{Layer, LayerSource},
+};
 
 /// The layers in order of precedence, and the mistakes found so far.
 #[derive(Debug)]
@@ -15,12 +18,16 @@ pub struct Settings {
 }
 
 /// The unparsed values of a setting, from the layer with the highest precedence that has the setting.
-struct RawSetting {
+pub(super) struct RawSetting {
     /// The key as the user has written it in that layer, for errors.
-    spelled: String,
-    texts: Vec<String>,
+    pub(super) spelled: String,
+    pub(super) texts: Vec<String>,
     /// True if the texts are the items of a list in the file.
-    is_list: bool,
+    pub(super) is_list: bool,
+    /// The position of the layer; the lowest has the highest precedence.
+    pub(super) rank: usize,
+    /// True if the layer is the command line.
+    pub(super) is_flag: bool,
 }
 
 impl Settings {
@@ -103,7 +110,7 @@ impl Settings {
         split: fn(&str) -> Vec<String>,
         parse: impl Fn(&str) -> Result<T, String>,
     ) -> Vec<T> {
-        let Some(RawSetting { spelled, texts, is_list }) = self.find(key) else {
+        let Some(RawSetting { spelled, texts, is_list, .. }) = self.find(key) else {
             return Vec::new();
         };
         let mut items = Vec::new();
@@ -180,19 +187,21 @@ impl Settings {
     }
 
     /// Finds a setting. The values of several layers are never merged, also not for a list.
-    fn find(&self, key: &str) -> Option<RawSetting> {
-        self.layers.iter().find_map(|layer| {
+    pub(super) fn find(&self, key: &str) -> Option<RawSetting> {
+        self.layers.iter().enumerate().find_map(|(rank, layer)| {
             let texts = layer.values.get(key)?;
             Some(RawSetting {
                 spelled: layer.source.spell(key),
                 texts: texts.clone(),
                 is_list: layer.lists.contains(&key),
+                rank,
+                is_flag: matches!(layer.source, LayerSource::Flag),
             })
         })
     }
 }
 
-fn split_at_commas(text: &str) -> Vec<String> {
+pub(super) fn split_at_commas(text: &str) -> Vec<String> {
     text.split(',').map(|item| item.trim().to_owned()).collect()
 }
 

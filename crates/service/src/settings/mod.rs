@@ -11,6 +11,7 @@ mod file;
 mod flags;
 mod layer;
 mod lookup;
+mod own;
 mod table;
 pub mod values;
 
@@ -18,4 +19,5 @@ pub use error::ConfigError;
 pub use flags::Flags;
 pub use layer::{CONFIG, INSECURE_BIND, variable};
 pub use lookup::Settings;
+pub use own::{DeclaredSettings, OwnSettings, SettingValues, Variables};
 pub use table::{Setting, Table};

@@ -24,8 +24,22 @@ pub struct Setting {
     pub(super) count: Count,
     /// Set if an empty variable is a value, and does not mean that the setting is absent.
     pub(super) may_be_empty: bool,
+    pub(super) owner: Owner,
+    /// Set if the file may give any value of TOML. A text is never a float, which would turn `1.10` into `1.1`.
+    pub(super) takes_any_type: bool,
     /// The description for `--help` and for the manual.
     pub(super) help: &'static str,
+}
+
+/// The code that has declared a setting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Owner {
+    /// Arsenal itself.
+    Arsenal,
+    /// The program.
+    Program,
+    /// The program, for a secret: no help offers the flag, and no message shows the value.
+    ProgramSecret,
 }
 
 /// The number of values of a setting.
@@ -42,7 +56,15 @@ pub(super) enum Count {
 impl Setting {
     /// Describes a setting that is on or off.
     pub const fn switch(key: &'static str, help: &'static str) -> Self {
-        Self { key, value_name: None, count: Count::One, may_be_empty: false, help }
+        Self {
+            key,
+            value_name: None,
+            count: Count::One,
+            may_be_empty: false,
+            owner: Owner::Arsenal,
+            takes_any_type: false,
+            help,
+        }
     }
 
     /// Describes a setting with one value.
@@ -73,6 +95,11 @@ impl Table {
         self.0.iter().copied().flatten()
     }
 
+    /// Returns true if a value of the configuration file may be a secret.
+    pub(super) fn has_secrets(self) -> bool {
+        self.settings().any(|setting| setting.owner == Owner::ProgramSecret)
+    }
+
     /// Returns the setting with this key.
     pub(super) fn get(self, key: &str) -> Option<&'static Setting> {
         self.settings().find(|setting| setting.key == key)
@@ -97,7 +124,8 @@ impl Table {
     pub(crate) fn help(self) -> String {
         const INDENT: &str = "\n     ";
         let mut text = String::new();
-        for Setting { key, value_name, help, .. } in self.settings() {
+        let offered = self.settings().filter(|setting| setting.owner != Owner::ProgramSecret);
+        for Setting { key, value_name, help, .. } in offered {
             let placeholder = value_name.map(|name| format!(" <{name}>")).unwrap_or_default();
             write!(text, "\n  --{key}{placeholder}").expect("a string takes all text");
             // Beginning at the full width puts the first word on a new line.

@@ -22,7 +22,7 @@ pub fn switch(settings: &mut Settings, key: &str) -> bool {
 }
 
 /// Parses the common spellings of booleans in files and variables.
-fn boolean(text: &str) -> Option<bool> {
+pub(super) fn boolean(text: &str) -> Option<bool> {
     match text.to_ascii_lowercase().as_str() {
         "true" | "yes" | "on" | "1" => Some(true),
         "false" | "no" | "off" | "0" => Some(false),

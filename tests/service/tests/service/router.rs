@@ -5,7 +5,10 @@ use arsenal_core::{
     principal::{Principal, Role},
 };
 use arsenal_service::Program;
-use axum::{Extension, Router, body::Body, extract::Request, routing::get};
+use axum::{
+    Extension, Router, body::Body, extract::Request, http::StatusCode, middleware::map_response,
+    response::Response, routing::get,
+};
 use http_body_util::BodyExt as _;
 use tower::ServiceExt as _;
 
@@ -48,4 +51,44 @@ async fn the_program_keeps_its_routes_and_says_who_calls() {
 async fn a_missing_state_is_named_with_its_operation() {
     let error = Program::new().router().await.unwrap_err().to_string();
     assert!(error.contains("`greeting.show` at ") && error.contains("Greeting`"), "{error}");
+}
+
+#[derive(Clone, serde::Serialize, Parameters)]
+struct Opening {
+    #[param(default = 9)]
+    opening_hour: u8,
+}
+
+async fn opening_hour(context: NodeContext) -> Result<String, OperationError> {
+    Ok(context.state::<Opening>()?.opening_hour.to_string())
+}
+
+#[tokio::test]
+async fn the_router_has_the_routes_layers_settings_and_tasks_of_the_program() {
+    let (sender, mut started) = tokio::sync::mpsc::channel(1);
+    let as_accepted = async |response: Response| (StatusCode::ACCEPTED, response);
+    let api = Program::new()
+        .state(Greeting("hello"))
+        .settings::<Opening>()
+        .routes(Router::new().route("/closed", get(opening_hour)))
+        .public_routes(Router::new().route("/public", get(opening_hour)))
+        .layer(map_response(as_accepted))
+        .task("waiter", move |task| {
+            let sender = sender.clone();
+            async move {
+                sender.send(task.state::<Greeting>().unwrap().0).await.unwrap();
+                task.stopped().await;
+            }
+        });
+    let api = api.router().await.unwrap();
+    assert_eq!(ask(&api, "/public").await, (202, "9".into()));
+    assert_eq!(ask(&api, "/closed").await.0, 401);
+    let api = api.layer(Extension(Principal::new("guest", Role::Read)));
+    assert_eq!(ask(&api, "/closed").await, (202, "9".into()));
+    assert_eq!(ask(&api, "/api/v1/greeting").await.0, 202);
+    assert_eq!(ask(&api, "/openapi.json").await.0, 200);
+    assert_eq!(ask(&api, "/other").await.0, 404);
+    assert_eq!(started.recv().await, Some("hello"));
+    drop(api);
+    assert_eq!(started.recv().await, None, "the task ends with the router");
 }

@@ -17,13 +17,18 @@ pub(crate) struct Dev {
 impl Dev {
     /// Starts the program, and waits for the last line of its start messages.
     pub(crate) fn start(further: &[&str]) -> Self {
+        Self::start_with_variables(further, &[])
+    }
+
+    /// Like [`Self::start`], with more variables in the environment.
+    pub(crate) fn start_with_variables(further: &[&str], variables: &[(&str, &str)]) -> Self {
         let folder = tempfile::Builder::new().prefix("arsenal-e2e-").tempdir().unwrap();
         let ports = Ports::take();
         let (http, listen) = (ports.http(0).to_string(), ports.listen(0).to_string());
         let mut arguments =
             vec!["dev", "--ephemeral", "--http-base", &http, "--listen-base", &listen];
         arguments.extend(further);
-        let process = Process::start(&arguments, folder.path(), "dev");
+        let process = Process::start_with_variables(&arguments, variables, folder.path(), "dev");
         let dev = Self { process, ports, folder };
         dev.until_printed("/#/now?sign-in=");
         dev
