@@ -45,6 +45,11 @@ use crate::{
 /// (`net.core.somaxconn`).
 const LISTEN_BACKLOG: u32 = 4096;
 
+/// Maximum number of bytes that wait in the kernel for a client to take them. By default these are megabytes, and the kernel
+/// asks for more only when a third of them has gone. The download of a slow client would then seem to have stalled.
+#[cfg(target_os = "linux")]
+const UNSENT_BYTES_MAX: u32 = 256 << 10;
+
 /// Maximum number of connections to the separate address for probes.
 const PROBE_CONNECTIONS_MAX: usize = 64;
 
@@ -293,6 +298,9 @@ pub fn bind(address: SocketAddr, flag: &str) -> anyhow::Result<TcpListener> {
         socket.set_reuseaddr(true)?;
         // Connections inherit this. Otherwise a silent WebSocket whose client has vanished would keep its slot for ever.
         socket.set_keepalive(true)?;
+        // Sandboxed kernels may lack this option, and the server works without it.
+        #[cfg(target_os = "linux")]
+        drop(socket2::SockRef::from(&socket).set_tcp_notsent_lowat(UNSENT_BYTES_MAX));
         socket.bind(address)?;
         socket.listen(LISTEN_BACKLOG)
     };
