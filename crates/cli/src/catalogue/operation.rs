@@ -113,6 +113,8 @@ pub(crate) struct Parameter {
     /// True if the value must not be on a command line.
     #[serde(default)]
     pub is_secret: bool,
+    /// The fields of an object that are secret and required, such as the `password` of a `user`.
+    pub secret_fields: Vec<String>,
     /// The value that applies if the parameter is left out.
     pub default: Option<String>,
     /// The operation that lists the possible values.

@@ -29,6 +29,7 @@ pub(super) fn parameter(name: &str, schema: &Value, definitions: &Map<String, Va
     Parameter {
         name: name.to_owned(),
         is_secret: schema.get(SECRET).is_some(),
+        secret_fields: node.resolved().map(secret_fields).unwrap_or_default(),
         batch_key: batch_key.unwrap_or_default(),
         description: text(schema, "description").unwrap_or_default(),
         kind: Kind::of(node),
@@ -37,6 +38,15 @@ pub(super) fn parameter(name: &str, schema: &Value, definitions: &Map<String, Va
         values: text(schema, VALUES).or(values),
         ..Parameter::default()
     }
+}
+
+/// Returns the names of the fields that are secret and required.
+fn secret_fields(object: SchemaNode<'_>) -> Vec<String> {
+    let required = object.properties().filter(|(name, _)| object.requires(name));
+    required
+        .filter(|(_, field)| field.keyword(SECRET).is_some())
+        .map(|(name, _)| name.to_owned())
+        .collect()
 }
 
 /// Returns the fields of a whole body, or the body as one parameter.

@@ -38,13 +38,9 @@ pub(super) fn add(
     for flag_value in flag_values {
         secrets.push(SecretInput::parse(flag_value, details)?);
     }
-    for parameter in &details.parameters {
-        let is_needed = parameter.is_secret && parameter.is_required;
-        let is_given = is_in_body(parameter, body.as_ref())
-            || secrets.iter().any(|secret| secret.parameter == parameter);
-        if is_needed && !is_given && has_terminal() {
-            secrets.push(SecretInput::prompt_for(parameter));
-        }
+    if has_terminal() {
+        let missing = missing(details, body.as_ref(), &secrets);
+        secrets.extend(missing);
     }
     for secret in secrets {
         if secret.parameter.place == Place::Header {
@@ -58,6 +54,35 @@ pub(super) fn add(
         }
     }
     Ok((request, body))
+}
+
+/// Returns the prompts for the required secrets that neither the body nor `--secret` gives.
+fn missing<'a>(
+    details: &'a Details,
+    body: Option<&Value>,
+    given: &[SecretInput<'_>],
+) -> Vec<SecretInput<'a>> {
+    let mut prompts = Vec::new();
+    for parameter in &details.parameters {
+        let given = || given.iter().filter(|secret| secret.parameter == parameter);
+        if parameter.is_secret {
+            if parameter.is_required && !is_in_body(parameter, body) && given().next().is_none() {
+                prompts.push(SecretInput::prompt_for(parameter, None));
+            }
+            continue;
+        }
+        // Without the object, the user has not yet said whose secret it is.
+        let object = body.and_then(|body| body.get(&parameter.name)?.as_object());
+        let Some(object) = object.filter(|_| parameter.place == Place::Field) else { continue };
+        for field in &parameter.secret_fields {
+            let is_given =
+                given().any(|secret| secret.steps.first().is_none_or(|step| step == field));
+            if !is_given && !object.contains_key(field) {
+                prompts.push(SecretInput::prompt_for(parameter, Some(field)));
+            }
+        }
+    }
+    prompts
 }
 
 /// Returns true if the body of a request has a value for a parameter already, such as from `--file`.
@@ -109,9 +134,10 @@ impl<'a> SecretInput<'a> {
         ))
     }
 
-    /// Returns the input that asks the user for a whole parameter.
-    fn prompt_for(parameter: &'a Parameter) -> Self {
-        Self { name: &parameter.name, parameter, steps: Vec::new(), file: None }
+    /// Returns the input that asks the user for a whole parameter, or for one of its fields.
+    fn prompt_for(parameter: &'a Parameter, field: Option<&'a str>) -> Self {
+        let name = field.unwrap_or(&parameter.name);
+        Self { name, parameter, steps: field.into_iter().collect(), file: None }
     }
 
     /// Reads the secret from its file, or asks the user for it.
@@ -206,4 +232,33 @@ fn ask(name: &str) -> Result<String, Failure> {
 /// Returns true if there is a terminal both for the prompt and for the answer.
 pub(super) fn has_terminal() -> bool {
     io::stdin().is_terminal() && io::stderr().is_terminal()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn the_secret_field_of_an_object_is_asked_for_unless_it_is_given() {
+        let name = String::from("user");
+        let secret_fields = vec![String::from("password")];
+        let user = Parameter {
+            flag: name.clone(),
+            name,
+            place: Place::Field,
+            secret_fields,
+            ..Parameter::default()
+        };
+        let details = Details { parameters: vec![user], ..Details::default() };
+        let asked = |body: Value, given: &[SecretInput<'_>]| -> Vec<Vec<&str>> {
+            missing(&details, Some(&body), given).into_iter().map(|secret| secret.steps).collect()
+        };
+        let from_file = [SecretInput::parse("user.password=file", &details).unwrap()];
+        assert_eq!(asked(json!({ "user": { "email": "a" } }), &[]), [["password"]]);
+        assert!(asked(json!({ "user": { "email": "a" } }), &from_file).is_empty());
+        assert!(asked(json!({ "user": { "password": "p" } }), &[]).is_empty());
+        assert!(asked(json!({}), &[]).is_empty());
+    }
 }

@@ -261,6 +261,9 @@ fn help(parameter: &Parameter, is_short: bool) -> String {
     if parameter.is_secret {
         remarks.push(format!("only as --secret {}[=FILE]", parameter.flag));
     }
+    for field in &parameter.secret_fields {
+        remarks.push(format!("{field}: --secret {}.{field}[=FILE]", parameter.flag));
+    }
     if let Kind::Number { range } = &parameter.kind
         && !range.is_empty()
     {
