@@ -44,6 +44,8 @@ mod wording;
 pub use adapted::{Adapted, Adapter, Unwrapping, WritingAdapter};
 #[doc(hidden)]
 pub use diagnose::without_position;
+#[cfg(any(test, fuzzing))]
+pub(crate) use foreign_number::numeric_of;
 #[doc(hidden)]
 pub use foreign_number::{ByDigits, ByNoNumber, ByRangeValue, ForeignNumber};
 #[doc(hidden)]

@@ -7,8 +7,12 @@
 mod bodies;
 #[cfg(any(test, fuzzing))]
 mod envelopes;
+#[cfg(any(test, fuzzing))]
+mod numbers;
 #[cfg(all(any(test, fuzzing), feature = "routes"))]
 mod public;
+#[cfg(any(test, fuzzing))]
+mod serde_types;
 #[cfg(any(test, fuzzing))]
 mod trace_context;
 #[cfg(any(test, fuzzing))]

@@ -1,9 +1,12 @@
 //! Fuzzes the values of paths, queries and headers. An input is `PATH?QUERY`, and a line for each value of a header.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use http::{HeaderMap, HeaderValue};
 use percent_encoding::percent_decode_str;
 use schemars::JsonSchema;
 use serde::Deserialize;
+use serde_json::Value;
 
 use crate::{
     address::address,
@@ -17,7 +20,8 @@ use crate::{
 
 crate::fuzz_target!(values, SAMPLES, read);
 
-const SAMPLES: [&str; 4] = [
+const SAMPLES: [&str; 5] = [
+    "/items/1?labels[a]=1,2&labels%5Bb+c%5D[]=3&labels[b%20c][]=4",
     "/items/a%2Fb+%C3%A9?text=x+y%26&node=node-1&cursor=eA&_=1",
     "/items/7?limit=1.5e1&offset=-170141183460469231731687303715884105728&ratio=-1e-3",
     "/items/%?kinds=actor,supervisor&pair=1,2&flag=True&letter=%C3%A9",
@@ -41,6 +45,7 @@ struct Values {
     #[param(length(max = 3))]
     kinds: Option<Vec<Kind>>,
     header: Option<Vec<u16>>,
+    labels: Option<BTreeMap<String, Vec<u8>>>,
 }
 
 #[derive(Debug, PartialEq, Deserialize, JsonSchema)]
@@ -69,6 +74,16 @@ fn read(input: &[u8]) -> bool {
     };
     assert!((1..=1000).contains(&values.limit) && values.ratio.is_none_or(f32::is_finite));
     assert!(values.kinds.is_none_or(|kinds| kinds.len() <= 3));
+    let labels =
+        Parameter { location: Location::Query, ..*Values::PARAMETERS.last().expect("labels") };
+    if let Some(Value::Object(recorded)) = arguments.texts(&labels) {
+        let read = values.labels.iter().flat_map(BTreeMap::keys);
+        assert_eq!(
+            read.collect::<BTreeSet<_>>(),
+            recorded.keys().collect(),
+            "the audit has the same members"
+        );
+    }
 
     // The nodes of a request are chosen by these texts, so the operation must get the same values.
     assert_eq!(arguments.text("id").as_ref(), Some(&values.id));

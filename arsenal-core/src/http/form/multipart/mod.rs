@@ -3,6 +3,9 @@
 //! multer parses it. Left to itself, multer buffers all bytes that its source has ready, and any number of bytes before a
 //! boundary. So it gets a source that has only what [`Feeder`] has put there, when multer could not go on without it.
 
+#[cfg(any(test, fuzzing))]
+mod fuzz;
+
 use std::{
     convert::Infallible,
     pin::pin,
@@ -14,9 +17,9 @@ use bytes::Bytes;
 use futures_util::{FutureExt as _, stream};
 use http::{HeaderMap, header::CONTENT_TYPE};
 
-use super::{BodyReader, ConvertedBody, incoming::Incoming, unwritable};
+use super::{BodyReader, ConvertedBody, FormObject, incoming::Incoming, unwritable};
 use crate::{
-    context::NodeContext,
+    context::{NodeContext, Services},
     error::{Code, OperationError},
     locks::IgnorePoison as _,
     request::{Spool, Upload, Uploads},
@@ -34,20 +37,35 @@ pub(super) async fn read(
 ) -> Result<ConvertedBody, OperationError> {
     let content_type = headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
     let boundary = multer::parse_boundary(content_type.unwrap_or_default()).map_err(malformed)?;
+    let form = Form { boundary, object: reader.object(), text_bytes_max: reader.text_bytes_max() };
+    read_parts(form, &context.node.services, incoming).await
+}
+
+/// What is known about a form before its body is read.
+struct Form<'a> {
+    boundary: String,
+    object: FormObject<'a>,
+    /// The limit of all fields that are not files.
+    text_bytes_max: usize,
+}
+
+async fn read_parts(
+    Form { boundary, mut object, text_bytes_max }: Form<'_>,
+    services: &Services,
+    incoming: &mut Incoming,
+) -> Result<ConvertedBody, OperationError> {
     let mut feeder = Feeder { incoming, next: Arc::default() };
     let mut parts = multer::Multipart::new(feeder.source(), boundary);
-    let mut object = reader.object();
     let mut uploads = Uploads::default();
-    let mut text_bytes_left = reader.text_bytes_max();
+    let mut text_bytes_left = text_bytes_max;
     while let Some(mut part) = feeder.drive(parts.next_field()).await? {
         let field = object.field(part.name().unwrap_or_default())?;
         if field.is_upload() {
-            if let Some(upload) = feeder.file(&mut part, context).await? {
+            if let Some(upload) = feeder.file(&mut part, services).await? {
                 object.add_json(field, &uploads.add(upload));
             }
         } else if field.is_known() {
-            let text =
-                feeder.text(&mut part, &mut text_bytes_left, reader.text_bytes_max()).await?;
+            let text = feeder.text(&mut part, &mut text_bytes_left, text_bytes_max).await?;
             object.add_text(field, &text)?;
         } else {
             // The decoder needs only the name, to refuse or to ignore it.
@@ -117,9 +135,9 @@ impl Feeder<'_> {
     async fn file(
         &mut self,
         part: &mut multer::Field<'_>,
-        context: &NodeContext,
+        services: &Services,
     ) -> Result<Option<Upload>, OperationError> {
-        let mut spool = Spool::new(&context.node.services);
+        let mut spool = Spool::new(services);
         while let Some(chunk) = self.drive(part.chunk()).await? {
             spool.write(chunk).await.map_err(unwritable)?;
         }
