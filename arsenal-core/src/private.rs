@@ -4,14 +4,14 @@ pub use std::{borrow::Cow, format, time::Duration, vec};
 
 pub use futures_util::future::BoxFuture;
 pub use inventory;
-pub use schemars::{JsonSchema, Schema, SchemaGenerator};
+pub use schemars::{self, Schema, SchemaGenerator};
 pub use serde;
 pub use serde_json::{Error as JsonError, Value, value::RawValue};
 
 pub use crate::{
     answer::{
-        AnswerCase, AnswerHeader, AnswerShape, Empty, FanOut, Gather, GatherFn, HttpReply,
-        IntoReply, NodeAnswer, NodeEvent, Reply, header_schema, raw_reply, raw_shape,
+        AnswerCase, AnswerHeader, AnswerShape, Empty, FanOut, Gather, GatherFn, HeaderField,
+        HttpReply, IntoReply, NodeAnswer, NodeEvent, RawContent, Reply, raw_shape,
     },
     arguments::Arguments,
     call::{
@@ -33,7 +33,7 @@ pub use crate::{
     },
     effect::Effect,
     error::{
-        CodeBuffer, ErrorCases, FieldSpec, InvalidInput, OperationError, count_cases, encode_field,
+        CodeBuffer, ErrorCases, ErrorField, FieldSpec, InvalidInput, OperationError, count_cases,
         fields_schema, join_cases, own_error,
     },
     follow::FollowedStream,
@@ -41,8 +41,8 @@ pub use crate::{
     operation_name::{NameBuffer, tag_of_module},
     pattern::Pattern,
     request::{
-        CallerOf, Created, OptionalCaller, OrdinaryType, PerRequestOf, RequiredCaller, TypeProbe,
-        with_provided,
+        Asserted, CallerOf, Created, OptionalCaller, OrdinaryType, PerRequestOf, RequiredCaller,
+        TypeProbe, TypedAnswer, with_provided,
     },
     secret::{HIDDEN, Secret},
     spec::{

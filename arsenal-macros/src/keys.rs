@@ -2,7 +2,13 @@
 //! from being read.
 
 use proc_macro2::{Ident, TokenTree};
-use syn::{Attribute, Token, ext::IdentExt as _, parse::ParseStream};
+use syn::{
+    Attribute, Token,
+    ext::IdentExt as _,
+    parenthesized,
+    parse::{ParseBuffer, ParseStream},
+    token,
+};
 
 use crate::errors::Errors;
 
@@ -32,6 +38,21 @@ pub(crate) fn each(
 pub(crate) fn value<T: syn::parse::Parse>(input: ParseStream<'_>) -> syn::Result<T> {
     input.parse::<Token![=]>()?;
     input.parse()
+}
+
+/// Reads the parentheses after a key, and returns their content. `example` is such a content.
+pub(crate) fn list<'a>(
+    key: &Ident,
+    input: ParseStream<'a>,
+    example: &str,
+) -> syn::Result<ParseBuffer<'a>> {
+    if !input.peek(token::Paren) {
+        let message = format!("`{key}` has parentheses, as in `{key}({example})`");
+        return Err(syn::Error::new(key.span(), message));
+    }
+    let content;
+    parenthesized!(content in input);
+    Ok(content)
 }
 
 /// Stores a value, unless there already is one.

@@ -14,6 +14,7 @@ mod errors;
 #[cfg(test)]
 mod expansion_tests;
 mod expected;
+mod extractors;
 mod front;
 mod keys;
 mod message;

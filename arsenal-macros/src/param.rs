@@ -2,7 +2,7 @@
 
 use proc_macro2::{Ident, Span};
 use syn::{
-    Attribute, Expr, LitStr, Meta, Path, Type, parenthesized,
+    Attribute, Expr, LitStr, Meta, Path, Type,
     parse::{Parse, ParseStream, Parser as _},
     spanned::Spanned,
 };
@@ -207,8 +207,7 @@ fn media_type(input: ParseStream<'_>) -> syn::Result<LitStr> {
 
 impl Items {
     fn read(key: &Ident, input: ParseStream<'_>, errors: &mut Errors) -> syn::Result<Self> {
-        let content;
-        parenthesized!(content in input);
+        let content = keys::list(key, input, "length(max = 9)")?;
         let mut items = Self { key: key.clone(), range: None, length: None, pattern: None };
         let mut read = 0;
         let mut failed = false;
@@ -236,8 +235,7 @@ impl Items {
 
 impl Bounds {
     fn read(key: &Ident, input: ParseStream<'_>, errors: &mut Errors) -> syn::Result<Self> {
-        let content;
-        parenthesized!(content in input);
+        let content = keys::list(key, input, "min = 1, max = 9")?;
         let mut bounds = Self { key: key.clone(), min: None, max: None };
         let mut read = 0;
         let mut failed = false;

@@ -173,7 +173,7 @@ fn check_secret(Parameter { param, place, .. }: &Parameter, errors: &mut Errors)
 }
 
 /// Returns true if the type is spelled like a well-known type that is not a list.
-fn is_spelled_single(ty: &Type) -> bool {
+pub(crate) fn is_spelled_single(ty: &Type) -> bool {
     const SINGLE: [&str; 17] = [
         "bool", "char", "String", "f32", "f64", "u8", "u16", "u32", "u64", "u128", "usize", "i8",
         "i16", "i32", "i64", "i128", "isize",
@@ -198,7 +198,7 @@ pub(crate) fn inside_option(ty: &Type) -> Option<&Type> {
     first_argument(ty).filter(|_| is_last_segment(ty, "Option"))
 }
 
-fn first_argument(ty: &Type) -> Option<&Type> {
+pub(crate) fn first_argument(ty: &Type) -> Option<&Type> {
     let Type::Path(path) = ty else { return None };
     let PathArguments::AngleBracketed(arguments) = &path.path.segments.last()?.arguments else {
         return None;

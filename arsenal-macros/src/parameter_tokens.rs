@@ -6,7 +6,7 @@ use quote::{ToTokens as _, format_ident, quote, quote_spanned};
 use syn::{Expr, ExprLit, Lit, ext::IdentExt as _, spanned::Spanned as _};
 
 use crate::{
-    adapter,
+    adapter, extractors,
     param::{Bounds, Items, Param},
     parameter::{GenericOwner, Parameter, Place, inside_option, whole_number},
 };
@@ -169,12 +169,14 @@ pub(crate) fn marker_items(parameter: &Parameter) -> TokenStream {
 
 /// Generates the items of `RangeOf`. The compiler chooses how the type yields its number.
 fn range_items(ty: &TokenStream) -> TokenStream {
+    // rustc points at the call, too.
+    let method = Ident::new("numeric", ty.span());
     quote! {
         type Value = #ty;
         #[inline]
         fn numeric(__number: &Self::Value) -> ::core::option::Option<__arsenal::Numeric> {
             use __arsenal::{ByDigits as _, ByNoNumber as _, ByRangeValue as _};
-            (&&&__arsenal::Probe::<Self::Value>::new()).numeric::<#ty>(__number)
+            (&&&__arsenal::Probe::<Self::Value>::new()).#method::<#ty>(__number)
         }
     }
 }
@@ -184,6 +186,8 @@ fn read_type(parameter: &Parameter) -> TokenStream {
     if parameter.param.is_adapted() {
         let marker = marker_type(parameter);
         quote!(__arsenal::Adapted<#marker>)
+    } else if parameter.owner.is_none() {
+        extractors::guarded(&parameter.ty)
     } else {
         parameter.ty.to_token_stream()
     }

@@ -1,10 +1,10 @@
 //! The arguments that Arsenal creates for each request: `#[caller]` and `#[per_request]`.
 
-use proc_macro2::{Span, TokenStream};
+use proc_macro2::{Ident, Span, TokenStream};
 use quote::quote;
 use syn::{
-    Attribute, LitStr, Meta, Token, Type, parenthesized, parse::ParseStream,
-    punctuated::Punctuated, spanned::Spanned as _,
+    Attribute, LitStr, Meta, Token, Type, parse::ParseStream, punctuated::Punctuated,
+    spanned::Spanned as _,
 };
 
 use crate::{
@@ -37,7 +37,7 @@ impl Provided {
         if !matches!(attribute.meta, Meta::Path(_)) {
             let read = |input: ParseStream<'_>| {
                 keys::each(input, errors, |key, input, _| match key.to_string().as_str() {
-                    "scopes" => keys::set(&mut scopes, key, read_scopes(input)?),
+                    "scopes" => keys::set(&mut scopes, key, read_scopes(key, input)?),
                     _ => Err(expected::unknown("key", key, &["scopes"])),
                 });
                 Ok(())
@@ -63,14 +63,13 @@ impl Provided {
 }
 
 /// Reads `("read:pets", "write:pets")`.
-fn read_scopes(input: ParseStream<'_>) -> syn::Result<Vec<LitStr>> {
-    let content;
-    parenthesized!(content in input);
+fn read_scopes(key: &Ident, input: ParseStream<'_>) -> syn::Result<Vec<LitStr>> {
+    let content = keys::list(key, input, "\"read:pets\"")?;
     Ok(Punctuated::<LitStr, Token![,]>::parse_terminated(&content)?.into_iter().collect())
 }
 
 /// Returns the marker type of the argument at this position among the provided arguments.
-pub(crate) fn marker(index: usize) -> proc_macro2::Ident {
+pub(crate) fn marker(index: usize) -> Ident {
     own(&format!("__Provided{index}"))
 }
 

@@ -7,6 +7,7 @@ use syn::{Attribute, FnArg, ItemFn, Pat, PatType, Type, spanned::Spanned as _};
 use crate::{
     docs,
     errors::Errors,
+    extractors,
     param::{self, Param},
     parameter::is_last_segment,
     provided::Provided,
@@ -97,7 +98,7 @@ fn take_argument(
         Ident::new("context", typed.pat.span())
     } else {
         let message = format!("an argument of {noun} must be a plain name: it names the parameter");
-        errors.at(typed.pat.span(), message);
+        errors.at(typed.pat.span(), extractors::advice(&typed.ty).unwrap_or(message));
         return None;
     };
     Some(Argument { ident, ty: (*typed.ty).clone(), kind })
@@ -121,6 +122,9 @@ fn kind(
         }
         return Kind::Context;
     }
+    if let Some(provided) = provided(attributes, ty, subject, errors) {
+        return Kind::Provided(Box::new(provided));
+    }
     if let Some(state) = state {
         if !is_operation {
             errors.at(state.span(), "a blueprint takes no `#[state]`: it only describes a child");
@@ -133,9 +137,6 @@ fn kind(
             errors.at(param.span(), "a `#[state]` comes from the node: it is not a parameter");
         }
         return Kind::State;
-    }
-    if let Some(provided) = provided(attributes, ty, subject, errors) {
-        return Kind::Provided(Box::new(provided));
     }
     let param = Box::new(param::read(attributes, is_operation, errors));
     Kind::Parameter { param, description: docs::text(attributes) }
@@ -157,9 +158,12 @@ fn provided(
     }
     if let Some(second) = attributes.iter().filter(|other| !other.path().is_ident("doc")).nth(1) {
         errors.at(
-            second.span(),
-            "an argument is one of `#[caller]`, `#[per_request]` and a parameter",
+            second.path().span(),
+            "an argument is one of `#[caller]`, `#[per_request]`, `#[state]` and `#[param]`: keep only one",
         );
+    }
+    if let Type::Reference(reference) = ty {
+        errors.at(reference.and_token.span, "the function owns this value: remove the `&`");
     }
     if attribute.path().is_ident("caller") {
         return Some(Provided::caller(attribute, ty, errors));

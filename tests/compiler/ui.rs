@@ -23,9 +23,12 @@ fn messages() {
     // arsenal-core.
     let cases = trybuild::TestCases::new();
     let themes = [
+        "answer",
         "attribute",
         "blueprint",
+        "caller",
         "error",
+        "habit",
         "message",
         "observed",
         "parameter",
@@ -34,6 +37,7 @@ fn messages() {
         "state",
         "stream",
         "types",
+        "upload",
     ];
     for theme in themes {
         cases.compile_fail(format!("ui/{theme}/*.rs"));

@@ -9,11 +9,11 @@ use http::{
     header::{CONTENT_LOCATION, LOCATION, SET_COOKIE},
 };
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
-use schemars::JsonSchema;
+use schemars::{JsonSchema, SchemaGenerator};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Cookie, Reply};
+use super::{Cookie, Reply, SchemaFn};
 use crate::error::OperationError;
 
 /// The characters that no address may contain (RFC 3986). Browsers read a backslash as a slash, so it is among them.
@@ -99,7 +99,7 @@ impl HttpReply {
 
     /// Sets a header, in place of any that the body has brought. `null` changes nothing, and a list gives one line for each
     /// item.
-    pub fn set_header<T: HeaderField>(
+    pub fn set_header<T: Serialize>(
         &mut self,
         name: &str,
         value: &T,
@@ -159,16 +159,21 @@ pub(super) fn address_value(address: &str) -> HeaderValue {
     label = "not a value",
     note = "a header is a text, a number, or an option or a list of them: it implements `Serialize` and `JsonSchema`"
 )]
-pub trait HeaderField: Serialize + JsonSchema {}
+pub trait HeaderField {
+    /// The schema of the header.
+    const SCHEMA: SchemaFn;
+
+    /// Sets the header of this name in a reply.
+    fn set_in(&self, reply: &mut HttpReply, name: &str) -> Result<(), OperationError>;
+}
 
 #[diagnostic::do_not_recommend]
-impl<T: Serialize + JsonSchema> HeaderField for T {}
+impl<T: Serialize + JsonSchema> HeaderField for T {
+    const SCHEMA: SchemaFn = SchemaGenerator::subschema_for::<T>;
 
-/// Returns the schema of a header.
-pub fn header_schema<T: HeaderField>(
-    generator: &mut schemars::SchemaGenerator,
-) -> schemars::Schema {
-    generator.subschema_for::<T>()
+    fn set_in(&self, reply: &mut HttpReply, name: &str) -> Result<(), OperationError> {
+        reply.set_header(name, self)
+    }
 }
 
 /// The type of a field `#[answer(cookie)]`.

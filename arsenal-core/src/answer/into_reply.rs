@@ -15,7 +15,8 @@ use crate::error::OperationError;
     message = "`{Self}` cannot be returned by an operation",
     label = "not an answer type",
     note = "an answer type implements `serde::Serialize` and `schemars::JsonSchema`",
-    note = "for statuses, headers, cookies and files, it derives `Answer`, or is a type of `arsenal::answer`"
+    note = "for statuses, headers, cookies and files, it derives `Answer`, or is a type of `arsenal::answer` such as `Redirect`",
+    note = "the responses of axum are no answers, and JSON needs no wrapper"
 )]
 pub trait IntoReply: Sized + Send + 'static {
     /// The responses that a value may become.
@@ -169,6 +170,11 @@ pub trait RawContent: Sized {
 
     /// Returns the reply with this body, whose header `Content-Type` the caller sets.
     fn into_content(self, media_type: &str) -> Result<Reply, OperationError>;
+
+    /// Returns the reply with this body and its `Content-Type`.
+    fn into_reply_of(self, media_type: &'static str) -> Result<Reply, OperationError> {
+        raw_reply(self, media_type)
+    }
 }
 
 macro_rules! contents_in_memory {
@@ -184,8 +190,8 @@ macro_rules! contents_in_memory {
 contents_in_memory!(String, &'static str, Vec<u8>, bytes::Bytes);
 
 /// Returns the shape of a body with a fixed media type.
-pub const fn raw_shape<T: RawContent>(media_type: &'static str) -> AnswerShape {
-    if T::IS_DOWNLOAD {
+pub const fn raw_shape(is_download: bool, media_type: &'static str) -> AnswerShape {
+    if is_download {
         AnswerShape::Download(Some(media_type))
     } else {
         AnswerShape::Content(media_type)

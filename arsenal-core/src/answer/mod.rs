@@ -29,10 +29,12 @@ pub use fan_out::{FanOut, NodeAnswer, NodeCount};
 pub(crate) use file::relative_path;
 pub use futures_util::Stream;
 pub use gathering::{Gather, GatherFn, RawAnswer};
+#[cfg(feature = "routes")]
+pub(crate) use http_reply::ByteStream;
 pub use http_reply::HttpReply;
-pub(crate) use http_reply::{ByteStream, Payload};
+pub(crate) use http_reply::Payload;
 #[doc(hidden)]
-pub use http_reply::{CookieField, HeaderField, header_schema};
+pub use http_reply::{CookieField, HeaderField};
 #[doc(hidden)]
 pub use into_reply::{
     AnswerCase, AnswerHeader, AnswerShape, IntoReply, PossibleResponse, RawContent, SchemaFn,

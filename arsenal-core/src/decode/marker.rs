@@ -29,9 +29,9 @@ impl<T: DeserializeOwned + JsonSchema + Send + 'static> Argument for T {}
 /// An argument of an operation.
 pub trait Named: 'static {
     /// The type of the argument. rustc shows the next line if clients cannot send the type: the
-    /// argument may be meant as `#[state]`.
+    /// argument may be meant as something else.
     #[rustfmt::skip]
-    type Value: Argument; // Sent by clients. Mark a value that the node provides with `#[state]`.
+    type Value: Argument; // Sent by clients. Mark other values with `#[state]`, `#[caller]` or `#[per_request]`.
     /// Returns the default of the argument, for requests that omit it.
     fn default() -> Option<Self::Value> {
         None

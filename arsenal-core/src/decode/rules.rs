@@ -203,6 +203,7 @@ impl RangeValue for isize {
 
 macro_rules! nonzero_numbers {
     ($($number:ty)*) => { $(
+        #[diagnostic::do_not_recommend]
         impl RangeValue for NonZero<$number> {
             #[inline]
             fn numeric(&self) -> Option<Numeric> {

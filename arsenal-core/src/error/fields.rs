@@ -66,14 +66,21 @@ impl OperationError {
     label = "not JSON",
     note = "with `#[problem(fields)]`, each field but the `#[source]` implements `serde::Serialize` and `schemars::JsonSchema`"
 )]
-pub trait ErrorField: Serialize + JsonSchema {}
+pub trait ErrorField {
+    /// The schema of the field.
+    const SCHEMA: SchemaFn;
+
+    /// Encodes the value. A value that is not JSON becomes `null`.
+    fn encoded(&self) -> Value;
+}
 
 #[diagnostic::do_not_recommend]
-impl<T: Serialize + JsonSchema> ErrorField for T {}
+impl<T: Serialize + JsonSchema> ErrorField for T {
+    const SCHEMA: SchemaFn = SchemaGenerator::subschema_for::<T>;
 
-/// Encodes the value of a field. A value that is not JSON becomes `null`.
-pub fn encode_field<T: ErrorField>(value: &T) -> Value {
-    serde_json::to_value(value).unwrap_or_default()
+    fn encoded(&self) -> Value {
+        serde_json::to_value(self).unwrap_or_default()
+    }
 }
 
 /// The description of a field that is sent.
@@ -85,9 +92,9 @@ pub struct FieldSpec {
 }
 
 impl FieldSpec {
-    /// Describes a field of the type `T`.
-    pub const fn of<T: ErrorField>(name: &'static str, description: &'static str) -> Self {
-        Self { name, description, schema: SchemaGenerator::subschema_for::<T> }
+    /// Describes a field.
+    pub const fn new(name: &'static str, description: &'static str, schema: SchemaFn) -> Self {
+        Self { name, description, schema }
     }
 }
 

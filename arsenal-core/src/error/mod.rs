@@ -26,7 +26,7 @@ pub(crate) use course::Course;
 pub use failure::Failure;
 pub(crate) use failure::{call_error_code, keep_listed};
 #[doc(hidden)]
-pub use fields::{ErrorField, FieldSpec, encode_field, fields_schema};
+pub use fields::{ErrorField, FieldSpec, fields_schema};
 pub use format::{ErrorFormat, ErrorResponse};
 pub use problem::{ACCEPT_PROBLEMS, PROBLEM_MEDIA_TYPE, Problem};
 pub(crate) use problem::{ProblemDocument, SentProblem};

@@ -27,6 +27,7 @@ use futures_util::future::BoxFuture;
 use tokio::time::{Instant, Sleep, sleep_until};
 
 use admission::{Permit, enter};
+#[cfg(feature = "routes")]
 pub(crate) use admission::{check_rate, count_attempt};
 use begin::{begin, behind_hooks};
 pub(crate) use guard::guarded;

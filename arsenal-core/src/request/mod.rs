@@ -7,11 +7,7 @@ mod probe;
 mod spool;
 mod upload;
 
-pub(crate) use self::{
-    patch::PATCH_NAME,
-    spool::{Spool, SpooledFile},
-    upload::{UPLOAD_KEYWORD, Uploads},
-};
+pub(crate) use self::{patch::PATCH_NAME, spool::SpooledFile, upload::UPLOAD_KEYWORD};
 pub use self::{patch::Patch, per_request::PerRequest, upload::Upload};
 #[doc(hidden)]
 pub use self::{
@@ -19,6 +15,8 @@ pub use self::{
         CallerOf, Created, Handover, OptionalCaller, PerRequestOf, Provided, RequiredCaller,
         with_provided,
     },
-    probe::{OrdinaryType, TypeProbe},
+    probe::{Asserted, OrdinaryType, TypeProbe, TypedAnswer},
     spool::UploadFolder,
 };
+#[cfg(feature = "routes")]
+pub(crate) use self::{spool::Spool, upload::Uploads};

@@ -1,11 +1,13 @@
 //! Operations as a program writes them. Tests that need their own allocator or subscriber are programs beside this folder.
 
 mod hygiene;
+mod namesakes;
 mod operation_macro;
 mod operations;
 mod operations_over_http;
 mod own_errors;
 mod parameters;
+mod start_errors;
 mod streams_over_http;
 mod typed_calls;
 mod versions;

@@ -1,8 +1,8 @@
 //! Generates the implementation for a type of answer: its responses as a constant, and the conversion to a reply.
 
 use proc_macro2::TokenStream;
-use quote::{quote, quote_spanned};
-use syn::{DeriveInput, parse_quote, spanned::Spanned as _};
+use quote::quote;
+use syn::{DeriveInput, parse_quote, parse_quote_spanned};
 
 use super::check::{AnswerType, Case, Part, Role};
 use crate::{
@@ -22,13 +22,26 @@ pub(super) fn expand(input: &DeriveInput, answer: &AnswerType) -> TokenStream {
         predicates.extend(bodies.map(|Part { ty, .. }| -> syn::WherePredicate {
             parse_quote!(#ty: __arsenal::IntoReply)
         }));
+    } else if input.generics.params.is_empty() {
+        let is_json = quote!({
+            use __arsenal::OrdinaryType as _;
+            <__arsenal::TypeProbe<#ident>>::IS_JSON
+        });
+        let bound = parse_quote_spanned!(ident.span() => #ident: __arsenal::TypedAnswer<#is_json>);
+        generics.make_where_clause().predicates.push(bound);
     }
+    let mark = input
+        .generics
+        .params
+        .is_empty()
+        .then(|| quote!(impl __arsenal::TypedAnswer<false> for #ident {}));
     let (parameters, arguments, conditions) = generics.split_for_impl();
     let cases = answer.cases.iter().map(description);
     let arms = answer.cases.iter().map(arm);
     quote! {
         const _: () = {
             use #core::__private as __arsenal;
+            #mark
             #[automatically_derived]
             impl #parameters __arsenal::IntoReply for #ident #arguments #conditions {
                 // Before Rust 1.89, only braces let the temporary live as long as the constant.
@@ -51,7 +64,7 @@ fn description(case: &Case) -> TokenStream {
     let status = optional(case.status.map(|status| quote!(#status)));
     let text = &case.description;
     let headers = case.parts.iter().filter(|part| part.role != Role::Body).map(|Part { ty, role, name, description, .. }| {
-        let schema = (*role == Role::Header).then(|| quote_spanned!(ty.span() => __arsenal::header_schema::<#ty>));
+        let schema = (*role == Role::Header).then(|| quote!(<#ty as __arsenal::HeaderField>::SCHEMA));
         let schema = optional(schema);
         let is_required = inside_option(ty).is_none();
         quote!(__arsenal::AnswerHeader { name: #name, description: #description, schema: #schema, is_required: #is_required })
@@ -60,7 +73,7 @@ fn description(case: &Case) -> TokenStream {
         (None, _) => quote!(&__arsenal::AnswerShape::Empty),
         (Some(Part { ty, .. }), None) => quote!(<#ty as __arsenal::IntoReply>::SHAPE),
         (Some(Part { ty, .. }), Some(media_type)) => {
-            quote!(&__arsenal::raw_shape::<#ty>(#media_type))
+            quote!(&__arsenal::raw_shape(<#ty as __arsenal::RawContent>::IS_DOWNLOAD, #media_type))
         }
     };
     quote!(__arsenal::AnswerCase { status: #status, description: #text, headers: &[#(#headers),*], body: #body })
@@ -81,9 +94,12 @@ fn arm(case: &Case) -> TokenStream {
                 encoded_body = quote!(<#ty as __arsenal::IntoReply>::into_reply(#value))
             }
             (Role::Body, Some(media_type)) => {
-                encoded_body = quote!(__arsenal::raw_reply::<#ty>(#value, #media_type))
+                encoded_body =
+                    quote!(<#ty as __arsenal::RawContent>::into_reply_of(#value, #media_type))
             }
-            (Role::Header, _) => steps.push(quote!(#reply.set_header::<#ty>(#name, &#value)?;)),
+            (Role::Header, _) => steps.push(
+                quote!(<#ty as __arsenal::HeaderField>::set_in(&#value, &mut #reply, #name)?;),
+            ),
             (Role::Cookie, _) => steps.push(quote!(#reply.set_cookie::<#ty>(#name, #value);)),
         }
     }

@@ -126,7 +126,7 @@ fn encoded_fields(ErrorType { ident, cases, .. }: &ErrorType) -> Option<TokenStr
         let idents = fields.iter().map(|field| &field.ident);
         let entries = fields.iter().map(|SentField { ident, ty, .. }| {
             let name = ident.unraw().to_string();
-            quote!((#name, __arsenal::encode_field::<#ty>(#ident)))
+            quote!((#name, <#ty as __arsenal::ErrorField>::encoded(#ident)))
         });
         (!fields.is_empty()).then(
             || quote!(#ident #(::#variant)* { #(#idents,)* .. } => __arsenal::vec![#(#entries),*],),
@@ -149,7 +149,7 @@ fn fields_items(cases: &[Case]) -> Option<TokenStream> {
             let code = code_name(index);
             let specs = own.fields.iter().map(|SentField { ident, ty, description }| {
                 let name = ident.unraw().to_string();
-                quote!(__arsenal::FieldSpec::of::<#ty>(#name, #description))
+                quote!(__arsenal::FieldSpec::new(#name, #description, <#ty as __arsenal::ErrorField>::SCHEMA))
             });
             quote! {
                 if __code == #code {

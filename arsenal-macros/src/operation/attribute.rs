@@ -155,11 +155,11 @@ impl Attribute {
             "concurrency" => keys::set(&mut self.concurrency, key, amounts::count(input)?),
             "rate" => keys::set(&mut self.rate, key, (key.clone(), amounts::rate(input)?)),
             "effect" => keys::set(&mut self.effect, key, word(key, input, EFFECT)?),
-            "audit" => keys::set(&mut self.audit, key, keys::value::<LitBool>(input)?.value),
+            "audit" => keys::set(&mut self.audit, key, switch(input)?),
             "accepts" => keys::set(&mut self.accepts, key, Accepts::read(key, input)?),
             "unknown" => keys::set(&mut self.unknown, key, word(key, input, UNKNOWN)?),
             "rename_all" => keys::set(&mut self.rename_all, key, Casing::read(input)?),
-            "openapi" => keys::set(&mut self.openapi, key, OpenApi::read(input, errors)?),
+            "openapi" => keys::set(&mut self.openapi, key, OpenApi::read(key, input, errors)?),
             "idempotent" => keys::set(&mut self.idempotent, key, key.clone()),
             "stream" => keys::set(&mut self.stream, key, key.clone()),
             "long" => keys::set(&mut self.long, key, key.clone()),
@@ -169,6 +169,9 @@ impl Attribute {
                 keys::set(&mut self.replaced_by, key, (key.clone(), operation_name(input)?))
             }
             "internal" => keys::set(&mut self.internal, key, key.clone()),
+            "id" | "operation_id" => {
+                Err(syn::Error::new(key.span(), "the id in the document is `openapi(id = \"…\")`"))
+            }
             // Only built-in operations need these two keys, so `KEYS` does not offer them.
             "for_run_owners" => keys::set(&mut self.for_run_owners, key, key.clone()),
             "without_cluster" => keys::set(&mut self.without_cluster, key, key.clone()),
@@ -199,8 +202,17 @@ fn word(
     words: &[(&str, &'static str)],
 ) -> syn::Result<(Ident, &'static str)> {
     input.parse::<Token![=]>()?;
-    let (_, variant) = expected::one_of(input, &key.to_string(), words)?;
+    let what = if key == "unknown" { String::from("value") } else { key.to_string() };
+    let (_, variant) = expected::one_of(input, &what, words)?;
     Ok((key.clone(), variant))
+}
+
+/// Reads `= true` or `= false`.
+fn switch(input: ParseStream<'_>) -> syn::Result<bool> {
+    let literal = keys::value::<LitBool>(input);
+    let explain =
+        |error: syn::Error| syn::Error::new(error.span(), "expected `= true` or `= false`");
+    Ok(literal.map_err(explain)?.value)
 }
 
 fn operation_name(input: ParseStream<'_>) -> syn::Result<LitStr> {

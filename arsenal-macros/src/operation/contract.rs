@@ -2,7 +2,7 @@
 
 use proc_macro2::{Ident, TokenStream};
 use quote::quote;
-use syn::{LitInt, LitStr, Token, parenthesized, parse::ParseStream, punctuated::Punctuated};
+use syn::{LitInt, LitStr, Token, parse::ParseStream, punctuated::Punctuated};
 
 use crate::{errors::Errors, expected, keys, parameter_tokens::optional};
 
@@ -25,8 +25,7 @@ pub(super) struct OpenApi {
 impl Accepts {
     pub(super) fn read(key: &Ident, input: ParseStream<'_>) -> syn::Result<Self> {
         const FORMATS: &[&str] = &["json", "form", "multipart"];
-        let content;
-        parenthesized!(content in input);
+        let content = keys::list(key, input, "json, form")?;
         let words = Punctuated::<Ident, Token![,]>::parse_terminated(&content)?;
         if let Some(unknown) =
             words.iter().find(|word| !FORMATS.iter().any(|format| *word == format))
@@ -50,14 +49,17 @@ impl Accepts {
 }
 
 impl OpenApi {
-    pub(super) fn read(input: ParseStream<'_>, errors: &mut Errors) -> syn::Result<Self> {
-        let content;
-        parenthesized!(content in input);
+    pub(super) fn read(
+        key: &Ident,
+        input: ParseStream<'_>,
+        errors: &mut Errors,
+    ) -> syn::Result<Self> {
+        let content = keys::list(key, input, "id = \"ShowPet\"")?;
         let mut entry = Self::default();
         keys::each(&content, errors, |key, input, _| match key.to_string().as_str() {
             "id" => keys::set(&mut entry.id, key, name(input)?),
             "tag" => name(input).map(|tag| entry.tags.push(tag)),
-            "errors" => keys::set(&mut entry.errors, key, statuses(input)?),
+            "errors" => keys::set(&mut entry.errors, key, statuses(key, input)?),
             _ => Err(expected::unknown("key", key, &["id", "tag", "errors"])),
         });
         Ok(entry)
@@ -83,9 +85,8 @@ fn name(input: ParseStream<'_>) -> syn::Result<LitStr> {
 }
 
 /// Reads `(401, 404)`.
-fn statuses(input: ParseStream<'_>) -> syn::Result<Vec<u16>> {
-    let content;
-    parenthesized!(content in input);
+fn statuses(key: &Ident, input: ParseStream<'_>) -> syn::Result<Vec<u16>> {
+    let content = keys::list(key, input, "404, 422")?;
     let status = |literal: LitInt| {
         let status = literal.base10_parse().ok().filter(|status| (400..600).contains(status));
         status.ok_or_else(|| {

@@ -9,6 +9,7 @@ use super::{
     attribute::Method,
     check::{Gather, Operation, Passed},
     date::Date,
+    mistaken,
     returned::{Returned, Stream},
     supplement,
 };
@@ -27,6 +28,7 @@ pub(super) fn expand(operation: &Operation) -> TokenStream {
     let states = states(operation);
     let provided = provided::items(&operation.provided);
     let supplement = supplement::items(operation);
+    let mistakes = mistaken::assertions(operation);
     let types = types(operation);
     let call = call(operation);
     let name = name(operation);
@@ -52,6 +54,7 @@ pub(super) fn expand(operation: &Operation) -> TokenStream {
             #table
             #spec
             #supplement
+            #mistakes
             __arsenal::inventory::submit! { __arsenal::Registration { spec: &__SPEC, supplement: __SUPPLEMENT } }
             #mark
         };

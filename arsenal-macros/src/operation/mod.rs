@@ -7,6 +7,7 @@ mod check;
 mod contract;
 mod date;
 mod expand;
+mod mistaken;
 mod returned;
 mod supplement;
 mod target;

@@ -13,6 +13,9 @@ const ANSWER: &str = "an operation returns `Result<T, E>`, where `E` is or deriv
 const STREAM: &str = "a `stream` operation returns `impl Stream<Item = Result<T, OperationError>>`, \
      or, if it can refuse to start, `Result<impl Stream<…>, OperationError>`";
 
+const OPAQUE: &str = "the document describes the answer by its type, so that needs a name; for several \
+     kinds of responses, derive `Answer` for an enum";
+
 const ITEM: &str = "the items of a stream are `Result<T, OperationError>`";
 
 /// The types of an operation that the catalogue contains.
@@ -70,6 +73,10 @@ pub(super) fn read(
                 errors.at(ty.span(), ANSWER);
                 return None;
             };
+            if let Type::ImplTrait(opaque) = &answer {
+                errors.at(opaque.impl_token.span, OPAQUE);
+                return None;
+            }
             Some(Returned { answer, error, stream: None })
         }
     }

@@ -47,7 +47,7 @@ pub(super) fn expand(subject: &Struct) -> TokenStream {
                     __arsenal::#deserialize::<Self, __D>(deserializer)
                 }
             }
-            impl #params __arsenal::JsonSchema for #ident #arguments #bounds {
+            impl #params __arsenal::schemars::JsonSchema for #ident #arguments #bounds {
                 #schema_items
             }
         };

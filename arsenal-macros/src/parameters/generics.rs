@@ -61,7 +61,7 @@ pub(super) fn schema_id(name: &str, generics: &Generics) -> TokenStream {
     let arguments = generics.params.iter().filter_map(|param| match param {
         GenericParam::Type(param) => {
             let ty = &param.ident;
-            Some(quote!(<#ty as __arsenal::JsonSchema>::schema_id()))
+            Some(quote!(<#ty as __arsenal::schemars::JsonSchema>::schema_id()))
         }
         GenericParam::Const(param) => Some(param.ident.to_token_stream()),
         GenericParam::Lifetime(_) => None,

@@ -1,8 +1,6 @@
 //! Reads `#[schemars(…)]`. The derive writes the schema itself, so it supports only `extend` on the struct.
 
-use syn::{
-    Attribute, Expr, LitStr, Token, parenthesized, parse::ParseStream, spanned::Spanned as _,
-};
+use syn::{Attribute, Expr, LitStr, Token, parenthesized, parse::ParseStream};
 
 use crate::{errors::Errors, keys};
 
@@ -32,7 +30,7 @@ pub(super) fn refuse(attributes: &[Attribute], errors: &mut Errors) {
     for attribute in schemars_attributes(attributes) {
         let is_type = keys::has_word(attribute, "schemars", "with");
         let message = if is_type { "write `#[param(schema = Type)]` instead" } else { UNSUPPORTED };
-        errors.at(attribute.span(), message);
+        errors.push(syn::Error::new_spanned(attribute, message));
     }
 }
 

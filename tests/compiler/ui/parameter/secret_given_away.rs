@@ -4,10 +4,9 @@ use arsenal_core::prelude::*;
 #[operation(post, "/keys/{key}")]
 async fn check(
     #[param(secret)] key: u32,
-    #[param(secret, query)] pin: u32,
     #[param(secret, default = 1, example = 2)] code: u32,
 ) -> Result<u32, OperationError> {
-    Ok(key + pin + code)
+    Ok(key + code)
 }
 
 fn main() {}

@@ -1,7 +1,7 @@
 use arsenal_core::prelude::*;
 
 #[derive(Parameters)]
-struct Percent(u8);
+struct Point(u8, u8);
 
 #[derive(Parameters)]
 struct Nothing;

@@ -1,7 +1,7 @@
 use arsenal_core::prelude::*;
 
 #[derive(Parameters, serde::Serialize)]
-#[serde(rename_all = "camelCase")]
+#[serde(default)]
 struct Filter {
     #[serde(rename = "max")]
     limit: u32,

@@ -1,9 +1,0 @@
-use arsenal_core::prelude::*;
-
-/// Lists.
-#[operation(get, "/items/")]
-async fn list() -> Result<u32, OperationError> {
-    Ok(1)
-}
-
-fn main() {}

@@ -1,0 +1,24 @@
+use arsenal_core::{caller::*, prelude::*};
+
+#[derive(Clone, serde::Serialize, serde::Deserialize)]
+struct User;
+
+impl Identity for User {
+    const SCHEMES: &'static [Scheme] = &[Scheme::authorization("Token")];
+
+    async fn identify(_: Credentials, _: &NodeContext) -> Result<Self, OperationError> {
+        Ok(Self)
+    }
+
+    fn id(&self) -> String {
+        String::new()
+    }
+}
+
+/// Answers.
+#[operation(get, "/a")]
+async fn show(_me: User) -> Result<u8, OperationError> {
+    Err(OperationError::internal())
+}
+
+fn main() {}

@@ -1,8 +1,0 @@
-use arsenal_core::prelude::*;
-
-#[derive(Parameters)]
-struct Window<T> {
-    first: T,
-}
-
-fn main() {}
