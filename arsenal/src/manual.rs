@@ -21,6 +21,7 @@ pages! {
     Readme: "README.md",
     GuideOperations: "docs/guide/operations.md",
     GuideActors: "docs/guide/actors.md",
+    GuidePublicApi: "docs/guide/public-api.md",
     Actors: "docs/actors.md",
     Answers: "docs/answers.md",
     Callers: "docs/callers.md",
