@@ -203,7 +203,8 @@ async fn an_empty_password_is_blank_and_a_short_one_is_not() {
     for (password, is_empty) in [("", true), ("short", false)] {
         let user = json!({ "username": "ada", "email": "ada@example.org", "password": password });
         let refused = conduit.node().call::<Value>("user.register", json!({ "user": user })).await;
-        let found = Vec::from_iter(refused.unwrap_err().broken_rules().map(|rule| rule.is_empty));
+        let found: Vec<bool> =
+            refused.unwrap_err().broken_rules().map(|rule| rule.is_empty).collect();
         assert_eq!(found, [is_empty]);
     }
 }

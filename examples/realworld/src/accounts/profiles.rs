@@ -1,4 +1,6 @@
 //! The operations on other users: to see them, and to follow them.
+//!
+//! Their names begin with `user`. In a cluster, the tag `profile` would take the place of the profiler.
 
 use arsenal::prelude::*;
 use rusqlite::{Connection, OptionalExtension as _, Row};
@@ -44,7 +46,7 @@ struct ProfileResponse {
 
 /// Shows a user.
 #[operation(
-    get, "/api/profiles/{username}", name = "profile.show", access = public, unknown = ignore,
+    get, "/api/profiles/{username}", name = "user.profile", access = public, unknown = ignore,
     openapi(id = "GetProfileByUsername", tag = "Profile", errors(401, 404, 422)),
 )]
 async fn show(
@@ -59,7 +61,7 @@ async fn show(
 
 /// Adds the articles of a user to the own feed.
 #[operation(
-    post, "/api/profiles/{username}/follow", name = "profile.follow", unknown = ignore,
+    post, "/api/profiles/{username}/follow", name = "user.follow", unknown = ignore,
     openapi(id = "FollowUserByUsername", tag = "Profile", errors(401, 404, 422)),
 )]
 async fn follow(
@@ -79,7 +81,7 @@ async fn follow(
 
 /// Removes the articles of a user from the own feed.
 #[operation(
-    delete, "/api/profiles/{username}/follow", name = "profile.unfollow",
+    delete, "/api/profiles/{username}/follow", name = "user.unfollow",
     effect = changes, unknown = ignore,
     openapi(id = "UnfollowUserByUsername", tag = "Profile", errors(401, 404, 422)),
 )]

@@ -28,7 +28,7 @@ pub(super) struct ArticleSummary {
     updated_at: String,
     /// True if the article is a favorite of the caller.
     favorited: bool,
-    favorites_count: u32,
+    favorites_count: i64,
     author: Profile,
 }
 

@@ -42,7 +42,7 @@ struct Paging {
 struct MultipleArticlesResponse {
     articles: Vec<ArticleSummary>,
     /// The number of articles on all pages.
-    articles_count: u32,
+    articles_count: i64,
 }
 
 #[derive(Parameters)]
