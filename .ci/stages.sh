@@ -93,8 +93,8 @@ stage_packages() {
 stage_install() {
     stage_packages
     tests/install "$target/package" "$target/install"
-    # With the whole workspace, it has the features of a cluster.
-    cargo test "${locked[@]}" -p notes
+    # With the whole workspace, they have the features of a cluster.
+    cargo test "${locked[@]}" -p notes -p realworld
 }
 
 stage_tools() {
@@ -204,6 +204,27 @@ stage_clients() {
     has_node && has_python || { skip "the clients" "Node.js 20 with npm, and Python 3.11 with venv"; return; }
     build_programs
     ARSENAL="$target/heavy/arsenal" clients/run python typescript
+}
+
+install_realworld_checks() {
+    has_node || return 0
+    clients/realworld/run install
+}
+
+stage_realworld() {
+    has_node || { skip "the example realworld" "Node.js 20 with npm"; return; }
+    export ARSENAL_REALWORLD="${ARSENAL_REALWORLD:-../shared/public/realworld}"
+    [[ -d "$ARSENAL_REALWORLD" ]] || { skip "the example realworld" "its suite in $ARSENAL_REALWORLD"; return; }
+    finish install_realworld_checks
+    # Both builds write the same file, so each program is copied.
+    with_whole_core build "" -p realworld
+    cp "$target/heavy/conduit" "$work/conduit"
+    # With the tests, the crates have the features of `build_programs`, and are not compiled again.
+    in_workspace build --bin conduit --test '*'
+    mkdir "$work/cluster"
+    cp "$target/heavy/conduit" "$work/cluster"
+    wait_for_background
+    CONDUIT="$work/conduit" CONDUIT_CLUSTER="$work/cluster/conduit" clients/realworld/run
 }
 
 has_chromium() {
