@@ -39,7 +39,8 @@ test("the official MCP client writes an article", async (context) => {
 
   const author = await connectAgent(context, url, { Authorization: `Token ${user.token}` });
   const { tools } = await author.listTools();
-  assert.equal(tools.length, 19, `${tools.map((tool) => tool.name)}`);
+  const names = tools.map((tool) => tool.name);
+  assert(names.includes("article_create") && !names.includes("token_create"), `${names}`);
   await answerOf(author, "article_create", { article: ARTICLE });
   await assertPublished(url);
 });

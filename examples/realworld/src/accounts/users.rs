@@ -28,14 +28,22 @@ struct UserResponse {
     user: User,
 }
 
+/// The name that other users see.
+#[derive(Parameters)]
+struct Username(
+    #[param(length(min = 1, max = 64), pattern = "^[A-Za-z0-9_][A-Za-z0-9_.-]*$")] String,
+);
+
+/// The address with which a user signs in.
+#[derive(Parameters)]
+struct Email(#[param(length(min = 1, max = 254), pattern = r"^\S+@\S+$")] String);
+
 #[derive(Parameters)]
 struct NewUser {
-    /// The name that other users see.
-    #[param(length(min = 1, max = 64), pattern = "^[A-Za-z0-9_][A-Za-z0-9_.-]*$", example = "ada")]
-    username: String,
-    /// The address with which the user signs in.
-    #[param(length(min = 1, max = 254), pattern = r"^\S+@\S+$", example = "ada@example.org")]
-    email: String,
+    #[param(example = "ada")]
+    username: Username,
+    #[param(example = "ada@example.org")]
+    email: Email,
     #[param(secret, length(min = 8, max = 128))]
     password: String,
 }
@@ -51,7 +59,7 @@ async fn register(
     #[state] passwords: Passwords,
     user: NewUser,
 ) -> Result<UserResponse> {
-    let NewUser { username, email, password } = user;
+    let NewUser { username: Username(username), email: Email(email), password } = user;
     let password_hash = passwords.hash(password).await?;
     let registering = database.write(move |sql| {
         refuse_taken(sql, None, &username, &email)?;
@@ -116,12 +124,8 @@ async fn show(#[state] database: Database, #[caller] session: Session) -> Result
 
 #[derive(Parameters)]
 struct UpdateUser {
-    /// The name that other users see.
-    #[param(length(min = 1, max = 64), pattern = "^[A-Za-z0-9_][A-Za-z0-9_.-]*$")]
-    username: Patch<String>,
-    /// The address with which the user signs in.
-    #[param(length(min = 1, max = 254), pattern = r"^\S+@\S+$")]
-    email: Patch<String>,
+    username: Patch<Username>,
+    email: Patch<Email>,
     /// A new password, which ends all other sessions.
     #[param(secret, length(min = 8, max = 128))]
     password: Patch<String>,
@@ -153,8 +157,8 @@ async fn update(
             session.end_others(sql)?;
         }
         let mut user = load(sql, session.clone())?;
-        changes.username.apply_to(&mut user.username);
-        changes.email.apply_to(&mut user.email);
+        changes.username.map(|Username(name)| name).apply_to(&mut user.username);
+        changes.email.map(|Email(address)| address).apply_to(&mut user.email);
         changes.bio.apply_to(&mut user.bio);
         changes.image.apply_to(&mut user.image);
         refuse_taken(sql, Some(session.user_id), &user.username, &user.email)?;

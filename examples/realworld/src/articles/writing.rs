@@ -14,6 +14,7 @@ use crate::{
 const SLUG_WORDS_MAX: usize = 8;
 
 #[derive(Parameters)]
+#[param(rename_all = "camelCase")]
 struct NewArticle {
     #[param(length(min = 1, max = 200), example = "Notes on the engine")]
     title: String,
@@ -23,7 +24,7 @@ struct NewArticle {
     /// The text, in Markdown.
     #[param(length(min = 1, max = 100_000))]
     body: String,
-    #[param(name = "tagList", length(max = 20), items(length(min = 1, max = 64)))]
+    #[param(length(max = 20), items(length(min = 1, max = 64)))]
     tag_list: Patch<Vec<String>>,
 }
 
@@ -54,6 +55,7 @@ async fn create(
 }
 
 #[derive(Parameters)]
+#[param(rename_all = "camelCase")]
 struct UpdateArticle {
     /// Another title, with which the article gets another slug.
     #[param(length(min = 1, max = 200))]
@@ -65,7 +67,7 @@ struct UpdateArticle {
     #[param(length(min = 1, max = 100_000))]
     body: Patch<String>,
     /// All tags, in place of the present ones.
-    #[param(name = "tagList", length(max = 20), items(length(min = 1, max = 64)))]
+    #[param(length(max = 20), items(length(min = 1, max = 64)))]
     tag_list: Patch<Vec<String>>,
 }
 
