@@ -85,7 +85,7 @@ export async function startCluster(test) {
  */
 async function start(test, program, flags, ready) {
   const folder = await mkdtemp(join(tmpdir(), "conduit-"));
-  const env = { ...environmentIn(folder), CONDUIT_DATABASE: join(folder, "conduit.db") };
+  const env = { ...environmentIn(folder), ARSENAL_DATABASE: join(folder, "conduit.db") };
   const child = spawn(program, flags, { cwd: folder, env, stdio: ["ignore", "pipe", "pipe"] });
   const closed = once(child, "close");
   test.after(async () => {

@@ -9,7 +9,7 @@ import { startAlone, variable } from "./servers.mjs";
 test("the program has the smallest size", async () => {
   // In a build of the whole workspace, the example gets the features of a cluster.
   const { stdout } = await run(variable("CONDUIT"), ["serve", "--help"]);
-  assert.match(stdout, /--http /);
+  assert.match(stdout, /--database /);
   assert.doesNotMatch(stdout, /--voters/);
 });
 

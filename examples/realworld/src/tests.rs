@@ -111,11 +111,14 @@ async fn a_new_password_ends_the_other_sessions() {
 }
 
 #[tokio::test]
-async fn a_session_expires() {
+async fn a_session_expires_and_is_removed() {
     let conduit = Conduit::new().await;
     let ada = conduit.register("ada").await;
     conduit.execute("UPDATE sessions SET expires_at = unixepoch()").await;
     assert_eq!(conduit.identify(&json!(ada.token)).await.err().unwrap().status(), 401);
+    let later = conduit.login("ada", PASSWORD).await.unwrap();
+    assert_eq!(conduit.database.write(Session::remove_expired).await.unwrap(), 1);
+    assert!(conduit.identify(&json!(later.token)).await.is_ok());
 }
 
 #[tokio::test]

@@ -8,5 +8,5 @@ mod users;
 pub(crate) use self::{
     passwords::Passwords,
     profiles::Profile,
-    sessions::{Session, UserId},
+    sessions::{Session, UserId, remove_expired_sessions},
 };

@@ -2,7 +2,10 @@
 //!
 //! The database has only the hash of each token, so a copy of it signs nobody in. Tokens are random, so a fast hash is enough.
 
+use std::time::Duration;
+
 use arsenal::{
+    Task,
     caller::{Credentials, Identity, Scheme},
     prelude::*,
 };
@@ -18,6 +21,9 @@ use crate::{
 
 /// The time for which a token is valid: 30 days.
 const LIFETIME_SECONDS: u32 = 30 * 24 * 60 * 60;
+
+/// The time between two removals of expired sessions.
+const REMOVAL_PERIOD: Duration = Duration::from_hours(1);
 
 /// The number of random bytes in a token.
 const TOKEN_BYTES: usize = 32;
@@ -79,6 +85,22 @@ impl Session {
         let delete = "DELETE FROM sessions WHERE user_id = ?1 AND token_hash != ?2";
         sql.execute(delete, (self.user_id, hash(&self.token)))?;
         Ok(())
+    }
+
+    /// Returns the number of sessions that it has removed.
+    pub(crate) fn remove_expired(sql: &Connection) -> Result<usize> {
+        Ok(sql.execute("DELETE FROM sessions WHERE expires_at <= unixepoch()", [])?)
+    }
+}
+
+/// Removes expired sessions, until the program stops. They sign nobody in, but they take space.
+pub(crate) async fn remove_expired_sessions(task: Task) -> Result<()> {
+    let database = task.state::<Database>()?;
+    loop {
+        database.write(Session::remove_expired).await?;
+        if !task.pause(REMOVAL_PERIOD).await {
+            return Ok(());
+        }
     }
 }
 
