@@ -79,11 +79,12 @@ async fn assert_serves_customers(arsenal: Router) {
     };
     assert_eq!(get("/me", Some("of-ada")).await, (200, json!("ada")));
     assert_eq!(get("/me", Some("forged")).await, (401, json!(["the key is unknown"])));
-    assert_eq!(get("/api/v1/processes", Some("of-ada")).await.0, 401);
+    assert_eq!(get("/api/v1/cluster/processes", Some("of-ada")).await.0, 401);
     let (_, document) = get("/openapi.json", None).await;
     assert_eq!(document["info"]["title"], "Bakery");
     assert!(
-        document["paths"]["/me"].is_object() && document["paths"]["/api/v1/processes"].is_null()
+        document["paths"]["/me"].is_object()
+            && document["paths"]["/api/v1/cluster/processes"].is_null()
     );
 }
 
