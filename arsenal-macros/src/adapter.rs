@@ -1,9 +1,9 @@
 //! `#[param(schema = Type, with = module)]`: generates the adapter of an argument whose type lacks a schema, or that serde reads in
 //! another format.
 
-use proc_macro2::TokenStream;
+use proc_macro2::{Span, TokenStream};
 use quote::{ToTokens as _, quote, quote_spanned};
-use syn::spanned::Spanned as _;
+use syn::spanned::Spanned;
 
 use crate::{
     parameter::{Parameter, inside_option},
@@ -32,8 +32,7 @@ pub(crate) fn items(parameter: &Parameter) -> TokenStream {
         ),
     };
     // With the span of the calls, so that these names are found even inside of a macro of the user.
-    let span =
-        param.with.as_ref().map_or_else(proc_macro2::Span::call_site, |module| module.span());
+    let span = param.with.as_ref().map_or_else(Span::call_site, Spanned::span);
     let [deserializer, serializer, value] =
         ["__deserializer", "__serializer", "__value"].map(|name| syn::Ident::new(name, span));
     let reading = quote! {

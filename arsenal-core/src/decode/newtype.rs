@@ -1,7 +1,7 @@
 //! Newtypes that derive `Parameters`: one value, whose rules are checked wherever serde meets it.
 
 use schemars::{Schema, SchemaGenerator};
-use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess};
+use serde::de::{DeserializeSeed, Deserializer, Error as _, MapAccess};
 
 use super::{
     abridged::abridged,

@@ -62,7 +62,7 @@ mod bare {
 
 /// Every kind of expansion for the public, without any name in scope and through a renamed crate.
 #[no_implicit_prelude]
-#[allow(dead_code, reason = "it only has to compile")]
+#[allow(dead_code, clippy::option_option, reason = "it only has to compile")]
 mod bare_and_renamed {
     use ::arsenal_core as renamed;
     use ::core::{option::Option as Maybe, result::Result as Outcome};

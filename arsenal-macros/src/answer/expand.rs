@@ -91,11 +91,11 @@ fn arm(case: &Case) -> TokenStream {
         bindings.push(quote!(#member: #value));
         match (role, &case.content_type) {
             (Role::Body, None) => {
-                encoded_body = quote!(<#ty as __arsenal::IntoReply>::into_reply(#value))
+                encoded_body = quote!(<#ty as __arsenal::IntoReply>::into_reply(#value));
             }
             (Role::Body, Some(media_type)) => {
                 encoded_body =
-                    quote!(<#ty as __arsenal::RawContent>::into_reply_of(#value, #media_type))
+                    quote!(<#ty as __arsenal::RawContent>::into_reply_of(#value, #media_type));
             }
             (Role::Header, _) => steps.push(
                 quote!(<#ty as __arsenal::HeaderField>::set_in(&#value, &mut #reply, #name)?;),

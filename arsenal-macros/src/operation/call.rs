@@ -75,7 +75,7 @@ pub(super) fn expand(operation: &Operation, visibility: &Visibility) -> Option<T
     let gather_check = gather_check(operation, call);
     Some(quote! {
         #[doc = #documentation]
-        #[allow(clippy::too_many_arguments, clippy::implicit_hasher, reason = "those of the operation")]
+        #[allow(clippy::too_many_arguments, clippy::implicit_hasher, clippy::option_option, reason = "those of the operation")]
         #visibility async fn #function(
             #context: &#private::NodeContext,
             #(#parameters,)*

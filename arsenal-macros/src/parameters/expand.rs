@@ -152,6 +152,7 @@ fn spelling_check(subject: &Struct) -> Option<TokenStream> {
     let ident = &subject.ident;
     let usage = quote_spanned!(span => <__arsenal::Probe<#ident #arguments>>::USAGE);
     Some(quote! {
+        #[allow(clippy::multiple_bound_locations)]
         fn __check_spelling #params () #bounds {
             use __arsenal::Unwritten as _;
             __arsenal::require_one_spelling(#usage);

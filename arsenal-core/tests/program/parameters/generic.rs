@@ -8,6 +8,7 @@ use super::{document, fine, get, post, violations};
 
 #[derive(Debug, Serialize, Parameters)]
 #[serde(rename_all = "camelCase")]
+#[expect(clippy::struct_field_names, reason = "the test needs names of two words")]
 struct Wrapped<T> {
     wrapped_value: T,
     #[param(length(max = 2))]
