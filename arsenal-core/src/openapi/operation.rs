@@ -136,6 +136,7 @@ fn responses(spec: &'static OperationSpec, registry: &Registry, schemas: &mut Bo
     let schemas = &mut schemas.written;
     let supplement = spec.supplement();
     let follows_contract = spec.is_open()
+        || registry.is_for_outsiders()
         || supplement.openapi.errors.is_some()
         || registry.error_format_of(spec).is_some();
     let mut responses = if follows_contract {

@@ -14,7 +14,7 @@ use crate::{
 
 /// Cancels a long operation, and waits until it has stopped.
 ///
-/// The caller also needs the role of that operation. What the function has done by then stays done. If the
+/// An operator also needs the role of that operation; a user of the program cancels only their own runs. What the function has done by then stays done. If the
 /// run ends by itself first, the answer is a conflict.
 #[operation(
     post,

@@ -12,7 +12,7 @@ use crate::{
 
 /// Shows the progress of a long operation, and its result once it has one.
 ///
-/// The caller needs the role of that operation. To follow a run, repeat the request with `wait_ms`
+/// An operator needs the role of that operation; a user of the program sees only their own runs. To follow a run, repeat the request with `wait_ms`
 /// until its state is neither `running` nor `cancelling`.
 #[operation(
     get,
