@@ -19,7 +19,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, metadata, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 49] = [
+const OURS: [(&str, &[&str]); 50] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
@@ -216,6 +216,7 @@ const OURS: [(&str, &[&str]); 49] = [
             "arsenal-operations",
         ],
     ),
+    ("arsenal-public-tests", &["arsenal-core", "arsenal-service"]),
     ("arsenal-service-tests", &["arsenal-core", "arsenal-service"]),
     ("arsenal-test-support", &[]),
     ("arsenal-tests", &["arsenal-client", "arsenal-core", "arsenal-cluster", "arsenal-server"]),

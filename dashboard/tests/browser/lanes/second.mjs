@@ -7,6 +7,7 @@ import "../forms.test.mjs";
 import "../docs.test.mjs";
 import "../public.test.mjs";
 import "../public-calls.test.mjs";
+import "../conduit.test.mjs";
 import "../secrets.test.mjs";
 import "../experiments.test.mjs";
 import "../clusters.test.mjs";
