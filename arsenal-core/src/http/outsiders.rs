@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     context::NodeParts,
-    described::DescribedOperation,
+    described::{DescribedOperation, presented_credentials},
     effect::Effect,
     error::OperationError,
     path_template,
@@ -155,12 +155,21 @@ impl OperationRoutes {
     /// Returns true if a scheme of the program reads the header `Authorization` of a request.
     pub fn reads_authorization(&self, headers: &HeaderMap) -> bool {
         let mut schemes = self.node().registry.schemes();
-        // Other nodes may have any scheme.
-        self.node().offers_open_operations()
-            || schemes.any(|scheme| {
-                AUTHORIZATION.as_str().eq_ignore_ascii_case(scheme.header_name())
-                    && !matches!(scheme.read(headers), Ok(None))
-            })
+        let is_read_here = schemes.any(|scheme| {
+            AUTHORIZATION.as_str().eq_ignore_ascii_case(scheme.header_name())
+                && !matches!(scheme.read(headers), Ok(None))
+        });
+        is_read_here || self.other_nodes_read_authorization(headers)
+    }
+
+    /// Returns true if an operation that only other nodes have would get the header `Authorization` of a request.
+    fn other_nodes_read_authorization(&self, headers: &HeaderMap) -> bool {
+        let Some(offers) = self.node().offers() else { return false };
+        let anonymous = Principal::nobody();
+        offers.added.iter().filter(|operation| operation.audience.is_open()).any(|operation| {
+            presented_credentials(&operation.schemes, headers, &anonymous)
+                .contains_key(AUTHORIZATION)
+        })
     }
 
     /// Returns true if a request has credentials of the program that no browser adds by itself.

@@ -119,7 +119,7 @@ fn route_by_cluster(node: &Arc<NodeParts>, fleet: &Fleet, mut request: Request) 
 
 /// Forwards a request to another node, if only other nodes have its operation.
 fn route_by_operation(node: &Arc<NodeParts>, fleet: &Fleet, request: Request) -> Routing {
-    let Some(route) = fleet.peers.plan().find(request.method(), request.uri().path()) else {
+    let Some(route) = fleet.peers.plan().find(&request) else {
         return Routing::Local(request);
     };
     Routing::Forwarded(Arc::clone(&fleet.peers).forward(Arc::clone(node), route, request).boxed())

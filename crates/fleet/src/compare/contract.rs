@@ -1,6 +1,6 @@
 //! The contract of an operation: all that its clients rely on, without prose. Pure.
 
-use arsenal_core::described::DescribedOperation;
+use arsenal_core::{described::DescribedOperation, effect::Effect};
 use serde_json::{Value, json};
 
 /// The roles, from the lowest to the highest.
@@ -14,7 +14,7 @@ pub(crate) fn contract(operation: &DescribedOperation) -> Value {
     let responses = object.get("responses").and_then(Value::as_object);
     let success_status =
         responses.and_then(|responses| responses.keys().find(|status| status.starts_with('2')));
-    json!({
+    let mut contract = json!({
         "routes": routes,
         "status": success_status,
         "access": operation.access.as_str(),
@@ -25,7 +25,28 @@ pub(crate) fn contract(operation: &DescribedOperation) -> Value {
         "limits": object.get("x-arsenal-limits"),
         "input": without_prose(input_with_locations(operation)),
         "output": without_prose(operation.result_schema().into()),
-    })
+    });
+    if let Value::Object(members) = &mut contract {
+        members.extend(unusual_members(operation).map(|(name, value)| (name.to_owned(), value)));
+    }
+    contract
+}
+
+/// Returns the members that only some contracts have. The others stay equal to those that earlier releases have saved.
+fn unusual_members(operation: &DescribedOperation) -> impl Iterator<Item = (&'static str, Value)> {
+    let unless_empty = |items: Vec<String>| (!items.is_empty()).then(|| items.into());
+    let credentials = operation.schemes.iter().map(|scheme| scheme.place.header_line("…"));
+    let usual_effect = Effect::of(operation.method.as_str(), operation.access.as_str());
+    let effect = Some(operation.effect()).filter(|effect| *effect != usual_effect);
+    let members = [
+        ("audience", operation.audience.as_str().map(Value::from)),
+        ("credentials", unless_empty(credentials.collect())),
+        ("scopes", unless_empty(operation.caller_scopes.clone())),
+        ("effect", effect.map(|effect| effect.as_str().into())),
+    ];
+    // Arsenal's own operations are compared between releases, of which the earlier ones do not document these facts.
+    let of_program = members.into_iter().filter(|_| !operation.is_built_in);
+    of_program.filter_map(|(name, value)| Some((name, value?)))
 }
 
 /// Returns the schema of the parameters, in which each has the further keyword `in`. So a parameter that moves from the
@@ -73,7 +94,10 @@ pub(super) fn breaks_clients(path: &str, from: Option<&Value>, to: Option<&Value
         // The whole operation is gone.
         "" => to.is_none(),
         "access" => role_rank(to) > role_rank(from),
-        "routes" => items(from).iter().any(|route| !items(to).contains(route)),
+        // An operation for the callers of the program is no longer one for operators.
+        "audience" => to.is_none_or(|audience| audience != "public"),
+        "scopes" => items(to).iter().any(|scope| !items(from).contains(scope)),
+        "routes" | "credentials" => items(from).iter().any(|route| !items(to).contains(route)),
         // Clients may send an `Idempotency-Key`, which an operation that is not idempotent refuses.
         "idempotent" => from == Some(&Value::Bool(true)),
         "limits.body_bytes" => to.and_then(Value::as_u64) < from.and_then(Value::as_u64),
@@ -91,4 +115,21 @@ fn role_rank(role: Option<&Value>) -> Option<usize> {
 /// Returns the items of a list; none for any other value.
 fn items(list: Option<&Value>) -> &[Value] {
     list.and_then(Value::as_array).map_or(&[], Vec::as_slice)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn clients_break_if_fewer_callers_are_admitted() {
+        let [public, callers] = [json!("public"), json!("callers")];
+        assert!(breaks_clients("audience", Some(&public), Some(&callers)));
+        assert!(breaks_clients("audience", Some(&public), None));
+        assert!(!breaks_clients("audience", Some(&callers), Some(&public)));
+        let [one, two] = [json!(["a"]), json!(["a", "b"])];
+        assert!(breaks_clients("scopes", Some(&one), Some(&two)));
+        assert!(breaks_clients("credentials", Some(&two), Some(&one)));
+        assert!(!breaks_clients("credentials", Some(&one), Some(&two)));
+    }
 }

@@ -15,7 +15,6 @@ use arsenal_core::{
     membership::Mode,
     principal::Principal,
     request_id::RequestId,
-    spec::Method,
     telemetry::audit::{Elsewhere, Log, Record, is_denial},
 };
 use axum::{body::to_bytes, extract::Request, response::Response};
@@ -23,7 +22,11 @@ use bytes::Bytes;
 use http::{HeaderMap, HeaderName, HeaderValue};
 use serde_json::Value;
 
-use super::{Destination, caller_of, outgoing::prepare, refusal};
+use super::{
+    Destination, caller_of, is_change_elsewhere,
+    outgoing::{Passage, prepare},
+    refusal,
+};
 
 /// Maximum number of characters of the other side's error code that the audit keeps.
 const CODE_CHARS_MAX: usize = 100;
@@ -75,7 +78,13 @@ impl Forwarder {
         let uri = request.uri().clone();
         let headers = request.headers().clone();
         let sending = async {
-            let request = prepare(request, operation, &self.destination).await?;
+            let passage = Passage {
+                operation,
+                destination: &self.destination,
+                caller: &self.caller,
+                registry: &self.node.registry,
+            };
+            let request = prepare(request, &passage).await?;
             send(request).await
         };
         let Some(queue) = self.node.audit().filter(|_| self.is_change(operation, &headers)) else {
@@ -108,13 +117,14 @@ impl Forwarder {
 
     /// Returns true if the audit records a request as a change.
     ///
-    /// For another cluster, every request but a `GET` counts, whatever that cluster says about its operation.
+    /// For another cluster, every request counts but a `GET` that only reads, whatever else that cluster says about its
+    /// operation.
     fn is_change(&self, operation: &DescribedOperation, headers: &HeaderMap) -> bool {
         if is_set(headers, &DRY_RUN) {
             return false;
         }
         let is_for_cluster = self.destination.cluster().is_some();
-        operation.is_change() || (is_for_cluster && operation.method != Method::Get)
+        if is_for_cluster { is_change_elsewhere(operation) } else { operation.is_change() }
     }
 
     /// Adds the request id, the operation and the other cluster to a record.
@@ -144,7 +154,7 @@ fn ensure_request_id(headers: &mut HeaderMap) -> RequestId {
 
 /// Returns the outcome of a change as the audit names it: a word for a success, or else the code of the problem.
 async fn outcome(operation: &DescribedOperation, response: &mut Response) -> String {
-    if !response.status().is_success() {
+    if response.status().is_client_error() || response.status().is_server_error() {
         return problem_code(response).await;
     }
     let word = if is_set(response.headers(), &IDEMPOTENCY_REPLAYED) {
@@ -165,7 +175,9 @@ async fn problem_code(response: &mut Response) -> String {
     let body = to_bytes(std::mem::take(response.body_mut()), usize::MAX).await.unwrap_or_default();
     let problem: Value = serde_json::from_slice(&body).unwrap_or_default();
     *response.body_mut() = body.into();
-    let code = problem.get("code").and_then(Value::as_str).unwrap_or("internal");
+    // An error in the shape of the program's own may have no code.
+    let without_code = if response.status().is_server_error() { "internal" } else { "failed" };
+    let code = problem.get("code").and_then(Value::as_str).unwrap_or(without_code);
     code.chars().take(CODE_CHARS_MAX).collect()
 }
 

@@ -13,10 +13,13 @@ use std::time::Duration;
 
 use arsenal_core::{
     answer::RUNS_PATH,
+    described::DescribedOperation,
+    effect::Effect,
     error::OperationError,
     headers::DEADLINE_MS,
     http::{drain, problem, relative},
     principal::Principal,
+    spec::Method,
 };
 use axum::{extract::Request, response::Response};
 use http::{HeaderMap, HeaderValue, header::LOCATION};
@@ -33,7 +36,7 @@ const TIMEOUT_MARGIN: Duration = Duration::from_millis(500);
 
 /// The receiver of a forwarded request.
 pub(crate) enum Destination {
-    /// Another node of this cluster, which is trusted with all that the caller has sent.
+    /// Another node of this cluster, which identifies the program's own callers by their credentials.
     Node,
     /// The other cluster with this name, which must not learn the caller's credentials.
     Cluster(String),
@@ -47,6 +50,12 @@ impl Destination {
             Self::Cluster(name) => Some(name),
         }
     }
+}
+
+/// Returns true if a request for an operation of another cluster counts as a change: it needs the setting `changes`, is
+/// audited, and must not be sent twice.
+pub(crate) fn is_change_elsewhere(operation: &DescribedOperation) -> bool {
+    operation.method != Method::Get || operation.effect() != Effect::Reads || operation.is_change()
 }
 
 /// Returns the caller that the server has authenticated, or a caller without any rights.

@@ -5,11 +5,12 @@
 //! it checks the arguments, chooses the targets and gathers their answers. The request travels through a tunnel on the
 //! connection between the nodes, because their HTTP addresses need not reach each other.
 //!
-//! `tracking` learns the programs of the other nodes, `plan` decides which requests are forwarded, `wire` has the
-//! messages of the tunnel, and `serving` is its receiving end.
+//! `tracking` learns the programs of the other nodes, `plan` decides which requests are forwarded, `slots` bounds their
+//! number, `wire` has the messages of the tunnel, and `serving` is its receiving end.
 
 mod plan;
 mod serving;
+mod slots;
 mod tracking;
 mod wire;
 
@@ -25,19 +26,21 @@ use arsenal_core::{
     membership::{CallError, NodeStatus},
     name::NodeName,
     principal::Principal,
+    supplement::Audience,
 };
-use axum::{Router, extract::Request, response::Response};
+use axum::{Router, body::Body, extract::Request, response::Response};
 use bytes::Bytes;
-use futures_util::{StreamExt as _, future::join_all};
+use futures_util::{StreamExt as _, TryStreamExt as _, future::join_all};
 use http::{HeaderMap, header::LOCATION};
 use tokio::{
-    sync::{OnceCell, Semaphore, watch},
+    sync::{OnceCell, watch},
     time::{Instant, timeout_at},
 };
 
 pub(crate) use self::{plan::VersionConflict, serving::TunnelServer};
 use self::{
     plan::{ForwardingPlan, PeerOperation},
+    slots::Slots,
     wire::{
         CredentialSummary, HeaderList, ProgramFingerprint, RequestHead, TunnelRequest, call_failed,
     },
@@ -54,9 +57,15 @@ use crate::{
 /// two nodes.
 const IN_FLIGHT_MAX: usize = 32;
 
-/// Maximum number of forwarded streams of events; further streams are refused. Together with [`IN_FLIGHT_MAX`], this stays
+/// Maximum number of forwarded streams of events and downloads; further ones are refused. Together with [`IN_FLIGHT_MAX`], this stays
 /// below the 64 streams between two nodes.
 const STREAMS_MAX: usize = 24;
+
+/// The part of [`IN_FLIGHT_MAX`] that callers without a role may take, so that operators still get through.
+const OUTSIDERS_IN_FLIGHT_MAX: usize = 24;
+
+/// The part of [`STREAMS_MAX`] that callers without a role may take.
+const OUTSIDERS_STREAMS_MAX: usize = 18;
 
 /// The other nodes of this cluster, as far as their programs differ from the program of this node.
 pub(crate) struct PeerNodes {
@@ -70,10 +79,10 @@ pub(crate) struct PeerNodes {
     /// this reference is weak.
     own_router: watch::Sender<Option<Weak<OnceLock<Router>>>>,
     plan: RwLock<Arc<ForwardingPlan>>,
-    /// One permit for each request on its way.
-    in_flight: Semaphore,
-    /// One permit for each open stream of events.
-    streams: Arc<Semaphore>,
+    /// One slot for each request on its way.
+    in_flight: Slots,
+    /// One slot for each open stream of events, and for each download.
+    streams: Slots,
 }
 
 impl PeerNodes {
@@ -83,8 +92,8 @@ impl PeerNodes {
             own_fingerprint: OnceCell::new(),
             own_router: watch::Sender::default(),
             plan: RwLock::default(),
-            in_flight: Semaphore::new(IN_FLIGHT_MAX),
-            streams: Arc::new(Semaphore::new(STREAMS_MAX)),
+            in_flight: Slots::new(IN_FLIGHT_MAX, OUTSIDERS_IN_FLIGHT_MAX),
+            streams: Slots::new(STREAMS_MAX, OUTSIDERS_STREAMS_MAX),
         }
     }
 
@@ -121,13 +130,13 @@ impl PeerNodes {
         let peer = choose_peer(&forwarder.node, operation).ok_or_else(OperationError::internal)?;
         let head = request_head(&forwarder.caller, route, &request)?;
         let overloaded = || call_failed(peer, CallError::Overloaded);
-        let stream_permit = if operation.is_stream {
-            Some(Arc::clone(&self.streams).try_acquire_owned().map_err(|_full| overloaded())?)
+        let stream_slot = if operation.is_stream || route.value.has_download {
+            Some(self.streams.try_take(&forwarder.caller).ok_or_else(overloaded)?)
         } else {
             None
         };
         let deadline = Instant::now() + answer_timeout(operation.timeout, request.headers());
-        let _in_flight = timeout_at(deadline, self.in_flight.acquire())
+        let _in_flight = timeout_at(deadline, self.in_flight.take(&forwarder.caller))
             .await
             .map_err(|_elapsed| overloaded())?;
         let time_left = deadline.saturating_duration_since(Instant::now());
@@ -135,15 +144,20 @@ impl PeerNodes {
             let response =
                 wire::send(&forwarder.node, peer, &head, request.body(), time_left).await?;
             let (mut head, chunks) = response.into_parts();
-            if let Some(location) = run_location(&route.template, &head.headers) {
+            if operation.is_long
+                && let Some(location) = run_location(&route.template, &head.headers)
+            {
                 head.headers.insert(LOCATION, location);
             }
-            let body = if is_stream(&head.headers) {
-                // The closure owns the permit, so the permit is released when the stream is dropped.
-                let events = chunks.inspect(move |_| {
-                    let _held = &stream_permit;
-                });
-                stream_body(forwarder, events.boxed())
+            // The closure owns the slot, so the slot is free again when the stream is dropped.
+            let chunks = chunks.inspect(move |_| {
+                let _held = &stream_slot;
+            });
+            let chunks = chunks.boxed();
+            let body = if route.value.has_download && head.status.is_success() {
+                Body::from_stream(chunks.map_err(|error| error.to_string()))
+            } else if is_stream(&head.headers) {
+                stream_body(forwarder, chunks)
             } else {
                 wire::read_to_end(chunks).await?.into()
             };
@@ -166,6 +180,10 @@ fn admit(
     if headers.get(OPERATION).is_some_and(|name| *name != operation.name) {
         let detail = "`Arsenal-Operation` is not the operation of this path";
         return Err(OperationError::new(Code::InvalidInput, detail));
+    }
+    // Only the node that has the operation can identify the callers of its program. It checks operators, too.
+    if operation.audience != Audience::Operators {
+        return Ok(());
     }
     authorize_foreign(operation, caller)
 }

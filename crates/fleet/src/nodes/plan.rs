@@ -7,11 +7,16 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use arsenal_core::{
-    described::{ApiDocument, DescribedOperation},
+    answer::RUNS_PATH,
+    described::{ApiDocument, DescribedOperation, DescribedScheme, presented_credentials},
     name::NodeName,
     offers::Offers,
+    path_template,
+    principal::Principal,
     registry::{DASHBOARD_PATH, OWN_PATHS, Registry},
+    supplement::Audience,
 };
+use http::Request;
 use tokio::sync::OnceCell;
 
 use super::wire::ProgramFingerprint;
@@ -70,6 +75,22 @@ pub(crate) struct PeerOperation {
     pub(super) operation: Arc<DescribedOperation>,
     /// The beginning of the path that is removed before a request is forwarded. Only sandboxes have such a prefix.
     pub(super) path_prefix: String,
+    /// True if an answer may be a file of any size, which is passed on while it arrives.
+    pub(super) has_download: bool,
+}
+
+impl PeerOperation {
+    fn new(operation: Arc<DescribedOperation>, path_prefix: String) -> Self {
+        let has_download = operation.typed_answer().is_some_and(|answer| answer.has_download);
+        Self { operation, path_prefix, has_download }
+    }
+}
+
+/// An operation for runs, as some other nodes have it. This node cannot identify all callers who own runs there.
+struct RunOperation {
+    operation: Arc<DescribedOperation>,
+    /// The schemes of the owners that this node does not know as such.
+    unknown_schemes: Vec<DescribedScheme>,
 }
 
 /// An operation that another node has in a different version.
@@ -86,6 +107,7 @@ pub(crate) struct ForwardingPlan {
     /// The routes of other nodes' operations. The routes of this node are entered with `None`: otherwise a capture,
     /// such as `{id}`, in a route of another node would take the requests for a fixed path of this node.
     routes: RouteTable<Option<PeerOperation>>,
+    run_operations: Vec<RunOperation>,
     /// The operations in which the nodes differ, by name.
     pub(crate) conflicts: BTreeMap<String, VersionConflict>,
 }
@@ -103,6 +125,7 @@ impl ForwardingPlan {
             plan: Self::default(),
             offers: Offers::default(),
             added: BTreeMap::new(),
+            own_run_owners: run_owner_schemes(own),
         };
         for peer in peers {
             planner.consider(peer);
@@ -111,8 +134,14 @@ impl ForwardingPlan {
     }
 
     /// Returns the route of a request that this node forwards; `None` if this node answers the request itself.
-    pub(crate) fn find(&self, method: &http::Method, path: &str) -> Option<Route<PeerOperation>> {
-        let route = self.routes.find(method, path)?;
+    pub(crate) fn find<Body>(&self, request: &Request<Body>) -> Option<Route<PeerOperation>> {
+        let path = request.uri().path();
+        if path.starts_with(RUNS_PATH)
+            && let Some(route) = self.find_for_run_owner(request)
+        {
+            return Some(route);
+        }
+        let route = self.routes.find(request.method(), path)?;
         let operation = route.value.as_ref()?;
         if is_server_path(path) {
             return None;
@@ -120,14 +149,31 @@ impl ForwardingPlan {
         Some(Route { template: route.template.clone(), value: operation.clone() })
     }
 
+    /// Returns the route of a request for runs that has the credentials of an owner whom only other nodes can identify. Any
+    /// such node will do: it finds the runs on all others.
+    fn find_for_run_owner<Body>(&self, request: &Request<Body>) -> Option<Route<PeerOperation>> {
+        let anonymous = Principal::nobody();
+        let caller = request.extensions().get().unwrap_or(&anonymous);
+        let found =
+            self.run_operations.iter().find(|RunOperation { operation, unknown_schemes }| {
+                request.method() == operation.method.as_str()
+                    && path_template::matches(&operation.path, request.uri().path())
+                    && !presented_credentials(unknown_schemes, request.headers(), caller).is_empty()
+            })?;
+        let operation = Arc::clone(&found.operation);
+        let value = PeerOperation { operation, path_prefix: String::new(), has_download: false };
+        Some(Route { template: found.operation.path.clone(), value })
+    }
+
     /// Adds the routes of an operation. Returns false, and adds none, if its main route is taken.
     fn add_routes(&mut self, added: &PeerOperation) -> bool {
-        let DescribedOperation { method, path, aliases, .. } = &*added.operation;
-        if !self.routes.add(*method, path, Some(added.clone())) {
+        let method = added.operation.method;
+        let mut routes = added.operation.routes();
+        if !routes.next().is_some_and(|main| self.routes.add(method, &main, Some(added.clone()))) {
             return false;
         }
-        for alias in aliases {
-            self.routes.add(*method, alias, Some(added.clone()));
+        for alias in routes {
+            self.routes.add(method, &alias, Some(added.clone()));
         }
         true
     }
@@ -141,6 +187,8 @@ struct Planner<'a> {
     offers: Offers,
     /// The operations that the other nodes add, by name.
     added: BTreeMap<String, PeerOperation>,
+    /// The schemes of the callers who can start a long operation of this node.
+    own_run_owners: Vec<DescribedScheme>,
 }
 
 impl Planner<'_> {
@@ -174,10 +222,13 @@ impl Planner<'_> {
             }
         }
         for operation in &program.document.operations {
+            if operation.audience == Audience::RunOwners && peer_sandbox.is_none() {
+                self.consider_run_operation(operation, peer.name);
+            }
             let added = match peer_sandbox {
                 Some(id) if !operation.is_built_in => in_sandbox(operation, id),
                 None if self.own.get(&operation.name).is_none() => {
-                    PeerOperation { operation: Arc::clone(operation), path_prefix: String::new() }
+                    PeerOperation::new(Arc::clone(operation), String::new())
                 }
                 _ => continue,
             };
@@ -185,6 +236,31 @@ impl Planner<'_> {
             let entry = self.added.entry(added.operation.name.clone()).or_insert(added);
             Arc::make_mut(&mut entry.operation).nodes.push(peer.name.clone());
         }
+    }
+
+    /// Takes an operation for runs into account, which another node serves to the callers of its program.
+    fn consider_run_operation(&mut self, operation: &Arc<DescribedOperation>, peer: &NodeName) {
+        let is_known = |scheme: &DescribedScheme| {
+            self.own_run_owners
+                .iter()
+                .any(|own| own.name == scheme.name && own.place == scheme.place)
+        };
+        let mut unknown_schemes = operation.schemes.clone();
+        unknown_schemes.retain(|scheme| !is_known(scheme));
+        if unknown_schemes.is_empty() {
+            return;
+        }
+        let alike = self.plan.run_operations.iter_mut().find(|earlier| {
+            earlier.operation.name == operation.name
+                && earlier.operation.schemes == operation.schemes
+        });
+        if let Some(alike) = alike {
+            Arc::make_mut(&mut alike.operation).nodes.push(peer.clone());
+            return;
+        }
+        let mut operation = Arc::clone(operation);
+        Arc::make_mut(&mut operation).nodes.push(peer.clone());
+        self.plan.run_operations.push(RunOperation { operation, unknown_schemes });
     }
 
     /// Enters the routes. An operation whose route this node or an earlier operation has is not offered.
@@ -201,8 +277,16 @@ impl Planner<'_> {
                 self.offers.added.push(added.operation);
             }
         }
+        let for_runs = self.plan.run_operations.iter();
+        self.offers.for_run_owners = for_runs.map(|entry| Arc::clone(&entry.operation)).collect();
         (self.plan, self.offers)
     }
+}
+
+/// Returns the schemes of the callers who can start a long operation of a program.
+fn run_owner_schemes(registry: &Registry) -> Vec<DescribedScheme> {
+    let long_operations = registry.operations().iter().filter(|spec| spec.is_long());
+    long_operations.flat_map(|spec| DescribedOperation::from(*spec).schemes).collect()
 }
 
 /// Gives an operation a name and a path within its sandbox, so that it stands beside the cluster's own version.
@@ -212,9 +296,11 @@ fn in_sandbox(original: &DescribedOperation, sandbox: &str) -> PeerOperation {
     operation.tag = format!("sandbox_{}", sandbox.replace('-', "_"));
     operation.name = format!("{}.{}", operation.tag, original.name.replace('.', "_"));
     operation.scope = String::from("sandbox");
+    // A version that is being tried out is not for the public.
+    operation.audience = Audience::Operators;
     operation.path.insert_str(0, &path_prefix);
     operation.aliases.clear();
-    PeerOperation { operation: Arc::new(operation), path_prefix }
+    PeerOperation::new(Arc::new(operation), path_prefix)
 }
 
 /// Returns true if a path begins with a segment that the server keeps for itself, such as `/docs`. A route of another

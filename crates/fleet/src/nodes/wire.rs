@@ -1,7 +1,8 @@
 //! The messages that nodes send through the tunnel, which carries HTTP requests on the connection between two nodes.
 //!
 //! A frame is the byte [`TUNNEL`], a head as one line of JSON, and a body. A request is one frame. Its answer is a
-//! stream: a frame with the head of an HTTP response, and then the body of that response in chunks.
+//! stream: a frame with the head of an HTTP response, and then the body of that response in chunks. An empty
+//! chunk says that the body has broken off.
 //!
 //! Nodes of different releases read these messages, so fields are only ever added.
 
@@ -146,9 +147,10 @@ pub(super) fn encode_response(response: Response) -> BoxStream<'static, Bytes> {
         headers: HeaderList::of(response.headers()),
     };
     let chunks = response.into_body().into_data_stream().flat_map(|data| {
-        let data = data.unwrap_or_default();
-        let chunks: Vec<_> =
-            data.chunks(CHUNK_BYTES_MAX).map(|chunk| data.slice_ref(chunk)).collect();
+        let chunks = match data {
+            Ok(data) => data.chunks(CHUNK_BYTES_MAX).map(|chunk| data.slice_ref(chunk)).collect(),
+            Err(_broken) => vec![Bytes::new()],
+        };
         stream::iter(chunks)
     });
     stream::iter([encode_frame(&head, &[])]).chain(chunks).boxed()
@@ -176,7 +178,11 @@ pub(super) async fn send(
             "the node runs release 0.1, or lacks the feature `fleet`",
         ));
     };
-    let mut response = http::Response::new(chunks);
+    let broken_off =
+        || OperationError::new(Code::Internal, "the answer of the node has broken off");
+    let chunks = chunks
+        .map(move |chunk| Some(chunk?).filter(|bytes| !bytes.is_empty()).ok_or_else(broken_off));
+    let mut response = http::Response::new(chunks.boxed());
     *response.status_mut() =
         StatusCode::from_u16(head.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     *response.headers_mut() = head.headers.into_map();

@@ -12,7 +12,7 @@ use arsenal_core::{
     error::{Code, OperationError, Problem},
     headers::{DEADLINE_MS, MODE},
     openapi,
-    principal::Principal,
+    principal::{Principal, Role},
     spec::OperationSpec,
 };
 use bytes::Bytes;
@@ -195,7 +195,8 @@ pub(crate) fn time_for_reading(context: &NodeContext) -> Duration {
 /// A node lets anybody on its machine read it. If that included the other clusters, every user of this machine could
 /// read them with the node's tokens.
 pub(crate) fn require_credentials(caller: &Principal) -> Result<(), OperationError> {
-    if caller.is_authenticated() {
+    // A caller whom the program has identified is authenticated, too, but has no role.
+    if caller.is_authenticated() && caller.role() != Role::Nobody {
         return Ok(());
     }
     let detail = "reading other clusters needs credentials, even from this machine";

@@ -37,7 +37,8 @@ use self::{
 };
 use crate::{
     forwarding::{
-        Destination, Forwarder, Route, answer_timeout, is_stream, run_location, stream_body,
+        Destination, Forwarder, Route, answer_timeout, is_change_elsewhere, is_stream,
+        run_location, stream_body,
     },
     reader::require_credentials,
     remote::{
@@ -156,7 +157,7 @@ impl Relay {
         }
         let cached = self.cluster.catalogue(CATALOGUE_AGE_MAX).await?;
         let route = cached.routes.find(&head.method, head.uri.path());
-        if route.is_some_and(|route| !rules::is_change(&route.value)) {
+        if route.is_some_and(|route| !is_change_elsewhere(&route.value)) {
             return Ok(RelayPlan { catalogue: cached, delivery: Delivery::WithFailover });
         }
         // An unknown route may have been added since the catalogue was cached. And a change must not reach another
@@ -164,7 +165,7 @@ impl Relay {
         // server that proves its name now.
         let ConfirmedCatalogue { catalogue, server } = self.cluster.confirm_catalogue().await?;
         let delivery = match catalogue.routes.find(&head.method, head.uri.path()) {
-            Some(route) if rules::is_change(&route.value) => Delivery::Once(server),
+            Some(route) if is_change_elsewhere(&route.value) => Delivery::Once(server),
             _ => Delivery::WithFailover,
         };
         Ok(RelayPlan { catalogue, delivery })
@@ -210,7 +211,13 @@ impl Relay {
             Delivery::WithFailover => cluster.send_with_failover(request).await?,
             Delivery::Once(server) => cluster.send_to(server, request).await?,
         };
-        let mut head = response_head(&open, request.uri().path());
+        let mut head = response_head(&open);
+        // Any other address would be one of that cluster.
+        if operation.is_long
+            && let Some(location) = run_location(request.uri().path(), open.response.headers())
+        {
+            head.headers.insert(LOCATION, location);
+        }
         if is_stream(&head.headers) && operation.is_stream {
             // A stream lasts long, and is refused if it would leave too little room for ordinary requests.
             cluster.admit_stream()?;
@@ -247,8 +254,8 @@ impl Relay {
 }
 
 /// Returns the status of a cluster's response, with the headers that the client gets. Any other header, such as a
-/// cookie, would act in the name of this server. `path` is the path of the request.
-fn response_head(open: &OpenResponse, path: &str) -> response::Parts {
+/// cookie, would act in the name of this server.
+fn response_head(open: &OpenResponse) -> response::Parts {
     let (mut head, ()) = http::Response::new(()).into_parts();
     head.status = open.response.status();
     let received = open.response.headers();
@@ -259,9 +266,6 @@ fn response_head(open: &OpenResponse, path: &str) -> response::Parts {
     }
     if let Some(media_type) = open.media_type() {
         head.headers.insert(CONTENT_TYPE, media_type);
-    }
-    if let Some(location) = run_location(path, received) {
-        head.headers.insert(LOCATION, location);
     }
     head
 }

@@ -10,10 +10,9 @@ use arsenal_core::{
     described::DescribedOperation,
     error::OperationError,
     principal::{Principal, Role},
-    spec::Method,
 };
 
-use crate::remote::RemoteCluster;
+use crate::{forwarding::is_change_elsewhere, remote::RemoteCluster};
 
 /// The operations with the tag `clusters` that concern only the cluster which runs them.
 const SINGLE_CLUSTER_OPERATIONS: [&str; 2] = ["clusters.drift", "clusters.settings"];
@@ -23,11 +22,6 @@ const TAGS_USING_ALL_RIGHTS: [&str; 2] = ["experiment", "remedy"];
 
 /// Single changes that depend on further rights of their caller, too.
 const OPERATIONS_USING_ALL_RIGHTS: [&str; 2] = ["silence.create", "supervisor.restore"];
-
-/// Returns true if a request for the operation needs the setting `changes`, and must not be sent twice.
-pub(super) fn is_change(operation: &DescribedOperation) -> bool {
-    operation.method != Method::Get || operation.is_change()
-}
 
 /// Checks that a caller may run an operation in a cluster.
 pub(super) fn admit(
@@ -43,7 +37,7 @@ pub(super) fn admit(
             OperationError::forbidden(detail).suggest("send the request without naming a cluster")
         );
     }
-    if is_change(operation) && !cluster.settings.allows_changes {
+    if is_change_elsewhere(operation) && !cluster.settings.allows_changes {
         let cluster = &cluster.name;
         let detail = format!("cluster `{cluster}` is read-only from here, so `{name}` did not run");
         let suggestion = format!(
@@ -73,7 +67,7 @@ fn missing_right(operation: &DescribedOperation, caller: &Principal) -> Option<&
     let is_unrestricted = is_admin && caller.grant().is_none_or(is_unscoped);
     if uses_all_rights_of_caller(operation) && !is_unrestricted {
         Some("the role `admin` without scopes")
-    } else if is_change(operation) && !is_admin {
+    } else if is_change_elsewhere(operation) && !is_admin {
         Some("the role `admin`")
     } else {
         None
@@ -93,5 +87,5 @@ fn uses_all_rights_of_caller(operation: &DescribedOperation) -> bool {
     // For tokens and for the runs of long operations, even a read depends on these rights.
     operation.tag == "token"
         || operation.path.starts_with(RUNS_PATH)
-        || (is_listed && is_change(operation))
+        || (is_listed && is_change_elsewhere(operation))
 }

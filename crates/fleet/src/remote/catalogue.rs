@@ -117,9 +117,9 @@ impl RemoteCatalogue {
         let document = ApiDocument::read(json)?;
         let mut routes = RouteTable::default();
         for operation in &document.operations {
-            for template in operation.templates() {
+            for template in operation.routes() {
                 // A route that the table refuses is not relayed.
-                routes.add(operation.method, template, Arc::clone(operation));
+                routes.add(operation.method, &template, Arc::clone(operation));
             }
         }
         // The catalogue is kept for long, so it has a copy that does not count against the memory limit for large
