@@ -40,7 +40,7 @@ pub(crate) struct ModeSwitch<S> {
     routes: S,
     runtime: Arc<NodeRuntime>,
     parts: Arc<NodeParts>,
-    /// The largest body limit of all operations.
+    /// The largest body that any operation holds in memory.
     body_bytes_max: usize,
     /// True if the endpoint for MCP is served. Each of its tools chooses the cluster itself.
     has_tools: bool,
@@ -49,7 +49,7 @@ pub(crate) struct ModeSwitch<S> {
 impl<S> ModeSwitch<S> {
     pub(crate) fn new(routes: S, node: &Node) -> Self {
         let operations = node.parts().registry.operations().iter();
-        let body_bytes_max = operations.map(|spec| spec.limits.body_bytes_max).max().unwrap_or(0);
+        let body_bytes_max = operations.map(|spec| spec.buffered_bytes_max()).max().unwrap_or(0);
         let runtime = Arc::clone(node.runtime());
         let parts = Arc::clone(node.parts());
         let has_tools = arsenal_mcp::is_served(&parts.registry);

@@ -8,9 +8,10 @@ use std::{
     sync::{Arc, Weak},
 };
 
-use ::http::response::Parts;
+use ::http::{header::CONTENT_TYPE, response::Parts};
 use arsenal_cluster::simulation::live::Simulation;
 use arsenal_core::{
+    answer::EVENTS_MEDIA_TYPE,
     context::NodeParts,
     error::{Code, OperationError},
     headers::REQUEST_ID,
@@ -110,7 +111,10 @@ impl Inlet {
             Head::Stream(head) => {
                 let id = head.headers.get(REQUEST_ID).and_then(|id| id.to_str().ok());
                 let request_id = id.unwrap_or_default().to_owned();
-                let reading = Reading { pieces: self.pieces, bonds, request_id };
+                let media_type = head.headers.get(CONTENT_TYPE);
+                let has_events =
+                    media_type.is_some_and(|media_type| media_type == EVENTS_MEDIA_TYPE);
+                let reading = Reading { pieces: self.pieces, bonds, request_id, has_events };
                 Response::from_parts(head, Body::from_stream(reading.pieces()))
             }
         }
@@ -121,6 +125,8 @@ struct Reading {
     pieces: mpsc::Receiver<Piece>,
     bonds: Bonds,
     request_id: String,
+    /// False for a download.
+    has_events: bool,
 }
 
 impl Reading {
@@ -129,7 +135,7 @@ impl Reading {
             let mut reading = reading?;
             tokio::select! {
                 biased;
-                error = &mut reading.bonds.closed => Some((Ok(reading.last(&error)), None)),
+                error = &mut reading.bonds.closed => Some((reading.last(&error), None)),
                 piece = reading.pieces.recv() => match piece {
                     Some(Piece::Data(data)) => Some((Ok(data), Some(reading))),
                     Some(Piece::End) => None,
@@ -147,10 +153,14 @@ impl Reading {
         }
         let error = OperationError::new(Code::Gone, "the simulated cluster was ended")
             .suggest("`POST /api/v1/simulation` creates a new one");
-        Ok(self.last(&error))
+        self.last(&error)
     }
 
-    fn last(&self, error: &OperationError) -> Bytes {
-        http::problem_event(error, &self.request_id)
+    /// Returns the event for an error. A download is aborted instead, or the event would become a part of the file.
+    fn last(&self, error: &OperationError) -> io::Result<Bytes> {
+        if !self.has_events {
+            return Err(io::Error::new(io::ErrorKind::ConnectionAborted, error.to_string()));
+        }
+        Ok(http::problem_event(error, &self.request_id))
     }
 }

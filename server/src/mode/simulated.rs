@@ -21,6 +21,7 @@ use arsenal_core::{
     principal::Principal,
 };
 use axum::{body::Body, extract::Request, response::Response};
+use bytes::Bytes;
 use futures_util::{FutureExt as _, future::select_all};
 use http::{HeaderMap, HeaderValue};
 use tokio::{sync::oneshot, time::timeout};
@@ -65,8 +66,25 @@ impl Simulated {
         }
     }
 
+    /// Reads the body of a request into memory. The operation refuses a body above its own limit, but one for large uploads
+    /// would take the part that was read for the whole file.
+    async fn read_body(&self, request: Request) -> Result<http::Request<Bytes>, OperationError> {
+        let bytes_max = self.body_bytes_max;
+        let request = whole_body(request, bytes_max).await?;
+        let mut operations = self.parts.registry.operations().iter();
+        if request.body().len() > bytes_max
+            && operations.any(|spec| spec.limits.body_bytes_max > bytes_max)
+        {
+            let detail = format!(
+                "a simulated cluster takes bodies of at most {bytes_max} bytes; the operation did not run"
+            );
+            return Err(OperationError::new(Code::TooLarge, detail));
+        }
+        Ok(request)
+    }
+
     async fn ask(self, request: Request) -> Result<Response, Unanswered> {
-        let request = whole_body(request, self.body_bytes_max).await;
+        let request = self.read_body(request).await;
         let simulation = self.runtime.simulations().current();
         let simulation = simulation.map_err(|error| (None, error.into()))?;
         let is_there = |entry: &NodeName| simulation.names().contains(entry);
