@@ -12,6 +12,7 @@ use crate::{
     answer::{DryRun, Reply},
     arguments::OwnedArguments,
     context::NodeContext,
+    effect::Effect,
     error::{Code, OperationError},
     execution::execute,
     fan_out::call_peer,
@@ -81,7 +82,7 @@ async fn owner(
     context: &NodeContext,
     named: String,
 ) -> Result<Option<Member>, OperationError> {
-    let is_for_change = spec.method != Method::Get;
+    let is_for_change = spec.method != Method::Get || spec.effect() != Effect::Reads;
     let asked = Named { text: named.clone(), is_for_change };
     let asking = context.node.cluster.owner(context.clone(), asked);
     let late = || {

@@ -14,6 +14,7 @@ use arsenal_core::{
     name::NodeName,
     registry::Registry,
     spec::{Access, OperationSpec},
+    supplement::Audience,
 };
 use arsenal_node::{
     findings::{DetectorRegistration, FindingCode},
@@ -357,7 +358,10 @@ impl CallList {
             Some("is a stream or a long operation, and a step needs one answer")
         } else if is_check && spec.effect() != Effect::Reads {
             Some("may change something, and a check only reads (GET)")
-        } else if is_check && spec.access != Access::Read {
+        } else if is_check
+            && spec.access != Access::Read
+            && spec.supplement().audience != Audience::Public
+        {
             // The report shows the values of a check to every caller with the role `read`.
             Some("needs more than the role `read`, with which reports are read")
         } else {

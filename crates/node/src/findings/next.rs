@@ -4,7 +4,8 @@
 //! test there compares each request with the operation that it names.
 
 use arsenal_core::{
-    address::address, arguments::Arguments, name::NodeName, registry::Registry, spec::Location,
+    address::address, arguments::Arguments, name::NodeName, path_template, registry::Registry,
+    spec::Location,
 };
 use serde_json::{Map, Value};
 
@@ -28,7 +29,7 @@ impl NextOperation {
         (spec.check)(Arguments::Json(json.as_bytes()))
             .map_err(|invalid| format!("{:?}", invalid.violations()))?;
 
-        let mut path = spec.path.to_owned();
+        let mut path = path_template::documented(spec.path);
         let mut query = Vec::new();
         for parameter in spec.parameters {
             let Some(value) = arguments.remove(parameter.name).filter(|value| !value.is_null())
