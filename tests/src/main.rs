@@ -23,6 +23,7 @@ mod panicking;
 mod passing;
 mod place;
 mod places;
+mod public;
 mod relay;
 mod shop;
 mod slow;
@@ -36,16 +37,15 @@ mod waiting;
 arsenal_server::repeatable!();
 
 fn main() -> std::process::ExitCode {
+    let program = arsenal_server::Program::new().node(public::unless_wanted);
     if std::env::var_os(mailer::VARIABLE).is_some() {
-        return arsenal_server::Program::new()
-            .node(|node| node.component(|_| mailer::Mailer::default()))
-            .run();
+        return program.node(|node| node.component(|_| mailer::Mailer::default())).run();
     }
     if std::env::var_os(kiosk::VARIABLE).is_some() {
         return kiosk::program().run();
     }
     if newer::is_newer() {
-        return arsenal_server::Program::new().node(|node| node.called("shop", "2.0.0")).run();
+        return program.node(|node| node.called("shop", "2.0.0")).run();
     }
-    arsenal_server::run()
+    program.run()
 }

@@ -97,6 +97,8 @@ mod profiles;
 #[cfg(test)]
 mod proxy;
 #[cfg(test)]
+mod public;
+#[cfg(test)]
 mod released;
 #[cfg(test)]
 mod released_data;
