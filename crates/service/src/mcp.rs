@@ -4,8 +4,9 @@
 use std::io::{self, Write as _};
 
 use arsenal_cli::settings::{Place, ServerFlags};
-use arsenal_mcp::{Profile, StdioServer, serve_stdio};
+use arsenal_mcp::{Profile, StdioServer, serve_stdio_with_headers};
 use clap::{ArgMatches, Args, Command, FromArgMatches as _};
+use http::{HeaderMap, HeaderName, HeaderValue};
 
 use crate::{StartError, exit::on_runtime, settings::ConfigError};
 
@@ -47,6 +48,7 @@ pub async fn run(flags: McpFlags) -> Result<(), StartError> {
     if let Some(note) = flags.server.empty_token_note() {
         drop(writeln!(io::stderr().lock(), "{note}"));
     }
+    let credentials = caller_headers(&flags.server).await?;
     let settings = StdioServer {
         server,
         token,
@@ -57,5 +59,21 @@ pub async fn run(flags: McpFlags) -> Result<(), StartError> {
             .map(|is_simulated| if is_simulated { "simulated" } else { "cluster" }),
         profile: Profile { tags: flags.tags, access: flags.access },
     };
-    serve_stdio(settings).await.map_err(|error| StartError::Failed(error.into()))
+    let serving = serve_stdio_with_headers(settings, credentials);
+    serving.await.map_err(|error| StartError::Failed(error.into()))
+}
+
+/// Returns the headers with which the commands call the server as a user of its program.
+async fn caller_headers(server: &ServerFlags) -> Result<HeaderMap, ConfigError> {
+    let lines =
+        server.caller_headers().await.map_err(|error| ConfigError::new(error.to_string()))?;
+    let mut headers = HeaderMap::new();
+    for (name, value) in lines {
+        let header = HeaderName::try_from(&name).ok().zip(HeaderValue::try_from(value).ok());
+        let invalid =
+            || ConfigError::new(format!("the credential cannot be sent in the header `{name}`"));
+        let (name, value) = header.ok_or_else(invalid)?;
+        headers.insert(name, value);
+    }
+    Ok(headers)
 }

@@ -1,6 +1,11 @@
 //! `/mcp` for the public: what outsiders see and reach, and the results for typed answers.
 
-use std::{fs, thread};
+use std::{
+    fs,
+    io::Write as _,
+    process::{Command, Stdio},
+    thread,
+};
 
 use serde_json::{Value, json};
 
@@ -130,6 +135,21 @@ fn an_agent_signs_in_and_learns_how_to_present_its_credential() {
         content(anonymous(&gallery), "describe_operation", &json!({ "operation": "print.order" }));
     assert_eq!(described["answer"]["access"], "callers");
     assert!(described["answer"]["who_may_call"].as_str().unwrap().contains("`print`"));
+}
+
+#[test]
+fn the_command_presents_the_credential_of_its_user() {
+    let gallery = Gallery::start();
+    let home = tempfile::TempDir::new().unwrap();
+    let mut command = Command::new(env!("CARGO_BIN_EXE_gallery"));
+    command.args(["mcp", "--server", &gallery.address]).env_clear().env("HOME", home.path());
+    command.env("ARSENAL_CREDENTIAL", "token-of-ada").env("ARSENAL_SCHEME", "Token");
+    let mut process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    let show = message("tools/call", &json!({ "name": "account_show" }));
+    writeln!(process.stdin.take().unwrap(), "{show}").unwrap();
+    let answer: Value =
+        serde_json::from_slice(&process.wait_with_output().unwrap().stdout).unwrap();
+    assert_eq!(answer["result"]["structuredContent"]["answer"], "ada", "{answer}");
 }
 
 #[test]
