@@ -13,8 +13,8 @@ const _: () = {
     impl __arsenal::Named for __word {
         type Value = String;
         fn inspector() -> ::core::option::Option<__arsenal::Inspector> {
-            use __arsenal::{ByItems as _, ByItself as _, ByNothing as _};
-            (&&&__arsenal::Probe::<String>::new()).inspector()
+            use __arsenal::{ByItself as _, ByNothing as _};
+            (&&__arsenal::Probe::<String>::new()).inspector()
         }
     }
     enum __Operation {}

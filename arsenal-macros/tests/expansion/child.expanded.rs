@@ -12,8 +12,8 @@ const _: () = {
             ::core::option::Option::Some(value)
         }
         fn inspector() -> ::core::option::Option<__arsenal::Inspector> {
-            use __arsenal::{ByItems as _, ByItself as _, ByNothing as _};
-            (&&&__arsenal::Probe::<u64>::new()).inspector()
+            use __arsenal::{ByItself as _, ByNothing as _};
+            (&&__arsenal::Probe::<u64>::new()).inspector()
         }
     }
     impl __arsenal::Defaulted for __step {

@@ -40,6 +40,13 @@ const _: () = {
     }
     impl __arsenal::RangeOf for __copies {
         type Value = u8;
+        #[inline]
+        fn numeric(
+            __number: &Self::Value,
+        ) -> ::core::option::Option<__arsenal::Numeric> {
+            use __arsenal::{ByDigits as _, ByNoNumber as _, ByRangeValue as _};
+            (&&&__arsenal::Probe::<Self::Value>::new()).numeric::<u8>(__number)
+        }
     }
     enum __origin {}
     impl __arsenal::Named for __origin {
@@ -52,8 +59,8 @@ const _: () = {
     impl __arsenal::Named for __customer {
         type Value = String;
         fn inspector() -> ::core::option::Option<__arsenal::Inspector> {
-            use __arsenal::{ByItems as _, ByItself as _, ByNothing as _};
-            (&&&__arsenal::Probe::<String>::new()).inspector()
+            use __arsenal::{ByItself as _, ByNothing as _};
+            (&&__arsenal::Probe::<String>::new()).inspector()
         }
     }
     impl __arsenal::PatternOf for __customer {
@@ -245,6 +252,20 @@ const _: () = {
         ! __SUPPLEMENT.has_download(),
         "a `Download` is read on the node that sends it: it needs `target = here`; text and bytes with a `content_type` can come from any node"
     );
+    const _: () = {
+        use __arsenal::OrdinaryType as _;
+        ::core::assert!(
+            ! < __arsenal::TypeProbe < Arc < Store > >> ::IS_CALLER,
+            "this type is an `Identity`, which differs for each request: write `#[caller]`, not `#[state]`"
+        )
+    };
+    const _: () = {
+        use __arsenal::OrdinaryType as _;
+        ::core::assert!(
+            ! < __arsenal::TypeProbe < NodeName >> ::IS_SENDABLE_CALLER,
+            "this type is an `Identity`, but clients could send any value here: mark the argument `#[caller]`; if clients do send it, say so with `#[param(name = \"…\")]`"
+        )
+    };
     __arsenal::inventory::submit! {
         __arsenal::Registration { spec : & __SPEC, supplement : __SUPPLEMENT }
     }
