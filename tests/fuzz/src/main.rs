@@ -12,8 +12,8 @@ use arsenal_core::fuzz::Target;
 use arsenal_health::store::fuzz as history;
 // The linker drops a crate that no code refers to, and its targets with it.
 use {
-    arsenal_directory as _, arsenal_experiments as _, arsenal_http as _, arsenal_membership as _,
-    arsenal_network as _, arsenal_runtime as _,
+    arsenal_cli as _, arsenal_directory as _, arsenal_experiments as _, arsenal_http as _,
+    arsenal_membership as _, arsenal_network as _, arsenal_runtime as _,
 };
 
 // Its crate does not depend on core.

@@ -98,6 +98,15 @@ async fn sign_in(name: String, #[param(secret)] password: String) -> Result<Sign
     Ok(SignedIn { token: format!("token-of-{name}") })
 }
 
+/// Checks a password that an old contract puts into the query.
+#[operation(get, "/check", name = "account.check", access = public)]
+async fn check(
+    name: String,
+    #[param(query, secret)] password: String,
+) -> Result<bool, OperationError> {
+    Ok(is_password_of(&name, &password))
+}
+
 /// The browser is signed in.
 #[derive(Answer)]
 struct SessionOpened {

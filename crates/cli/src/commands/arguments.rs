@@ -96,7 +96,7 @@ pub(super) fn request(
     let mut body_file = None;
     match (details.parameter_at(Place::Raw), &flags.file) {
         (Some(upload), Some(path)) if upload.kind == Kind::File => {
-            files.push(FileArgument::new(upload, path)?)
+            files.push(FileArgument::new(upload, path)?);
         }
         // The server would take the missing body for an empty file.
         (Some(upload), None) if upload.kind == Kind::File && upload.is_required => {
@@ -107,7 +107,7 @@ pub(super) fn request(
             request = request.raw(raw.media_type.as_deref().unwrap_or(BYTES_MEDIA_TYPE), bytes);
         }
         (None, Some(path)) => {
-            body_file = Some((path, file::read_body(path, ExpectedFile { catalogue, details })?))
+            body_file = Some((path, file::read_body(path, ExpectedFile { catalogue, details })?));
         }
         (_, None) => {}
     }

@@ -60,7 +60,7 @@ fn embed(files: Vec<FileArgument>, body: &mut Value, details: &Details) -> Resul
         match fields.get_mut(&file.field) {
             Some(Value::Array(earlier)) => earlier.push(json),
             Some(_) | None => {
-                drop(fields.insert(file.field, if is_list { vec![json].into() } else { json }))
+                fields.insert(file.field, if is_list { vec![json].into() } else { json });
             }
         }
     }

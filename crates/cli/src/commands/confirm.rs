@@ -4,6 +4,7 @@ use std::io::{self, IsTerminal as _, Write as _};
 
 use super::run::Call;
 use crate::{
+    catalogue::Place,
     error::Failure,
     output::{Tree, cell, say},
 };
@@ -54,7 +55,11 @@ fn question(call: &Call<'_>, dry_run: &Tree) -> String {
         call.client.cluster().map(|name| format!(" in cluster {name}")).unwrap_or_default();
     let method = &call.details.method;
     let server = call.client.server();
-    let path = call.request.path_and_query();
+    let mut path = call.request.path_and_query();
+    let mut parameters = call.details.parameters.iter();
+    if parameters.any(|parameter| parameter.is_secret && parameter.place == Place::Query) {
+        path.truncate(path.find('?').unwrap_or(path.len()));
+    }
     format!("{method} {server}{path}{on_nodes}{in_cluster}. Run it? [y/N] ")
 }
 

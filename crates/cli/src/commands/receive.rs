@@ -172,8 +172,11 @@ impl Call<'_> {
         &self,
         step: impl Future<Output = Result<T, arsenal_client::Error>>,
     ) -> Result<T, Failure> {
-        let limit =
-            self.flags.request.timeout.unwrap_or(Duration::from_millis(self.details.timeout_ms));
+        let limit = self
+            .flags
+            .request
+            .timeout
+            .unwrap_or_else(|| Duration::from_millis(self.details.timeout_ms));
         let longest_wait = self.longest_wait();
         let waiting = waiting::with_spinner(&self.operation.name, limit, step);
         let outcome = timeout(longest_wait, waiting).await.map_err(|_elapsed| {

@@ -45,6 +45,8 @@ pub(super) fn add(
     for secret in secrets {
         if secret.parameter.place == Place::Header {
             request = request.header(&secret.parameter.name, secret.read()?);
+        } else if secret.parameter.place == Place::Query {
+            request = request.query(&secret.parameter.name, secret.read()?);
         } else if secret.parameter.place == Place::Cookie {
             request = with_cookie(request, &secret.parameter.name, &secret.read()?);
         } else {
@@ -123,7 +125,8 @@ impl<'a> SecretInput<'a> {
             None => (flag_value, None),
         };
         for parameter in &details.parameters {
-            if SECRET_PLACES.contains(&parameter.place)
+            // A query takes a secret only if its contract prescribes that.
+            if (SECRET_PLACES.contains(&parameter.place) || parameter.is_secret)
                 && let Some(steps) = steps_within(parameter, name)
             {
                 return Ok(Self { name, parameter, steps, file });

@@ -116,7 +116,7 @@ fn headers_of(credentials: Vec<Credential>) -> Vec<(String, String)> {
         let name = carrier.header_name();
         match headers.iter_mut().find(|(known, _)| known.eq_ignore_ascii_case(name)) {
             Some((_, cookies)) if matches!(carrier, Carrier::Cookie(_)) => {
-                cookies.extend(["; ", &value])
+                cookies.extend(["; ", &value]);
             }
             Some(_) => {}
             None => headers.push((name.to_owned(), value)),

@@ -3,6 +3,8 @@
 //! The bytes go to a hidden file, which gets its name once it is complete. A name from the server is made harmless, and
 //! replaces no file unless the user says so.
 
+#[cfg(any(test, fuzzing))]
+mod fuzz;
 mod name;
 
 use std::{

@@ -55,6 +55,9 @@ fn values_reach_their_places() {
     assert_eq!(ada.json("account greet --theme a;b=%41"), json!(["Dear ada", true, "a;b=%41"]));
     assert_eq!(ada.json("report text a.csv"), "a.csv", "not the route of tables");
 
+    let check = "account check --name ada --secret password=- -o json";
+    assert_eq!(ada.run_with_input(check, "password-of-ada").ok().stdout.trim(), "true");
+
     assert_eq!(ada.json("album change x --year 7"), "x Keep Keep Some(Some(7))");
     assert_eq!(
         ada.json("album change x --null cover-text --null year"),
