@@ -181,7 +181,10 @@ impl Started {
         own: &OwnRoutes,
     ) -> anyhow::Result<Guarded<Switched>> {
         let node = self.node.parts();
-        let sessions = self.sessions.clone();
+        let mut sessions = self.sessions.clone();
+        if own.has_routes() {
+            sessions = sessions.leading_to(guard::DASHBOARD_HOME);
+        }
         let routes = switched(routes.merge(sessions::routes(sessions.clone())), &self.node);
         let site = guard::with_own_routes(guard::site(&self.http_rules, node), own, node, &routes)?;
         Ok(guard(&self.http_rules, site, sessions, self.answered_by.clone(), routes))

@@ -87,7 +87,9 @@ impl Guest {
 
         let scheme = self.config.scheme();
         let host = reachable(address);
-        Ok(Observing { address, sign_in_url: format!("{scheme}://{host}/#sign-in={sign_in_code}") })
+        let home = self.sessions.home();
+        let sign_in_url = format!("{scheme}://{host}/{home}#sign-in={sign_in_code}");
+        Ok(Observing { address, sign_in_url })
     }
 
     /// Returns the routes for the server of the program. They lack the health probes, which that server has itself.

@@ -29,6 +29,9 @@ use crate::{
 /// Routes behind the access rules, with CORS for pages of other origins if configured.
 pub type Guarded<S> = Either<Cors<Gate<S>>, Gate<S>>;
 
+/// The dashboard of a program that has taken `/`, relative to the root of the server.
+pub const DASHBOARD_HOME: &str = "-";
+
 /// Puts routes behind the access rules. CORS is outermost, because a preflight request has no credentials.
 /// `answered_by` has the headers by which each response names its node and its cluster.
 pub fn guard<S>(
@@ -97,7 +100,10 @@ pub fn start(
     node: &Arc<NodeParts>,
 ) -> anyhow::Result<(Sessions, JoinSet<()>)> {
     let access = node.services.get::<Arc<Access>>().expect("each composition root adds `Access`");
-    let sessions = Sessions::new(tokens, Arc::clone(access));
+    let mut sessions = Sessions::new(tokens, Arc::clone(access));
+    if node.registry.has_path("/") {
+        sessions = sessions.leading_to(DASHBOARD_HOME);
+    }
     let tasks = access.start(node)?;
     with_provider(config, sessions, tasks)
 }

@@ -30,9 +30,20 @@ pub(super) fn check(
     }
 }
 
+/// Returns the refusal of a form of another origin that is sent to an open operation.
+pub(super) fn refusal_of_form(origin: &str) -> OperationError {
+    let error = OperationError::forbidden("a web page of another origin may not request this");
+    if !origin.contains("://") {
+        return error;
+    }
+    error.suggest(format!(
+        "to accept the forms of this page, start the server with `--http-origin {origin:.100}`"
+    ))
+}
+
 /// Returns the refusal of a page of another origin. The page may be the node's own behind a proxy, so the hint names the
 /// setting for that case.
-pub(super) fn refusal_of(origin: &str) -> OperationError {
+fn refusal_of(origin: &str) -> OperationError {
     let error = OperationError::forbidden("a web page of another origin may not request this");
     let Some((_scheme, authority)) = origin.split_once("://") else { return error };
     let Ok(authority) = authority.parse::<Authority>() else { return error };

@@ -65,6 +65,8 @@ pub struct Sessions {
     file_tokens: Arc<RwLock<FileTokens>>,
     codes: Arc<SignInCodes>,
     access: Arc<Access>,
+    /// The page to which a sign-in leads, relative to the root of the server.
+    home: &'static str,
     /// The identity provider, if the server has one.
     #[cfg(feature = "sso")]
     pub sso: Option<SingleSignOn>,
@@ -83,9 +85,21 @@ impl Sessions {
             file_tokens: Arc::new(RwLock::new(FileTokens::new(tokens))),
             codes: Arc::default(),
             access,
+            home: "",
             #[cfg(feature = "sso")]
             sso: None,
         }
+    }
+
+    /// Leads those who sign in to another page than the root, which the program has taken. `home` has no leading slash.
+    #[must_use]
+    pub fn leading_to(self, home: &'static str) -> Self {
+        Self { home, ..self }
+    }
+
+    /// Returns the page to which a sign-in leads, relative to the root of the server.
+    pub fn home(&self) -> &'static str {
+        self.home
     }
 
     /// Returns the named tokens and the audit.

@@ -141,7 +141,8 @@ async fn create_code(State(sessions): State<Sessions>, request: Request) -> Resp
     match try_create_code(&sessions, &head) {
         Ok(code) => {
             let mount = mount_path(&head).unwrap_or_default();
-            uncached_json(&json!({ "code": code, "path": format!("{mount}/#/now?sign-in={code}") }))
+            let path = format!("{mount}/{}#/now?sign-in={code}", sessions.home());
+            uncached_json(&json!({ "code": code, "path": path }))
         }
         Err(error) => {
             let response = problem(&error, &head.headers);

@@ -67,7 +67,7 @@ impl GateRules {
             // Without a session, such a form could still sign the user in to an account of its author.
             let origin =
                 request.headers.get(header::ORIGIN).and_then(|origin| origin.to_str().ok());
-            return Err(cross_site::refusal_of(origin.unwrap_or("?")).into());
+            return Err(cross_site::refusal_of_form(origin.unwrap_or("?")).into());
         }
         if page != Page::Own && is_change {
             remove_ambient_credentials(&mut request.headers, page);

@@ -175,9 +175,16 @@ async fn wrong_credentials_are_refused_everywhere() {
 
 #[tokio::test]
 async fn health_and_the_page_to_sign_in_are_for_everybody() {
-    for path in
-        ["/healthz", "/readyz", "/", "/-/session", "/-/assets/0/app.js", "/docs/", "/docs/app/x.js"]
-    {
+    for path in [
+        "/healthz",
+        "/readyz",
+        "/",
+        "/-",
+        "/-/session",
+        "/-/assets/0/app.js",
+        "/docs/",
+        "/docs/app/x.js",
+    ] {
         for host in ["10.0.0.7", "node-a:4000"] {
             let request = Request::get(path).header("host", host);
             assert_eq!(verdict(ELSEWHERE, request).await, "nobody", "{path}");

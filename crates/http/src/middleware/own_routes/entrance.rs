@@ -49,24 +49,24 @@ pub(in crate::middleware) struct Routed;
 
 /// What is behind an entrance.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Leads {
-    ToClosedRoute,
-    ToPublicRoute,
+pub(super) enum Behind {
+    ClosedRoute,
+    PublicRoute,
     /// An operation checks its caller and the pace of its body itself.
-    ToOperation,
+    Operation,
 }
 
 /// The entrance to one kind of routes.
 pub(super) struct Entrance {
     /// Has the node, and the shape of its errors.
     pub(super) operations: OperationRoutes,
-    pub(super) leads: Leads,
+    pub(super) behind: Behind,
 }
 
 impl Entrance {
     /// Puts the entrance before each of the routes, and before their fallback.
     pub(super) fn before(self, mut routes: Router) -> Router {
-        if self.leads != Leads::ToOperation && routes.has_routes() {
+        if self.behind != Behind::Operation && routes.has_routes() {
             routes = routes.route_layer(Step::MarkRouted);
         }
         routes.layer(Step::Enter(Arc::new(self)))
@@ -80,7 +80,7 @@ impl Entrance {
             drain(request).await;
             return response;
         }
-        if self.leads != Leads::ToOperation {
+        if self.behind != Behind::Operation {
             request = request.map(PacedBody::around);
         }
         request.extensions_mut().insert(context.clone());
@@ -100,14 +100,14 @@ impl Entrance {
             }
             return self.in_own_shape(response, &error, &headers);
         }
-        if self.leads == Leads::ToOperation { response } else { until_closing(response, context) }
+        if self.behind == Behind::Operation { response } else { until_closing(response, context) }
     }
 
     /// Creates the context of a request, and writes its id into the request, from where errors and operations take it.
     fn context(&self, request: &mut Request) -> NodeContext {
         let sender = request.extensions().get::<Principal>();
         let mut caller = sender.cloned().unwrap_or_else(Principal::nobody);
-        if self.leads == Leads::ToPublicRoute
+        if self.behind == Behind::PublicRoute
             && !caller.is_authenticated()
             && caller.role() != Role::Nobody
         {
@@ -129,7 +129,7 @@ impl Entrance {
     }
 
     fn authorize(&self, request: &Request, caller: &Principal) -> Result<(), OperationError> {
-        if self.leads != Leads::ToClosedRoute {
+        if self.behind != Behind::ClosedRoute {
             return Ok(());
         }
         // Nobody knows what the messages of a WebSocket do.

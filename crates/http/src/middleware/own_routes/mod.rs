@@ -19,7 +19,7 @@ use axum::{Router, extract::Request, response::IntoResponse, routing::Route};
 use tower::Layer;
 use tower_service::Service;
 
-use self::entrance::{Entrance, Leads};
+use self::entrance::{Behind, Entrance};
 pub(super) use self::{
     entrance::{Refused, Routed},
     paths::paths_of,
@@ -62,17 +62,22 @@ pub struct OwnRoutes {
 }
 
 impl OwnRoutes {
+    /// Returns true if the program has any route. Then `/` may be its own.
+    pub fn has_routes(&self) -> bool {
+        !self.closed.is_empty() || !self.public.is_empty()
+    }
+
     /// Returns all routes as one router, each inside of the layers and behind its entrance; `None` if there are no routes.
     ///
     /// # Errors
     ///
     /// Returns the reason if two routes have the same method and path, or if there are two fallbacks.
     pub fn router(&self, node: &Arc<NodeParts>) -> Result<Option<Router>, String> {
-        if self.closed.is_empty() && self.public.is_empty() {
+        if !self.has_routes() {
             return Ok(None);
         }
-        let closed = self.wrap(merged(self.closed.clone())?, node, Leads::ToClosedRoute);
-        let public = self.wrap(merged(self.public.clone())?, node, Leads::ToPublicRoute);
+        let closed = self.wrap(merged(self.closed.clone())?, node, Behind::ClosedRoute);
+        let public = self.wrap(merged(self.public.clone())?, node, Behind::PublicRoute);
         // Of two default fallbacks the later one stays. It must be the public one, so that an unknown path is a 404.
         merged(vec![closed, public]).map(Some)
     }
@@ -82,7 +87,7 @@ impl OwnRoutes {
         if self.layers.is_empty() {
             return operations;
         }
-        self.wrap(operations, node, Leads::ToOperation)
+        self.wrap(operations, node, Behind::Operation)
     }
 
     /// Returns the routes together with those of operations and of Arsenal, for a program with a server of its own.
@@ -97,9 +102,9 @@ impl OwnRoutes {
         }
     }
 
-    fn wrap(&self, routes: Router, node: &Arc<NodeParts>, leads: Leads) -> Router {
+    fn wrap(&self, routes: Router, node: &Arc<NodeParts>, behind: Behind) -> Router {
         let layered = self.layers.iter().fold(routes, |routes, layer| layer.around(routes));
-        let entrance = Entrance { operations: OperationRoutes::new(Arc::clone(node)), leads };
+        let entrance = Entrance { operations: OperationRoutes::new(Arc::clone(node)), behind };
         // Without `with_state`, axum would create the services of the layers anew for each request.
         entrance.before(layered).with_state(())
     }

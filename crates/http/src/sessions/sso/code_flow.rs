@@ -124,7 +124,7 @@ fn authorization_code(request: &Parts) -> Result<String, OperationError> {
     )))
 }
 
-/// Gives the browser a session, and redirects it to the root of the server.
+/// Gives the browser a session, and redirects it to the first page of Arsenal.
 fn begin_browser_session(
     state: &SsoState,
     person: Person,
@@ -140,8 +140,8 @@ fn begin_browser_session(
         max_age: lifetime,
         is_secure: server.is_https(),
     };
-    Ok(([(SET_COOKIE, cookie.to_header(request))], Redirect::to(ROOT_FROM_CALLBACK))
-        .into_response())
+    let home = format!("{ROOT_FROM_CALLBACK}{}", state.sessions.home());
+    Ok(([(SET_COOKIE, cookie.to_header(request))], Redirect::to(&home)).into_response())
 }
 
 /// Returns the page from which a person copies the login code. The audit records the sign-in when the code is redeemed.
