@@ -130,7 +130,7 @@ impl Principal {
 
     /// Sets the IP address of the client, by which rates `per address` are counted. For programs with a server of their own.
     #[must_use]
-    pub fn from_address(mut self, address: IpAddr) -> Self {
+    pub fn with_address(mut self, address: IpAddr) -> Self {
         self.origin.address = Some(address.to_canonical());
         self
     }

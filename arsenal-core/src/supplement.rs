@@ -9,7 +9,7 @@ use std::{ptr, sync::LazyLock};
 use schemars::{Schema, SchemaGenerator};
 
 use crate::{
-    answer::{AnswerShape, IntoReply, JSON_MEDIA_TYPE},
+    answer::{AnswerShape, IntoReply as _, JSON_MEDIA_TYPE},
     call::Operation,
     caller::CallerArgument,
     decode::UnknownNames,

@@ -76,7 +76,7 @@ impl CommandLine {
             Self::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
         match (&mut line.command, matches.subcommand()) {
             (Some(Command::Dev(flags)), Some((_, given))) => {
-                flags.own = own.own_table.matched(given)
+                flags.own = own.own_table.matched(given);
             }
             (Some(Command::Serve(flags)), Some((_, given))) => flags.0 = own.table.matched(given),
             _ => {}

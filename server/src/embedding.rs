@@ -4,10 +4,9 @@ use std::{env, fmt, net::SocketAddr, path::Path, sync::Arc};
 
 use arsenal_cluster::node::{Node, NodeBuilder};
 use arsenal_core::{
+    answer::IntoReply,
     error::{ErrorFormat, ErrorResponse, OperationError},
     openapi::DocumentHead,
-    schemars::JsonSchema,
-    serde::Serialize,
 };
 use arsenal_service::{OwnRoutes, StartError, settings::Flags};
 use axum::Router;
@@ -94,7 +93,7 @@ impl Embedding {
     }
 
     /// Gives all errors of the program's operations another shape and status, as [`Program::errors`](crate::Program::errors) does.
-    pub fn errors<Body: Serialize + JsonSchema>(
+    pub fn errors<Body: IntoReply>(
         self,
         shape: impl Fn(&OperationError) -> ErrorResponse<Body> + Send + Sync + 'static,
     ) -> Self {

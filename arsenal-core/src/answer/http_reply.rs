@@ -1,12 +1,16 @@
 //! An encoded answer that is more than JSON: it has a status, headers or another body.
 
-use std::{fmt, io, ops::Range};
+use std::{
+    fmt, io,
+    ops::Range,
+    time::{Duration, UNIX_EPOCH},
+};
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use http::{
     HeaderMap, HeaderName, HeaderValue,
-    header::{CONTENT_LOCATION, LOCATION, SET_COOKIE},
+    header::{CONTENT_LOCATION, ETAG, EXPIRES, LAST_MODIFIED, LOCATION, SET_COOKIE},
 };
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use schemars::{JsonSchema, SchemaGenerator};
@@ -14,7 +18,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::{Cookie, Reply, SchemaFn};
-use crate::error::OperationError;
+use crate::{error::OperationError, time_text::parse_time};
 
 /// The characters that no address may contain (RFC 3986). Browsers read a backslash as a slash, so it is among them.
 const NOT_IN_ADDRESSES: &AsciiSet = &CONTROLS
@@ -120,9 +124,7 @@ impl HttpReply {
         self.headers.remove(&name);
         for item in items {
             let text = item.as_str().map_or_else(|| item.to_string(), str::to_owned);
-            let is_address = name == LOCATION || name == CONTENT_LOCATION;
-            let value = if is_address { address_value(&text) } else { text_value(&text) };
-            self.headers.append(&name, value);
+            self.headers.append(&name, value_of(&name, &text));
         }
         Ok(())
     }
@@ -133,6 +135,29 @@ impl HttpReply {
             self.headers.append(SET_COOKIE, text_value(&cookie.header_line(name)));
         }
     }
+}
+
+/// Returns a text in the form that HTTP prescribes for a header, so that a program may use its own types of times and versions.
+fn value_of(name: &HeaderName, text: &str) -> HeaderValue {
+    if name == LOCATION || name == CONTENT_LOCATION {
+        return address_value(text);
+    }
+    if name == ETAG && !text.ends_with('"') {
+        return text_value(&format!("\"{text}\""));
+    }
+    let is_date = name == LAST_MODIFIED || name == EXPIRES;
+    let date = if is_date { http_date(text) } else { None };
+    text_value(date.as_deref().unwrap_or(text))
+}
+
+/// Converts a time in RFC 3339, as chrono, jiff and time write it, to a date of HTTP.
+fn http_date(text: &str) -> Option<String> {
+    /// The beginning of the year 10000, at which `httpdate` would panic.
+    const END_MS: u64 = 253_402_300_800_000;
+    // `Expires: 0` is not the beginning of 1970, but a fixed expression.
+    let since_1970_ms = parse_time(text).filter(|_| text.contains('-'))?;
+    let since_1970_ms = u64::try_from(since_1970_ms).ok().filter(|ms| *ms < END_MS)?;
+    Some(httpdate::fmt_http_date(UNIX_EPOCH + Duration::from_millis(since_1970_ms)))
 }
 
 /// Returns a text as the value of a header. Control characters are percent-encoded, so that no text begins another header.
@@ -213,6 +238,26 @@ impl fmt::Debug for Payload {
             Self::Bytes(bytes) => write!(formatter, "Bytes({} bytes)", bytes.len()),
             Self::Seekable { range, .. } => write!(formatter, "Seekable({range:?})"),
             Self::Stream(_) => formatter.write_str("Stream"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_and_versions_get_the_form_of_their_header() {
+        let date = "Tue, 14 Nov 2023 22:13:20 GMT";
+        for (name, text, expected) in [
+            (LAST_MODIFIED, "2023-11-14T22:13:20Z", date),
+            (EXPIRES, "2023-11-14T23:13:20.5+01:00", date),
+            (LAST_MODIFIED, date, date),
+            (EXPIRES, "0", "0"),
+            (ETAG, "7", r#""7""#),
+            (ETAG, r#"W/"7""#, r#"W/"7""#),
+        ] {
+            assert_eq!(value_of(&name, text), expected);
         }
     }
 }

@@ -89,7 +89,7 @@ struct OperationObject {
     x_arsenal_effect: String,
     x_arsenal_scopes: Vec<String>,
     /// The alternatives for credentials, each with the names of its schemes.
-    security: Vec<BTreeMap<String, IgnoredAny>>,
+    security: Vec<BTreeMap<String, Vec<IgnoredAny>>>,
     summary: String,
     description: String,
     deprecated: bool,
@@ -136,6 +136,7 @@ impl ApiDocument {
         let DocumentObject { info, paths, components, release, base_path } =
             serde_json::from_slice(json).ok()?;
         let schemes = components.caller_schemes();
+        let shared = SharedFacts { release: release.as_deref(), schemes: &schemes };
         let components = Arc::new(components);
         let mut operations = Vec::new();
         let mut has_cluster = false;
@@ -150,8 +151,7 @@ impl ApiDocument {
                     object: text.into(),
                     components: Arc::clone(&components),
                 };
-                let operation =
-                    object.into_operation(&method, &path, release.as_deref(), &schemes, definition);
+                let operation = object.into_operation(&method, &path, &shared, definition);
                 operations.extend(operation.map(Arc::new));
             }
         }
@@ -194,17 +194,24 @@ impl ApiDocument {
     }
 }
 
+/// What a document says for all of its operations.
+struct SharedFacts<'a> {
+    /// The release of Arsenal that has written the document.
+    release: Option<&'a str>,
+    /// The schemes of all callers.
+    schemes: &'a [DescribedScheme],
+}
+
 impl OperationObject {
-    /// Returns the operation at a route of a document that `release` has written; `None` if it is not understood.
-    /// `schemes` are those of all callers in that document.
+    /// Returns the operation at a route of a document; `None` if it is not understood.
     fn into_operation(
         self,
         method: &str,
         path: &str,
-        release: Option<&str>,
-        schemes: &[DescribedScheme],
+        shared: &SharedFacts<'_>,
         definition: Definition,
     ) -> Option<DescribedOperation> {
+        let SharedFacts { release, schemes } = *shared;
         let method = [Method::Get, Method::Post, Method::Put, Method::Patch, Method::Delete]
             .into_iter()
             .find(|candidate| candidate.as_str().eq_ignore_ascii_case(method))?;

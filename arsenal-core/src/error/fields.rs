@@ -33,10 +33,10 @@ impl OperationError {
     pub fn with_field(mut self, name: &str, value: impl Serialize) -> Self {
         match serde_json::to_value(value) {
             Ok(value) if !RESERVED.contains(&name) => {
-                drop(self.0.fields.insert(name.to_owned(), value))
+                self.0.fields.insert(name.to_owned(), value);
             }
             Ok(_) | Err(_) => {
-                tracing::error!(name, code = %self.code(), "an error cannot have this field")
+                tracing::error!(name, code = %self.code(), "an error cannot have this field");
             }
         }
         self

@@ -6,13 +6,14 @@ use std::{
     sync::Arc,
 };
 
-use schemars::{JsonSchema, SchemaGenerator};
-use serde::Serialize;
+use bytes::Bytes;
+use http::{HeaderMap, HeaderValue, header::CONTENT_TYPE};
 
 use super::OperationError;
-use crate::answer::SchemaFn;
+use crate::answer::{AnswerShape, HttpReply, IntoReply, JSON_MEDIA_TYPE, Payload};
 
-/// The status and the JSON body that a client gets for an error.
+/// The status and the body that a client gets for an error. The body is any answer but a download: JSON, `Empty`, `Text`, or a
+/// type that derives `Answer`.
 #[derive(Clone, Debug)]
 pub struct ErrorResponse<Body> {
     status: u16,
@@ -30,36 +31,61 @@ impl<Body> ErrorResponse<Body> {
 #[derive(Clone)]
 pub struct ErrorFormat {
     shape: Arc<ShapeFn>,
-    /// The schema of the body.
-    pub(crate) schema: SchemaFn,
+    /// The bodies that the function may return.
+    pub(crate) bodies: &'static AnswerShape,
 }
 
-type ShapeFn = dyn Fn(&OperationError) -> serde_json::Result<ErrorResponse<Vec<u8>>> + Send + Sync;
+type ShapeFn = dyn Fn(&OperationError) -> Option<ShapedError> + Send + Sync;
+
+/// An error as it is sent.
+pub(crate) struct ShapedError {
+    pub(crate) status: u16,
+    /// The headers of the body, with its media type.
+    pub(crate) headers: HeaderMap,
+    pub(crate) body: Bytes,
+}
+
+impl ShapedError {
+    /// Returns `None` for a download.
+    fn new(status: u16, reply: HttpReply) -> Option<Self> {
+        let HttpReply { mut headers, payload, .. } = reply;
+        let body = match payload {
+            Payload::Empty => Bytes::new(),
+            Payload::Bytes(bytes) => bytes,
+            Payload::Json(json) => {
+                headers.insert(CONTENT_TYPE, HeaderValue::from_static(JSON_MEDIA_TYPE));
+                json
+            }
+            Payload::Seekable { .. } | Payload::Stream(_) => return None,
+        };
+        Some(Self { status, headers, body })
+    }
+}
 
 impl ErrorFormat {
     /// Wraps the function.
     ///
     /// It is also called with a sample of each kind of error, to learn the statuses for the OpenAPI document. So it should
     /// depend on nothing but its argument.
-    pub fn new<Body: Serialize + JsonSchema>(
+    pub fn new<Body: IntoReply>(
         shape: impl Fn(&OperationError) -> ErrorResponse<Body> + Send + Sync + 'static,
     ) -> Self {
         let shape = move |error: &OperationError| {
             let ErrorResponse { status, body } = shape(error);
-            Ok(ErrorResponse::new(status, serde_json::to_vec(&body)?))
+            let status = if (400..600).contains(&status) { status } else { error.status() };
+            ShapedError::new(status, body.into_reply().and_then(HttpReply::of).ok()?)
         };
-        Self { shape: Arc::new(shape), schema: SchemaGenerator::subschema_for::<Body> }
+        Self { shape: Arc::new(shape), bodies: Body::SHAPE }
     }
 
-    /// Returns the status and the encoded body for an error; `None` if the function of the program has failed. The client
+    /// Returns the response for an error; `None` if the function of the program has failed. The client
     /// then gets the problem document.
-    pub(crate) fn apply(&self, error: &OperationError) -> Option<(u16, Vec<u8>)> {
-        let outcome = catch_unwind(AssertUnwindSafe(|| (self.shape)(error)));
-        let Ok(Ok(ErrorResponse { status, body })) = outcome else {
+    pub(crate) fn apply(&self, error: &OperationError) -> Option<ShapedError> {
+        let shaped = catch_unwind(AssertUnwindSafe(|| (self.shape)(error))).ok().flatten();
+        if shaped.is_none() {
             tracing::error!(code = %error.code(), "the function that shapes errors has failed");
-            return None;
-        };
-        Some((if (400..600).contains(&status) { status } else { error.status() }, body))
+        }
+        shaped
     }
 }
 

@@ -10,7 +10,7 @@ crate::fuzz_target!(decimals, ["100.00", "-0.10000000000000000001", "12.5", "1.5
             assert!((nearest.next_down()..=nearest.next_up()).contains(&read), "{read}");
         }
         (Numeric::Signed(whole), Some(nearest)) => {
-            assert_eq!(whole.to_string().parse(), Ok(nearest))
+            assert_eq!(whole.to_string().parse(), Ok(nearest));
         }
         _ => return false,
     }

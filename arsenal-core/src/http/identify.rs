@@ -61,7 +61,14 @@ pub(super) async fn caller_of(
         }
         identified?
     };
-    let Some(caller) = &supplement.caller else { return Ok(with_identities(sender, identities)) };
+    let Some(caller) = &supplement.caller else {
+        // A user who asks for a run without credentials has no use for advice about roles.
+        let is_anonymous = identities.is_empty() && sender.role() == Role::Nobody;
+        return match context.registry().callers_of(spec).first() {
+            Some(run_owner) if is_anonymous => Err(run_owner.missing()),
+            Some(_) | None => Ok(with_identities(sender, identities)),
+        };
+    };
     match identities.into_iter().find(|identity| identity.is_of(&caller.kind)) {
         Some(identity) => {
             caller.check_scopes(&|scope| identity.has_scope(scope))?;

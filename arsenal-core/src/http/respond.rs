@@ -122,7 +122,12 @@ impl Responder {
     pub(super) fn in_own_shape(&self, error: &OperationError) -> Response {
         let format = self.registry().error_format().filter(|_| self.shapes_errors);
         match format.and_then(|format| format.apply(error)) {
-            Some((status, body)) => self.error_response(error, status, JSON_MEDIA_TYPE, body),
+            Some(shaped) => {
+                let mut response =
+                    with_error_headers(self.bare(shaped.status, shaped.body.into()), error);
+                response.headers_mut().extend(shaped.headers);
+                response
+            }
             None => self.problem(error),
         }
     }
@@ -131,7 +136,8 @@ impl Responder {
     pub(super) fn problem(&self, error: &OperationError) -> Response {
         let document = self.surface.node.problem_document(error, self.request_id.as_str());
         let body = serde_json::to_vec(&document).unwrap_or_default();
-        self.error_response(error, error.status(), PROBLEM_MEDIA_TYPE, body)
+        let media_type = HeaderValue::from_static(PROBLEM_MEDIA_TYPE);
+        with_error_headers(self.response(error.status(), media_type, body.into()), error)
     }
 
     /// Replaces the challenge for a token of Arsenal by those of the program's schemes.
@@ -149,27 +155,6 @@ impl Responder {
             headers.remove(WWW_AUTHENTICATE);
         }
         set_challenges(registry, schemes, headers);
-    }
-
-    fn error_response(
-        &self,
-        error: &OperationError,
-        status: u16,
-        media_type: &'static str,
-        body: Vec<u8>,
-    ) -> Response {
-        let mut response = self.response(status, HeaderValue::from_static(media_type), body.into());
-        let headers = response.headers_mut();
-        if status == StatusCode::UNAUTHORIZED {
-            headers.insert(WWW_AUTHENTICATE, CREDENTIALS);
-        }
-        if let Some(seconds) = error.retry_after_s() {
-            headers.insert(headers::RETRY_AFTER, seconds.into());
-        }
-        if error.is_replayed() {
-            headers.insert(headers::IDEMPOTENCY_REPLAYED, TRUE);
-        }
-        response
     }
 
     /// Returns a response with the headers that all responses have.
@@ -279,6 +264,22 @@ impl Responder {
         }
         response
     }
+}
+
+/// Adds the headers that follow from an error and its status.
+fn with_error_headers(mut response: Response, error: &OperationError) -> Response {
+    let needs_challenge = response.status() == StatusCode::UNAUTHORIZED;
+    let headers = response.headers_mut();
+    if needs_challenge {
+        headers.insert(WWW_AUTHENTICATE, CREDENTIALS);
+    }
+    if let Some(seconds) = error.retry_after_s() {
+        headers.insert(headers::RETRY_AFTER, seconds.into());
+    }
+    if error.is_replayed() {
+        headers.insert(headers::IDEMPOTENCY_REPLAYED, TRUE);
+    }
+    response
 }
 
 /// Replaces the challenges of a response by those of some schemes, if there are any.

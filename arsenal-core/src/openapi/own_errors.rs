@@ -6,9 +6,8 @@
 use schemars::SchemaGenerator;
 use serde_json::{Map, Value, json};
 
-use super::{problems, schemas::Schemas};
+use super::{problems, schemas::Schemas, typed_answer};
 use crate::{
-    answer::JSON_MEDIA_TYPE,
     error::{Code, ErrorFormat, OperationError, PROBLEM_MEDIA_TYPE, Problem, Violation},
     registry::Registry,
     spec::OperationSpec,
@@ -42,7 +41,7 @@ pub(super) fn responses(
     for KnownError { sample, description } in known_errors(spec) {
         let status = format
             .and_then(|format| format.apply(&sample))
-            .map_or_else(|| sample.status(), |(status, _body)| status);
+            .map_or_else(|| sample.status(), |shaped| shaped.status);
         if listed.is_none() && entries.iter().all(|(known, _)| *known != status) {
             entries.push((status, Entry::default()));
         }
@@ -127,14 +126,19 @@ fn response(
         descriptions.push(format!("{}.", reason.unwrap_or("An error")));
     }
     let content = match format {
-        Some(format) => json!({ JSON_MEDIA_TYPE: { "schema": schemas.of(format.schema) } }),
+        Some(format) => {
+            let bodies = format.bodies.responses(status.unwrap_or(500));
+            Value::from(typed_answer::content(&bodies.iter().collect::<Vec<_>>(), schemas))
+        }
         None => {
             json!({ PROBLEM_MEDIA_TYPE: { "schema": schemas.of(SchemaGenerator::subschema_for::<Problem>) } })
         }
     };
     let mut response = Map::new();
     response.insert(String::from("description"), descriptions.join("\n\n").into());
-    response.insert(String::from("content"), content);
+    if content != json!({}) {
+        response.insert(String::from("content"), content);
+    }
     if status == Some(429) {
         response.insert(
             String::from("headers"),

@@ -116,7 +116,7 @@ fn own_headers(cases: &[&PossibleResponse], schemas: &mut Schemas) -> Map<String
 }
 
 /// Returns the Media Type Objects by media type.
-fn content(cases: &[&PossibleResponse], schemas: &mut Schemas) -> Map<String, Value> {
+pub(super) fn content(cases: &[&PossibleResponse], schemas: &mut Schemas) -> Map<String, Value> {
     let bytes = json!({ "type": "string", "format": "binary" });
     let mut content = Map::new();
     let mut json_schemas = Vec::new();

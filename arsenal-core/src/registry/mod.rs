@@ -121,6 +121,12 @@ impl Registry {
         Ok(Self { is_standalone: true, ..Self::from_specs(own)? })
     }
 
+    /// Creates the catalogue of a program without a cluster that has only routes of axum.
+    #[doc(hidden)]
+    pub fn without_operations() -> Self {
+        Self { is_standalone: true, ..Self::default() }
+    }
+
     /// Returns true if the program has no cluster.
     pub const fn is_standalone(&self) -> bool {
         self.is_standalone

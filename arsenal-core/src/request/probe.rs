@@ -89,6 +89,10 @@ impl<T, const HOLDS: bool> Asserted<HOLDS> for T {
 )]
 pub trait TypedAnswer<const IS_JSON: bool> {}
 
+#[expect(
+    clippy::same_name_method,
+    reason = "it hides the method that all other types get from a trait"
+)]
 impl<T> TypeProbe<Patch<T>> {
     /// Returns true for [`Patch::Keep`].
     pub const fn is_left_out(value: &Patch<T>) -> bool {

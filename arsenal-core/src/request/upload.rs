@@ -98,6 +98,10 @@ impl Upload {
     }
 
     /// Returns the number of bytes.
+    #[expect(
+        clippy::same_name_method,
+        reason = "only the rule `length` uses the method of the trait"
+    )]
     pub const fn length(&self) -> u64 {
         self.length
     }

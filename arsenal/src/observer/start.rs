@@ -10,10 +10,9 @@ use std::{
 
 use anyhow::anyhow;
 use arsenal_core::{
+    answer::IntoReply,
     error::{ErrorResponse, OperationError},
     openapi::DocumentHead,
-    schemars::JsonSchema,
-    serde::Serialize,
 };
 use arsenal_service::{Program, StartError, settings::Flags};
 use axum::Router;
@@ -76,7 +75,7 @@ impl Observer {
     }
 
     /// Gives all errors of the program's operations another shape and status, as [`Program::errors`](crate::Program::errors) does.
-    pub fn errors<Body: Serialize + JsonSchema>(
+    pub fn errors<Body: IntoReply>(
         self,
         shape: impl Fn(&OperationError) -> ErrorResponse<Body> + Send + Sync + 'static,
     ) -> Self {

@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     fn anonymous(address: &str) -> Principal {
-        Principal::nobody().from_address(address.parse().unwrap())
+        Principal::nobody().with_address(address.parse().unwrap())
     }
 
     /// Reserves single places until that is refused.

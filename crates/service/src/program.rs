@@ -3,12 +3,11 @@
 use std::{error::Error, process::ExitCode, sync::Arc};
 
 use arsenal_core::{
+    answer::IntoReply,
     decode::Parameters,
     error::{ErrorFormat, ErrorResponse, OperationError},
     hooks::Hooks,
     openapi::DocumentHead,
-    schemars::JsonSchema,
-    serde::Serialize,
     spec::Version,
     telemetry::MetricsSource,
 };
@@ -93,7 +92,7 @@ impl Program {
     /// The OpenAPI document shows both. To learn the statuses, it calls the function with a sample of each kind of error, so
     /// the function should depend on nothing but its argument. Clients that name `application/problem+json` in `Accept`
     /// still get problem documents, as `/docs`, commands and MCP do.
-    pub fn errors<Body: Serialize + JsonSchema>(
+    pub fn errors<Body: IntoReply>(
         self,
         shape: impl Fn(&OperationError) -> ErrorResponse<Body> + Send + Sync + 'static,
     ) -> Self {

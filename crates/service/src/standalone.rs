@@ -62,7 +62,7 @@ pub(crate) fn serve(
         ServiceConfig::load(settings, title.name).map(|config| (config, values))
     };
     let (config, values) = read_config()?;
-    let mut registry = registry(title, config.keeps_data)?;
+    let mut registry = registry(title, config.keeps_data, &planned)?;
     if !cfg!(feature = "cli") {
         registry = registry.without_commands();
     }
@@ -98,7 +98,10 @@ async fn run(
     let node = Arc::new(node(registry, equipment, services)?.with_metrics(server.metrics()));
 
     // The background work of the access rules lasts until these tasks are dropped.
-    let (sessions, _access_tasks) = guard::start(config, &tokens, &node)?;
+    let (mut sessions, _access_tasks) = guard::start(config, &tokens, &node)?;
+    if own_routes.has_routes() || node.registry.has_path("/") {
+        sessions = sessions.leading_to("docs/");
+    }
     // The node waits for no other node, so it is ready as soon as it answers.
     let readiness: Readiness = Arc::new(|| Ok(()));
     let mut other_routes = pages(&node)
@@ -141,7 +144,7 @@ async fn run(
 pub(crate) async fn router(title: Title, planned: Planned) -> Result<Router, StartError> {
     // These routes have no named tokens and no audit, and the program has no commands for its operations.
     let keeps_data = false;
-    let registry = registry(title, keeps_data)?.without_commands();
+    let registry = registry(title, keeps_data, &planned)?.without_commands();
     let Opened { equipment, routes: own_routes, tasks } =
         planned.open(|| folders::default_for(title.name)).await?;
     let node = Arc::new(node(registry, equipment, Services::default())?);
@@ -154,7 +157,15 @@ pub(crate) async fn router(title: Title, planned: Planned) -> Result<Router, Sta
 }
 
 /// Returns the operations of the program. If it keeps data, Arsenal adds the operations for tokens and the audit.
-fn registry(Title { name, version }: Title, keeps_data: bool) -> anyhow::Result<Registry> {
+fn registry(
+    Title { name, version }: Title,
+    keeps_data: bool,
+    planned: &Planned,
+) -> anyhow::Result<Registry> {
+    let has_operations = keeps_data || Registry::linked().any(|spec| !spec.is_built_in());
+    if !has_operations && planned.routes.has_routes() {
+        return Ok(Registry::without_operations().of_program(name, version));
+    }
     let registry = Registry::standalone_with(|spec| keeps_data && needs_data(spec));
     Ok(registry?.of_program(name, version))
 }

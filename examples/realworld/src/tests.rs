@@ -3,7 +3,7 @@
 use std::{fs, path::PathBuf};
 
 use arsenal::{
-    caller::{Credentials, Identity},
+    caller::{Credentials, Identity as _},
     prelude::*,
     testing::{self, TestNode},
 };

@@ -18,6 +18,7 @@ pub fn head() -> DocumentHead {
 
 /// An error, as the contract has it.
 #[derive(Serialize, JsonSchema)]
+#[expect(clippy::struct_field_names, reason = "the contract names the fields")]
 struct Fault {
     /// The kind of the error.
     fault: String,

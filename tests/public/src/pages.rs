@@ -39,8 +39,8 @@ async fn latest() -> Result<Redirect<307>> {
 #[derive(Answer)]
 #[answer(status = 302)]
 struct Echo {
-    #[answer(header)]
-    x_echo: String,
+    #[answer(header, name = "x-echo")]
+    header: String,
     #[answer(cookie, name = "theme")]
     cookie: Cookie,
     #[answer(body)]
@@ -51,7 +51,7 @@ struct Echo {
 #[operation(get, "/echo", name = "page.echo", access = public)]
 async fn echo(text: String) -> Result<Echo> {
     Ok(Echo {
-        x_echo: text.clone(),
+        header: text.clone(),
         cookie: Cookie::new(text.clone()),
         redirect: Redirect::to(text),
     })

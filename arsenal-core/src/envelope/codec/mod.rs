@@ -194,7 +194,7 @@ impl Envelope {
                 .with_identities(header.identities.into_iter().map(Identified::from).collect());
         }
         if let Some(address) = header.address {
-            principal = principal.from_address(address);
+            principal = principal.with_address(address);
         }
         Ok(Self {
             operation: header.operation,

@@ -107,10 +107,10 @@ fn only_the_address_of_a_caller_without_a_role_travels() {
     };
     for version in [1, 2] {
         let operator = Principal::new("token:ada", Role::Admin);
-        assert_eq!(sent(operator.clone().from_address(address), version), sent(operator, version));
-        let anonymous = sent(Principal::nobody().from_address(address), version);
+        assert_eq!(sent(operator.clone().with_address(address), version), sent(operator, version));
+        let anonymous = sent(Principal::nobody().with_address(address), version);
         let received = Envelope::decode(anonymous).unwrap().principal;
-        assert_eq!(received, Principal::nobody().from_address(address));
+        assert_eq!(received, Principal::nobody().with_address(address));
     }
 }
 

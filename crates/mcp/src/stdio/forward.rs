@@ -238,7 +238,7 @@ mod tests {
         let further =
             HeaderMap::from_iter([(AUTHORIZATION, HeaderValue::from_static("Token s3cret"))]);
         let forwarder = Forwarder::new(&settings, further).unwrap();
-        assert_eq!(Vec::from_iter(forwarder.headers.values()), ["Token s3cret"]);
+        assert_eq!(forwarder.headers.values().collect::<Vec<_>>(), ["Token s3cret"]);
         assert!(!format!("{forwarder:?}").contains("s3cret"));
     }
 

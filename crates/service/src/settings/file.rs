@@ -61,9 +61,9 @@ impl Layer {
             };
             let texts = match value.as_table() {
                 Some(clusters) if setting.key == CLUSTERS => Some(flatten("", clusters)),
-                _ if setting.takes_any_type => Some(match &value {
-                    Value::Array(items) => items.iter().map(as_text_of_program).collect(),
-                    single => vec![as_text_of_program(single)],
+                _ if setting.takes_any_type => Some(match value.as_array() {
+                    Some(items) => items.iter().map(as_text_of_program).collect(),
+                    None => vec![as_text_of_program(&value)],
                 }),
                 _ => as_texts(&value),
             };
@@ -113,10 +113,8 @@ fn as_texts(value: &Value) -> Option<Vec<String>> {
 
 /// Converts a value of a setting of the program to the text that it would have on the command line.
 fn as_text_of_program(value: &Value) -> String {
-    match as_json(value) {
-        serde_json::Value::String(text) => text,
-        other => other.to_string(),
-    }
+    let json = as_json(value);
+    json.as_str().map_or_else(|| json.to_string(), str::to_owned)
 }
 
 fn as_json(value: &Value) -> serde_json::Value {

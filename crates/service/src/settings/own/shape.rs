@@ -52,7 +52,6 @@ impl Shape {
     /// Converts a text. The error describes a valid value.
     pub(super) fn parse(self, text: &str) -> Result<Value, &'static str> {
         match self {
-            Self::Text => Ok(text.into()),
             Self::Boolean => boolean(text).map(Value::from).ok_or("true or false"),
             Self::Number => number(text).ok_or("a number"),
             Self::Duration => duration(text)
@@ -63,7 +62,7 @@ impl Shape {
                 serde_json::from_str(text).map_err(|_syntax| "valid JSON")
             }
             // An enum may also have variants without fields.
-            Self::Json => Ok(text.into()),
+            Self::Text | Self::Json => Ok(text.into()),
         }
     }
 
