@@ -59,6 +59,7 @@ fn callers_are_served_by_other_nodes() {
         runs_and_keys_belong_to_their_caller(node, round);
         files_come_and_go(node);
         agents_call_as_their_user(node);
+        outsiders_reach_no_closed_operation(node);
         let document = from_outside(node, "GET", "/openapi.json").send().ok(200);
         assert_eq!(document["components"]["securitySchemes"]["key"]["in"], "cookie");
         assert!(!document.to_string().contains("test.parcel"));
@@ -72,6 +73,36 @@ fn callers_are_served_by_other_nodes() {
     let booked = by("ada", a, "POST", "/hotel/b/bookings").json(&json!({ "people": 1 })).send();
     assert_eq!((booked.ok(201), booked.header("arsenal-mode")), (json!("ada on b, "), "simulated"));
     from_outside(a, "POST", "/hotel/b/bookings").send().problem(401, "unauthenticated");
+}
+
+/// Tries each closed operation of the registry, and each closed route of Arsenal.
+fn outsiders_reach_no_closed_operation(node: &Client) {
+    let document = node.read("/openapi.json").ok(200);
+    let mut closed = vec![
+        (String::from("GET"), String::from("/metrics")),
+        (String::from("GET"), String::from("/-/live")),
+        (String::from("POST"), String::from("/-/session/codes")),
+    ];
+    for (template, methods) in document["paths"].as_object().unwrap() {
+        let entries = methods.as_object().unwrap().iter();
+        for (method, entry) in entries.filter(|(_, entry)| entry["x-arsenal-audience"].is_null()) {
+            closed.push((method.to_uppercase(), template.replace(['{', '}'], "")));
+            let described =
+                tool(node, "call_operation", &json!({ "operation": entry["operationId"] }));
+            assert_eq!(described["status"], 404, "{method} {template}: {described}");
+        }
+    }
+    assert!(closed.len() > 100, "{closed:?}");
+    for (method, path) in closed {
+        for request in [
+            from_outside(node, &method, &path),
+            by("ada", node, &method, &path),
+            from_outside(node, &method, &path).header("cookie", "key=key-of-bob"),
+            from_outside(node, &method, &path).header("authorization", "Key guessed"),
+        ] {
+            assert_eq!(request.send().status, 401, "{method} {path}");
+        }
+    }
 }
 
 fn answers_and_errors_keep_their_parts(node: &Client, round: u8) {

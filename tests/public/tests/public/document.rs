@@ -45,7 +45,7 @@ fn the_document_follows_the_signatures() {
     );
     let schemes = document["components"]["securitySchemes"].as_object().unwrap();
     assert_eq!(
-        Vec::from_iter(schemes.keys()),
+        schemes.keys().collect::<Vec<_>>(),
         ["Basic", "OAuth2", "Token", "X-Api-Key", "session"]
     );
     assert_eq!(
@@ -79,5 +79,5 @@ fn the_document_follows_the_signatures() {
         &paths["/pictures"]["post"]["requestBody"]["content"]["multipart/form-data"]["schema"];
     assert_eq!(form["properties"]["pictures"]["items"]["format"], "binary");
     let download = paths["/pictures/{path}"]["get"]["responses"].as_object().unwrap();
-    assert_eq!(Vec::from_iter(download.keys()), ["200", "206", "304", "422", "default"]);
+    assert_eq!(download.keys().collect::<Vec<_>>(), ["200", "206", "304", "422", "default"]);
 }

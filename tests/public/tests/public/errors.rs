@@ -52,7 +52,10 @@ fn one_function_shapes_all_errors_of_the_program() {
     let document = gallery.request("GET /openapi.json").send().expect(200);
     let responses =
         document["paths"]["/albums/{album-id}"]["put"]["responses"].as_object().unwrap();
-    assert_eq!(Vec::from_iter(responses.keys()), ["200", "201", "400", "401", "409", "default"]);
+    assert_eq!(
+        responses.keys().collect::<Vec<_>>(),
+        ["200", "201", "400", "401", "409", "default"]
+    );
     assert_eq!(
         responses["400"]["content"]["application/json"]["schema"]["$ref"],
         "#/components/schemas/Fault"

@@ -15,6 +15,7 @@ mod commands;
 mod document;
 mod errors;
 mod in_process;
+mod matrix;
 mod other_origins;
 mod server;
 mod uploads;
