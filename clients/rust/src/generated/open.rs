@@ -1138,6 +1138,127 @@ pub struct NotJudged {
     pub what: String,
 }
 
+/// One run of a long operation.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct OperationRun {
+    /// The time from the start until now, or until the end; absent if the run is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub elapsed_ms: Option<u64>,
+    /// The reason why the run has failed or is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub error: Option<crate::Problem>,
+    /// The id, for `operation.inspect_run` and `operation.cancel_run`.
+    pub id: String,
+    /// The operation; absent if the run is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub operation: Option<String>,
+    /// The last report of the function.
+    pub progress: OperationRunProgress,
+    /// Says whether the function ran; absent until the run has ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ran: Option<Ran>,
+    /// The answer of the function, once it has returned one. A cancelled run may have one, too.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub result: Option<Value>,
+    /// The time of the start (RFC 3339); absent if the run is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub started_at: Option<String>,
+    /// The caller that started the run; absent if the run is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub started_by: Option<String>,
+    /// The state.
+    pub state: OperationRunState,
+}
+
+/// The progress of a run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct OperationRunProgress {
+    /// Number of parts of the work that are done.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub done: Option<u64>,
+    /// The current step, for people.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub step: Option<String>,
+    /// Number of all parts, if it is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub total: Option<u64>,
+}
+
+/// The state of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum OperationRunState {
+    /// The function runs.
+    Running,
+    /// The function was asked to stop, and still runs.
+    Cancelling,
+    /// The function has returned its result.
+    Succeeded,
+    /// The function has returned an error, has panicked or has reached its time limit.
+    Failed,
+    /// The function has stopped early, because it was asked to.
+    Cancelled,
+    /// The server that had the run has ended or does not answer, so the outcome is unknown.
+    Lost,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    OperationRunState { Running = "running", Cancelling = "cancelling", Succeeded =
+    "succeeded", Failed = "failed", Cancelled = "cancelled", Lost = "lost", }
+}
+
+/// Runs of long operations.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct OperationRuns {
+    /// The runs, the newest first, without their results and errors.
+    pub items: Vec<OperationRun>,
+    /// Number of all runs that match.
+    pub total: u64,
+    /// The servers that did not answer, so that their runs are missing.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub unanswered: Vec<String>,
+}
+
+/// The quorum verdict and the voters that it is based on. Problems of a cluster contain it as
+/// `cluster`.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Quorum {
+    /// All voters.
+    pub expected: Vec<String>,
+    /// The voters that answer.
+    pub live: Vec<String>,
+    /// The voters that do not answer.
+    pub missing: Vec<String>,
+    /// The time since which the verdict holds (RFC 3339).
+    pub since: String,
+    /// The verdict.
+    pub verdict: Verdict,
+}
+
+/// Says whether an operation ran.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Ran {
+    /// The operation ran.
+    Yes,
+    /// The operation did not run and will not.
+    No,
+    /// The operation may have run, or may still run.
+    Unknown,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    Ran { Yes = "yes", No = "no", Unknown = "unknown", }
+}
+
 /// Faults that the seed chooses, within the limits.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -1769,6 +1890,26 @@ texts! {
     Minority = "minority", Unstable = "unstable", SplitBrain = "split_brain", }
 }
 
+/// The location of a value in a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ViolationPlace {
+    /// A segment of the path.
+    Path,
+    /// The query.
+    Query,
+    /// A header.
+    Header,
+    /// The body.
+    Body,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    ViolationPlace { Path = "path", Query = "query", Header = "header", Body = "body", }
+}
+
 /// One thing that a handler or an operation waits for.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -1909,6 +2050,18 @@ successor!(NodeStatus);
 
 successor!(NotJudged);
 
+successor!(OperationRun);
+
+successor!(OperationRunProgress);
+
+successor!(OperationRunState);
+
+successor!(OperationRuns);
+
+successor!(Quorum);
+
+successor!(Ran);
+
 successor!(RandomFaults);
 
 successor!(RemedyAttempt);
@@ -1960,6 +2113,8 @@ successor!(TraceKind);
 successor!(Unit);
 
 successor!(Verdict);
+
+successor!(ViolationPlace);
 
 successor!(Wait);
 

@@ -5,8 +5,9 @@ use super::*;
 impl Client {
     /// Cancels a long operation, and waits until it has stopped.
     ///
-    /// The caller also needs the role of that operation. What the function has done by then stays
-    /// done. If the run ends by itself first, the answer is a conflict.
+    /// An operator also needs the role of that operation; a user of the program cancels only their
+    /// own runs. What the function has done by then stays done. If the run ends by itself first,
+    /// the answer is a conflict.
     ///
     /// `POST /api/v1/operations/runs/{id}/cancel`
     #[inline]
@@ -28,8 +29,9 @@ impl Client {
 
     /// Shows the progress of a long operation, and its result once it has one.
     ///
-    /// The caller needs the role of that operation. To follow a run, repeat the request with
-    /// `wait_ms` until its state is neither `running` nor `cancelling`.
+    /// An operator needs the role of that operation; a user of the program sees only their own
+    /// runs. To follow a run, repeat the request with `wait_ms` until its state is neither
+    /// `running` nor `cancelling`.
     ///
     /// `GET /api/v1/operations/runs/{id}`
     #[inline]
@@ -60,7 +62,8 @@ impl Client {
 
     /// Lists the long operations that run, and those that have ended in the last hour.
     ///
-    /// The list has only the runs of operations that the caller may start.
+    /// The list has only the runs of operations that the caller may start. A user of the program
+    /// sees only their own runs.
     ///
     /// `GET /api/v1/operations/runs`
     #[inline]
