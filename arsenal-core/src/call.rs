@@ -11,11 +11,14 @@ use serde_json::value::{RawValue, to_raw_value};
 use crate::{
     answer::{IntoReply, NodeAnswer, Reply},
     arguments::Arguments,
-    context::{NodeContext, Services},
+    context::{NodeContext, Services, missing_state},
     decode::{Typed, UnknownNames, decode, read_answer},
     error::{ErrorCases, InvalidInput, OperationError},
     name::NodeName,
-    spec::{ErrorCase, Parameter, Rehearsing},
+    spec::{
+        ErrorCase, Parameter, Rehearsing,
+        supplement::{ErrorFieldsFn, Supplement},
+    },
 };
 
 /// The types of one operation. Implemented by the marker type in the expansion.
@@ -182,11 +185,6 @@ impl<A: StateOf, R: States> States for (A, R) {
     }
 }
 
-#[cold]
-pub(crate) fn missing_state<T>() -> OperationError {
-    OperationError::internal().because(format!("the node has no state `{}`", type_name::<T>()))
-}
-
 /// Returns the type name of a state, for the registry.
 pub fn state_name<A: StateOf>() -> &'static str {
     type_name::<A::Value>()
@@ -236,5 +234,23 @@ impl<T, U: Serialize + JsonSchema, F: FnOnce(Vec<NodeAnswer<T>>) -> U> Gathering
     type Output = U;
     fn gather(self, answers: Vec<NodeAnswer<T>>) -> U {
         self(answers)
+    }
+}
+
+#[doc(hidden)]
+impl Supplement {
+    /// Returns the properties that follow from the types of an operation.
+    pub const fn of<O: Operation>() -> Self {
+        let error_fields: ErrorFieldsFn = <O::Error as ErrorCases>::fields_schema;
+        Self {
+            unknown_names: O::UNKNOWN_NAMES,
+            answer: if O::Answer::SHAPE.is_json() { None } else { Some(O::Answer::SHAPE) },
+            error_fields: if <O::Error as ErrorCases>::HAS_FIELDS {
+                Some(error_fields)
+            } else {
+                None
+            },
+            ..Self::DEFAULT
+        }
     }
 }

@@ -192,7 +192,7 @@ impl NodeContext {
     ///
     /// `internal` if the program has no state of this type.
     pub fn state<T: Send + Sync + 'static>(&self) -> Result<&T, OperationError> {
-        self.service().ok_or_else(crate::call::missing_state::<T>)
+        self.service().ok_or_else(missing_state::<T>)
     }
 
     /// Returns the IP address of the client, if it is known. Behind a proxy, it is the client's only with `--http-trust`.
@@ -417,4 +417,10 @@ impl fmt::Debug for Services {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.debug_struct("Services").field("count", &self.0.len()).finish()
     }
+}
+
+#[cold]
+pub(crate) fn missing_state<T>() -> OperationError {
+    OperationError::internal()
+        .because(format!("the node has no state `{}`", std::any::type_name::<T>()))
 }

@@ -1,7 +1,5 @@
 //! The effect of an operation, for surfaces that warn people or ask them before it runs.
 
-use crate::spec::OperationSpec;
-
 /// The effect that an operation may have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Effect {
@@ -40,21 +38,12 @@ impl Effect {
     }
 }
 
-impl OperationSpec {
-    /// Returns the effect that the key `effect` declares, or else that of the method and the role.
-    pub fn effect(&self) -> Effect {
-        self.supplement()
-            .effect
-            .unwrap_or_else(|| Effect::of(self.method.as_str(), self.access.as_str()))
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::{
         samples::operation,
-        spec::{Access, Method},
+        spec::{Access, Method, OperationSpec},
     };
 
     #[test]

@@ -15,5 +15,8 @@ pub const VALUES: &str = "x-arsenal-values";
 /// Marks the schema of a secret, with the value `true`.
 pub const SECRET: &str = "x-arsenal-secret";
 
+/// Marks the schema of an uploaded file, with the value `true`.
+pub(crate) const UPLOAD_KEYWORD: &str = "x-arsenal-upload";
+
 /// The text that is shown in place of a secret.
 pub const HIDDEN: &str = "***";

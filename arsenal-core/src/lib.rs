@@ -58,9 +58,11 @@ mod hiding;
 pub mod hooks;
 #[cfg(feature = "routes")]
 pub mod http;
+mod identified;
 mod invoke;
 #[doc(hidden)]
 pub mod lean;
+mod lenient_base64;
 pub mod limits;
 #[cfg(feature = "local")]
 #[doc(hidden)]
@@ -110,8 +112,6 @@ pub mod sizes;
 pub mod spec;
 pub mod streaming;
 mod streams;
-#[doc(hidden)]
-pub mod supplement;
 pub mod target;
 pub mod telemetry;
 pub mod testing;
@@ -120,6 +120,7 @@ pub mod time_text;
 mod typed_call;
 #[doc(hidden)]
 pub mod unattended;
+mod unknown_names;
 pub mod versions;
 
 #[doc(hidden)]

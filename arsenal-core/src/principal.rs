@@ -12,9 +12,9 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::credential::{Grant, TokenRole};
 use crate::{
-    caller::Identified,
     clock::wall_clock,
     credential::{Credential, Origin, Revocation, Surface, passed},
+    identified::Identified,
 };
 
 /// A caller whose credentials were checked where the request entered. Sent along with the

@@ -28,8 +28,8 @@ pub use crate::{
         Text, TextError, Texts, Typed, UnknownNames, Unwrapping, Unwritten, Whole, WritingAdapter,
         assert_names_differ, count, decode, decode_for, default_value, deserialize,
         deserialize_newtype, example_value, filled, inspect, is_optional, is_optional_raw,
-        marked_secret, newtype_schema, object_schema, parameter_schema, raw_schema,
-        require_one_spelling, table, with_format,
+        newtype_schema, object_schema, parameter_schema, raw_schema, require_one_spelling, table,
+        with_format,
     },
     effect::Effect,
     error::{
@@ -38,6 +38,7 @@ pub use crate::{
     },
     follow::FollowedStream,
     nearest::meant,
+    openapi::marked_secret,
     operation_name::{NameBuffer, tag_of_module},
     pattern::Pattern,
     request::{
@@ -49,9 +50,9 @@ pub use crate::{
         Access, Answers, Date, ErrorCase, Limits, Location, Method, Number, OperationSpec,
         Parameter, Partition, Rate, Registration, Rehearsing, Require, Rule, Source,
         StateRequirement, Target, Version, Versions, WithoutCluster,
+        supplement::{Audience, BodyFormats, OpenApiEntry, RateScope, Supplement},
     },
     streaming::{streaming, streaming_at_once},
-    supplement::{Audience, BodyFormats, OpenApiEntry, RateScope, Supplement},
     typed_call::{ByNode, CallArguments, GatheredAs, gathers_into},
 };
 

@@ -1,11 +1,9 @@
-//! Reads the times in queries, as people and their tools write them.
+//! Reads times as people and their tools write them.
 //!
 //! Only spellings with a single meaning are accepted. A date such as `01/02/2026` is refused, because it
 //! means January in some countries and February in others.
 
 use std::{ops::Range, time::UNIX_EPOCH};
-
-use crate::error::{OperationError, Violation, ViolationPlace};
 
 /// The numbers that are read as Unix time in seconds: the years 2001 to 2128, which all have ten digits.
 /// A thousand times these numbers are read as milliseconds. Any other number is probably something else.
@@ -14,31 +12,17 @@ const UNIX_SECONDS: Range<i64> = 1_000_000_000..5_000_000_000;
 /// The names that stand for the offset zero.
 const UTC_NAMES: [&str; 3] = ["Z", "UTC", "GMT"];
 
-/// Reads a time in a query, in milliseconds since 1970.
+/// Reads a time, in milliseconds since 1970; `None` if the text is no time.
 ///
 /// The text is RFC 3339, Unix time in seconds or milliseconds, or a date with an optional time of day and
 /// an optional offset, such as `2026-11-24 09:00 +0100`. Without an offset, the time is in UTC. Without a
 /// time of day, it is the beginning of the day.
-///
-/// # Errors
-///
-/// `invalid_input` with the name of the parameter.
-pub fn read_time(name: &'static str, text: &str) -> Result<i64, OperationError> {
-    parse_time(text).ok_or_else(|| {
-        let message = format!(
-            "must be a time, such as 2026-11-24T09:00:00Z or 2026-11-24T10:00:00+01:00, not `{text:.64}`"
-        );
-        OperationError::invalid_input([Violation::of(ViolationPlace::Query, name, message)])
-    })
-}
-
-/// Returns the time that [`read_time`] reads; `None` if the text is no time.
 pub fn parse_time(text: &str) -> Option<i64> {
     let text = text.trim();
     unix_time_ms(text).or_else(|| CalendarTime::parse(text)?.epoch_ms())
 }
 
-/// Returns true if a text is a time without an offset, which [`read_time`] takes to be in UTC.
+/// Returns true if a text is a time without an offset, which [`parse_time`] takes to be in UTC.
 pub fn lacks_offset(text: &str) -> bool {
     let time = CalendarTime::parse(text.trim());
     time.is_some_and(|time| time.offset_minutes.is_none() && time.epoch_ms().is_some())

@@ -16,7 +16,7 @@ use crate::error::OperationError;
     label = "not an answer type",
     note = "an answer type implements `serde::Serialize` and `schemars::JsonSchema`",
     note = "for statuses, headers, cookies and files, it derives `Answer`, or is a type of `arsenal::answer` such as `Redirect`",
-    note = "the responses of axum are no answers, and JSON needs no wrapper"
+    note = "the responses of web frameworks are no answers, and JSON needs no wrapper"
 )]
 pub trait IntoReply: Sized + Send + 'static {
     /// The responses that a value may become.

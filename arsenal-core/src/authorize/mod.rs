@@ -17,8 +17,7 @@ use crate::{
     described::DescribedOperation,
     error::{Code, OperationError},
     principal::{Principal, Role, TokenRole},
-    spec::{Access, OperationSpec},
-    supplement::Audience,
+    spec::{Access, OperationSpec, supplement::Audience},
 };
 
 /// Refuses a caller whose role or scopes are too narrow: `unauthenticated` if the caller sent no valid credentials,

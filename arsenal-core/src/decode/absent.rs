@@ -5,7 +5,7 @@ use std::fmt;
 
 use serde::de::{DeserializeOwned, Deserializer, Error, Visitor};
 
-use crate::request::PATCH_NAME;
+use super::patch::PATCH_NAME;
 
 /// Returns the value that the type has for a missing argument, if any. The type itself is queried,
 /// so that aliases and newtypes of `Option` need no special case.

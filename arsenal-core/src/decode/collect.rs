@@ -6,12 +6,12 @@ use super::{
     object::Fields,
     report::{Report, Subject},
     request::TextSources,
-    unknown::Scope,
 };
 use crate::{
     arguments::Arguments,
     error::InvalidInput,
     spec::{Location, Parameter},
+    unknown_names::Scope,
 };
 
 /// Fills all slots, or returns all violations.

@@ -8,9 +8,9 @@ use std::{cmp::Ordering, fmt::Display, ops::Mul};
 
 use super::{
     inspect::Probe,
+    patch::Patch,
     rules::{Numeric, RangeValue},
 };
-use crate::request::Patch;
 
 /// First choice: the type knows its number.
 pub trait ByRangeValue<T> {

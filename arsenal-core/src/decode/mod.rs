@@ -26,6 +26,7 @@ mod moments;
 mod newtype;
 mod object;
 mod parameters;
+pub(crate) mod patch;
 mod piecewise;
 mod pointer;
 mod query;
@@ -37,9 +38,11 @@ mod secret;
 mod slots;
 mod spelling;
 mod text;
-mod unknown;
 mod wording;
 
+pub use crate::unknown_names::UnknownNames;
+#[doc(hidden)]
+pub use crate::unknown_names::read_answer;
 #[doc(hidden)]
 pub use adapted::{Adapted, Adapter, Unwrapping, WritingAdapter};
 #[doc(hidden)]
@@ -73,7 +76,6 @@ pub use parameters::Parameters;
 #[doc(hidden)]
 pub use parameters::{FlatSlots, Flattened, deserialize, inspect, object_schema};
 pub(crate) use query::{is_name, pairs};
-pub(crate) use raw::BASE64;
 #[doc(hidden)]
 pub use raw::{Raw, RawBody, RawOf, is_optional_raw, raw_schema};
 #[doc(hidden)]
@@ -81,7 +83,7 @@ pub use report::Report;
 pub use report::Subject;
 pub use rules::{LengthValue, Numeric, PatternValue, RangeValue};
 #[doc(hidden)]
-pub use secret::{HeldSecret, marked_secret, without_value};
+pub use secret::{HeldSecret, without_value};
 #[doc(hidden)]
 pub use slots::{
     Checked, Field, Held, InRange, Matching, OfLength, Place, Slot, Test, Text, Whole,
@@ -90,9 +92,6 @@ pub use slots::{
 pub use spelling::{AlsoWritten, HasOneSpelling, OnlyRead, Unwritten, require_one_spelling};
 #[doc(hidden)]
 pub use text::{TextError, Texts};
-pub use unknown::UnknownNames;
-#[doc(hidden)]
-pub use unknown::read_answer;
 
 use crate::{arguments::Arguments, error::InvalidInput, spec::Parameter};
 

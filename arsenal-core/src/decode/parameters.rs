@@ -14,9 +14,8 @@ use super::{
     object::{self, Fields, FieldsOf},
     report::{Report, Subject},
     slots::{Field, Place},
-    unknown,
 };
-use crate::{openapi, spec::Parameter};
+use crate::{openapi, spec::Parameter, unknown_names};
 
 /// A struct whose fields are parameters, with the same rules as arguments. Derive this trait; do
 /// not implement it by hand.
@@ -107,7 +106,11 @@ pub fn inspect<T: Parameters>(json: &RawValue, inspection: &mut Inspection) {
 }
 
 fn fields_of<T: Parameters>() -> Fields<'static> {
-    Fields { parameters: T::PARAMETERS, of: FieldsOf::Everything, unknown: unknown::current() }
+    Fields {
+        parameters: T::PARAMETERS,
+        of: FieldsOf::Everything,
+        unknown: unknown_names::current(),
+    }
 }
 
 #[cfg(test)]
@@ -115,7 +118,7 @@ mod tests {
     use super::*;
     use crate::{
         Parameters,
-        decode::{UnknownNames, unknown::Scope},
+        unknown_names::{Scope, UnknownNames},
     };
 
     #[derive(Debug, PartialEq, serde::Serialize, Parameters)]

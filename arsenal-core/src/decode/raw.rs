@@ -2,10 +2,7 @@
 
 use std::{any::type_name, fmt, marker::PhantomData};
 
-use base64::{
-    Engine as _, alphabet,
-    engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig},
-};
+use base64::Engine as _;
 use bytes::Bytes;
 use schemars::{Schema, SchemaGenerator, json_schema};
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, Visitor};
@@ -15,13 +12,7 @@ use super::{
     slots::{GIVEN_TWICE, Slot},
     text::{TextError, Texts},
 };
-use crate::spec::Parameter;
-
-/// The encoding of bytes in JSON. Senders may omit the padding.
-pub(crate) const BASE64: GeneralPurpose = GeneralPurpose::new(
-    &alphabet::STANDARD,
-    GeneralPurposeConfig::new().with_decode_padding_mode(DecodePaddingMode::Indifferent),
-);
+use crate::{lenient_base64::BASE64, spec::Parameter};
 
 /// A type that can hold an unmodified request body.
 #[diagnostic::on_unimplemented(

@@ -4,7 +4,6 @@
 
 use std::fmt;
 
-use schemars::{Schema, transform::Transform as _};
 use serde::de::{DeserializeOwned, Error, MapAccess};
 use serde_json::Value;
 
@@ -16,8 +15,8 @@ use super::{
     text::{TextError, Texts},
 };
 use crate::{
-    openapi::{SECRET_BY_TYPE, read_schema},
-    secret::{HIDDEN, Secret, Secrets},
+    openapi::read_schema,
+    secret::{HIDDEN, Secrets},
     spec::Parameter,
 };
 
@@ -92,13 +91,6 @@ pub fn without_value(message: &str) -> String {
         _ if message.starts_with("lacks the field ") || message == IS_HIDDEN => message.to_owned(),
         _ => String::from("is not valid; the reason could show a secret"),
     }
-}
-
-/// Returns a schema with the mark of a secret.
-pub fn marked_secret(mut schema: Schema) -> Schema {
-    Secret.transform(&mut schema);
-    schema.remove(SECRET_BY_TYPE);
-    schema
 }
 
 /// Returns true if the value of a parameter may contain a secret: its schema marks a secret, or allows any

@@ -8,10 +8,10 @@ use serde_json::{Map, Value};
 
 use crate::{
     address::address,
-    decode::BASE64,
     error::{OperationError, Violation},
+    extensions::UPLOAD_KEYWORD,
+    lenient_base64::BASE64,
     media_types::{BYTES_MEDIA_TYPE, FORM_MEDIA_TYPE, MULTIPART_MEDIA_TYPE},
-    request::UPLOAD_KEYWORD,
     schema::SchemaView,
 };
 

@@ -7,9 +7,9 @@ use http::{
 use serde_json::Value;
 
 use crate::{
-    caller::{Scheme, SchemeKind},
     cookies,
     principal::Principal,
+    spec::caller::{Scheme, SchemeKind},
 };
 
 /// The beginning of each token that Arsenal creates.

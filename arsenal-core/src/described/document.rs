@@ -10,8 +10,7 @@ use crate::{
     effect::Effect,
     lean::SharedSort as _,
     name::NodeName,
-    spec::{Access, Method},
-    supplement::Audience,
+    spec::{Access, Method, supplement::Audience},
 };
 
 /// The tags of the built-in operations of Arsenal 0.1. Its documents do not mark the operations of the program, so only

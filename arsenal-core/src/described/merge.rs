@@ -13,7 +13,7 @@ use super::{
 };
 use crate::{
     schema::{Reference, redirect_references},
-    supplement::Audience,
+    spec::supplement::Audience,
 };
 
 /// Adds operations to a document, with their tags and the components that they use. Linked operations are skipped.

@@ -34,8 +34,7 @@ use crate::{
     effect::Effect,
     name::NodeName,
     path_template::{self, Segment},
-    spec::{Access, Location, Method, OperationSpec, Parameter},
-    supplement::Audience,
+    spec::{Access, Location, Method, OperationSpec, Parameter, supplement::Audience},
     telemetry::audit::changes,
 };
 

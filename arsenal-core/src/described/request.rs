@@ -18,8 +18,8 @@ use crate::{
     answer::JSON_MEDIA_TYPE,
     cookies,
     error::{ACCEPT_PROBLEMS, Code, OperationError, Violation},
+    extensions::UPLOAD_KEYWORD,
     path_template,
-    request::UPLOAD_KEYWORD,
     schema::SchemaView,
     spec::Location,
 };

@@ -6,8 +6,9 @@ use serde_json::{Map, Value, json};
 use super::{Components, Definition, DescribedOperation, components::ComponentPath};
 use crate::{
     answer::{EVENTS_MEDIA_TYPE, JSON_MEDIA_TYPE},
+    extensions::UPLOAD_KEYWORD,
     openapi::{self, FIELDS_DESCRIPTION},
-    request::{UPLOAD_KEYWORD, Upload},
+    request::Upload,
     schema::{SchemaNode, redirect_references},
     spec::Location,
 };

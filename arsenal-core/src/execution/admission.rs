@@ -21,8 +21,7 @@ use crate::{
     error::{Code, OperationError},
     locks::IgnorePoison as _,
     principal::Principal,
-    spec::{OperationSpec, Rate},
-    supplement::RateScope,
+    spec::{OperationSpec, Rate, supplement::RateScope},
 };
 
 /// A permit for one concurrent run, released when dropped. Work that continues after the function

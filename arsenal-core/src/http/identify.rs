@@ -13,18 +13,21 @@ use tokio::time::{Instant, timeout_at};
 
 use super::{cross_site::is_from_foreign_page, problem, respond::set_challenges};
 use crate::{
-    caller::{CallerKind, Credentials, Identified, Scheme, SchemeKind},
     context::{Invocation, NodeContext, NodeParts},
     described::is_json_web_token,
     effect::Effect,
     error::{Code, OperationError},
     execution::{check_rate, count_attempt, panic_text},
+    identified::Identified,
     limits::TIMEOUT_DEFAULT,
     principal::{Principal, Role},
     registry::Registry,
     request_id::RequestId,
-    spec::OperationSpec,
-    supplement::{Audience, RateScope},
+    spec::{
+        OperationSpec,
+        caller::{CallerKind, Credentials, Scheme, SchemeKind},
+        supplement::{Audience, RateScope},
+    },
 };
 
 /// Returns the caller of an operation: the holder of the program's credentials in the request, or else the caller of the
@@ -160,9 +163,13 @@ impl Search<'_> {
         kinds: &[CallerKind],
     ) -> Result<Vec<Identified>, OperationError> {
         let Self { context, head, .. } = self;
+        let is_sent = |scheme: &&Scheme| !matches!(scheme.read(&head.headers), Ok(None));
         let mut guards = Vec::new();
+        let mut may_be_guess = false;
         for kind in kinds {
-            if kind.schemes.iter().any(|scheme| !matches!(scheme.read(&head.headers), Ok(None))) {
+            let mut sent = kind.schemes.iter().filter(is_sent).peekable();
+            if sent.peek().is_some() {
+                may_be_guess |= sent.any(|scheme| !self.is_operators(scheme));
                 let of_kind = guards_against_guessing(context.registry(), kind);
                 // The credentials are checked as long as any operation would check them.
                 let verdicts = of_kind.iter().map(|spec| check_rate(spec, context));
@@ -170,11 +177,15 @@ impl Search<'_> {
                 guards.extend(of_kind);
             }
         }
-        self.identities(kinds).await.inspect_err(|_wrong| {
+        let identified = self.identities(kinds).await;
+        // A wrong cookie is no error, but its sender still learns that it is wrong.
+        let is_wrong = identified.as_ref().map_or(true, |found| found.is_empty() && may_be_guess);
+        if is_wrong {
             for spec in guards {
                 count_attempt(spec, context);
             }
-        })
+        }
+        identified
     }
 
     /// Returns an identity for each kind that accepts credentials of the request. Fails only if there are credentials, and

@@ -19,8 +19,7 @@ use crate::{
     error::OperationError,
     path_template,
     principal::{Principal, Role},
-    spec::OperationSpec,
-    supplement::Audience,
+    spec::{OperationSpec, supplement::Audience},
 };
 
 /// The routes of all operations of a node, each with those who may call it.

@@ -24,8 +24,10 @@ use crate::{
     error::OperationError,
     principal::Principal,
     request::Uploads,
-    spec::{OperationSpec, Parameter},
-    supplement::BodyFormats,
+    spec::{
+        OperationSpec, Parameter,
+        supplement::{Audience, BodyFormats},
+    },
 };
 
 /// The results of these steps.
@@ -35,7 +37,7 @@ pub(super) struct Prepared {
     /// The files of the body.
     pub(super) uploads: Uploads,
     conditions: Conditions,
-    /// True if the answer is meant for one caller.
+    /// True if other callers may get another answer, or none.
     is_private: bool,
 }
 
@@ -88,8 +90,9 @@ pub(super) async fn answer(
         Err(error) => (Err(error), Uploads::default()),
     };
     let conditions = Conditions::of(&head.method, &head.headers);
-    let prepared =
-        Prepared { body, uploads, conditions, is_private: context.principal().is_identified() };
+    let is_private =
+        route.supplement.audience != Audience::Public || route.supplement.caller.is_some();
+    let prepared = Prepared { body, uploads, conditions, is_private };
     pick_cookies(route.spec, &mut head.headers);
     let request = Request::from_parts(head, Body::empty());
     in_steps(route, context, request, responder, Some(Box::new(prepared))).await

@@ -13,7 +13,6 @@ use http::{
 use super::{accept, events};
 use crate::{
     answer::{ByteStream, DRY_RUN_MEDIA_TYPE, HttpReply, JSON_MEDIA_TYPE, Payload, Reply},
-    caller::{Scheme, SchemeKind},
     context::NodeParts,
     digits::with_decimal,
     dispatch::Answered,
@@ -21,7 +20,10 @@ use crate::{
     headers,
     registry::Registry,
     request_id::RequestId,
-    spec::OperationSpec,
+    spec::{
+        OperationSpec,
+        caller::{Scheme, SchemeKind},
+    },
 };
 
 /// The state that all routes of a node share.

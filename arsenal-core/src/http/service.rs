@@ -38,8 +38,7 @@ use crate::{
     error::{OperationError, ViolationPlace},
     headers,
     principal::Principal,
-    spec::{Location, Method, OperationSpec, Versions},
-    supplement::Supplement,
+    spec::{Location, Method, OperationSpec, Versions, supplement::Supplement},
     telemetry::{
         self, TraceContext,
         audit::{Given, Record, is_change, is_denial},

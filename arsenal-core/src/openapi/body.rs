@@ -8,8 +8,8 @@ use super::{
     schemas::{IS_ENFORCED, Schemas, has_rules},
 };
 use crate::{
+    extensions::UPLOAD_KEYWORD,
     media_types::{BYTES_MEDIA_TYPE, MULTIPART_MEDIA_TYPE},
-    request::UPLOAD_KEYWORD,
     spec::{Location, OperationSpec, Parameter, Rule},
 };
 

@@ -21,6 +21,7 @@ mod problems;
 mod referenced;
 mod references;
 mod schemas;
+mod secret;
 mod security;
 mod shared;
 mod standalone;
@@ -45,6 +46,9 @@ pub use head::DocumentHead;
 pub(crate) use head::finish;
 pub(crate) use parameter::newtype;
 pub(crate) use schemas::{Contract, INVALID_PATTERN, IS_ENFORCED, SECRET_BY_TYPE, Schemas};
+pub(crate) use secret::mark_secret;
+#[doc(hidden)]
+pub use secret::marked_secret;
 #[doc(hidden)]
 pub use security::security_schemes;
 pub use standalone::{input_schema, output_schema, parameters_schema, read_schema, written_schema};

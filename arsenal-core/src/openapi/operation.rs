@@ -7,13 +7,15 @@ use super::{
     typed_answer,
 };
 use crate::{
-    decode::UnknownNames,
     duration::milliseconds,
     headers::shown,
     path_template,
     registry::Registry,
-    spec::{Answers, Limits, Location, OperationSpec, Parameter, Rate, Target, Versions},
-    supplement::RateScope,
+    spec::{
+        Answers, Limits, Location, OperationSpec, Parameter, Rate, Target, Versions,
+        supplement::RateScope,
+    },
+    unknown_names::UnknownNames,
 };
 
 /// Returns the operation object. Properties that nodes need, but OpenAPI does not define, are `x-`

@@ -6,9 +6,9 @@ use serde_json::{Map, Value, json};
 use super::{
     CHECKS_ITSELF, VALUES,
     schemas::{INVALID_PATTERN, SECRET_BY_TYPE, Schemas, has_rules, keywords},
+    secret::marked_secret,
 };
 use crate::{
-    decode::marked_secret,
     lean::CollectInserting as _,
     path_template::{self, Segment},
     schema::SchemaNode,

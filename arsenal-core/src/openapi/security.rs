@@ -4,10 +4,12 @@ use serde_json::{Map, Value, json};
 
 use super::frame::BEARER;
 use crate::{
-    caller::{Flow, FlowKind, Scheme, SchemeKind},
     registry::Registry,
-    spec::{Access, OperationSpec},
-    supplement::Audience,
+    spec::{
+        Access, OperationSpec,
+        caller::{Flow, FlowKind, Scheme, SchemeKind},
+        supplement::Audience,
+    },
 };
 
 /// Returns the Security Scheme Objects by name.

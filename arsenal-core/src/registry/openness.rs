@@ -4,12 +4,14 @@ use std::sync::Arc;
 
 use super::{Registry, error::whence};
 use crate::{
-    caller::{CallerKind, Scheme, SchemeKind},
     context::Services,
     error::ErrorFormat,
     openapi::DocumentHead,
-    spec::OperationSpec,
-    supplement::Audience,
+    spec::{
+        OperationSpec,
+        caller::{CallerKind, Scheme, SchemeKind},
+        supplement::Audience,
+    },
 };
 
 /// The facts about all open operations. They stay the same in each excerpt of a catalogue.

@@ -1,14 +1,13 @@
 //! Arguments that are more than a plain value: partial updates, uploaded files, and values that are created for each
 //! request.
 
-mod patch;
 mod per_request;
 mod probe;
 mod spool;
 mod upload;
 
-pub(crate) use self::{patch::PATCH_NAME, spool::SpooledFile, upload::UPLOAD_KEYWORD};
-pub use self::{patch::Patch, per_request::PerRequest, upload::Upload};
+pub(crate) use self::spool::SpooledFile;
+pub use self::{per_request::PerRequest, upload::Upload};
 #[doc(hidden)]
 pub use self::{
     per_request::{
@@ -20,3 +19,4 @@ pub use self::{
 };
 #[cfg(feature = "routes")]
 pub(crate) use self::{spool::Spool, upload::Uploads};
+pub use crate::decode::patch::Patch;

@@ -21,12 +21,10 @@ use tokio::task::spawn_blocking;
 
 use super::SpooledFile;
 use crate::{
-    decode::{BASE64, LengthValue},
-    extensions::CHECKS_ITSELF,
+    decode::LengthValue,
+    extensions::{CHECKS_ITSELF, UPLOAD_KEYWORD},
+    lenient_base64::BASE64,
 };
-
-/// The keyword that marks the schema of an [`Upload`].
-pub(crate) const UPLOAD_KEYWORD: &str = "x-arsenal-upload";
 
 /// The longest name that common file systems allow, in bytes.
 const NAME_BYTES_MAX: usize = 255;

@@ -6,7 +6,6 @@
 mod arguments;
 
 use schemars::{Schema, transform::Transform};
-use serde_json::Value;
 
 #[doc(hidden)]
 pub use arguments::NestedSecrets;
@@ -15,7 +14,7 @@ pub use arguments::arguments_without_secrets;
 pub use crate::extensions::{HIDDEN, SECRET};
 #[doc(hidden)]
 pub use crate::hiding::Secrets;
-use crate::principal::Principal;
+use crate::{openapi::mark_secret, principal::Principal};
 
 /// Marks a field of a state or of a reply as secret: `#[schemars(transform = Secret)]`. A parameter has
 /// `#[param(secret)]` instead.
@@ -24,21 +23,7 @@ pub struct Secret;
 
 impl Transform for Secret {
     fn transform(&mut self, schema: &mut Schema) {
-        let keywords = schema.ensure_object();
-        // The type of an optional text is a list: `["string", "null"]`.
-        let is_text = match keywords.get("type") {
-            Some(Value::Array(kinds)) => kinds.iter().any(|kind| kind == "string"),
-            Some(kind) => kind == "string",
-            None => false,
-        };
-        if is_text {
-            keywords.entry("format").or_insert_with(|| "password".into());
-        }
-        // A default, as from `#[serde(default)]`, or an example could show the secret in the document.
-        keywords.remove("default");
-        keywords.remove("examples");
-        keywords.insert(String::from("writeOnly"), Value::Bool(true));
-        keywords.insert(SECRET.to_owned(), Value::Bool(true));
+        mark_secret(schema);
     }
 }
 

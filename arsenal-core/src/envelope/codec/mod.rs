@@ -21,8 +21,8 @@ use super::{Envelope, READS_UP_TO, WIRE_VERSION, binary};
 use crate::{
     answer::{Reply, WholeReply},
     arguments::{HttpArguments, OwnedArguments},
-    caller::{Identified, SentIdentity},
     error::{OperationError, SentProblem},
+    identified::{Identified, SentIdentity},
     membership::Mode,
     principal::{Principal, Role},
     request_id::RequestId,

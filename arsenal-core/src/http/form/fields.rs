@@ -10,8 +10,8 @@ use serde_json::{Number, Value};
 
 use crate::{
     error::{Code, OperationError, Violation},
+    extensions::UPLOAD_KEYWORD,
     limits::FORM_FIELDS_MAX,
-    request::UPLOAD_KEYWORD,
     schema::SchemaView,
 };
 

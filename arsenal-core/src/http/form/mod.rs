@@ -10,7 +10,10 @@ mod multipart;
 
 use axum::body::{Body, HttpBody as _};
 use bytes::Bytes;
-use http::{HeaderMap, header::CONTENT_TYPE};
+use http::{
+    HeaderMap,
+    header::{CONTENT_RANGE, CONTENT_TYPE},
+};
 use serde_json::Value;
 use tokio::{sync::SemaphorePermit, time::Instant};
 
@@ -26,8 +29,7 @@ use crate::{
     openapi::input_schema,
     request::{Spool, Upload, Uploads},
     schema::SchemaView,
-    spec::{Location, OperationSpec},
-    supplement::BodyFormats,
+    spec::{Location, OperationSpec, supplement::BodyFormats},
 };
 
 /// A body as the decoder reads it.
@@ -99,6 +101,7 @@ impl BodyReader {
         let converted = async {
             incoming.check_length()?;
             body::check_coding(headers)?;
+            check_whole(headers)?;
             let _permit = self.admit(context)?;
             #[cfg(feature = "multipart")]
             if !self.formats.upload {
@@ -170,6 +173,16 @@ impl BodyReader {
         let bytes_max = self.spec.limits.body_bytes_max;
         if self.formats.has_uploads() { bytes_max.min(BODY_BYTES_MAX) } else { bytes_max }
     }
+}
+
+/// Refuses a part of a file, which the operation would take for the whole (RFC 9110, section 14.5).
+fn check_whole(headers: &HeaderMap) -> Result<(), OperationError> {
+    if !headers.contains_key(CONTENT_RANGE) {
+        return Ok(());
+    }
+    let error =
+        OperationError::new(Code::Malformed, "an upload cannot be resumed or sent in parts");
+    Err(error.suggest("send the whole file, without `Content-Range`"))
 }
 
 /// Returns the error for a file that cannot be written.

@@ -3,7 +3,10 @@
 use std::iter;
 
 use arsenal_core::{
-    caller, cookies, openapi::security_schemes, registry::Registry, spec::OperationSpec, supplement,
+    caller, cookies,
+    openapi::security_schemes,
+    registry::Registry,
+    spec::{OperationSpec, supplement},
 };
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use serde::{Deserialize, Serialize};

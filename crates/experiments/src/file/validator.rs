@@ -13,8 +13,7 @@ use arsenal_core::{
     lean::{CollectInserting as _, from_json},
     name::NodeName,
     registry::Registry,
-    spec::{Access, OperationSpec},
-    supplement::Audience,
+    spec::{Access, OperationSpec, supplement::Audience},
 };
 use arsenal_node::{
     findings::{DetectorRegistration, FindingCode},

@@ -26,7 +26,7 @@ use arsenal_core::{
     membership::{CallError, NodeStatus},
     name::NodeName,
     principal::Principal,
-    supplement::Audience,
+    spec::supplement::Audience,
 };
 use axum::{Router, body::Body, extract::Request, response::Response};
 use bytes::Bytes;

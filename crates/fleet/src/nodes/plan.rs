@@ -14,7 +14,7 @@ use arsenal_core::{
     path_template,
     principal::Principal,
     registry::{DASHBOARD_PATH, OWN_PATHS, Registry},
-    supplement::Audience,
+    spec::supplement::Audience,
 };
 use http::Request;
 use tokio::sync::OnceCell;

@@ -3,7 +3,7 @@
 use arsenal_core::{
     described::{CredentialPlace, DescribedOperation, DescribedScheme},
     principal::Principal,
-    supplement::Audience,
+    spec::supplement::Audience,
 };
 
 use crate::catalogue::Catalogue;

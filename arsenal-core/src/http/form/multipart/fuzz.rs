@@ -11,10 +11,7 @@ use tokio::runtime::{Builder, Runtime};
 
 use super::{ConvertedBody, Form, FormObject, Incoming, read_parts};
 use crate::{
-    context::Services,
-    error::Code,
-    request::{UPLOAD_KEYWORD, Upload},
-    schema::SchemaView,
+    context::Services, error::Code, extensions::UPLOAD_KEYWORD, request::Upload, schema::SchemaView,
 };
 
 crate::fuzz_target!(multipart, SAMPLES, read);

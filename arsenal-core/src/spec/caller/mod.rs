@@ -1,57 +1,7 @@
-//! The callers of a program's own: its users, customers or partners, as opposed to the operators who hold a token of
-//! Arsenal.
-//!
-//! A type that implements [`Identity`] says how clients send their credentials, and checks them. An operation asks for
-//! such a caller with the argument `#[caller]`:
-//!
-//! ```
-//! use arsenal_core::{
-//!     caller::{Credentials, Identity, Scheme},
-//!     prelude::*,
-//!     testing,
-//! };
-//! use serde::{Deserialize, Serialize};
-//! use serde_json::json;
-//!
-//! #[derive(Clone, Serialize, Deserialize)]
-//! struct Customer {
-//!     number: u64,
-//! }
-//!
-//! impl Identity for Customer {
-//!     const SCHEMES: &'static [Scheme] = &[Scheme::header("X-Api-Key")];
-//!
-//!     async fn identify(key: Credentials, _context: &NodeContext) -> Result<Self, OperationError> {
-//!         match key.secret() {
-//!             "key-of-7" => Ok(Self { number: 7 }),
-//!             _ => Err(OperationError::unauthenticated("the key is unknown")),
-//!         }
-//!     }
-//!
-//!     fn id(&self) -> String {
-//!         self.number.to_string()
-//!     }
-//! }
-//!
-//! /// Shows the number of the customer who calls.
-//! #[operation(get, "/me", name = "customer.show")]
-//! async fn show(#[caller] customer: Customer) -> Result<u64, OperationError> {
-//!     Ok(customer.number)
-//! }
-//!
-//! # async fn it_knows_its_caller() -> Result<(), OperationError> {
-//! let node = testing::node().signed_in(Customer { number: 7 });
-//! assert_eq!(node.call::<u64>("customer.show", json!({})).await?, 7);
-//! # Ok(())
-//! # }
-//! # tokio::runtime::Builder::new_current_thread().enable_time().build().unwrap()
-//! #     .block_on(it_knows_its_caller()).unwrap();
-//! ```
-//!
-//! Such a caller has no role. It reaches the operations that ask for its type, the public operations, and its own runs.
+//! The part of a specification that says how the program identifies its own callers. Users find it in [`crate::caller`].
 
 mod credentials;
-mod identified;
+mod erased;
 mod kind;
 mod scheme;
 
@@ -61,17 +11,16 @@ use serde::{Serialize, de::DeserializeOwned};
 
 #[doc(hidden)]
 pub use self::kind::{CallerArgument, CallerKind};
+pub(crate) use self::scheme::{FlowKind, SchemeKind};
 pub use self::{
     credentials::Credentials,
     scheme::{Flow, Scheme},
 };
-pub(crate) use self::{
-    identified::{Identified, SentIdentity},
-    scheme::{FlowKind, SchemeKind},
+use crate::{
+    context::NodeContext, error::OperationError, identified::Identified, principal::Principal,
 };
-use crate::{context::NodeContext, error::OperationError, principal::Principal};
 
-/// A kind of caller that the program identifies itself. See the [module](self) for an example.
+/// A kind of caller that the program identifies itself. See the [module](crate::caller) for an example.
 ///
 /// The value is created once for each request, on the node that receives the request, before the body is read. It is
 /// serialised only to reach an operation that runs on another node.
@@ -130,6 +79,6 @@ impl NodeContext {
 impl Principal {
     /// Returns a caller of the program's own, who has no role.
     pub fn of<T: Identity>(caller: T) -> Self {
-        Self::nobody().identified_as(vec![Identified::new(Arc::new(caller))])
+        Self::nobody().identified_as(vec![Identified::of(Arc::new(caller))])
     }
 }

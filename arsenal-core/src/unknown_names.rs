@@ -22,12 +22,12 @@ thread_local! {
 }
 
 /// Guard: sets the handling for nested values that are decoded on this thread until it is dropped.
-pub(super) struct Scope {
+pub(crate) struct Scope {
     before: UnknownNames,
 }
 
 impl Scope {
-    pub(super) fn of(unknown: UnknownNames) -> Self {
+    pub(crate) fn of(unknown: UnknownNames) -> Self {
         Self { before: CURRENT.replace(unknown) }
     }
 }
@@ -40,7 +40,7 @@ impl Drop for Scope {
 
 /// Returns the handling for the value that is being decoded. Outside of a scope, unknown names are
 /// refused.
-pub(super) fn current() -> UnknownNames {
+pub(crate) fn current() -> UnknownNames {
     CURRENT.get()
 }
 

@@ -9,12 +9,10 @@ use serde::{
 };
 use serde_json::value::RawValue;
 
-use crate::decode::{
-    Inspect, Inspection, ItemsValue, LengthValue, Numeric, PatternValue, RangeValue,
-};
+use super::{Inspect, Inspection, ItemsValue, LengthValue, Numeric, PatternValue, RangeValue};
 
 /// The name by which the decoder recognises a [`Patch`] when it asks for the value of an absent argument.
-pub(crate) const PATCH_NAME: &str = "$arsenal::Patch";
+pub(super) const PATCH_NAME: &str = "$arsenal::Patch";
 
 /// A value that a request may leave out, to keep what is stored.
 ///

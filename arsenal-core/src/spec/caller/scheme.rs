@@ -4,7 +4,7 @@ use base64::Engine as _;
 use http::HeaderMap;
 
 use super::Credentials;
-use crate::{cookies, decode::BASE64, error::OperationError};
+use crate::{cookies, error::OperationError, lenient_base64::BASE64};
 
 /// A way in which clients send credentials. The OpenAPI document describes it, and `/docs`, commands and MCP follow that
 /// description.

@@ -1,6 +1,10 @@
 //! The specification of an operation: the constant that `#[operation]` generates, and the types of
 //! its attribute.
 
+pub(crate) mod caller;
+#[doc(hidden)]
+pub mod supplement;
+
 use std::{ptr, time::Duration};
 
 use futures_util::future::BoxFuture;
@@ -8,6 +12,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use self::supplement::Supplement;
 use crate::{
     answer::{Gather, Reply},
     arguments::Arguments,
@@ -17,7 +22,6 @@ use crate::{
     name::NodeName,
     own_crates::has_built_ins,
     pattern::Pattern,
-    supplement::Supplement,
 };
 
 /// The specification of an operation. Created by `#[operation]`, never by hand.

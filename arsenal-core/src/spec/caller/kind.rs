@@ -7,8 +7,8 @@ use std::{
 
 use futures_util::future::BoxFuture;
 
-use super::{Credentials, Identified, Identity, Scheme};
-use crate::{context::NodeContext, error::OperationError};
+use super::{Credentials, Identity, Scheme};
+use crate::{context::NodeContext, error::OperationError, identified::Identified};
 
 /// A type that implements [`Identity`].
 #[derive(Clone, Copy, Debug)]
@@ -88,6 +88,6 @@ fn identify<T: Identity>(
 ) -> BoxFuture<'_, Result<Identified, OperationError>> {
     Box::pin(async move {
         let caller = T::identify(credentials, context).await?;
-        Ok(Identified::new(Arc::new(caller)))
+        Ok(Identified::of(Arc::new(caller)))
     })
 }

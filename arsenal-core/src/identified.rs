@@ -1,22 +1,17 @@
 //! A caller whom the program has identified, as a [`Principal`](crate::principal::Principal) carries it.
 
-use std::{
-    any::{Any, type_name},
-    fmt,
-    sync::Arc,
-};
+use std::{any::Any, fmt, sync::Arc};
 
-use serde::{Deserialize, Serialize};
-use serde_json::value::{RawValue, to_raw_value};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde_json::value::RawValue;
 
-use super::{CallerKind, Identity, kind::short_name};
-use crate::decode::read_answer;
+use crate::unknown_names::read_answer;
 
 /// The beginning of the name of every such caller. No name of an operator begins with it, so that none of them owns a
 /// caller's runs or keys by accident.
 const NAME_PREFIX: &str = "caller:";
 
-/// The value of an [`Identity`], without its type.
+/// The value of an `Identity`, without its type.
 #[derive(Clone)]
 pub(crate) struct Identified {
     /// `caller:TYPE:ID`. The type is part of the name, because two types may count their ids separately.
@@ -33,20 +28,10 @@ enum Held {
     Received(Arc<RawValue>),
 }
 
-/// The functions of [`Identity`] that need no type.
-trait AnyIdentity: Any + Send + Sync {
+/// The functions of `Identity` that need no type.
+pub(crate) trait AnyIdentity: Any + Send + Sync {
     fn has_scope(&self, scope: &str) -> bool;
     fn to_json(&self) -> serde_json::Result<Box<RawValue>>;
-}
-
-impl<T: Identity> AnyIdentity for T {
-    fn has_scope(&self, scope: &str) -> bool {
-        Identity::has_scope(self, scope)
-    }
-
-    fn to_json(&self) -> serde_json::Result<Box<RawValue>> {
-        to_raw_value(self)
-    }
 }
 
 /// An identified caller in an envelope.
@@ -57,9 +42,8 @@ pub(crate) struct SentIdentity {
 }
 
 impl Identified {
-    pub(super) fn new<T: Identity>(caller: Arc<T>) -> Self {
-        let name = format!("{NAME_PREFIX}{}:{}", short_name(type_name::<T>()), caller.id());
-        Self { name: name.into(), value: Held::Typed(caller) }
+    pub(crate) fn new(type_name: &str, id: &str, value: Arc<dyn AnyIdentity>) -> Self {
+        Self { name: format!("{NAME_PREFIX}{type_name}:{id}").into(), value: Held::Typed(value) }
     }
 
     /// Returns the name under which the caller owns runs, keys and rate limits.
@@ -67,21 +51,16 @@ impl Identified {
         &self.name
     }
 
-    /// Returns true if the caller is of this kind. The registry ensures that no two kinds have one name.
-    pub(crate) fn is_of(&self, kind: &CallerKind) -> bool {
-        self.has_type_name(kind.name())
-    }
-
-    fn has_type_name(&self, name: &str) -> bool {
+    pub(crate) fn has_type_name(&self, name: &str) -> bool {
         let type_and_id = self.name.strip_prefix(NAME_PREFIX).unwrap_or_default();
         type_and_id.split_once(':').is_some_and(|(own_name, _id)| own_name == name)
     }
 
-    /// Returns the value, if it has this type.
-    pub(crate) fn value<T: Identity>(&self) -> Option<T> {
+    /// Returns the value, if it has this type and the type has this name.
+    pub(crate) fn downcast<T: Any + Clone + DeserializeOwned>(&self, type_name: &str) -> Option<T> {
         match &self.value {
             Held::Typed(value) => (&**value as &dyn Any).downcast_ref().cloned(),
-            Held::Received(json) if self.has_type_name(short_name(type_name::<T>())) => {
+            Held::Received(json) if self.has_type_name(type_name) => {
                 let decoded = read_answer(json.get().as_bytes());
                 let report = |_error: &serde_json::Error| {
                     // The message of the error could quote a secret of the caller.

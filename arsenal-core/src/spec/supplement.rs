@@ -9,16 +9,13 @@ use std::{ptr, sync::LazyLock};
 use schemars::{Schema, SchemaGenerator};
 
 use crate::{
-    answer::{AnswerShape, IntoReply as _, JSON_MEDIA_TYPE},
-    call::Operation,
-    caller::CallerArgument,
-    decode::UnknownNames,
+    answer::{AnswerShape, JSON_MEDIA_TYPE},
     effect::Effect,
-    error::ErrorCases,
     lean::SharedSort as _,
     limits::{BODY_BYTES_MAX, UPLOAD_IN_JSON_BYTES_MAX},
     media_types::{FORM_MEDIA_TYPE, MULTIPART_MEDIA_TYPE},
-    spec::{OperationSpec, Registration},
+    spec::{OperationSpec, Registration, caller::CallerArgument},
+    unknown_names::UnknownNames,
 };
 
 /// The further properties of one operation.
@@ -170,21 +167,6 @@ impl Supplement {
         openapi: OpenApiEntry::DEFAULT,
     };
 
-    /// Returns the properties that follow from the types of an operation.
-    pub const fn of<O: Operation>() -> Self {
-        let error_fields: ErrorFieldsFn = <O::Error as ErrorCases>::fields_schema;
-        Self {
-            unknown_names: O::UNKNOWN_NAMES,
-            answer: if O::Answer::SHAPE.is_json() { None } else { Some(O::Answer::SHAPE) },
-            error_fields: if <O::Error as ErrorCases>::HAS_FIELDS {
-                Some(error_fields)
-            } else {
-                None
-            },
-            ..Self::DEFAULT
-        }
-    }
-
     /// Returns true if a response may be a [`Download`](crate::answer::Download).
     pub const fn has_download(&self) -> bool {
         matches!(self.answer, Some(shape) if shape.has_download())
@@ -248,6 +230,13 @@ impl OperationSpec {
 }
 
 impl OperationSpec {
+    /// Returns the effect that the key `effect` declares, or else that of the method and the role.
+    pub fn effect(&self) -> Effect {
+        self.supplement()
+            .effect
+            .unwrap_or_else(|| Effect::of(self.method.as_str(), self.access.as_str()))
+    }
+
     /// Returns true if the operation needs no token of Arsenal: it is public, or has callers of the program's own.
     ///
     /// [`access`](Self::access) then only says which operators may see its runs.
