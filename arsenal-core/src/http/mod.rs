@@ -47,7 +47,9 @@ mod tests;
 #[doc(hidden)]
 pub use crate::media_types::media_type_of;
 #[doc(hidden)]
-pub use cross_site::{CheckedOrigin, foreign_origin, remove_credentials_of_foreign_page};
+pub use cross_site::{
+    CheckedOrigin, foreign_origin, foreign_page, remove_credentials_of_foreign_page,
+};
 #[doc(hidden)]
 pub use direct::{Answering, Direct};
 pub use documents::documents_router;

@@ -11,23 +11,23 @@ use arsenal_access::{
 };
 use arsenal_core::context::NodeParts;
 use arsenal_http::{
-    middleware::{AnsweredBy, Gate, GateRules, OwnRoutes, Site, cors_layer},
+    middleware::{AnsweredBy, Gate, GateRules, OwnRoutes, Site},
     sessions::Sessions,
 };
 use axum::{Router, extract::Request, response::Response};
 use tokio::task::JoinSet;
-use tower::{Layer as _, util::Either};
-use tower_http::cors::Cors;
+use tower::util::Either;
 use tower_service::Service;
 
 use crate::{
     StartError,
     config::{HttpConfig, ServiceConfig},
     folders,
+    listed_origins::ListedOrigins,
 };
 
 /// Routes behind the access rules, with CORS for pages of other origins if configured.
-pub type Guarded<S> = Either<Cors<Gate<S>>, Gate<S>>;
+pub type Guarded<S> = Either<ListedOrigins<Gate<S>>, Gate<S>>;
 
 /// The dashboard of a program that has taken `/`, relative to the root of the server.
 pub const DASHBOARD_HOME: &str = "-";
@@ -42,13 +42,14 @@ pub fn guard<S>(
     routes: S,
 ) -> Guarded<S> {
     let HttpConfig { names, trusted, refuses_local_reads, origins, .. } = http.clone();
+    let has_own_parts = site.has_own_parts();
     let site = Some(site);
     let rules = GateRules { names, trusted, refuses_local_reads, sessions, answered_by, site };
     let gate = Gate::new(rules, routes);
     if origins.is_empty() {
         Either::Right(gate)
     } else {
-        Either::Left(cors_layer(origins).layer(gate))
+        Either::Left(ListedOrigins::new(origins, has_own_parts, gate))
     }
 }
 

@@ -24,10 +24,27 @@ pub(super) fn check(
     if request.headers.contains_key(CSRF) {
         return Ok(());
     }
-    match foreign_origin(&request.headers, host, &|name| names.iter().any(|own| own.is(name))) {
+    let is_own_name = |origin: &Authority| names.iter().any(|own| own.is(origin.host()));
+    match foreign_origin(&request.headers, host, &is_own_name) {
         None => Ok(()),
         Some(origin) => Err(refusal_of(origin)),
     }
+}
+
+/// Returns true if a page has a public name of the node, with the port of that name.
+///
+/// Browsers send the cookies of a name to all its ports, on which other programs may serve pages.
+pub(super) fn is_public_name(
+    page: &Authority,
+    host: Option<&Authority>,
+    names: &[HostName],
+) -> bool {
+    let has_default_port =
+        |authority: &Authority| matches!(authority.port_u16(), None | Some(80 | 443));
+    let Some(name) = names.iter().find(|own| own.is(page.host())) else { return false };
+    let is_served_elsewhere =
+        host.is_some_and(|host| name.is(host.host()) && !has_default_port(host));
+    has_default_port(page) && !is_served_elsewhere
 }
 
 /// Returns the refusal of a form of another origin that is sent to an open operation.

@@ -77,11 +77,16 @@ impl Site {
         Self { layered_operations: Some(routes), ..self }
     }
 
+    /// Returns true if the program has routes or layers of its own.
+    #[inline]
+    pub fn has_own_parts(&self) -> bool {
+        self.own_routes.is_some() || self.layered_operations.is_some()
+    }
+
     /// Returns false if the program is for operators only and has nothing of its own, so that the gate need not look at paths.
     #[inline]
     pub(super) fn is_in_use(&self) -> bool {
-        self.own_routes.is_some()
-            || self.layered_operations.is_some()
+        self.has_own_parts()
             || self.operations.node().registry.shapes_errors()
             || self.has_open_operations()
     }

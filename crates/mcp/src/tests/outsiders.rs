@@ -111,6 +111,15 @@ async fn wrong_credentials_count_towards_the_rates_that_guard_against_guessing()
     assert_eq!(send(&mut endpoint, &[], "ping", json!({})).await.0, 200);
 }
 
+#[tokio::test]
+async fn a_wrong_cookie_is_overlooked_but_counts_as_a_guess() {
+    let mut endpoint = endpoint();
+    for (cookie, status) in [("session=1", 200), ("session=2", 200), ("session=right", 429)] {
+        let (answered, _) = send(&mut endpoint, &[("cookie", cookie)], "ping", json!({})).await;
+        assert_eq!(answered, status, "{cookie}");
+    }
+}
+
 #[test]
 fn the_role_of_readers_does_not_make_a_change_a_read() {
     let catalogue = Catalogue::new(&node_with(&["door"]).registry);

@@ -74,3 +74,31 @@ fn a_listed_page_calls_with_a_token_but_not_with_a_cookie() {
     assert_eq!(like().header("authorization", ADAS_BASIC).send().status, 200);
     assert_eq!(with(like(), &[COOKIE]).send().status, 401);
 }
+
+#[test]
+fn a_prefetch_or_an_image_of_a_foreign_page_makes_no_change() {
+    let gallery = Gallery::start();
+    let prefetch = [("sec-fetch-site", "none"), ("sec-purpose", "prefetch")];
+    let image_over_http = [("referer", "http://evil.example/page")];
+    for page in [prefetch.as_slice(), &image_over_http] {
+        let request = |line| with(with(gallery.request(line), page), &[COOKIE]);
+        assert_eq!(request("GET /me/deletion").send().status, 401, "{page:?}");
+        assert_eq!(request("GET /me").send().expect(200), "ada");
+    }
+    let own_page = format!("{}/me", gallery.address);
+    let link = with(gallery.request("GET /me/deletion"), &[COOKIE, ("referer", &own_page)]);
+    assert!(link.send().status < 400);
+}
+
+#[test]
+fn another_port_of_a_public_name_is_foreign() {
+    let gallery = Gallery::start_with(&[("ARSENAL_HTTP_NAME", "gallery.example")]);
+    let like = |origin, host| {
+        let page = [COOKIE, ("origin", origin), ("host", host)];
+        with(gallery.request("POST /albums/alps:like"), &page).send().status
+    };
+    assert_eq!(like("http://gallery.example", "upstream:4000"), 200);
+    assert_eq!(like("http://gallery.example:8080", "gallery.example:8080"), 200);
+    assert_eq!(like("http://gallery.example:8080", "upstream:4000"), 403);
+    assert_eq!(like("http://gallery.example", "gallery.example:8080"), 403);
+}

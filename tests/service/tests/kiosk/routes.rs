@@ -146,3 +146,30 @@ fn a_route_that_cannot_be_reached_is_named_at_the_start() {
         "{output}"
     );
 }
+
+#[test]
+fn a_layer_shows_no_foreign_page_what_this_machine_may_read() {
+    let kiosk = Plan::new(&[]).start();
+    let page = [("origin", "https://app.example"), ("sec-fetch-site", "cross-site")];
+    for (path, refusal) in [("/settings", 403), ("/till", 401)] {
+        assert_eq!(kiosk.send("GET", path, &[]).status, 200, "{path}");
+        assert_eq!(kiosk.send("GET", path, &page).status, refusal, "{path}");
+    }
+}
+
+#[test]
+fn listed_origins_leave_other_preflight_requests_to_the_layers() {
+    let kiosk = Plan::new(&["--http-origin", "https://ops.example"]).start();
+    for origin in ["https://app.example", "https://ops.example"] {
+        let asks = [OUTSIDE, ("origin", origin), ("access-control-request-method", "PUT")];
+        let preflight = kiosk.send("OPTIONS", "/papers/a", &asks);
+        assert_eq!(preflight.header("access-control-allow-origin"), Some(origin));
+    }
+}
+
+#[test]
+fn a_read_with_an_offer_of_http_2_is_no_change() {
+    let kiosk = Plan::new(&[]).start();
+    let offer = [("connection", "Upgrade, HTTP2-Settings"), ("upgrade", "h2c")];
+    assert_eq!(kiosk.send("GET", "/till", &offer).status, 200);
+}

@@ -7,7 +7,7 @@ use std::{convert::Infallible, sync::Arc};
 
 use arsenal_core::{
     error::OperationError,
-    http::{CheckedOrigin, OperationRoute, Refusal, foreign_origin, no_such_route},
+    http::{CheckedOrigin, OperationRoute, Refusal, foreign_page, no_such_route},
     principal::{Principal, Role},
 };
 use axum::{Router, body::Body, extract::Request, response::Response};
@@ -15,7 +15,7 @@ use futures_util::{
     FutureExt as _,
     future::{BoxFuture, Either},
 };
-use http::{HeaderMap, Method, StatusCode, header, request::Parts};
+use http::{HeaderMap, Method, StatusCode, header, request::Parts, uri::Authority};
 use tower_service::Service;
 
 use super::{Gate, GateFuture, GateRules, Outcome};
@@ -72,13 +72,17 @@ impl GateRules {
         if page != Page::Own && is_change {
             remove_ambient_credentials(&mut request.headers, page);
         }
-        if request.headers.contains_key(header::ORIGIN) {
+        let has_origin = request.headers.contains_key(header::ORIGIN);
+        if has_origin || request.headers.contains_key(header::REFERER) {
             request.extensions.insert(CheckedOrigin);
         }
         let has_bearer_token = bearer_token(&request.headers).is_some();
         // An open operation treats a reader on this machine as it treats the public, so that it works the same in production.
         let is_for_everybody = matches!(destination, Destination::Open(route) if route.is_own);
-        if !has_bearer_token && (is_for_everybody || (page != Page::Own && is_change)) {
+        // A layer of the program may show the answer to any script, and a reader on this machine has not agreed to that.
+        let is_foreign_script = page == Page::Foreign && has_origin;
+        let is_foreign_change = page != Page::Own && is_change;
+        if !has_bearer_token && (is_for_everybody || is_foreign_script || is_foreign_change) {
             return Ok(Principal::nobody());
         }
         match self.admit(request) {
@@ -91,6 +95,19 @@ impl GateRules {
             Err(denial) if is_meant_for_arsenal(site, destination, &request.headers) => Err(denial),
             Err(_no_operator) => Ok(Principal::nobody()),
         }
+    }
+
+    /// Returns the caller of a closed operation that has the program's layers around it. A layer may show the answer to the
+    /// scripts of any page, so these must not read with the rights of this machine or of a session.
+    fn admit_behind_layers(&self, site: &Site, request: &Parts) -> Result<Principal, Denial> {
+        let caller = self.admit(request)?;
+        let is_script_without_token = request.headers.contains_key(header::ORIGIN)
+            && !request.headers.contains_key(header::AUTHORIZATION);
+        if is_script_without_token && self.page_of(site, request)? == Page::Foreign {
+            let detail = "a web page of another origin may not request this without a token";
+            return Err(OperationError::forbidden(detail).into());
+        }
+        Ok(caller)
     }
 
     /// Records that a closed route of the program has refused a request with `error`, and returns the response.
@@ -121,8 +138,9 @@ impl GateRules {
             Some(host) => Some(host),
             None => host::requested(request)?,
         };
-        let is_own_name = |name: &str| self.names.iter().any(|own| own.is(name));
-        Ok(match foreign_origin(&request.headers, host.as_ref(), &is_own_name) {
+        let is_own_name =
+            |page: &Authority| cross_site::is_public_name(page, host.as_ref(), &self.names);
+        Ok(match foreign_page(request, host.as_ref(), &is_own_name) {
             None => Page::Own,
             Some(origin) if site.origins.iter().any(|listed| listed == origin) => Page::Listed,
             Some(_) => Page::Foreign,
@@ -203,6 +221,11 @@ where
         let destination = site.destination(&head);
         let has_public_side = site.own_routes.is_some() || site.has_open_operations();
         let (route, admitted) = match destination {
+            Destination::Closed(Some(route))
+                if route.is_own && site.layered_operations.is_some() =>
+            {
+                (Some(route), self.rules.admit_behind_layers(site, &head))
+            }
             Destination::Closed(route) => (route, self.rules.admit(&head)),
             Destination::Unknown if !has_public_side => (None, self.rules.admit(&head)),
             Destination::Open(route) => (

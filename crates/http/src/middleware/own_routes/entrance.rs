@@ -73,6 +73,7 @@ impl Entrance {
     }
 
     async fn answer(&self, mut request: Request, route: Route) -> Response {
+        decline_upgrade_of_http(request.headers_mut());
         let context = self.context(&mut request);
         if let Err(error) = self.authorize(&request, context.principal()) {
             let mut response = self.operations.refusal(None, &error, request.headers());
@@ -157,6 +158,14 @@ impl Entrance {
         }
         shaped.headers_mut().extend(added);
         shaped
+    }
+}
+
+/// Removes an offer to go on with HTTP/2 or TLS, which the clients of Java add to ordinary requests. Such a request stays a read.
+fn decline_upgrade_of_http(headers: &mut HeaderMap) {
+    let is_of_http = |offer: &HeaderValue| offer == "h2c" || offer.as_bytes().starts_with(b"TLS/");
+    if headers.get(UPGRADE).is_some_and(is_of_http) {
+        headers.remove(UPGRADE);
     }
 }
 
