@@ -77,7 +77,7 @@ impl Download {
     }
 
     /// Opens a file below a folder, as [`Download::open`] does. `path` may be any text: it cannot leave the folder, neither
-    /// with `..` nor through a symbolic link, and it finds no file or folder whose name begins with a dot.
+    /// with `..` nor through a symbolic link, and it cannot name a file or folder whose name begins with a dot.
     ///
     /// # Errors
     ///
@@ -222,8 +222,10 @@ impl Download {
     fn into_http_reply(mut self, is_passive: bool) -> HttpReply {
         if self.is_trusted {
             trust_as_page(&mut self.headers);
-        } else if !is_passive {
-            self.headers.insert(CONTENT_SECURITY_POLICY, HeaderValue::from_static("sandbox"));
+        } else {
+            // Without a policy, the file would get that of Arsenal's pages, which no page may show in a frame.
+            let policy = if is_passive { "frame-ancestors 'self'" } else { "sandbox" };
+            self.headers.insert(CONTENT_SECURITY_POLICY, HeaderValue::from_static(policy));
         }
         HttpReply::new(self.headers, self.payload)
     }

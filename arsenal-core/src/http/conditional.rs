@@ -119,8 +119,18 @@ impl Conditions {
     /// Returns the entity tags in all lines of a header.
     fn listed(&self, name: &HeaderName) -> impl Iterator<Item = &str> {
         let lines = self.0.get_all(name).into_iter().filter_map(|value| value.to_str().ok());
-        lines.flat_map(|line| line.split(',')).map(str::trim)
+        lines.flat_map(split_tags)
     }
+}
+
+/// Splits a list of entity tags at the commas that are not within a tag.
+fn split_tags(line: &str) -> impl Iterator<Item = &str> {
+    let mut is_quoted = false;
+    let is_separator = move |letter| {
+        is_quoted ^= letter == '"';
+        letter == ',' && !is_quoted
+    };
+    line.split(is_separator).map(str::trim)
 }
 
 /// Returns true if two entity tags are the same, and promise the same bytes.
@@ -191,5 +201,11 @@ mod tests {
         for (header, expected) in cases {
             assert_eq!(wanted(header, 10), expected, "{header}");
         }
+    }
+
+    #[test]
+    fn an_entity_tag_may_contain_a_comma() {
+        let tags: Vec<_> = split_tags(r#""a,b", W/"c",*"#).collect();
+        assert_eq!(tags, [r#""a,b""#, r#"W/"c""#, "*"]);
     }
 }

@@ -7,6 +7,7 @@ use std::{
     io::{self, Write as _},
     mem,
     path::{Path, PathBuf},
+    sync::{Arc, Mutex},
     time::Duration,
 };
 
@@ -16,7 +17,9 @@ use tokio::{
     task::{JoinHandle, spawn_blocking},
 };
 
-use crate::{clock::wall_clock, context::Services, request_id::RequestId};
+use crate::{
+    clock::wall_clock, context::Services, locks::IgnorePoison as _, request_id::RequestId,
+};
 
 /// The bytes that are collected before they are written. An upload holds at most twice as many in memory: one batch is
 /// written while the next arrives.
@@ -31,20 +34,35 @@ const LEFTOVER_AGE: Duration = Duration::from_secs(3_600);
 
 /// The service that names the folder for temporary files. Without it, they go to that of the system, which is often memory.
 #[derive(Clone, Debug)]
-pub struct UploadFolder(PathBuf);
+pub struct UploadFolder {
+    path: PathBuf,
+    /// The temporary files that were there at the start, until they are old enough to be removed.
+    leftovers: Arc<Mutex<Vec<PathBuf>>>,
+}
 
 impl UploadFolder {
-    /// Names the folder, which the first upload creates, and removes the files that a killed process has left in it.
-    pub fn open(folder: PathBuf) -> Self {
-        for entry in fs::read_dir(&folder).into_iter().flatten().flatten() {
-            let modified = entry.metadata().and_then(|metadata| metadata.modified());
-            let age = modified.ok().and_then(|time| wall_clock().duration_since(time).ok());
-            let is_ours = entry.file_name().to_string_lossy().starts_with(FILE_PREFIX);
-            if is_ours && age.is_some_and(|age| age >= LEFTOVER_AGE) {
-                drop(Removal(entry.path()));
+    /// Names the folder, which the first upload creates. The files that a killed process has left in it are removed now, or by
+    /// a later upload if they are too young.
+    pub fn open(path: PathBuf) -> Self {
+        let entries = fs::read_dir(&path).into_iter().flatten().flatten();
+        let ours =
+            entries.filter(|entry| entry.file_name().to_string_lossy().starts_with(FILE_PREFIX));
+        let leftovers = Arc::new(Mutex::new(ours.map(|entry| entry.path()).collect()));
+        let folder = Self { path, leftovers };
+        folder.remove_old_leftovers();
+        folder
+    }
+
+    fn remove_old_leftovers(&self) {
+        self.leftovers.lock().ignore_poison().retain(|file| {
+            let modified = fs::metadata(file).and_then(|metadata| metadata.modified());
+            let Ok(modified) = modified else { return false };
+            let is_old = wall_clock().duration_since(modified).is_ok_and(|age| age >= LEFTOVER_AGE);
+            if is_old {
+                drop(Removal(file.clone()));
             }
-        }
-        Self(folder)
+            !is_old
+        });
     }
 }
 
@@ -62,9 +80,10 @@ pub(crate) struct Spool {
 impl Spool {
     /// Begins to create a file.
     pub(crate) fn new(services: &Services) -> Self {
-        let folder = services.get::<UploadFolder>();
-        let folder = folder.map_or_else(env::temp_dir, |UploadFolder(folder)| folder.clone());
+        let folder = services.get::<UploadFolder>().cloned();
         let writing = spawn_blocking(move || {
+            let folder = folder.inspect(UploadFolder::remove_old_leftovers);
+            let folder = folder.map_or_else(env::temp_dir, |folder| folder.path);
             fs::create_dir_all(&folder)?;
             SpooledFile::create_in(&folder)
         });

@@ -175,3 +175,11 @@ fn a_stream_that_breaks_does_not_look_whole() {
     assert_eq!((whole.status, whole.text()), (200, "first second"));
     assert!(gallery.request("GET /archive?breaks=true").try_send().is_err());
 }
+
+#[test]
+fn the_own_page_may_show_a_passive_file_in_a_frame() {
+    let gallery = Gallery::start();
+    fs::write(gallery.folder.path().join("pictures/a.pdf"), "%PDF").unwrap();
+    let response = gallery.request("GET /pictures/a.pdf").send();
+    assert_eq!(response.header("content-security-policy"), "frame-ancestors 'self'");
+}

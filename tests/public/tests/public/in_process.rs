@@ -82,3 +82,21 @@ async fn an_upload_that_is_too_slow_leaves_nothing_behind() {
         fs::read_dir(folder.path()).unwrap().next().is_none()
     });
 }
+
+#[tokio::test]
+async fn the_files_of_a_killed_process_are_removed_when_they_are_old() {
+    let folder = TempDir::new().unwrap();
+    let [old, young] =
+        ["old", "young"].map(|name| folder.path().join(format!("arsenal-upload-{name}")));
+    let make_old =
+        |file| fs::File::create(file).unwrap().set_modified(std::time::UNIX_EPOCH).unwrap();
+    make_old(&old);
+    fs::write(&young, "").unwrap();
+    let routes = router(Services::default().with(UploadFolder::open(folder.path().to_owned())));
+    assert_eq!((old.exists(), young.exists()), (false, true));
+
+    make_old(&young);
+    let request = Request::put("/originals/a.png").header("authorization", "Token token-of-ada");
+    routes.oneshot(request.body(Body::from("png")).unwrap()).await.unwrap();
+    assert!(!young.exists());
+}

@@ -147,3 +147,29 @@ fn an_upload_that_grows_too_large_leaves_nothing_behind() {
     assert_nothing_is_left(&gallery);
     assert!(gallery.files_in("pictures").is_empty());
 }
+
+#[test]
+fn a_part_of_a_file_is_not_taken_for_the_whole() {
+    let gallery = Gallery::start();
+    let request =
+        gallery.request("PUT /originals/a.tiff").by("ada").header("content-range", "bytes 3-5/6");
+    assert_eq!(request.body("image/tiff", "end").send().expect(400)["code"], "malformed");
+    assert!(gallery.files_in("pictures").is_empty());
+}
+
+#[test]
+fn the_extended_name_of_a_file_counts() {
+    let gallery = Gallery::start();
+    let disposition =
+        "name=pictures; filename=\"=?utf-8?B?w7wucG5n?=\"; filename*=utf-8''..%2F%C3%BC.png";
+    let stored = upload(&gallery, multipart(&[(disposition, b"png")])).expect(200);
+    assert_eq!(stored[0]["name"], "ü.png");
+}
+
+#[test]
+fn the_names_of_parts_count_towards_the_limit_of_text() {
+    let gallery = Gallery::start();
+    let disposition = format!("name={}", "n".repeat(10_000));
+    let parts = vec![(disposition.as_str(), b"".as_slice()); 200];
+    assert_eq!(upload(&gallery, multipart(&parts)).status, 413);
+}

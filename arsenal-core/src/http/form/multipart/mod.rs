@@ -15,7 +15,11 @@ use std::{
 
 use bytes::Bytes;
 use futures_util::{FutureExt as _, stream};
-use http::{HeaderMap, header::CONTENT_TYPE};
+use http::{
+    HeaderMap, HeaderValue,
+    header::{CONTENT_DISPOSITION, CONTENT_TYPE},
+};
+use percent_encoding::percent_decode_str;
 
 use super::{BodyReader, ConvertedBody, FormObject, incoming::Incoming, unwritable};
 use crate::{
@@ -57,15 +61,17 @@ async fn read_parts(
     let mut feeder = Feeder { incoming, next: Arc::default() };
     let mut parts = multer::Multipart::new(feeder.source(), boundary);
     let mut uploads = Uploads::default();
-    let mut text_bytes_left = text_bytes_max;
+    let mut memory = TextMemory { bytes_max: text_bytes_max, used_bytes: 0 };
     while let Some(mut part) = feeder.drive(parts.next_field()).await? {
+        // The names and the media types of all parts stay in memory, too.
+        memory.take(part.headers().values().map(HeaderValue::len).sum())?;
         let field = object.field(part.name().unwrap_or_default())?;
         if field.is_upload() {
             if let Some(upload) = feeder.file(&mut part, services).await? {
                 object.add_json(field, &uploads.add(upload));
             }
         } else if field.is_known() {
-            let text = feeder.text(&mut part, &mut text_bytes_left, text_bytes_max).await?;
+            let text = feeder.text(&mut part, &mut memory).await?;
             object.add_text(field, &text)?;
         } else {
             // The decoder needs only the name, to refuse or to ignore it.
@@ -76,6 +82,26 @@ async fn read_parts(
     // A connection can only be used again if its request was read to the end.
     while feeder.incoming.next_chunk().await?.is_some() {}
     Ok(ConvertedBody { json: object.finish().into(), uploads })
+}
+
+/// The memory for everything in a form but the content of its files.
+struct TextMemory {
+    bytes_max: usize,
+    used_bytes: usize,
+}
+
+impl TextMemory {
+    fn take(&mut self, bytes: usize) -> Result<(), OperationError> {
+        self.used_bytes = self.used_bytes.saturating_add(bytes);
+        if self.used_bytes <= self.bytes_max {
+            return Ok(());
+        }
+        let detail = format!(
+            "the form has more than {} bytes that are not files; the operation did not run",
+            self.bytes_max
+        );
+        Err(OperationError::new(Code::TooLarge, detail))
+    }
 }
 
 /// Gives multer the body, one chunk at a time.
@@ -142,33 +168,44 @@ impl Feeder<'_> {
             spool.write(chunk).await.map_err(unwritable)?;
         }
         let (file, length) = spool.finish().await.map_err(unwritable)?;
-        let name = part.file_name().filter(|name| !name.is_empty());
+        let name = file_name(part).filter(|name| !name.is_empty());
         if length == 0 && name.is_none() {
             return Ok(None);
         }
-        // Browsers write a quote in a name as `%22`, and escape nothing else that a name may keep.
-        let name = name.map(|name| name.replace("%22", "\""));
         let content_type = part.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
         Ok(Some(Upload::spooled(file, length).described(name.as_deref(), content_type)))
     }
 
-    /// Reads a part into memory, and takes its length from `bytes_left`. `bytes_max` is the limit of all such parts.
+    /// Reads a part into memory.
     async fn text(
         &mut self,
         part: &mut multer::Field<'_>,
-        bytes_left: &mut usize,
-        bytes_max: usize,
+        memory: &mut TextMemory,
     ) -> Result<Vec<u8>, OperationError> {
         let mut text = Vec::new();
         while let Some(chunk) = self.drive(part.chunk()).await? {
-            *bytes_left = bytes_left.checked_sub(chunk.len()).ok_or_else(|| {
-                let detail = format!("the fields that are not files have more than {bytes_max} bytes; the operation did not run");
-                OperationError::new(Code::TooLarge, detail)
-            })?;
+            memory.take(chunk.len())?;
             text.extend_from_slice(&chunk);
         }
         Ok(text)
     }
+}
+
+/// Returns the name of the file in a part.
+fn file_name(part: &multer::Field<'_>) -> Option<String> {
+    let disposition = part.headers().get(CONTENT_DISPOSITION).and_then(|value| value.to_str().ok());
+    // Browsers write a quote in a name as `%22`, and escape nothing else that a name may keep.
+    let plain_name = || Some(part.file_name()?.replace("%22", "\""));
+    disposition.and_then(extended_file_name).or_else(plain_name)
+}
+
+/// Reads `filename*` (RFC 8187). .NET has the real name there, and an encoded word of e-mail in `filename`.
+fn extended_file_name(disposition: &str) -> Option<String> {
+    const PREFIX: &str = "filename*=utf-8''";
+    let (prefix, encoded) =
+        disposition.rsplit(';').next()?.trim().split_at_checked(PREFIX.len())?;
+    let is_extended = prefix.eq_ignore_ascii_case(PREFIX) && !encoded.contains('"');
+    is_extended.then(|| percent_decode_str(encoded).decode_utf8_lossy().into_owned())
 }
 
 fn malformed(reason: impl std::fmt::Display) -> OperationError {
