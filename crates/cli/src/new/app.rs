@@ -18,12 +18,13 @@ use super::{
 use crate::saved;
 
 /// The features of the crate `arsenal` that a new program can have.
-pub(super) const FEATURES: [&str; 21] = [
+pub(super) const FEATURES: [&str; 22] = [
     "cli",
     "mcp",
     "tls",
     "sso",
     "swagger",
+    "multipart",
     "actors",
     "observer",
     "profiles",
