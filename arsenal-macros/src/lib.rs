@@ -3,7 +3,6 @@
 //! The user's function is always emitted first and stays a plain function. All errors are reported
 //! in one compilation, each at its token.
 
-mod adapter;
 mod answer;
 mod blueprint;
 mod casing;
@@ -66,6 +65,7 @@ use runtime_crate::RuntimeCrate;
 /// | `rename_all = "camelCase"` | the spelling of the parameters in the query and the body, as for serde | as in Rust |
 /// | `openapi(id = "ShowItem", tag = "Items", errors(404, 422))` | the id, the tags and the listed statuses of errors in the document | the name, its tag, and the errors of the signature |
 /// | `idempotent` | accepts an `Idempotency-Key`; not for GET | does not accept it |
+/// | `rehearse = FN` | checks a dry run as the operation would; for `target = here` | checks the arguments only |
 /// | `status = 201` | the status of a successful response | `200` |
 /// | `stream` | returns `impl Stream<Item = Result<T, E>>`, served as server-sent events | one answer |
 /// | `long` | answers at once with a run, which clients follow and cancel; the function reports its progress to the `NodeContext` | answers with the result |
@@ -96,6 +96,7 @@ use runtime_crate::RuntimeCrate;
 /// | `pattern = "^[a-z]+$"` | a regular expression that a text matches |
 /// | `items(range(…), length(…), pattern = "…")` | the rules of each item of a list |
 /// | `example = "…"` | an example for the document |
+/// | `values = "shop.list"` | the GET operation that lists the possible values, for forms |
 /// | `deprecated` | clients should stop sending the parameter |
 /// | `format = "email"` | the format in the document; it is not checked |
 /// | `schema = Type` | the type whose schema describes a parameter of a type without one |
@@ -231,6 +232,8 @@ pub fn detector(attribute: TokenStream, item: TokenStream) -> TokenStream {
 /// * `code = "sold_out"`: by default, the name in snake case. Clients get `<crate>.<code>`, with
 ///   the package's name as Rust spells it.
 /// * `suggestion = "…"`: a next step for the client.
+/// * `fields`: clients get the named fields as members of the problem, except the `source` and
+///   those with `#[problem(skip)]`.
 /// * `transparent`: replaces the other keys. The problem is that of the only field, which is an
 ///   `OperationError` or another error type that derives this.
 /// * `crate = path`, on the type: the path of `arsenal` or `arsenal_core`, if it is renamed.

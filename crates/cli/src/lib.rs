@@ -18,6 +18,7 @@ pub mod new;
 mod offer;
 mod output;
 mod program;
+mod program_name;
 mod saved;
 pub mod settings;
 mod shell;

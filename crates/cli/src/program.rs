@@ -15,14 +15,15 @@ use crate::{
     harmless::escaped_json,
     manual,
     output::{Format, Screen, say, write},
-    settings, shell,
+    program_name::name_program,
+    shell,
     waiting::unless_interrupted,
 };
 
 /// Returns true if these arguments are for [`run`], and not for a command of the program itself. From then
 /// on, commands of both kinds prefer a server on this machine that has the name of the program.
 pub fn is_ours(program: &Command, arguments: &[OsString]) -> bool {
-    settings::name_program(program.get_name());
+    name_program(program.get_name());
     let first = arguments.get(1).map(|first| first.to_string_lossy());
     let is_own = first.is_none_or(|first| {
         ["-V", "--version"].contains(&&*first) || program.find_subcommand(&*first).is_some()
@@ -33,7 +34,7 @@ pub fn is_ours(program: &Command, arguments: &[OsString]) -> bool {
 /// Runs a command that works with a server, and returns the exit code of the program. `program` is
 /// the command line of the program with its own commands.
 pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
-    settings::name_program(program.get_name());
+    name_program(program.get_name());
     let runtime = match tokio::runtime::Builder::new_current_thread().enable_all().build() {
         Ok(runtime) => runtime,
         Err(error) => return fail(program, &Failure::failed(error.to_string()), None, false),

@@ -17,7 +17,7 @@ use super::{
     document,
     operation::{Details, Operation},
 };
-use crate::settings::program_name;
+use crate::program_name::program_name;
 
 /// The time for which a server on another machine is not asked whether its operations have changed. A server on this
 /// machine is always asked: it answers at once, and its operations may change every minute while they are written.

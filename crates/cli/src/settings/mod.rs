@@ -16,7 +16,6 @@ pub mod local {
 use std::{
     env,
     path::{Path, PathBuf},
-    sync::OnceLock,
 };
 
 use arsenal_client::Client;
@@ -31,9 +30,6 @@ pub(crate) use credentials::{CallerFlags, CallerSettings, Credential, Given, Kep
 use selection::{ClientEnvironment, Selection, TokenSource};
 
 use crate::error::Failure;
-
-/// The name of the running program. It is global, because flags are read in many places that do not know the name.
-static PROGRAM: OnceLock<String> = OnceLock::new();
 
 /// The server that a command asks, and the credentials for it.
 ///
@@ -160,16 +156,6 @@ impl ServerFlags {
             authorities,
         })
     }
-}
-
-/// Sets the name of the program. Only the first call has an effect.
-pub(crate) fn name_program(name: &str) {
-    PROGRAM.get_or_init(|| name.to_owned());
-}
-
-/// Returns the name of the program, as users type it.
-pub(crate) fn program_name() -> &'static str {
-    PROGRAM.get().map_or("arsenal", String::as_str)
 }
 
 /// Replaces `~` at the beginning of a path by the home folder. No shell does that in a file, or after `--flag=`.

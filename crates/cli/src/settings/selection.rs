@@ -15,9 +15,9 @@ use arsenal_core::name::NodeName;
 use super::{
     Context, Contexts, ServerFlags,
     local::{self, LocalNode},
-    program_name, sessions,
+    sessions,
 };
-use crate::error::Failure;
+use crate::{error::Failure, program_name::program_name};
 
 /// The default address of a node, and of the first node of `arsenal dev`.
 const DEFAULT_SERVER: &str = "http://127.0.0.1:4000";

@@ -5,13 +5,11 @@ use proc_macro2::{Span, TokenStream};
 use quote::{ToTokens as _, quote, quote_spanned};
 use syn::spanned::Spanned;
 
-use crate::{
-    parameter::{Parameter, inside_option},
-    parameter_tokens::{implement, marker_type},
-};
+use super::{implement, marker_type};
+use crate::parameter::{Parameter, inside_option};
 
 /// Generates the implementations for the marker type of the argument.
-pub(crate) fn items(parameter: &Parameter) -> TokenStream {
+pub(super) fn items(parameter: &Parameter) -> TokenStream {
     let Parameter { ty, param, .. } = parameter;
     let marker = marker_type(parameter);
     let schema = match &param.schema {

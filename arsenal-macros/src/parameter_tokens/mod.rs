@@ -1,12 +1,14 @@
 //! Generates the code for a parameter: a marker type, a slot in the type list, an entry in the
 //! table.
 
+mod adapter;
+
 use proc_macro2::{Ident, Span, TokenStream};
 use quote::{ToTokens as _, format_ident, quote, quote_spanned};
 use syn::{Expr, ExprLit, Lit, ext::IdentExt as _, spanned::Spanned as _};
 
 use crate::{
-    adapter, extractors,
+    extractors,
     param::{Bounds, Items, Param},
     parameter::{GenericOwner, Parameter, Place, inside_option, whole_number},
 };
