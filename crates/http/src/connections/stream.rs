@@ -142,6 +142,7 @@ impl<T> TimedStream<T> {
             self.flush_timer = None;
             return written;
         }
+        self.upgrade.check_waiting_write(context)?;
         poll_stall(&mut self.stall_timer, context).map(Err)
     }
 
@@ -155,6 +156,7 @@ impl<T> TimedStream<T> {
             self.flush_timer = None;
             return flushed;
         }
+        self.upgrade.check_waiting_write(context)?;
         poll_stall(&mut self.flush_timer, context).map(Err)
     }
 }

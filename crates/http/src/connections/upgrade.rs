@@ -28,6 +28,8 @@ pub(super) struct Upgrade {
     is_cut: AtomicBool,
     /// Wakes a handler that waits for the peer, when the connection is cut.
     reader: AtomicWaker,
+    /// The same for a handler that waits for room to write, which may be another task.
+    writer: AtomicWaker,
     stream_dropped: Notify,
 }
 
@@ -70,7 +72,13 @@ impl Upgrade {
         self.check_write()
     }
 
-    /// Fails if the connection was cut. A write that waits has a timeout of its own.
+    /// As [`Self::check_read`], for a write that has to wait.
+    pub(super) fn check_waiting_write(&self, context: &Context<'_>) -> io::Result<()> {
+        self.writer.register(context.waker());
+        self.check_write()
+    }
+
+    /// Fails if the connection was cut.
     #[inline]
     pub(super) fn check_write(&self) -> io::Result<()> {
         if self.is_cut.load(Ordering::SeqCst) {
@@ -89,5 +97,6 @@ impl Drop for Hold<'_> {
     fn drop(&mut self) {
         self.0.is_cut.store(true, Ordering::SeqCst);
         self.0.reader.wake();
+        self.0.writer.wake();
     }
 }

@@ -58,6 +58,7 @@ pub(crate) fn public() -> Router {
         .route("/me", get(async |Caller(reader): Caller<Reader>| reader.0))
         .route("/maybe", get(async |reader: Option<Caller<Reader>>| reader.is_some().to_string()))
         .route("/chat", get(echo))
+        .route("/flood", get(flood))
         .route("/club", get(async |_: Caller<Reader>, socket, closing| echo(socket, closing).await))
         .route("/news", get(async move || Sse::new(events().chain(stream::pending()))))
         .route("/upload", post(upload))
@@ -113,6 +114,14 @@ async fn echo(upgrade: WebSocketUpgrade, closing: Closing) -> Response {
             let Some(Ok(message)) = message else { return };
             drop(socket.send(message).await);
         }
+    })
+}
+
+/// Sends without reading, until the connection fails.
+async fn flood(context: NodeContext, upgrade: WebSocketUpgrade) -> Response {
+    upgrade.on_upgrade(async move |mut socket: WebSocket| {
+        while socket.send(Message::binary(vec![0; 1 << 20])).await.is_ok() {}
+        drop(context.state::<Journal>().map(|journal| journal.note("flood ends")));
     })
 }
 

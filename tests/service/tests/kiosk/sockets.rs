@@ -111,3 +111,12 @@ fn websockets_and_events_end_when_the_program_stops() {
     assert!(rest.ends_with("0\r\n\r\n"), "the body is complete: {rest:?}");
     assert_eq!(kiosk.exit_code(), 0);
 }
+
+#[test]
+fn a_websocket_whose_client_reads_nothing_is_cut_when_the_program_stops() {
+    let mut kiosk = Plan::new(&[]).start();
+    let _unread = Socket::open(&kiosk, "/flood", &[OUTSIDE]).unwrap();
+    kiosk.signal(Signal::TERM);
+    assert_eq!(kiosk.exit_code(), 0);
+    assert!(kiosk.read("data/journal").contains("flood ends"));
+}
