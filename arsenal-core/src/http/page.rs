@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::files::StaticContent;
 use crate::{
-    described::DescribedOperation,
+    described::{DescribedOperation, merge},
     lean::{CollectInserting as _, SharedSort as _},
     media_types::media_type_of,
     openapi,
@@ -114,9 +114,18 @@ pub(super) fn index(registry: &Registry, added: &[Arc<DescribedOperation>]) -> V
         "has_swagger": cfg!(feature = "swagger"),
         "is_for_outsiders": registry.is_for_outsiders(),
         "info": public_info(registry),
-        "schemes": openapi::security_schemes(registry.schemes()),
+        "schemes": schemes(registry, added),
         "operations": operations.iter().map(|operation| operation.row()).collect::<Value>(),
     })
+}
+
+/// Returns the security schemes of callers, under the names that they have in the document.
+fn schemes(registry: &Registry, added: &[Arc<DescribedOperation>]) -> Value {
+    let own_schemes = openapi::security_schemes(registry.schemes());
+    let mut document = json!({ "components": { "securitySchemes": own_schemes } });
+    let with_callers = added.iter().filter(|operation| !operation.schemes.is_empty());
+    merge(&mut document, &with_callers.cloned().collect::<Vec<_>>());
+    document.pointer_mut("/components/securitySchemes").map(Value::take).unwrap_or_default()
 }
 
 /// Returns the head of the document for the public, which has only what the program itself says. Returns `None` if the program

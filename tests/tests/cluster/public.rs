@@ -63,6 +63,8 @@ fn callers_are_served_by_other_nodes() {
         let document = from_outside(node, "GET", "/openapi.json").send().ok(200);
         assert_eq!(document["components"]["securitySchemes"]["key"]["in"], "cookie");
         assert!(!document.to_string().contains("test.parcel"));
+        let index = from_outside(node, "GET", "/docs/index.json").send().ok(200);
+        assert_eq!(index["schemes"]["key"]["in"], "cookie");
         by("ada", node, "GET", "/api/v1/test/parcels/b").send().problem(401, "unauthenticated");
         let relayed = by("ada", node, "GET", "/brochures/a").header("arsenal-cluster", "other");
         relayed.send().problem(401, "unauthenticated");
