@@ -44,8 +44,10 @@ pub(super) async fn caller_of(
     let supplement = spec.supplement();
     let sender = context.principal();
     let identities = if sender.is_identified() {
-        // `/mcp` has identified its client already.
-        sender.identities().to_vec()
+        // `/mcp` has identified its client already, as any kind of caller.
+        let kinds = context.registry().callers_of(spec);
+        let is_taken = |identity: &&Identified| kinds.iter().any(|kind| identity.is_of(kind));
+        sender.identities().iter().filter(is_taken).cloned().collect()
     } else {
         let search = Search {
             context,

@@ -16,16 +16,17 @@ use crate::{
 
 crate::fuzz_target!(multipart, SAMPLES, read);
 
-const SAMPLES: [&str; 3] = [
+const SAMPLES: [&str; 4] = [
     "--B\r\nContent-Disposition: form-data; name=\"text\"\r\n\r\na\r\n-\r\n--b\r\n--B--\r\n",
     "before\r\n--B\r\nContent-Disposition: form-data; name=\"files\"; filename=\"a%22.txt\"\r\n\
      Content-Type: text/plain\r\n\r\n\r\n\r\n--\r\n--B--after",
     "--B\r\nContent-Disposition: form-data; name=list\r\n\r\n1\r\n\
      --B \r\nContent-Disposition: form-data; name=other\r\n\r\n\r\n--B--",
+    "--B\r\nContent-Disposition: form-data; name=files; filename*=utf-8''%C3%BC\r\n\r\na\r\n--B--",
 ];
 
 /// Low, so that inputs reach it.
-const TEXT_BYTES_MAX: usize = 24;
+const TEXT_BYTES_MAX: usize = 64;
 
 /// Maximum length of the chunks whose lengths vary.
 const CHUNK_BYTES_MAX: u8 = 13;
