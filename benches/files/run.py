@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Compares the upload and the download of a large file between Arsenal and hand-written axum. Needs `curl`.
+"""Compares the upload and the download of a large file between Arsenal and hand-written axum.
 
-The servers take turns, and the one that begins changes with each round. A ratio is the speed of Arsenal divided by that of axum
-in the same round. The memory is the peak of the resident memory, less that of the server before its first request.
+The servers take turns, and the one that begins changes with each round. A ratio is the speed of
+Arsenal divided by that of axum in the same round. The memory is the peak of the resident memory,
+less that of the server before its first request. Needs `curl`.
 """
 
 import argparse
@@ -29,10 +30,18 @@ class Server:
         (self.folder / "files").mkdir(parents=True)
         with socket.create_server(("127.0.0.1", 0)) as placeholder:
             self.port: int = placeholder.getsockname()[1]
-        variables = {"ARSENAL_HTTP": f"127.0.0.1:{self.port}", "ARSENAL_DATA_DIR": "data", "HOME": str(self.folder)}
+        variables = {
+            "ARSENAL_HTTP": f"127.0.0.1:{self.port}",
+            "ARSENAL_DATA_DIR": "data",
+            "HOME": str(self.folder),
+        }
         program = BENCHES / "target" / "release" / f"files-{name}"
         self.process = subprocess.Popen(
-            [program], cwd=self.folder, env=variables, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+            [program],
+            cwd=self.folder,
+            env=variables,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
         )
 
     def wait_until_up(self) -> None:
@@ -55,14 +64,22 @@ class Server:
         arguments = {
             "upload": ["--upload-file", str(source), f"{address}/file"],
             "upload in a form": ["--form", f"file=@{source}", f"{address}/form"],
-            "download": ["--output", os.devnull, "--write-out", "%{size_download}", f"{address}/file"],
+            "download": [
+                "--output",
+                os.devnull,
+                "--write-out",
+                "%{size_download}",
+                f"{address}/file",
+            ],
         }[transfer]
         if transfer != "download":
             (self.folder / "files" / "stored").unlink(missing_ok=True)
         # Otherwise a transfer would pay for writing the file of the one before it.
         os.sync()
         start = time.monotonic()
-        length = subprocess.check_output(["curl", "--silent", "--show-error", "--fail", "--noproxy", "*", *arguments])
+        length = subprocess.check_output(
+            ["curl", "--silent", "--show-error", "--fail", "--noproxy", "*", *arguments]
+        )
         seconds = time.monotonic() - start
         if int(length) != source.stat().st_size:
             raise SystemExit(f"{transfer}: only {int(length)} bytes have arrived")
@@ -76,7 +93,8 @@ class Server:
 def compare(arsenal: Server, axum: Server, source: pathlib.Path, rounds: int) -> None:
     idle = {server: server.peak_megabytes() for server in (arsenal, axum)}
     megabytes = source.stat().st_size / MEGABYTE
-    print("| | Arsenal, MB/s | axum, MB/s | ratio (range) | further memory so far, MB |\n|---|---|---|---|---|")
+    print("| | Arsenal, MB/s | axum, MB/s | ratio (range) | further memory so far, MB |")
+    print("|---|---|---|---|---|")
     for transfer in TRANSFERS:
         speeds: dict[Server, list[float]] = {arsenal: [], axum: []}
         for number in range(rounds):
