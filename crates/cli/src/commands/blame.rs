@@ -124,7 +124,9 @@ pub(crate) fn asks_for_token(problem: &Problem) -> bool {
 
 /// Returns true for the suggestion that names the headers and the cookies in which a program expects its callers.
 pub(super) fn asks_for_credential(suggestion: &str) -> bool {
-    ["send the header `", "send the cookie `"].iter().any(|advice| suggestion.starts_with(advice))
+    let beginnings = ["send the header `", "send the cookie `"];
+    beginnings.iter().any(|beginning| suggestion.starts_with(beginning))
+        && !suggestion.ends_with("with a token of this server")
 }
 
 /// Returns the lines that tell the user what to do next.

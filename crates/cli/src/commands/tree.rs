@@ -149,7 +149,8 @@ fn is_rare(long: &str, details: &Details) -> bool {
 /// Returns the common flags that make no difference for an operation, so that its help leaves them
 /// out.
 fn useless(details: &Details) -> Vec<&'static str> {
-    let is_read = details.effect() == Effect::Reads;
+    // A read with a body, such as `clusters check`, has a dry run that checks the body.
+    let is_read = details.effect() == Effect::Reads && !details.has_body();
     let has_schemes = !details.callers.schemes.is_empty();
     let has_json = details.body_formats.json
         && details.has_body()
