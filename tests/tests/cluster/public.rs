@@ -85,7 +85,9 @@ fn outsiders_reach_no_closed_operation(node: &Client) {
         (String::from("GET"), String::from("/-/live")),
         (String::from("POST"), String::from("/-/session/codes")),
     ];
-    for (template, methods) in document["paths"].as_object().unwrap() {
+    // A node without long operations describes the runs as closed, although it serves those of other nodes to their owners.
+    let paths = document["paths"].as_object().unwrap().iter();
+    for (template, methods) in paths.filter(|(template, _)| !template.starts_with(RUNS)) {
         let entries = methods.as_object().unwrap().iter();
         for (method, entry) in entries.filter(|(_, entry)| entry["x-arsenal-audience"].is_null()) {
             closed.push((method.to_uppercase(), template.replace(['{', '}'], "")));

@@ -30,7 +30,7 @@ impl Dev {
         arguments.extend(further);
         let process = Process::start_with_variables(&arguments, variables, folder.path(), "dev");
         let dev = Self { process, ports, folder };
-        dev.until_printed("/#/now?sign-in=");
+        dev.until_printed("#/now?sign-in=");
         dev
     }
 
