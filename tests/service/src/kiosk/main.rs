@@ -5,6 +5,7 @@
 mod routes;
 mod settings;
 mod tasks;
+mod webhook;
 
 use std::process::ExitCode;
 

@@ -127,7 +127,13 @@ impl Kiosk {
         self.send_json(method, path, headers, "")
     }
 
-    fn send_json(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &str) -> Answer {
+    pub(crate) fn send_json(
+        &self,
+        method: &str,
+        path: &str,
+        headers: &[(&str, &str)],
+        body: &str,
+    ) -> Answer {
         let config = Agent::config_builder().timeout_global(Some(WAIT_MAX)).max_redirects(0);
         let agent = config.http_status_as_error(false).proxy(None).build().new_agent();
         let mut request =

@@ -173,3 +173,12 @@ fn a_read_with_an_offer_of_http_2_is_no_change() {
     let offer = [("connection", "Upgrade, HTTP2-Settings"), ("upgrade", "h2c")];
     assert_eq!(kiosk.send("GET", "/till", &offer).status, 200);
 }
+
+#[test]
+fn a_webhook_gets_its_own_authorization_and_the_exact_bytes() {
+    let kiosk = Plan::new(&[]).start();
+    for (signature, status) in [("Signature 5", 200), ("Signature 2", 403)] {
+        let headers = [OUTSIDE, ("authorization", signature)];
+        assert_eq!(kiosk.send_json("POST", "/deliveries", &headers, "{  } ").status, status);
+    }
+}
