@@ -19,7 +19,7 @@ fn each_node_has_the_routes_settings_and_tasks_of_the_program() {
         assert_eq!(door.text(), format!("News on {name}, coins: false"));
         assert_eq!(door.header("server"), "kiosk");
         from_outside("/kiosk/till").problem(401, "unauthenticated");
-        assert_eq!(node.read("/kiosk/till").text(), door.text());
+        assert_eq!(node.request("GET", "/kiosk/till").send().text(), door.text());
     }
 
     // The process of a sandbox is the same program, which does not start without its required setting.
