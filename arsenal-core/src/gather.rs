@@ -9,6 +9,7 @@ use crate::{
     answer::{FanOut, Gather, NodeAnswer, NodeCount, Reply},
     error::{Failure, OperationError, keep_listed},
     fan_out::Outcome,
+    lean::CollectInserting as _,
     name::NodeName,
     spec::Require,
 };
@@ -78,7 +79,7 @@ pub(crate) fn with_data<T: Serialize>(
 
 fn per_node(answers: Vec<NodeAnswer<Box<RawValue>>>) -> Result<Box<RawValue>, OperationError> {
     let by_name: BTreeMap<NodeName, Box<RawValue>> =
-        answers.into_iter().map(|answer| (answer.node, answer.answer)).collect();
+        answers.into_iter().map(|answer| (answer.node, answer.answer)).collect_inserting();
     to_raw_value(&by_name).map_err(|error| OperationError::internal().because(error))
 }
 

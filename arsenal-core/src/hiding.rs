@@ -10,6 +10,7 @@ use serde_json::{
 
 use crate::{
     extensions::{HIDDEN, SECRET},
+    lean::from_json,
     schema::{SchemaNode, SchemaView},
 };
 
@@ -54,7 +55,7 @@ impl Secrets {
 
     /// Returns JSON without its secrets. JSON that is nested too deeply to be read is hidden as a whole.
     pub fn hidden(&self, json: &RawValue) -> Box<RawValue> {
-        let mut value = serde_json::from_str(json.get()).unwrap_or_else(|_| HIDDEN.into());
+        let mut value = from_json(json.get()).unwrap_or_else(|_| HIDDEN.into());
         self.hide(&mut value);
         to_raw_value(&value).unwrap_or_default()
     }

@@ -12,6 +12,7 @@ use std::cmp::Ordering;
 /// each future that holds the struct. For a node that is thousands of types. An implementation ends the walk.
 pub use arsenal_macros::ThreadSafe;
 use serde::Deserialize;
+use serde_json::Value;
 
 /// Fills B-trees without [`Iterator::collect`], which copies a sort and a bulk loader for each iterator.
 pub trait CollectInserting: Iterator + Sized {
@@ -33,6 +34,17 @@ pub fn inserted<Items: IntoIterator, Collection: Default + Extend<Items::Item>>(
     let mut collection = Collection::default();
     collection.extend(items);
     collection
+}
+
+/// Returns a JSON object with these members. Use this function in place of `collect`.
+pub fn json_object<Key: Into<String>, Member: Into<Value>>(
+    members: impl IntoIterator<Item = (Key, Member)>,
+) -> Value {
+    let mut object = serde_json::Map::new();
+    for (key, member) in members {
+        object.insert(key.into(), member.into());
+    }
+    Value::Object(object)
 }
 
 /// Stable sorts that all share one copy of the algorithm.

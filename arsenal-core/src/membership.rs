@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     answer::Unit, context::NodeContext, envelope::WIRE_VERSION, error::OperationError,
-    name::NodeName,
+    lean::inserted, name::NodeName,
 };
 
 /// The other nodes of the cluster, as seen by one node.
@@ -280,8 +280,8 @@ impl Alone {
         let members = vec![Member { name: me.clone(), generation: 1, status: NodeStatus::Up }];
         let quorum = Quorum {
             verdict: Verdict::Solo,
-            live: [me.clone()].into(),
-            expected: [me.clone()].into(),
+            live: inserted([me.clone()]),
+            expected: inserted([me.clone()]),
             missing: BTreeSet::new(),
             since: String::from("1970-01-01T00:00:00Z"),
         };

@@ -13,7 +13,7 @@ use super::{
     diagnose, pointer,
     report::{Report, Subject},
 };
-use crate::{error::Breach, limits::VIOLATIONS_LISTED_MAX};
+use crate::{error::Breach, lean::from_json, limits::VIOLATIONS_LISTED_MAX};
 
 /// Maximum number of bytes of JSON that are read again to find all errors. Each level of nesting
 /// counts again, so the limit is several times the largest body. Beyond it, only serde's first
@@ -214,7 +214,7 @@ pub(super) fn each_item(
     inspection: &mut Inspection,
     mut look: impl FnMut(&RawValue, &mut Inspection),
 ) {
-    let Ok(items) = serde_json::from_str::<Vec<&RawValue>>(json.get()) else {
+    let Ok(items) = from_json::<Vec<&RawValue>>(json.get()) else {
         // A value that is not a list is reported when it is decoded as a whole.
         return;
     };

@@ -12,6 +12,7 @@ use super::{
 };
 use crate::{
     arguments::Arguments,
+    lean::{from_json, json_object},
     spec::{Location, Parameter},
 };
 
@@ -47,7 +48,7 @@ impl Arguments<'_> {
             Self::Json(object) => {
                 // A name with an escape cannot be borrowed.
                 let fields: BTreeMap<String, &RawValue> = serde_json::from_slice(object).ok()?;
-                match serde_json::from_str(fields.get(name)?.get()).ok()? {
+                match from_json(fields.get(name)?.get()).ok()? {
                     Value::String(text) => Some(text),
                     Value::Number(number) => Some(number.to_string()),
                     Value::Null | Value::Bool(_) | Value::Array(_) | Value::Object(_) => None,
@@ -71,7 +72,7 @@ fn object_in(query: &str, name: &str) -> Option<Value> {
     let entries = members.iter().filter_map(|member| {
         Some((member.key.clone(), one_or_list(decoded_texts(&mut member.texts(query).each()))?))
     });
-    Some(entries.collect())
+    Some(json_object(entries))
 }
 
 #[cfg(test)]

@@ -13,6 +13,7 @@ use super::{
 use crate::{
     error::{Breach, InvalidInput, RuleKind, Violation, ViolationPlace},
     extensions::HIDDEN,
+    lean::SharedSort as _,
     limits::VIOLATIONS_LISTED_MAX,
     spec::{Location, Parameter, Rule},
 };
@@ -262,7 +263,7 @@ impl Report {
 
     /// Returns the listed violations, in the order of the parameters.
     pub(super) fn into_violations(mut self) -> impl Iterator<Item = (Violation, Breach)> {
-        self.of_parameters.sort_by_key(|(index, ..)| *index);
+        self.of_parameters.shared_sort_by_key(|(index, ..)| *index);
         self.of_parameters
             .into_iter()
             .map(|(_, violation, breach)| (violation, breach))

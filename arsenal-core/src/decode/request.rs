@@ -1,6 +1,6 @@
 //! The texts of an HTTP request: path, query, headers.
 
-use std::{collections::BTreeMap, iter};
+use std::iter;
 
 use http::{HeaderMap, HeaderName};
 
@@ -70,7 +70,8 @@ impl TextSources<'_> {
         unknown: UnknownNames,
         report: &mut Report,
     ) {
-        let mut is_object_at = BTreeMap::new();
+        // By the index of a parameter, once its members were read.
+        let mut is_object_at: Vec<Option<bool>> = Vec::new();
         for (raw, _) in pairs(self.query) {
             if raw == ANY_TIME || in_query(parameters).any(|(_, known)| is_name(raw, known.name)) {
                 continue;
@@ -79,7 +80,10 @@ impl TextSources<'_> {
             let owner = in_query(parameters).find(|(_, known)| key_of(&name, known.name).is_some());
             let is_member = owner.is_some_and(|owner| {
                 let read = || self.collect_members(slots, owner, report);
-                *is_object_at.entry(owner.0).or_insert_with(read)
+                is_object_at.resize(parameters.len(), None);
+                is_object_at
+                    .get_mut(owner.0)
+                    .is_some_and(|is_object| *is_object.get_or_insert_with(read))
             });
             if !is_member && unknown == UnknownNames::Refused {
                 refuse_unknown(&name, parameters, report);

@@ -19,7 +19,7 @@ use super::{
     slots::GIVEN_TWICE,
     wording::in_plain_words,
 };
-use crate::spec::Rule;
+use crate::{lean::from_json, spec::Rule};
 
 const NOT_AN_OBJECT: &str = "is an object: send each member as `name[key]=value`, or all as JSON";
 
@@ -308,7 +308,7 @@ impl<'de> Deserializer<'de> for Texts<'_> {
             return visitor.visit_map(Members::of(query, name)?);
         }
         // Many clients know no style for objects, and send JSON.
-        match serde_json::from_str::<Map<String, Value>>(&self.scalar()?) {
+        match from_json::<Map<String, Value>>(&self.scalar()?) {
             Ok(object) => Value::Object(object).deserialize_map(visitor).map_err(TextError::custom),
             Err(_) => Err(TextError::Other(NOT_AN_OBJECT.to_owned())),
         }

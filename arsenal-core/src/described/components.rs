@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::{Value, value::RawValue};
 
 use super::DescribedScheme;
-use crate::schema::references_in;
+use crate::{lean::from_json, schema::references_in};
 
 /// The kind of the components that describe credentials.
 pub(super) const SECURITY_SCHEMES: &str = "securitySchemes";
@@ -59,7 +59,7 @@ impl Components {
     /// Parses the component of this kind and name.
     pub(super) fn get(&self, kind: &str, name: &str) -> Option<Value> {
         let text = self.0.get(kind)?.get(name)?;
-        serde_json::from_str(text.get()).ok()
+        from_json(text.get()).ok()
     }
 
     /// Parses the component to which a reference points.

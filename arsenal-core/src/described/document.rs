@@ -8,7 +8,7 @@ use serde_json::{Value, json, value::RawValue};
 use super::{Components, Definition, DescribedOperation, DescribedScheme, merge};
 use crate::{
     effect::Effect,
-    lean::SharedSort as _,
+    lean::{SharedSort as _, from_json},
     name::NodeName,
     spec::{Access, Method, supplement::Audience},
 };
@@ -131,6 +131,8 @@ impl ApiDocument {
     ///
     /// An operation whose method or role this release does not know is left out, because no access rule could be applied
     /// to the operation.
+    // Inline, so that only the programs that read documents compile the readers of serde for them.
+    #[inline]
     pub fn read(json: &[u8]) -> Option<Self> {
         let DocumentObject { info, paths, components, release, base_path } =
             serde_json::from_slice(json).ok()?;
@@ -142,7 +144,7 @@ impl ApiDocument {
         for (path, by_method) in paths {
             let path = format!("{base_path}{path}");
             for (method, text) in by_method {
-                let Ok(object) = serde_json::from_str::<OperationObject>(text.get()) else {
+                let Ok(object) = from_json::<OperationObject>(text.get()) else {
                     continue;
                 };
                 has_cluster |= object.x_arsenal_target.is_some();

@@ -95,7 +95,7 @@ fn add_tag(document: &mut Value, name: &str) {
 
 /// The numbers that are appended to the names of components, by the original reference.
 #[derive(Default)]
-struct Renaming(BTreeMap<String, u32>);
+struct Renaming(BTreeMap<String, usize>);
 
 impl Renaming {
     /// Counts up the number of each added component until its name is free in the document, or names an equal component.

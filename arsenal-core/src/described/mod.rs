@@ -32,6 +32,7 @@ use serde_json::{Value, json, value::RawValue};
 use self::components::Components;
 use crate::{
     effect::Effect,
+    lean::from_json,
     name::NodeName,
     path_template::{self, Segment},
     spec::{Access, Location, Method, OperationSpec, Parameter, supplement::Audience},
@@ -166,9 +167,7 @@ impl DescribedOperation {
     pub fn object(&self) -> Value {
         match &self.definition {
             Definition::Linked(_) => Value::Null,
-            Definition::Documented { object, .. } => {
-                serde_json::from_str(object.get()).unwrap_or_default()
-            }
+            Definition::Documented { object, .. } => from_json(object.get()).unwrap_or_default(),
         }
     }
 

@@ -1,13 +1,10 @@
 //! Finds the routes that were probably meant, if a path or its method does not exist. Pure.
 
-use std::collections::BTreeSet;
-
 use super::{
     distance::{CAPTURE, COMMON_STEP, LETTER, distance},
-    router::templates,
+    router::{methods_of, templates},
 };
 use crate::{
-    lean::CollectInserting as _,
     nearest::nearest_within,
     registry::{OWN_PATHS, Registry},
     spec::Method,
@@ -31,17 +28,16 @@ pub(super) struct Routes(Vec<Route>);
 pub(super) struct Route {
     template: &'static str,
     /// In the order in which they are shown, without duplicates.
-    methods: BTreeSet<Method>,
+    methods: Vec<Method>,
 }
 
 impl Routes {
     pub(super) fn of(registry: &Registry) -> Self {
-        let own = OWN_PATHS.map(|path| Route { template: path, methods: [Method::Get].into() });
+        let own = OWN_PATHS.map(|path| Route { template: path, methods: vec![Method::Get] });
         let templates = templates(registry.documented().operations());
-        let of_operations = templates.into_iter().map(|(template, operations)| Route {
-            template,
-            methods: operations.into_iter().map(|spec| spec.method).collect_inserting(),
-        });
+        let of_operations = templates
+            .into_iter()
+            .map(|(template, operations)| Route { template, methods: methods_of(&operations) });
         Self(of_operations.chain(own).collect())
     }
 

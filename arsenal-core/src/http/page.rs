@@ -1,16 +1,13 @@
 //! The page `/docs`: its files, and the list of operations with which it starts.
 
-use std::{
-    collections::BTreeMap,
-    sync::{Arc, LazyLock},
-};
+use std::sync::{Arc, LazyLock};
 
 use serde_json::{Value, json};
 
 use super::files::StaticContent;
 use crate::{
     described::{DescribedOperation, merge},
-    lean::{CollectInserting as _, SharedSort as _},
+    lean::SharedSort as _,
     media_types::media_type_of,
     openapi,
     registry::Registry,
@@ -85,13 +82,13 @@ files! {
 
 /// Returns the file of the page with this name, such as `reference/page.js`.
 pub(super) fn file(name: &str) -> Option<&'static StaticContent> {
-    static CONTENTS: LazyLock<BTreeMap<&str, StaticContent>> = LazyLock::new(|| {
+    static CONTENTS: LazyLock<Vec<(&str, StaticContent)>> = LazyLock::new(|| {
         FILES
             .iter()
             .map(|(name, text)| (*name, StaticContent::new(media_type_of(name), *text)))
-            .collect_inserting()
+            .collect()
     });
-    CONTENTS.get(name)
+    CONTENTS.iter().find(|(listed, _)| *listed == name).map(|(_, content)| content)
 }
 
 /// Returns the title of the program and the list of its operations, the built-in operations last. `added` are

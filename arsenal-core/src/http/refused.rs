@@ -1,7 +1,6 @@
 //! The response to a method that a path does not support.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
     convert::Infallible,
     sync::Arc,
     task::{Context, Poll},
@@ -16,12 +15,12 @@ use super::{
     near::Routes,
     outsiders::is_outside,
     respond::{Responder, Surface},
+    router::methods_of,
     service::Running,
     shadowed::ShadowedRoutes,
 };
 use crate::{
     error::{Code, OperationError},
-    lean::CollectInserting as _,
     spec::{Method, OperationSpec},
 };
 
@@ -44,14 +43,13 @@ impl MethodNotAllowed {
         routes: Arc<Routes>,
         shadowed: Arc<ShadowedRoutes>,
     ) -> Self {
-        let allowed: BTreeSet<Method> =
-            operations.iter().map(|spec| spec.method).collect_inserting();
-        let allowed: Vec<&str> = allowed.into_iter().map(name).collect();
-        let documented = operations.iter().filter(|spec| !spec.is_internal);
+        let methods = methods_of(operations);
+        let allowed: Vec<&str> = methods.iter().copied().map(name).collect();
         // If there are several versions of an operation, the last one provides the summary.
-        let does: BTreeMap<Method, &str> =
-            documented.map(|spec| (spec.method, spec.summary)).collect_inserting();
-        let does: Vec<String> = does.iter().map(sentence).collect();
+        let documented =
+            |method| operations.iter().rfind(|spec| spec.method == method && !spec.is_internal);
+        let does: Vec<String> =
+            methods.into_iter().filter_map(documented).map(|spec| sentence(spec)).collect();
         let allowed = allowed.join(", ").into();
         let does = does.join(" ").into();
         Self { surface, allowed, does, routes: Some(routes), shadowed: Some(shadowed) }
@@ -86,8 +84,8 @@ impl MethodNotAllowed {
     }
 }
 
-fn sentence((method, summary): (&Method, &&str)) -> String {
-    format!("{}: {}.", method.as_str(), summary.trim_end_matches('.'))
+fn sentence(spec: &OperationSpec) -> String {
+    format!("{}: {}.", spec.method.as_str(), spec.summary.trim_end_matches('.'))
 }
 
 /// Returns the name for the header `Allow`. A route for GET also serves HEAD.

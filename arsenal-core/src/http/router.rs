@@ -14,6 +14,7 @@ use super::{
 };
 use crate::{
     context::NodeParts,
+    lean::SharedSort as _,
     path_template,
     spec::{Method, OperationSpec},
 };
@@ -143,13 +144,20 @@ pub(super) fn by_method(
     surface: &Arc<Surface>,
     template: &'static str,
     operations: &[&'static OperationSpec],
-) -> BTreeMap<Method, Vec<OperationService>> {
-    let mut by_method: BTreeMap<Method, Vec<OperationService>> = BTreeMap::new();
-    for spec in operations {
-        let service = OperationService::new(Arc::clone(surface), spec, template);
-        by_method.entry(spec.method).or_default().push(service);
-    }
-    by_method
+) -> Vec<(Method, Vec<OperationService>)> {
+    let services_of = |method: Method| {
+        let with_method = operations.iter().filter(|spec| spec.method == method);
+        with_method.map(|spec| OperationService::new(Arc::clone(surface), spec, template)).collect()
+    };
+    methods_of(operations).into_iter().map(|method| (method, services_of(method))).collect()
+}
+
+/// Returns the methods of operations in the order in which they are shown, without duplicates.
+pub(super) fn methods_of(operations: &[&'static OperationSpec]) -> Vec<Method> {
+    let mut methods: Vec<Method> = operations.iter().map(|spec| spec.method).collect();
+    methods.shared_sort();
+    methods.dedup();
+    methods
 }
 
 fn methods(

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     extensions::UPLOAD_KEYWORD,
+    lean::{inserted, json_object},
     media_types::{BYTES_MEDIA_TYPE, MULTIPART_MEDIA_TYPE},
     spec::{Location, OperationSpec, Parameter, Rule},
 };
@@ -46,7 +47,7 @@ pub(super) fn request_body(spec: &'static OperationSpec, schemas: &mut Schemas) 
         }
         (media_type, json!({ "schema": schema }))
     });
-    json!({ "description": description, "required": is_required, "content": content.collect::<Value>() })
+    json!({ "description": description, "required": is_required, "content": json_object(content) })
 }
 
 /// Replaces the schema of each file, which describes it as JSON, by that of a part with bytes.
@@ -79,7 +80,7 @@ pub(crate) fn object(
         let property = parameter::property(field, generator);
         properties.insert(field.name.to_owned(), property.to_value());
     }
-    let mut keywords = Map::from_iter([
+    let mut keywords: Map<String, Value> = inserted([
         (String::from("type"), "object".into()),
         (String::from("properties"), Value::Object(properties)),
     ]);

@@ -5,7 +5,7 @@ use std::{fmt, sync::Arc};
 use serde_json::{Map, Value, json};
 
 use super::frame::HERE;
-use crate::registry::Registry;
+use crate::{lean::json_object, registry::Registry};
 
 /// The extension with the beginning of all paths, if the document has moved it into the addresses of its servers.
 pub const BASE_PATH: &str = "x-arsenal-base-path";
@@ -137,7 +137,7 @@ impl DocumentHead {
 
 /// Returns an object with those members that are not empty.
 fn without_empty(members: [(&str, &str); 2]) -> Value {
-    members.into_iter().filter(|(_, text)| !text.is_empty()).collect()
+    json_object(members.into_iter().filter(|(_, text)| !text.is_empty()))
 }
 
 /// Applies the base path, the servers and the edits of the program to a document that has all its operations.

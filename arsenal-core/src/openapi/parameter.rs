@@ -9,7 +9,7 @@ use super::{
     secret::marked_secret,
 };
 use crate::{
-    lean::CollectInserting as _,
+    lean::{CollectInserting as _, inserted},
     path_template::{self, Segment},
     schema::SchemaNode,
     spec::{Location, Number, Parameter, Rule},
@@ -19,7 +19,7 @@ use crate::{
 pub(super) fn parameter(parameter: &Parameter, template: &str, schemas: &mut Schemas) -> Value {
     let schema = schemas.of(|generator| schema(parameter, generator));
     let is_object = is_object(SchemaNode::with_definitions(&schema, schemas.definitions()));
-    let mut object = Map::from_iter([
+    let mut object: Map<String, Value> = inserted([
         (String::from("name"), parameter.name.into()),
         (String::from("in"), place(parameter).into()),
         (String::from("required"), parameter.is_required().into()),

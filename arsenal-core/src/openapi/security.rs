@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::frame::BEARER;
 use crate::{
+    lean::json_object,
     registry::Registry,
     spec::{
         Access, OperationSpec,
@@ -51,7 +52,7 @@ fn standard_members(scheme: &Scheme) -> Value {
         SchemeKind::Header(name) => json!({ "type": "apiKey", "in": "header", "name": name }),
         SchemeKind::Cookie(name) => json!({ "type": "apiKey", "in": "cookie", "name": name }),
         SchemeKind::OAuth2 { flows, scopes } => {
-            let flows: Value = flows.iter().map(|flow| flow_member(flow, scopes)).collect();
+            let flows = json_object(flows.iter().map(|flow| flow_member(flow, scopes)));
             json!({ "type": "oauth2", "flows": flows })
         }
         SchemeKind::OpenIdConnect(url) => {
@@ -70,8 +71,8 @@ fn flow_member(flow: &Flow, scopes: &[(&str, &str)]) -> (&'static str, Value) {
     };
     let addresses = [("authorizationUrl", flow.authorization_url), ("tokenUrl", flow.token_url)];
     let addresses = addresses.into_iter().filter_map(|(key, url)| Some((key, Value::from(url?))));
-    let scopes: Value = scopes.iter().copied().collect();
-    (name, addresses.chain([("scopes", scopes)]).collect())
+    let scopes = json_object(scopes.iter().copied());
+    (name, json_object(addresses.chain([("scopes", scopes)])))
 }
 
 /// Returns the security requirements of an operation, of which a request must meet one.

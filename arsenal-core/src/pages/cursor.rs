@@ -8,6 +8,7 @@ use crate::{
     answer::Cursor,
     arguments::OwnedArguments,
     error::{OperationError, Violation, ViolationPlace},
+    lean::from_json,
     name::NodeName,
 };
 
@@ -41,7 +42,7 @@ impl PagePlaces {
             return Ok(Self::default());
         };
         let parsed = serde_json::from_value::<Cursor>(serde_json::Value::String(encoded))
-            .and_then(|cursor| serde_json::from_str(cursor.as_str()));
+            .and_then(|cursor| from_json(cursor.as_str()));
         parsed.map_err(|_not_ours| {
             let message = "is not a cursor from an answer; omit it for the first page";
             OperationError::invalid_input([Violation::of(ViolationPlace::Query, "cursor", message)])

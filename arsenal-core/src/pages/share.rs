@@ -9,6 +9,7 @@ use crate::{
     answer::Cursor,
     arguments::{HttpArguments, OwnedArguments},
     decode::{is_name, pairs},
+    lean::CollectInserting as _,
     membership::Member,
     name::NodeName,
     spec::OperationSpec,
@@ -43,7 +44,7 @@ pub(super) fn split(rows: usize, nodes: &[Member]) -> BTreeMap<NodeName, usize> 
         .enumerate()
         .map(|(index, member)| (member.name.clone(), each + usize::from(index < more)))
         .filter(|(_, share)| *share > 0)
-        .collect()
+        .collect_inserting()
 }
 
 /// Returns the request with `limit` and `cursor` replaced.

@@ -41,10 +41,11 @@ pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
 }
 
 fn duplicate_names(operations: &[&'static OperationSpec]) -> Vec<String> {
-    let mut first: BTreeMap<&str, &OperationSpec> = BTreeMap::new();
+    let mut first_position: BTreeMap<&str, usize> = BTreeMap::new();
     let mut problems = Vec::new();
-    for spec in operations {
-        if let Some(other) = first.get(spec.name) {
+    for (position, spec) in operations.iter().enumerate() {
+        if let Some(other) = first_position.get(spec.name).and_then(|first| operations.get(*first))
+        {
             let at = &other.source;
             problems.push(format!(
                 "{} has the same name as the operation at {}:{}",
@@ -53,7 +54,7 @@ fn duplicate_names(operations: &[&'static OperationSpec]) -> Vec<String> {
                 at.line
             ));
         } else {
-            first.insert(spec.name, spec);
+            first_position.insert(spec.name, position);
         }
     }
     problems

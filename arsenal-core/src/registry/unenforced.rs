@@ -7,13 +7,12 @@
 //! decoded. If its schema is inlined at a field, it cannot be distinguished from constraints that
 //! the field's attribute adds. There, the type must declare this with [`CHECKS_ITSELF`].
 
-use std::collections::BTreeSet;
-
 use serde_json::{Map, Value};
 
 use super::{error::whence, newtypes};
 use crate::{
     extensions::SECRET,
+    lean::SharedSort as _,
     openapi::{CHECKS_ITSELF, IS_ENFORCED, Schemas},
     spec::{Location, OperationSpec, Parameter},
 };
@@ -53,11 +52,13 @@ fn unenforced(parameter: &Parameter) -> impl Iterator<Item = String> {
     let definitions = schemas.into_definitions();
     let all: Vec<&Value> = std::iter::once(&own).chain(definitions.values()).collect();
     let of_newtypes = newtypes::problems(parameter, &all);
-    let mut found = BTreeSet::new();
+    let mut found = Vec::new();
     search(&own, "its type", &mut found);
     for (name, definition) in &definitions {
         search(definition, &format!("`{name}`"), &mut found);
     }
+    found.shared_sort();
+    found.dedup();
     let parameter = parameter.name;
     let of_fields = found.into_iter().map(move |FieldConstraint { owner, field, keyword }| {
         format!(
@@ -78,7 +79,7 @@ struct FieldConstraint {
     keyword: &'static str,
 }
 
-fn search(schema: &Value, owner: &str, found: &mut BTreeSet<FieldConstraint>) {
+fn search(schema: &Value, owner: &str, found: &mut Vec<FieldConstraint>) {
     match schema {
         Value::Object(keywords) => {
             if !keywords.contains_key(IS_ENFORCED) {
@@ -92,11 +93,7 @@ fn search(schema: &Value, owner: &str, found: &mut BTreeSet<FieldConstraint>) {
     }
 }
 
-fn search_fields(
-    keywords: &Map<String, Value>,
-    owner: &str,
-    found: &mut BTreeSet<FieldConstraint>,
-) {
+fn search_fields(keywords: &Map<String, Value>, owner: &str, found: &mut Vec<FieldConstraint>) {
     let Some(fields) = keywords.get("properties").and_then(Value::as_object) else { return };
     for (field, schema) in fields {
         let items = schema.get("items");
@@ -255,7 +252,7 @@ mod tests {
             IS_ENFORCED: true,
             "properties": { "count": { "minimum": 1 }, "inner": { "properties": { "a": { "pattern": "x" } } } },
         }));
-        let mut found = BTreeSet::new();
+        let mut found = Vec::new();
         search(&described, "it", &mut found);
         assert_eq!(found.len(), 1, "only the one deeper inside");
         search(

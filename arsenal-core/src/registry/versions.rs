@@ -1,12 +1,10 @@
 //! Versions of the API: the version that a request is for, and the error if it does not have the
 //! operation.
 
-use std::collections::BTreeSet;
-
 use super::Registry;
 use crate::{
     error::{Code, InvalidInput, OperationError, Violation, ViolationPlace},
-    lean::CollectInserting as _,
+    lean::SharedSort as _,
     spec::{OperationSpec, Version},
 };
 
@@ -62,8 +60,10 @@ impl Registry {
     /// removed.
     pub(crate) fn boundaries(&self) -> Vec<Version> {
         let of = |spec: &&'static OperationSpec| [spec.versions.since, spec.versions.until];
-        let all: BTreeSet<_> = self.operations.iter().flat_map(of).flatten().collect_inserting();
-        all.into_iter().collect()
+        let mut all: Vec<Version> = self.operations.iter().flat_map(of).flatten().collect();
+        all.shared_sort();
+        all.dedup();
+        all
     }
 
     /// Returns the version of the API that applies to a request. `asked` is the version that the request names, if any.

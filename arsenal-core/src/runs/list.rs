@@ -13,7 +13,7 @@ use crate::{
     context::NodeContext,
     error::OperationError,
     fan_out::{NodeCall, fan_out},
-    lean::SharedSort as _,
+    lean::{SharedSort as _, from_json},
     limits::{INVOKE_MARGIN_MAX, RUNS_KEPT_MAX},
     operation,
 };
@@ -97,7 +97,7 @@ async fn add_runs_of_peers(
     // The peers get a little less time than is left, so that a silent peer does not cost the whole answer.
     let inner = context.inner(context.time_left().saturating_sub(INVOKE_MARGIN_MAX));
     for (node, outcome) in fan_out(spec, &inner, calls.collect()).await {
-        match outcome.ok().and_then(|json| serde_json::from_str::<Runs>(json.get()).ok()) {
+        match outcome.ok().and_then(|json| from_json::<Runs>(json.get()).ok()) {
             Some(runs_of_peer) => {
                 runs.items.extend(runs_of_peer.items);
                 runs.total += runs_of_peer.total;

@@ -10,7 +10,7 @@ use super::{
     histogram::Histogram,
     tally::Tally,
 };
-use crate::{context::NodeParts, membership::NodeStatus};
+use crate::{context::NodeParts, lean::inserted, membership::NodeStatus};
 
 /// Returns what a node has counted since its start, as text for readers of metrics. The
 /// [module](crate::telemetry) describes which node counts what.
@@ -39,7 +39,8 @@ fn of_node(text: &mut Exposition, node: &NodeParts) {
 }
 
 fn of_members(text: &mut Exposition, node: &NodeParts) {
-    let mut counts: BTreeMap<&str, usize> = STATUSES.map(|status| (status_label(status), 0)).into();
+    let mut counts: BTreeMap<&str, usize> =
+        inserted(STATUSES.map(|status| (status_label(status), 0)));
     for member in &node.cluster.view().members {
         *counts.entry(status_label(member.status)).or_default() += 1;
     }

@@ -165,6 +165,8 @@ impl Envelope {
     }
 
     /// Decodes an envelope from another node.
+    // Inline, so that only nodes compile the reader of serde for the header.
+    #[inline]
     pub fn decode(mut bytes: Bytes) -> Result<Self, EnvelopeError> {
         let version = match bytes.try_get_u8() {
             Ok(version @ (WIRE_VERSION | BINARY_VERSION)) => version,

@@ -11,6 +11,7 @@ use serde_json::{Number, Value};
 use crate::{
     error::{Code, OperationError, Violation},
     extensions::UPLOAD_KEYWORD,
+    lean::from_json,
     limits::FORM_FIELDS_MAX,
     schema::SchemaView,
 };
@@ -177,7 +178,7 @@ fn number(text: &str) -> Option<String> {
 }
 
 fn is_json(text: &str) -> bool {
-    serde_json::from_str::<IgnoredAny>(text).is_ok()
+    from_json::<IgnoredAny>(text).is_ok()
 }
 
 /// Converts a body of the type `application/x-www-form-urlencoded`.

@@ -5,8 +5,8 @@
 
 use std::{collections::BTreeMap, path::Path};
 
-use arsenal_core::plain_text::plain_text;
 use arsenal_core::sizes::{SETTINGS_BYTES_MAX, check_toml, read_file};
+use arsenal_core::{lean::json_object, plain_text::plain_text};
 use toml::Value;
 
 use super::{
@@ -128,7 +128,7 @@ fn as_json(value: &Value) -> serde_json::Value {
         Value::Datetime(time) => time.to_string().into(),
         Value::Array(items) => items.iter().map(as_json).collect(),
         Value::Table(fields) => {
-            fields.iter().map(|(key, field)| (key.clone(), as_json(field))).collect()
+            json_object(fields.iter().map(|(key, field)| (key.as_str(), as_json(field))))
         }
     }
 }
