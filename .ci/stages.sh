@@ -236,6 +236,8 @@ stage_pages() {
     has_node && has_chromium || { skip "the pages of the dashboard" "Node.js 20 with npm, and Chromium"; return; }
     install_node_modules
     build_programs
+    # With the whole workspace, this program would be a node of a cluster.
+    with_whole_core build "" -p realworld
     build_troubled v15,async-trait -Cdebuginfo=line-tables-only -Cstrip=none
     export ARSENAL_RACTOR_15_PROGRAM="$work/troubled"
     cp "$target/programs/debug/troubled" "$ARSENAL_RACTOR_15_PROGRAM"

@@ -1,4 +1,4 @@
-// The example RealWorld on the page `/docs`.
+// The example RealWorld on the page `/docs`. It needs the program without a cluster: `cargo build -p realworld`.
 import { startPublic } from "./visitor.mjs";
 
 const { visit } = await startPublic("conduit", 4544);
