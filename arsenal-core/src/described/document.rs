@@ -195,7 +195,7 @@ impl ApiDocument {
     }
 }
 
-/// What a document says for all of its operations.
+/// The facts of a document that apply to all of its operations.
 struct SharedFacts<'a> {
     /// The release of Arsenal that has written the document.
     release: Option<&'a str>,

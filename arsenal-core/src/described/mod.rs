@@ -61,7 +61,7 @@ pub struct DescribedOperation {
     pub description: String,
     /// The role that a caller needs.
     pub access: Access,
-    /// Those who may call the operation, beside or in place of operators with that role.
+    /// The callers that the operation admits, beside or in place of operators with that role.
     pub audience: Audience,
     /// The ways in which the program's own callers identify themselves to the operation.
     pub schemes: Vec<DescribedScheme>,

@@ -21,7 +21,7 @@ use crate::{
 /// The further properties of one operation.
 #[derive(Clone, Copy, Debug)]
 pub struct Supplement {
-    /// Those who may call the operation.
+    /// The callers that the operation admits.
     pub audience: Audience,
     /// The argument `#[caller]`, if the function has such an argument.
     pub caller: Option<CallerArgument>,
@@ -46,7 +46,7 @@ pub struct Supplement {
 /// Returns the schema of the fields of the error with a code; `None` if that error has no fields.
 pub type ErrorFieldsFn = fn(&str, &mut SchemaGenerator) -> Option<Schema>;
 
-/// Those who may call an operation. All but the first make the operation *open*.
+/// The callers that an operation admits. Each variant but the first makes the operation *open*.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Audience {
     /// The holders of Arsenal's own credentials, by their role.

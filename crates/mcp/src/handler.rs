@@ -39,7 +39,7 @@ pub(crate) struct Handler {
     node: Arc<NodeParts>,
     /// The operations of this program.
     catalogue: Arc<Catalogue>,
-    /// Those of them that callers without a token of Arsenal may see.
+    /// The operations that callers without a token of Arsenal may see.
     open_catalogue: Arc<Catalogue>,
     /// The routes to which each call of an operation is sent.
     operations: Router,

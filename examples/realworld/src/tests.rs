@@ -136,7 +136,8 @@ async fn a_name_is_taken_in_any_case_and_a_refused_change_leaves_nothing() {
 #[tokio::test]
 async fn filters_combine_and_pages_count_all_matches() {
     let conduit = Conduit::new().await;
-    let (ada, bob) = (conduit.register("ada").await, conduit.register("bob").await);
+    let ada = conduit.register("ada").await;
+    let bob = conduit.register("bob").await;
     let first = conduit.publish(&ada, "First", &["rust", "http", "rust"]).await;
     let second = conduit.publish(&ada, "Second", &["rust"]).await;
     let untagged = conduit.publish(&ada, "Third", &[]).await;
@@ -169,7 +170,8 @@ async fn only_another_title_changes_the_slug() {
 #[tokio::test]
 async fn an_article_takes_its_comments_and_tags_along() {
     let conduit = Conduit::new().await;
-    let (ada, bob) = (conduit.register("ada").await, conduit.register("bob").await);
+    let ada = conduit.register("ada").await;
+    let bob = conduit.register("bob").await;
     let slug = conduit.publish(&ada, "First", &["rust"]).await;
     let comment = json!({ "slug": slug, "comment": { "body": "Good." } });
     conduit.call(&bob, "comment.create", comment).await.unwrap();

@@ -12,7 +12,7 @@ use base64::{Engine as _, engine::general_purpose::STANDARD};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-/// Those who may call an operation.
+/// The callers that an operation admits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Audience {
     /// The holders of Arsenal's tokens.
@@ -29,7 +29,7 @@ pub(crate) enum Audience {
 /// The callers of an operation, and the credentials that it hands out.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Callers {
-    /// Those who may call the operation.
+    /// The callers that the operation admits.
     pub audience: Audience,
     /// The schemes of which a request uses one, in the order of the program. Arsenal's token is not among them.
     pub schemes: Vec<Scheme>,

@@ -46,7 +46,7 @@ pub(crate) struct Details {
     pub aliases: Vec<String>,
     /// The role that an operator needs. It says nothing about an open operation.
     pub access: String,
-    /// Those who may call the operation, and how.
+    /// The callers that the operation admits, with their schemes.
     pub callers: Callers,
     /// The effect that the operation declares; empty if it follows from the method and the role.
     pub declared_effect: String,

@@ -21,7 +21,7 @@ pub(super) struct SetCookie<'a> {
     is_removal: bool,
 }
 
-/// What an answer says about the credential of one scheme.
+/// The change that an answer makes to the credential of one scheme.
 enum News {
     Issued(Credential),
     Ended,

@@ -39,7 +39,7 @@ pub(crate) struct CallerFlags {
     pub(crate) scheme: Option<String>,
 }
 
-/// What flags and variables say about the caller.
+/// The caller's credential and scheme, from flags and variables.
 #[derive(Default)]
 pub(crate) struct CallerSettings {
     pub(crate) given: Given,

@@ -18,9 +18,9 @@ pub(crate) struct RouteTable<T>(LiteMap<&'static str, Routes<T>>);
 
 /// The routes of one method.
 struct Routes<T> {
-    /// Those in which each segment is fixed, or one whole capture.
+    /// The routes in which each segment is fixed, or one whole capture.
     plain: matchit::Router<Route<T>>,
-    /// Those with a wildcard, or with text around a capture, which matchit would rank in another way.
+    /// The routes with a wildcard, or with text around a capture, which matchit would rank in another way.
     others: Vec<Route<T>>,
 }
 

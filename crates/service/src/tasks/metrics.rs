@@ -7,7 +7,7 @@ use std::sync::{
 
 use arsenal_core::telemetry::{Exposition, Kind, MetricsSource};
 
-/// What the metrics show of one task.
+/// The state of one task, as the metrics show it.
 pub(super) struct TaskStatus {
     pub(super) name: &'static str,
     pub(super) is_running: AtomicBool,

@@ -45,7 +45,7 @@ pub(super) async fn read(
     read_parts(form, &context.node.services, incoming).await
 }
 
-/// What is known about a form before its body is read.
+/// The facts of a form that are known before its body is read.
 struct Form<'a> {
     boundary: String,
     object: FormObject<'a>,

@@ -47,7 +47,7 @@ pub(in crate::middleware) struct Refused(pub(in crate::middleware) Arc<Operation
 #[derive(Clone, Copy, Debug)]
 pub(in crate::middleware) struct Routed;
 
-/// What is behind an entrance.
+/// The kind of route behind an entrance.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Behind {
     ClosedRoute,

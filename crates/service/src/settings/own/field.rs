@@ -198,7 +198,8 @@ impl Field {
         let source = sources.filter_map(|key| settings.find(key)).min_by_key(|raw| raw.rank);
         let Some(RawSetting { spelled, .. }) = source else {
             let flag = self.file_key.unwrap_or(self.key);
-            let (key, variable) = (self.key, variable(self.key));
+            let key = self.key;
+            let variable = variable(key);
             return format!(
                 "--{flag}: {message}; set it, or {variable}, or `{key}` in the file of --config"
             );
