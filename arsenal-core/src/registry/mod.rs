@@ -16,7 +16,10 @@ mod unenforced;
 mod values;
 mod versions;
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::BTreeMap,
+    sync::{Arc, LazyLock},
+};
 
 pub use error::RegistryError;
 #[doc(hidden)]
@@ -65,16 +68,13 @@ impl Registry {
     /// Returns all operations that the linker kept, in no order and without checks. For programs that
     /// only describe them: a node checks them when it starts.
     pub fn linked() -> impl Iterator<Item = &'static OperationSpec> {
-        let mut all: Vec<_> = registered().collect();
-        precedence::give_way(&mut all);
-        let has_runs = all.iter().any(|spec| spec.is_long());
-        all.into_iter().filter(move |spec| has_runs || !is_for_runs(spec))
+        LINKED.operations.iter().copied()
     }
 
     /// Returns the built-in operations that are left out, because the program has their names, routes or tags.
     #[doc(hidden)]
     pub fn replaced() -> Vec<Replacement> {
-        precedence::give_way(&mut registered().collect())
+        LINKED.replaced.clone()
     }
 
     /// Creates a catalogue of these operations. If any of them is a long operation, the catalogue also gets the
@@ -251,6 +251,22 @@ impl Registry {
         RegistryError::unless_empty(self.operations.iter().flat_map(missing).collect())
     }
 }
+
+/// The linked operations, after the built-in ones have given way to those of the program.
+struct Linked {
+    operations: Vec<&'static OperationSpec>,
+    replaced: Vec<Replacement>,
+}
+
+/// Giving way compares each built-in operation with each of the program, and one command asks for the result many times.
+static LINKED: LazyLock<Linked> = LazyLock::new(|| {
+    let mut operations: Vec<_> = registered().collect();
+    let replaced = precedence::give_way(&mut operations);
+    if !operations.iter().any(|spec| spec.is_long()) {
+        operations.retain(|spec| !is_for_runs(spec));
+    }
+    Linked { operations, replaced }
+});
 
 fn registered() -> impl Iterator<Item = &'static OperationSpec> {
     inventory::iter::<Registration>().map(|entry| entry.spec)
