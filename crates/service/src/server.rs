@@ -24,6 +24,7 @@ use tokio::{
     sync::oneshot,
     task::JoinSet,
 };
+use tower::util::Either;
 use tower_service::Service;
 
 use crate::{
@@ -52,6 +53,10 @@ const UNSENT_BYTES_MAX: u32 = 256 << 10;
 
 /// Maximum number of connections to the separate address for probes.
 const PROBE_CONNECTIONS_MAX: usize = 64;
+
+/// All routes `S`, or the pages at the address for probes. hyper is compiled once for each type that it serves, so both
+/// listeners have this one.
+type ListenerRoutes<S> = Either<S, Router>;
 
 /// A server that has its addresses, and does not answer yet.
 pub struct Server<'a> {
@@ -175,7 +180,12 @@ impl<'a> Server<'a> {
             // This address has no access rules: whoever reaches it may read probes and metrics.
             let reader = Extension(Principal::new("probe", Role::Read));
             let pages = probes::routes(readiness).merge(metrics_router(node)).layer(reader);
-            serve_probes(&http_thread, listener, &listener_settings, pages)?;
+            serve_probes(
+                &http_thread,
+                listener,
+                &listener_settings,
+                ListenerRoutes::<S>::Right(pages),
+            )?;
         }
         let files = ReloadedFiles {
             config,
@@ -187,10 +197,10 @@ impl<'a> Server<'a> {
         let listener =
             move_to_runtime(http_thread.handle(), listener).map_err(anyhow::Error::new)?;
         let (stop_serving, serving_stopped) = oneshot::channel::<()>();
-        let serving = http_thread.handle().spawn(
-            connections::serve(listener, listener_settings, routes, serving_stopped.map(drop))
-                .boxed(),
-        );
+        let routes = ListenerRoutes::Left(routes);
+        let shutdown = serving_stopped.map(drop).boxed();
+        let serving = connections::serve(listener, listener_settings, routes, shutdown);
+        let serving = http_thread.handle().spawn(serving.boxed());
         service_manager::notify_ready();
         // The watchdog of systemd is fed from the runtime that does the work, so that systemd notices if that runtime
         // hangs. Dropping the set ends the task.
@@ -263,12 +273,16 @@ impl<S> fmt::Debug for Served<S> {
 }
 
 /// Serves the probes on the thread that accepts connections, so that they answer while the node is busy.
-fn serve_probes(
+fn serve_probes<S>(
     http_thread: &ThreadApart,
     listener: TcpListener,
     listener_settings: &ListenerSettings,
-    pages: Router,
-) -> anyhow::Result<()> {
+    pages: S,
+) -> anyhow::Result<()>
+where
+    S: Service<Request, Response = Response, Error = Infallible> + Clone + Send + Sync + 'static,
+    S::Future: Send,
+{
     let listener_settings = ListenerSettings {
         connections_max: PROBE_CONNECTIONS_MAX,
         encryption: None,
@@ -277,9 +291,9 @@ fn serve_probes(
         ..listener_settings.clone()
     };
     let listener = move_to_runtime(http_thread.handle(), listener)?;
-    http_thread.handle().spawn(
-        connections::serve(listener, listener_settings, pages, std::future::pending()).boxed(),
-    );
+    let no_shutdown = std::future::pending().boxed();
+    let serving = connections::serve(listener, listener_settings, pages, no_shutdown);
+    http_thread.handle().spawn(serving.boxed());
     Ok(())
 }
 
