@@ -26,7 +26,7 @@ pub const BODY_READ_MAX: Duration = Duration::from_secs(10);
 /// limit, but a client that only keeps the connection alive is cut off.
 pub const UPLOAD_PROGRESS_BYTES_MIN: usize = 16 << 10;
 
-/// Maximum number of requests whose files one node receives at once. Each has about 1 MiB of buffers, and an open file.
+/// Maximum number of requests whose files one node receives at once. Each has about 2 MiB of buffers, and an open file.
 pub const UPLOADS_MAX: usize = 256;
 
 /// The largest body with files that is not streamed: JSON with base64, or a request that is passed on to another program.

@@ -11,7 +11,6 @@ use std::{
     time::Duration,
 };
 
-use bytes::Bytes;
 use tokio::{
     runtime::Handle,
     task::{JoinHandle, spawn_blocking},
@@ -67,14 +66,24 @@ impl UploadFolder {
 }
 
 /// A temporary file that is being written.
+///
+/// Chunks are copied into two buffers that take turns. Keeping the chunks would be slower: the connection would need fresh
+/// memory for each, and the kernel takes whole pages in one large write sooner than in many odd ones.
 pub(crate) struct Spool {
-    /// The chunks that have arrived since the last write began.
-    batch: Vec<Bytes>,
-    batch_bytes: usize,
+    /// The bytes that have arrived since the last write began.
+    batch: Vec<u8>,
     /// The bytes of all chunks so far.
     length: u64,
-    /// The blocking task that has the file now. It returns the file when it has created it, or has written a batch.
-    writing: JoinHandle<io::Result<(File, SpooledFile)>>,
+    /// The blocking task that has the file now. It ends when it has created the file, or has written a batch.
+    writing: JoinHandle<io::Result<Writer>>,
+}
+
+/// The parts of a [`Spool`] that pass from one blocking task to the next.
+struct Writer {
+    file: File,
+    spooled: SpooledFile,
+    /// The batch that is being written; empty between two tasks.
+    batch: Vec<u8>,
 }
 
 impl Spool {
@@ -85,34 +94,38 @@ impl Spool {
             let folder = folder.inspect(UploadFolder::remove_old_leftovers);
             let folder = folder.map_or_else(env::temp_dir, |folder| folder.path);
             fs::create_dir_all(&folder)?;
-            SpooledFile::create_in(&folder)
+            let (file, spooled) = SpooledFile::create_in(&folder)?;
+            Ok(Writer { file, spooled, batch: Vec::new() })
         });
-        Self { batch: Vec::new(), batch_bytes: 0, length: 0, writing }
+        Self { batch: Vec::new(), length: 0, writing }
     }
 
     /// Appends a chunk. Waits while the disk is behind, which slows the client down.
-    pub(crate) async fn write(&mut self, chunk: Bytes) -> io::Result<()> {
+    pub(crate) async fn write(&mut self, mut chunk: &[u8]) -> io::Result<()> {
         self.length += chunk.len() as u64;
-        // A small chunk may keep a whole buffer of the connection alive, so it counts as a page at least.
-        self.batch_bytes += chunk.len().max(4 << 10);
-        self.batch.push(chunk);
-        if self.batch_bytes >= BATCH_BYTES { self.write_batch().await } else { Ok(()) }
+        while let Some((filling, rest)) = chunk.split_at_checked(BATCH_BYTES - self.batch.len()) {
+            self.batch.extend_from_slice(filling);
+            self.write_batch().await?;
+            chunk = rest;
+        }
+        self.batch.extend_from_slice(chunk);
+        Ok(())
     }
 
     /// Writes the rest, and returns the file with its length.
     pub(crate) async fn finish(mut self) -> io::Result<(SpooledFile, u64)> {
         self.write_batch().await?;
-        let (_closed, spooled) = self.writing.await??;
-        Ok((spooled, self.length))
+        let writer = self.writing.await??;
+        Ok((writer.spooled, self.length))
     }
 
     async fn write_batch(&mut self) -> io::Result<()> {
-        let (mut file, spooled) = (&mut self.writing).await??;
-        let batch = mem::take(&mut self.batch);
-        self.batch_bytes = 0;
+        let mut writer = (&mut self.writing).await??;
+        mem::swap(&mut self.batch, &mut writer.batch);
         self.writing = spawn_blocking(move || {
-            batch.iter().try_for_each(|chunk| file.write_all(chunk))?;
-            Ok((file, spooled))
+            writer.file.write_all(&writer.batch)?;
+            writer.batch.clear();
+            Ok(writer)
         });
         Ok(())
     }
@@ -158,6 +171,28 @@ impl Drop for Removal {
             && error.kind() != io::ErrorKind::NotFound
         {
             tracing::warn!(%error, file = %self.0.display(), "cannot remove a temporary file");
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn chunks_of_any_size_reach_the_file_in_their_order() {
+        let folder = tempfile::tempdir().unwrap();
+        let services = Services::default().with(UploadFolder::open(folder.path().to_owned()));
+        // The period is a prime, so no two batches are equal.
+        let content: Vec<u8> = (0..251).cycle().take(3 * BATCH_BYTES + 7).collect();
+        for chunk_bytes in [1_000, BATCH_BYTES - 1, BATCH_BYTES, BATCH_BYTES + 1, content.len()] {
+            let mut spool = Spool::new(&services);
+            for chunk in content.chunks(chunk_bytes) {
+                spool.write(chunk).await.unwrap();
+            }
+            let (file, length) = spool.finish().await.unwrap();
+            assert_eq!(length, content.len() as u64);
+            assert!(fs::read(file.path()).unwrap() == content, "chunks of {chunk_bytes} bytes");
         }
     }
 }

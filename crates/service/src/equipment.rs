@@ -180,9 +180,7 @@ impl Planned {
         let settings = Arc::new(settings);
         equipment.states.extend(values.states);
         // Without a data directory that can be written, uploads go to the temporary folder of the system.
-        let has_uploads =
-            Registry::linked().any(|spec| spec.supplement().body_formats.has_uploads());
-        if let Some(folder) = has_uploads
+        if let Some(folder) = has_uploads()
             .then(&data_dir)
             .and_then(Result::ok)
             .and_then(|data_dir| upload_folder(&data_dir))
@@ -197,6 +195,11 @@ impl Planned {
         }
         Ok(Opened { equipment, routes, tasks })
     }
+}
+
+/// Returns true if an operation of the program takes uploads.
+pub(crate) fn has_uploads() -> bool {
+    Registry::linked().any(|spec| spec.supplement().body_formats.has_uploads())
 }
 
 /// Reads the settings of a program whose command line is not Arsenal's to read.

@@ -31,6 +31,7 @@ use crate::{
     StartError,
     clock::now,
     config::{HttpConfig, ServiceConfig},
+    equipment::has_uploads,
     expiry::CertificateExpiries,
     files_open::connections_max,
     logs::Log,
@@ -232,6 +233,7 @@ pub fn listener_settings(
     Ok(ListenerSettings {
         connections_max,
         idle_max: rules.idle_max,
+        has_uploads: has_uploads(),
         encryption: encryption.transpose().map_err(ConfigError::new)?,
         work: Handle::current(),
         open: Arc::default(),
@@ -285,6 +287,7 @@ where
 {
     let listener_settings = ListenerSettings {
         connections_max: PROBE_CONNECTIONS_MAX,
+        has_uploads: false,
         encryption: None,
         work: http_thread.handle().clone(),
         open: Arc::default(),

@@ -147,7 +147,7 @@ impl BodyReader {
         }
         let mut spool = Spool::new(&context.node.services);
         while let Some(bytes) = chunk {
-            spool.write(bytes).await.map_err(unwritable)?;
+            spool.write(&bytes).await.map_err(unwritable)?;
             chunk = incoming.next_chunk().await?;
         }
         let (file, length) = spool.finish().await.map_err(unwritable)?;

@@ -23,6 +23,10 @@ use super::{large_head, slots::Slot, stream::TimedStream, upgrade::Upgrade};
 /// Maximum size of the buffer of one connection. hyper refuses a request head that does not fit.
 const BUFFER_BYTES_MAX: usize = 64 * 1024;
 
+/// The same in a program with uploads, which lose a quarter of their speed with smaller reads. Other programs do without,
+/// because any client can fill the buffer with a head that never ends.
+const UPLOAD_BUFFER_BYTES_MAX: usize = 256 * 1024;
+
 /// Maximum time for a connection to finish its current response after it was evicted.
 const LEAVE_MAX: Duration = Duration::from_secs(10);
 
@@ -42,6 +46,8 @@ pub(super) struct Connection {
     pub(super) slot: Arc<Slot>,
     /// The time after which the connection is closed if no request arrives.
     pub(super) idle_max: Duration,
+    /// True if the connection may carry uploads.
+    pub(super) has_uploads: bool,
     /// True if the connection is served by the runtime that accepts connections. It then closes after its first request,
     /// because the next request may be slow.
     pub(super) is_probe: bool,
@@ -83,7 +89,7 @@ impl Connection {
         S: Service<Request<Body>, Response = Response, Error = Infallible> + Clone + Send + 'static,
         S::Future: Send,
     {
-        let Self { peer, slot, idle_max, is_probe, mut closing } = self;
+        let Self { peer, slot, idle_max, has_uploads, is_probe, mut closing } = self;
         let slot = &slot;
         let shutdown = closing.clone();
         let handle_request = service_fn(move |mut request: Request<Incoming>| {
@@ -106,7 +112,7 @@ impl Connection {
                 Ok::<_, Infallible>(track_response(response.await?, slot, upgrade, is_last_request))
             }
         });
-        let connection = protocol(idle_max)
+        let connection = protocol(idle_max, has_uploads)
             .keep_alive(!slot.is_spare && !is_probe)
             .serve_connection(TokioIo::new(stream), handle_request)
             .with_upgrades();
@@ -172,8 +178,9 @@ fn track_response(
 
 /// Returns the HTTP/1 settings of a connection. hyper's timeout for a head also runs while a connection waits for its
 /// next request, so it serves as the idle timeout.
-fn protocol(idle_max: Duration) -> http1::Builder {
+fn protocol(idle_max: Duration, has_uploads: bool) -> http1::Builder {
+    let buffer_bytes_max = if has_uploads { UPLOAD_BUFFER_BYTES_MAX } else { BUFFER_BYTES_MAX };
     let mut protocol = http1::Builder::new();
-    protocol.timer(TokioTimer::new()).header_read_timeout(idle_max).max_buf_size(BUFFER_BYTES_MAX);
+    protocol.timer(TokioTimer::new()).header_read_timeout(idle_max).max_buf_size(buffer_bytes_max);
     protocol
 }

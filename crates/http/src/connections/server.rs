@@ -44,6 +44,8 @@ pub struct ListenerSettings {
     pub connections_max: usize,
     /// Idle timeout of a connection. Load balancers reuse their connections for up to a minute.
     pub idle_max: Duration,
+    /// True if an operation takes uploads. Connections then have larger buffers.
+    pub has_uploads: bool,
     /// The certificate; `None` without encryption.
     pub encryption: Option<Encryption>,
     /// The runtime for requests that may take long.
@@ -74,6 +76,7 @@ pub async fn serve<S>(
             peer,
             slot,
             idle_max: settings.idle_max,
+            has_uploads: settings.has_uploads,
             is_probe: false,
             closing: closing.clone(),
         };
@@ -165,6 +168,7 @@ mod tests {
         let settings = ListenerSettings {
             connections_max: 8,
             idle_max: Duration::from_secs(75),
+            has_uploads: false,
             encryption: None,
             work: Handle::current(),
             open: Arc::default(),

@@ -165,7 +165,7 @@ impl Feeder<'_> {
     ) -> Result<Option<Upload>, OperationError> {
         let mut spool = Spool::new(services);
         while let Some(chunk) = self.drive(part.chunk()).await? {
-            spool.write(chunk).await.map_err(unwritable)?;
+            spool.write(&chunk).await.map_err(unwritable)?;
         }
         let (file, length) = spool.finish().await.map_err(unwritable)?;
         let name = file_name(part).filter(|name| !name.is_empty());
