@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use tokio::sync::Semaphore;
 
-use crate::error::OperationError;
+use crate::{error::OperationError, lean::spawn_blocking};
 
 /// Maximum number of slow jobs that a node runs at the same time. A job cannot be cancelled, so a caller may
 /// give up and ask again while the first job still runs. More jobs at once would only take CPU time from the
@@ -42,7 +42,7 @@ impl Blocking {
             let _permit = permit;
             work()
         };
-        let outcome = tokio::task::spawn_blocking(work).await;
+        let outcome = spawn_blocking(work).await;
         outcome.map_err(|error| OperationError::internal().because(error))
     }
 }

@@ -4,7 +4,13 @@
 //! are a little slower, so the paths of requests and messages keep the originals. `benches/budget` counts the
 //! code of each crate.
 
-use std::cmp::Ordering;
+use std::{
+    any::Any,
+    cmp::Ordering,
+    marker::PhantomData,
+    pin::Pin,
+    task::{Context, Poll, ready},
+};
 
 /// Implements `Send` and `Sync` for a struct, and fails to compile unless each of its fields has both.
 ///
@@ -13,6 +19,7 @@ use std::cmp::Ordering;
 pub use arsenal_macros::ThreadSafe;
 use serde::Deserialize;
 use serde_json::Value;
+use tokio::task::{JoinError, JoinHandle};
 
 /// Fills B-trees without [`Iterator::collect`], which copies a sort and a bulk loader for each iterator.
 pub trait CollectInserting: Iterator + Sized {
@@ -105,9 +112,49 @@ pub fn from_json<'a, T: Deserialize<'a>>(text: &'a str) -> serde_json::Result<T>
     serde_json::from_slice(text.as_bytes())
 }
 
+/// Starts work on a thread that may block, as [`tokio::task::spawn_blocking`] does. All callers share one type of task.
+pub fn spawn_blocking<T: Send + 'static>(
+    work: impl FnOnce() -> T + Send + 'static,
+) -> BlockingTask<T> {
+    let handle = spawn_erased(Box::new(|| Box::new(work())));
+    BlockingTask { handle, output: PhantomData }
+}
+
+/// The result of any blocking work.
+type AnyOutput = Box<dyn Any + Send>;
+
+fn spawn_erased(work: Box<dyn FnOnce() -> AnyOutput + Send>) -> JoinHandle<AnyOutput> {
+    tokio::task::spawn_blocking(work)
+}
+
+/// The future of [`spawn_blocking`]. The work goes on if this is dropped.
+#[derive(Debug)]
+pub struct BlockingTask<T> {
+    handle: JoinHandle<AnyOutput>,
+    output: PhantomData<fn() -> T>,
+}
+
+impl<T: 'static> Future for BlockingTask<T> {
+    type Output = Result<T, JoinError>;
+
+    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        let output = ready!(Pin::new(&mut self.handle).poll(context))?;
+        Poll::Ready(Ok(*output
+            .downcast()
+            .expect("`spawn_blocking` has boxed a value of this type")))
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[tokio::test]
+    async fn blocking_work_returns_its_value_or_its_panic() {
+        assert_eq!(spawn_blocking(|| 7).await.unwrap(), 7);
+        let panicked = spawn_blocking::<()>(|| panic!("on purpose")).await;
+        assert!(panicked.unwrap_err().is_panic());
+    }
 
     #[test]
     fn a_shared_sort_is_a_stable_one() {

@@ -10,9 +10,8 @@ use std::{
 
 use bytes::Bytes;
 use futures_util::{Stream, stream};
-use tokio::task::spawn_blocking;
 
-use crate::error::OperationError;
+use crate::{error::OperationError, lean::spawn_blocking};
 
 /// The bytes of one read. Each read passes between two threads, which a smaller chunk would pay for more often.
 const CHUNK_BYTES: u64 = 256 << 10;

@@ -4,6 +4,7 @@ use http::{
     HeaderMap, HeaderName, HeaderValue,
     header::{AUTHORIZATION, COOKIE},
 };
+#[cfg(feature = "described")]
 use serde_json::Value;
 
 use crate::{
@@ -58,6 +59,7 @@ impl From<&Scheme> for DescribedScheme {
     }
 }
 
+#[cfg(feature = "described")]
 impl DescribedScheme {
     /// Reads a Security Scheme Object; `None` for the scheme of Arsenal's own tokens.
     pub(super) fn read(name: &str, object: &Value) -> Option<Self> {

@@ -2,15 +2,22 @@
 //!
 //! Every release describes its operations in its OpenAPI document. That document is therefore the form in which
 //! operations travel between nodes and between clusters: [`ApiDocument::read`] parses it, and [`merge`] writes its
-//! operations into another document.
+//! operations into another document. Both need the feature `described`, as do the schemas and requests of an operation.
 
+#[cfg(feature = "described")]
 mod answer;
+#[cfg(feature = "described")]
 mod body;
+#[cfg(feature = "described")]
 mod components;
 mod credentials;
+#[cfg(feature = "described")]
 mod document;
+#[cfg(feature = "described")]
 mod merge;
+#[cfg(feature = "described")]
 mod request;
+#[cfg(feature = "described")]
 mod schemas;
 mod search;
 #[cfg(test)]
@@ -18,21 +25,24 @@ mod tests;
 
 use std::{sync::Arc, time::Duration};
 
+#[cfg(feature = "described")]
 pub use answer::{DescribedHeader, TypedAnswer};
 #[cfg(feature = "routes")]
 pub(crate) use credentials::is_json_web_token;
 pub use credentials::{
     CredentialPlace, DescribedScheme, is_own_cookie, named_cookie, presented_credentials,
 };
+#[cfg(feature = "described")]
 pub use document::ApiDocument;
+#[cfg(feature = "described")]
 pub use merge::merge;
 pub use search::search;
-use serde_json::{Value, json, value::RawValue};
+use serde_json::{Value, json};
 
+#[cfg(feature = "described")]
 use self::components::Components;
 use crate::{
     effect::Effect,
-    lean::from_json,
     name::NodeName,
     path_template::{self, Segment},
     spec::{Access, Location, Method, OperationSpec, Parameter, supplement::Audience},
@@ -103,13 +113,18 @@ enum Definition {
     /// The operation is linked into this program.
     Linked(&'static OperationSpec),
     /// The operation was read from the document of another program.
+    #[cfg(feature = "described")]
     Documented {
         /// The Operation Object. It stays text until it is needed, because a parsed document takes ten times the memory.
-        object: Arc<RawValue>,
+        object: Arc<serde_json::value::RawValue>,
         /// The components of the document, to which the object refers.
         components: Arc<Components>,
     },
 }
+
+/// Adds nothing, because this program reads the document of no other program.
+#[cfg(not(feature = "described"))]
+pub const fn merge(_document: &mut Value, _operations: &[Arc<DescribedOperation>]) {}
 
 impl From<&'static OperationSpec> for DescribedOperation {
     fn from(spec: &'static OperationSpec) -> Self {
@@ -159,15 +174,19 @@ impl DescribedOperation {
     pub const fn spec(&self) -> Option<&'static OperationSpec> {
         match self.definition {
             Definition::Linked(spec) => Some(spec),
+            #[cfg(feature = "described")]
             Definition::Documented { .. } => None,
         }
     }
 
     /// Parses the Operation Object in the document of another program. Returns null for a linked operation.
+    #[cfg(feature = "described")]
     pub fn object(&self) -> Value {
         match &self.definition {
             Definition::Linked(_) => Value::Null,
-            Definition::Documented { object, .. } => from_json(object.get()).unwrap_or_default(),
+            Definition::Documented { object, .. } => {
+                crate::lean::from_json(object.get()).unwrap_or_default()
+            }
         }
     }
 

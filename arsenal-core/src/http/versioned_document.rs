@@ -104,8 +104,7 @@ struct Rendering {
 
 impl Rendering {
     fn new(document: Value) -> Self {
-        let members: Map<String, Value> =
-            serde_json::from_value(document).expect("a document is an object");
+        let Value::Object(members) = document else { unreachable!("a document is an object") };
         let (head, rest): (Map<_, _>, Map<_, _>) =
             members.into_iter().partition(|(key, _)| HEAD.contains(&key.as_str()));
         let rest = Value::Object(rest).to_string().split_off("{".len());

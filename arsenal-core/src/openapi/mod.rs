@@ -33,7 +33,9 @@ mod typed_answer;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use body::{FIELDS_DESCRIPTION, object};
+#[cfg(feature = "described")]
+pub(crate) use body::FIELDS_DESCRIPTION;
+pub(crate) use body::object;
 #[doc(hidden)]
 pub use document::unfinished;
 pub use document::{document, document_3_0};

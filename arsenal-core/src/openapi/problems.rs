@@ -1,6 +1,6 @@
 //! The responses of an operation that fails.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use serde_json::{Map, Value, json};
 
@@ -131,25 +131,28 @@ fn shared_name(problem: &str, headers: &[&str]) -> Option<String> {
 /// Returns the problems of an operation as responses, by status: those of the framework and its
 /// own. Most are references to the shared ones.
 pub(super) fn responses(spec: &OperationSpec) -> Map<String, Value> {
-    let own = own_cases(spec);
     let headers: Vec<_> = frame::outcome_headers_of(spec).collect();
-    let mut by_status: BTreeMap<&str, Vec<(&str, &str)>> =
-        own.keys().map(|status| (status.as_str(), Vec::new())).collect_inserting();
-    for (name, status, meaning, _) in PROBLEMS.iter().filter(|(.., applies)| applies(spec)) {
-        by_status.entry(status).or_default().push((name, meaning));
-    }
-    let response = |(status, problems): (&str, Vec<(&str, &str)>)| {
-        let cases = own.get(status).map_or(&[][..], Vec::as_slice);
-        let shared = match (&problems[..], cases) {
-            ([(name, _)], []) => shared_name(name, &headers),
+    let applying: Vec<_> = PROBLEMS.iter().filter(|(.., applies)| applies(spec)).collect();
+    let mut statuses = own_statuses(spec);
+    statuses.extend(applying.iter().map(|(_, status, ..)| (*status).to_owned()));
+    let mut responses = Map::new();
+    for status in statuses {
+        let cases = own_cases(spec, &status);
+        let mut names = Vec::new();
+        let mut meanings = Vec::new();
+        for (name, _, meaning, _) in applying.iter().filter(|(_, other, ..)| *other == status) {
+            names.push(*name);
+            meanings.push(*meaning);
+        }
+        let shared = match (&names[..], &cases[..]) {
+            ([name], []) => shared_name(name, &headers),
             _ => None,
         };
-        let meanings: Vec<&str> = problems.iter().map(|(_, meaning)| *meaning).collect();
-        let whole = || response(status, &meanings, cases, &headers);
+        let whole = || response(&status, &meanings, &cases, &headers);
         let response = shared.map_or_else(whole, |name| frame::response_ref(&name));
-        (status.to_owned(), response)
-    };
-    by_status.into_iter().map(response).collect_inserting()
+        responses.insert(status, response);
+    }
+    responses
 }
 
 /// Adds the fields that the operation's own errors carry to the schemas of their responses. No field is required, because other
@@ -160,9 +163,9 @@ pub(super) fn add_fields(
     schemas: &mut Schemas,
 ) {
     let Some(fields_of) = spec.supplement().error_fields else { return };
-    for (status, cases) in own_cases(spec) {
+    for status in own_statuses(spec) {
         let mut properties = Map::new();
-        for case in cases {
+        for case in own_cases(spec, &status) {
             let mut fields =
                 schemas.of(|generator| fields_of(case.code, generator).unwrap_or_default());
             properties.extend(
@@ -179,13 +182,16 @@ pub(super) fn add_fields(
     }
 }
 
-/// Returns the errors of the operation's own type, by status.
-fn own_cases(spec: &OperationSpec) -> BTreeMap<String, Vec<ErrorCase>> {
-    let mut by_status: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for case in (spec.error_cases)() {
-        by_status.entry(case.status.to_string()).or_default().push(*case);
-    }
-    by_status
+/// Returns the statuses of the errors of the operation's own type.
+fn own_statuses(spec: &OperationSpec) -> BTreeSet<String> {
+    (spec.error_cases)().iter().map(|case| case.status.to_string()).collect_inserting()
+}
+
+/// Returns the errors of the operation's own type that have this status.
+fn own_cases(spec: &OperationSpec, status: &str) -> Vec<ErrorCase> {
+    let mut cases = (spec.error_cases)().to_vec();
+    cases.retain(|case| status.parse() == Ok(case.status));
+    cases
 }
 
 fn response(status: &str, meanings: &[&str], own: &[ErrorCase], headers: &[&'static str]) -> Value {

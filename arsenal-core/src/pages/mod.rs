@@ -22,6 +22,7 @@ use crate::{
     error::{Failure, OperationError},
     fan_out::{NodeCall, fan_out},
     gather::{Gathered, is_enough, with_data},
+    lean::from_json,
     limits::PAGE_ROUNDS_MAX,
     membership::{CallError, Member},
     name::NodeName,
@@ -110,7 +111,7 @@ impl Filling {
             self.fail(failure);
         }
         for answer in round.answers {
-            let page: Page<Box<RawValue>> = serde_json::from_str(answer.answer.get())
+            let page: Page<Box<RawValue>> = from_json(answer.answer.get())
                 .map_err(|error| OperationError::internal().because(error))?;
             self.places.set(answer.node.clone(), NodePlace::after(page.next_cursor));
             self.rows.entry(answer.node).or_default().extend(page.items);

@@ -11,13 +11,14 @@ use std::{
     time::Duration,
 };
 
-use tokio::{
-    runtime::Handle,
-    task::{JoinHandle, spawn_blocking},
-};
+use tokio::runtime::Handle;
 
 use crate::{
-    clock::wall_clock, context::Services, locks::IgnorePoison as _, request_id::RequestId,
+    clock::wall_clock,
+    context::Services,
+    lean::{BlockingTask, spawn_blocking},
+    locks::IgnorePoison as _,
+    request_id::RequestId,
 };
 
 /// The bytes that are collected before they are written. An upload holds at most twice as many in memory: one batch is
@@ -75,7 +76,7 @@ pub(crate) struct Spool {
     /// The bytes of all chunks so far.
     length: u64,
     /// The blocking task that has the file now. It ends when it has created the file, or has written a batch.
-    writing: JoinHandle<io::Result<Writer>>,
+    writing: BlockingTask<io::Result<Writer>>,
 }
 
 /// The parts of a [`Spool`] that pass from one blocking task to the next.
@@ -155,8 +156,8 @@ impl Drop for SpooledFile {
     fn drop(&mut self) {
         let removal = Removal(mem::take(&mut self.0));
         // To remove a large file takes long. A runtime that shuts down drops the task unstarted, which removes the file, too.
-        if let Ok(runtime) = Handle::try_current() {
-            runtime.spawn_blocking(move || drop(removal));
+        if Handle::try_current().is_ok() {
+            spawn_blocking(move || drop(removal));
         }
     }
 }

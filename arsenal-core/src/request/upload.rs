@@ -17,12 +17,12 @@ use base64::Engine as _;
 use bytes::Bytes;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, de::Error as _};
-use tokio::task::spawn_blocking;
 
 use super::SpooledFile;
 use crate::{
     decode::LengthValue,
     extensions::{CHECKS_ITSELF, UPLOAD_KEYWORD},
+    lean::spawn_blocking,
     lenient_base64::BASE64,
 };
 

@@ -22,6 +22,7 @@ use arsenal_core::{
     principal::{Grant, Principal, Role, TokenRole},
     telemetry::audit::Record,
 };
+use futures_util::FutureExt as _;
 use futures_util::future::join;
 use tokio::{
     task::JoinSet,
@@ -150,11 +151,11 @@ impl Access {
         let mut tasks = JoinSet::new();
         if let Some(trail) = &self.trail {
             trail.start(node)?;
-            tasks.spawn(Arc::clone(trail).tick_forever());
+            tasks.spawn(Arc::clone(trail).tick_forever().boxed());
         }
         if self.tokens.has_data_dir() {
-            tasks.spawn(Arc::clone(self).follow_store());
-            tasks.spawn(Arc::clone(self).save_periodically());
+            tasks.spawn(Arc::clone(self).follow_store().boxed());
+            tasks.spawn(Arc::clone(self).save_periodically().boxed());
         }
         Ok(tasks)
     }

@@ -6,8 +6,8 @@
 
 use std::{fs, path::Path};
 
+use arsenal_core::lean::spawn_blocking;
 use serde::{Serialize, de::DeserializeOwned};
-use tokio::task::spawn_blocking;
 
 use crate::files;
 

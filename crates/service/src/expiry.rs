@@ -1,7 +1,6 @@
 //! The expiry of certificates: warnings in the log, and a metric.
 
 use std::{
-    collections::BTreeMap,
     path::{Path, PathBuf},
     sync::Mutex,
     time::SystemTime,
@@ -23,8 +22,8 @@ const SECONDS_PER_DAY: u64 = 24 * 60 * 60;
 pub(crate) struct CertificateExpiries {
     /// The flag and the path of each certificate.
     files: Vec<(&'static str, PathBuf)>,
-    /// The result of the last check, for the certificates that could be read.
-    last_check: Mutex<BTreeMap<&'static str, Expiry>>,
+    /// The result of the last check, for the certificates that could be read, each with its flag.
+    last_check: Mutex<Vec<(&'static str, Expiry)>>,
 }
 
 /// The expiry of one certificate at the time of a check.
@@ -83,10 +82,10 @@ impl CertificateExpiries {
             let expiry = Expiry { expires_at, validity: Validity::until(expires_at, now) };
             // The check runs every hour, but the number of remaining days changes only once a day. So a certificate
             // that expires soon is logged once a day, and an expired one only once.
-            if previous_expiries.get(flag) != Some(&expiry) {
+            if !previous_expiries.contains(&(flag, expiry)) {
                 expiry.log(flag, path);
             }
-            expiries.insert(flag, expiry);
+            expiries.push((flag, expiry));
         }
     }
 

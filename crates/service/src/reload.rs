@@ -3,11 +3,9 @@
 
 use std::{sync::Arc, time::Duration};
 
+use arsenal_core::lean::spawn_blocking;
 use arsenal_http::{connections::Encryption, sessions::Sessions};
-use tokio::{
-    task::spawn_blocking,
-    time::{MissedTickBehavior, interval},
-};
+use tokio::time::{MissedTickBehavior, interval};
 
 use crate::{
     clock::now, config::ServiceConfig, expiry::CertificateExpiries, logs::Log, service_manager,

@@ -53,6 +53,25 @@ pub enum Log {
     SignIns,
 }
 
+/// One value for each kind of entries.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct ByLog<T> {
+    changes: T,
+    refusals: T,
+    sign_ins: T,
+}
+
+impl<T> ByLog<T> {
+    /// Returns the value for a kind of entries.
+    pub const fn of(&mut self, log: Log) -> &mut T {
+        match log {
+            Log::Changes => &mut self.changes,
+            Log::Refusals => &mut self.refusals,
+            Log::SignIns => &mut self.sign_ins,
+        }
+    }
+}
+
 /// A request or a sign-in, as it waits to be written to the audit.
 #[derive(Clone, Debug)]
 pub struct Record {

@@ -6,14 +6,13 @@
 //! its own.
 
 use std::{
-    collections::BTreeMap,
     future::poll_fn,
     mem::take,
     sync::{Condvar, Mutex, MutexGuard},
     task::{Poll, Waker},
 };
 
-use super::{Log, Record};
+use super::{ByLog, Log, Record};
 use crate::{limits::BODY_BYTES_MAX, locks::IgnorePoison as _};
 
 /// Maximum number of waiting records. Refusals and sign-ins are admitted only while less than a tenth of that
@@ -55,9 +54,9 @@ struct State {
     /// The number of the newest record at the previous tick.
     last_added_at_tick: u64,
     /// The numbers of refusals and of sign-ins since the previous tick.
-    since_tick: BTreeMap<Log, u64>,
+    since_tick: ByLog<u64>,
     /// The numbers of records that were not admitted, and that the writer has not been told of.
-    omitted: BTreeMap<Log, u64>,
+    omitted: ByLog<u64>,
     /// The reason why the latest batch could not be written.
     failure: Option<String>,
     /// True if the writer is more than a whole tick behind.
@@ -89,7 +88,7 @@ pub struct Batch {
     /// The records to write, the oldest first.
     pub records: Vec<Record>,
     /// The numbers of records that were not admitted to the queue.
-    pub omitted: BTreeMap<Log, u64>,
+    pub omitted: ByLog<u64>,
     /// Set once the queue is closed.
     pub is_last: bool,
     /// The number of the last record that the batch covers.
@@ -113,7 +112,7 @@ impl Queue {
     pub fn add(&self, mut record: Record) -> Ticket {
         let mut state = self.state();
         if !state.admit(record.log) {
-            *state.omitted.entry(record.log).or_default() += 1;
+            *state.omitted.of(record.log) += 1;
             return Ticket(None);
         }
         if let Some(body) = record.given.body() {
@@ -164,13 +163,13 @@ impl Queue {
     /// stop waiting for it.
     pub fn tick(&self) {
         let mut state = self.state();
-        state.since_tick.clear();
+        state.since_tick = ByLog::default();
         state.is_stalled = state.last_settled < state.last_added_at_tick;
         state.last_added_at_tick = state.last_added;
         if state.is_stalled {
             state.wakers.drain(..).for_each(Waker::wake);
         }
-        if state.failure.is_some() || !state.omitted.is_empty() {
+        if state.failure.is_some() || state.omitted != ByLog::default() {
             self.notify_writer(state, WriterState::CatchingUp);
         }
     }
@@ -241,7 +240,7 @@ impl State {
         if log == Log::Changes {
             return self.waiting.len() < WAITING_MAX;
         }
-        let count = self.since_tick.entry(log).or_default();
+        let count = self.since_tick.of(log);
         *count += 1;
         *count <= UNCHANGING_PER_TICK_MAX && self.waiting.len() < WAITING_MAX / 10
     }
@@ -284,6 +283,6 @@ mod tests {
         queue.add(record(Log::Changes));
         queue.take(&mut batch);
         assert_eq!((batch.records.len(), batch.records[1_000].log), (1_001, Log::Changes));
-        assert_eq!(batch.omitted, [(Log::Refusals, 29_000)].into());
+        assert_eq!(batch.omitted, ByLog { refusals: 29_000, ..ByLog::default() });
     }
 }

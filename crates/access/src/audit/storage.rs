@@ -2,14 +2,13 @@
 //! entries: changes, refusals and sign-ins. The chains are separate, so that a flood of refusals removes no change.
 
 use std::{
-    collections::BTreeMap,
     fs::File,
     io,
     path::{Path, PathBuf},
     sync::Mutex,
 };
 
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{locks::IgnorePoison as _, telemetry::audit::ByLog};
 
 use super::{
     Log,
@@ -47,7 +46,7 @@ struct AuditFolder {
     path: PathBuf,
     /// The locked file. Closing it releases the folder.
     _lock: File,
-    chains: BTreeMap<Log, Chain>,
+    chains: ByLog<Option<Chain>>,
 }
 
 impl AuditStorage {
@@ -92,7 +91,7 @@ impl AuditFolder {
             let lock_path = path.join("lock");
             let lock = private_options().create(true).open(&lock_path)?;
             if lock_unless_taken(&lock, &lock_path) {
-                return Ok(Self { path, _lock: lock, chains: BTreeMap::new() });
+                return Ok(Self { path, _lock: lock, chains: ByLog::default() });
             }
         }
         Err(io::Error::other(format!("{COPIES_MAX} other processes use the data directory")))
@@ -100,12 +99,18 @@ impl AuditFolder {
 
     /// Returns the chain for a kind of entries, and opens that chain on its first use.
     fn chain(&mut self, log: Log, settings: AuditSettings) -> io::Result<&mut Chain> {
-        if !self.chains.contains_key(&log) {
-            let chain =
-                Chain::open(&self.path, log, settings.bytes_of(log), settings.durability_of(log))?;
-            self.chains.insert(log, chain);
+        match self.chains.of(log) {
+            Some(chain) => Ok(chain),
+            unopened @ None => {
+                let chain = Chain::open(
+                    &self.path,
+                    log,
+                    settings.bytes_of(log),
+                    settings.durability_of(log),
+                )?;
+                Ok(unopened.insert(chain))
+            }
         }
-        Ok(self.chains.get_mut(&log).expect("the chain was inserted above"))
     }
 }
 

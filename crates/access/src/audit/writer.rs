@@ -5,8 +5,8 @@
 //! begins with an entry that has their number, so the audit itself shows the gap.
 
 use std::{
-    collections::BTreeMap,
     io,
+    mem::take,
     sync::{
         Arc, Weak,
         atomic::{AtomicU64, Ordering},
@@ -19,7 +19,7 @@ use arsenal_core::{
     principal::Principal,
     telemetry::{
         Exposition, Kind, MetricsSource,
-        audit::{Batch, Queue, Record},
+        audit::{Batch, ByLog, Queue, Record},
     },
 };
 
@@ -46,7 +46,7 @@ pub(super) struct AuditWriter {
     /// thread must not keep the node alive.
     node: Weak<NodeParts>,
     /// Number of records of each kind that were lost, and that no entry has reported yet.
-    unreported_gaps: BTreeMap<Log, u64>,
+    unreported_gaps: ByLog<u64>,
     /// True if the last batch failed. Only the beginning and the end of a failure are logged.
     is_failing: bool,
 }
@@ -58,7 +58,7 @@ impl AuditWriter {
             shared,
             node_name: node.name.to_string(),
             node: Arc::downgrade(node),
-            unreported_gaps: BTreeMap::new(),
+            unreported_gaps: ByLog::default(),
             is_failing: false,
         }
     }
@@ -99,9 +99,9 @@ impl AuditWriter {
     /// Appends the records of one kind to their chain, after an entry for any gap before them.
     fn write_chain(&mut self, log: Log, batch: &mut Batch) -> io::Result<()> {
         // The queue only counts the records for which it has no room, as in a flood of refusals.
-        let rejected_by_queue = batch.omitted.remove(&log).unwrap_or(0);
+        let rejected_by_queue = take(batch.omitted.of(log));
         self.count_unwritten(log, rejected_by_queue);
-        let gap = self.unreported_gaps.remove(&log).unwrap_or(0) + rejected_by_queue;
+        let gap = take(self.unreported_gaps.of(log)) + rejected_by_queue;
         let records = batch.records.iter().filter(|record| record.log == log);
         let record_count = records.clone().count() as u64;
         if gap == 0 && record_count == 0 {
@@ -111,7 +111,7 @@ impl AuditWriter {
         let entries = gap_entry.into_iter().chain(records.map(|record| self.entry(record)));
         let outcome = self.shared.storage.with_chain(log, |chain| chain.append(entries));
         if outcome.is_err() {
-            self.unreported_gaps.insert(log, gap + record_count);
+            *self.unreported_gaps.of(log) = gap + record_count;
             self.count_unwritten(log, record_count);
         }
         outcome

@@ -14,12 +14,9 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use arsenal_core::{error::OperationError, locks::IgnorePoison as _};
+use arsenal_core::{error::OperationError, lean::spawn_blocking, locks::IgnorePoison as _};
 use futures_util::future::BoxFuture;
-use tokio::{
-    task::spawn_blocking,
-    time::{Instant, sleep},
-};
+use tokio::time::{Instant, sleep};
 
 use super::{Change, Precondition, Settings, StoreFuture};
 use crate::files::{self, private_options};

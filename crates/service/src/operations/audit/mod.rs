@@ -20,12 +20,11 @@ use arsenal_access::{
 use arsenal_core::{
     answer::Shortfall,
     error::{Code, Violation, ViolationPlace},
-    lean::from_json,
+    lean::{from_json, spawn_blocking},
     prelude::*,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use tokio::task::spawn_blocking;
 
 use self::query::AuditQuery;
 
