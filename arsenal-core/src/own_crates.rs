@@ -47,7 +47,7 @@ impl OwnCrate {
     fn is_called(&self, name: &str) -> bool {
         let as_in_rust = |byte: u8| if byte == b'-' { b'_' } else { byte };
         self.package.len() == name.len()
-            && self.package.bytes().map(as_in_rust).eq(name.bytes().map(as_in_rust))
+            && (self.package == name || self.package.bytes().map(as_in_rust).eq(name.bytes()))
     }
 }
 

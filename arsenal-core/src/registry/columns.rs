@@ -1,5 +1,7 @@
 //! Checks that each column of an answer is a field of its type.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Map, Value, json};
 
 use crate::{
@@ -8,19 +10,23 @@ use crate::{
 };
 
 /// Returns the mistakes in the columns of the types that an answer contains. References point into `root`.
-pub(super) fn mistakes(answer: &Value, root: &Value) -> Vec<String> {
+///
+/// `checked` has the references of the types that are checked already. Many answers share their types, and each type is
+/// checked and reported once.
+pub(super) fn mistakes<'a>(
+    answer: &'a Value,
+    root: &'a Value,
+    checked: &mut BTreeSet<&'a str>,
+) -> Vec<String> {
     let mut mistakes = Vec::new();
-    let mut followed = Vec::new();
     // Each part of the schema, with the name of the type to which the part belongs.
     let mut waiting = vec![("its answer", answer)];
     while let Some((type_name, part)) = waiting.pop() {
         if let Some(reference) = Reference::of(part)
-            && !followed.contains(&reference)
+            && checked.insert(reference.as_str())
+            && let Some(target) = reference.target_in(root)
         {
-            followed.push(reference);
-            if let Some(target) = reference.target_in(root) {
-                waiting.push((reference.escaped_name(), target));
-            }
+            waiting.push((reference.escaped_name(), target));
         }
         if part.get(COLUMNS_KEYWORD).is_some() {
             mistakes.extend(unknown_columns(type_name, &SchemaView::new(part, root)));
@@ -87,7 +93,8 @@ mod tests {
     fn a_column_that_its_type_lacks_is_found_however_deep() {
         let mut schemas = Schemas::new(Contract::Written);
         let answer = schemas.of(schema::<Page<Row>>);
-        let mistakes = mistakes(&answer, &root(schemas.into_definitions()));
+        let root = root(schemas.into_definitions());
+        let mistakes = mistakes(&answer, &root, &mut BTreeSet::new());
         let expected = ["titel", "id.low"].map(|path| {
             format!("the column `{path}` is not a field of Row, which has extra, id, part, rows")
         });

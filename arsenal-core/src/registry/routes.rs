@@ -42,17 +42,19 @@ pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
 
 /// Returns true if two operations cannot be served together: they have the same route, or spell one path in two ways.
 pub(super) fn share_a_route(one: &OperationSpec, other: &OperationSpec) -> bool {
-    let has_same_method = one.method == other.method && one.versions.overlap(other.versions);
-    let is_same_segment = |(one, other): (&str, &str)| {
-        without_name(Segment::of(one)) == without_name(Segment::of(other))
-    };
+    let has_same_method = || one.method == other.method && one.versions.overlap(other.versions);
     templates(one).any(|path| {
         templates(other).any(|other_path| {
-            let is_same_path = path.split('/').count() == other_path.split('/').count()
-                && path.split('/').zip(other_path.split('/')).all(is_same_segment);
-            is_same_path && (has_same_method || path != other_path)
+            is_same_path(path, other_path) && (has_same_method() || path != other_path)
         })
     })
+}
+
+/// Returns true if two templates differ at most in the names of their captures.
+fn is_same_path(one: &str, other: &str) -> bool {
+    // Each start compares thousands of pairs. No template ends with a name, so the last byte settles most of them.
+    let segments = |template| str::rsplit(template, '/').map(Segment::of).map(without_name);
+    one.as_bytes().last() == other.as_bytes().last() && segments(one).eq(segments(other))
 }
 
 fn templates(spec: &OperationSpec) -> impl Iterator<Item = &'static str> {

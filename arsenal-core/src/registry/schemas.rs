@@ -1,5 +1,7 @@
 //! Checks for secrets in answers, and for mistakes in their columns.
 
+use std::collections::BTreeSet;
+
 use schemars::{Schema, SchemaGenerator};
 
 use super::{columns, error::whence};
@@ -25,8 +27,9 @@ pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
         problems.extend(operations.iter().copied().filter_map(secret_in_answer));
     }
     let root = columns::root(definitions);
+    let mut checked = BTreeSet::new();
     for (spec, schema) in &described {
-        let mistakes = columns::mistakes(schema, &root).into_iter();
+        let mistakes = columns::mistakes(schema, &root, &mut checked).into_iter();
         problems.extend(mistakes.map(|mistake| format!("{}: {mistake}", whence(spec))));
     }
     problems
