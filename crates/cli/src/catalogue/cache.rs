@@ -87,7 +87,10 @@ impl Cache {
             return stored.map(Stored::into_operations).unwrap_or_default();
         };
         let stored = match (stored, serde_json::from_slice::<Value>(&answer.value)) {
-            (Some(stored), _) if answer.about.status == 304 => stored,
+            (Some(stored), _) if answer.about.status == 304 => {
+                self.mark_fresh();
+                return stored.into_operations();
+            }
             (_, Ok(document)) => Stored::new(answer.about.etag, &document::operations(document)),
             (stored, Err(_)) => return stored.map(Stored::into_operations).unwrap_or_default(),
         };
@@ -114,6 +117,13 @@ impl Cache {
         if written.is_err() {
             drop(fs::remove_file(&unfinished));
         }
+    }
+
+    /// Notes that the server has just confirmed the file. If that fails, the next command asks again.
+    fn mark_fresh(&self) {
+        let Some(file) = &self.file else { return };
+        let opened = fs::File::options().write(true).open(file);
+        drop(opened.and_then(|file| file.set_modified(now())));
     }
 
     fn is_fresh(&self) -> bool {
