@@ -27,6 +27,8 @@ pub(super) struct Controls {
     pub(super) last_event_id: Option<String>,
     /// The version of the API that the client requests; `None` if the client names none.
     pub(super) version: Option<Version>,
+    /// Set if the request has a `traceparent`. Most have none, and are spared the lookup.
+    pub(super) has_trace: bool,
 }
 
 impl Controls {
@@ -80,6 +82,8 @@ impl Controls {
                 return Err("this operation takes no Idempotency-Key");
             }
             self.idempotency_key = Some(key(only(name, headers)?)?);
+        } else if *name == headers::TRACE_PARENT {
+            self.has_trace = true;
         } else if *name == headers::MODE {
             check_mode(mode, only(name, headers)?)?;
         } else if name.as_str().starts_with(headers::PREFIX)

@@ -194,12 +194,16 @@ impl ServedOperation {
         )?;
         let deadline = controls.deadline(self.spec, Instant::now());
         let request_id = responder.request_id().clone();
-        let invocation = Invocation {
-            trace: trace_of(request.headers()),
+        let mut invocation = Invocation {
             is_dry_run: controls.is_dry_run,
             idempotency_key: controls.idempotency_key,
             last_event_id: controls.last_event_id,
             ..Invocation::new(principal, request_id, deadline)
+        };
+        invocation.trace = if controls.has_trace {
+            trace_of(request.headers())
+        } else {
+            invocation.trace.begun_outside()
         };
         Ok(NodeContext::new(Arc::clone(self.surface.node()), invocation))
     }

@@ -51,7 +51,12 @@ impl TraceContext {
     /// new one.
     pub fn of_request(traceparent: Option<&[u8]>) -> Self {
         let parsed = traceparent.and_then(Self::parse);
-        parsed.unwrap_or_else(|| Self { is_from_outside: true, ..Self::new() })
+        parsed.unwrap_or_else(|| Self::new().begun_outside())
+    }
+
+    /// Marks a new trace as that of a request from outside.
+    pub(crate) const fn begun_outside(self) -> Self {
+        Self { is_from_outside: true, ..self }
     }
 
     /// Parses a `traceparent` by the rules of the standard: version `00` must match exactly; a

@@ -9,10 +9,10 @@ use arsenal_core::{
     principal::Principal,
 };
 use axum::extract::ConnectInfo;
-use http::{HeaderMap, Version, request::Parts, uri::Authority};
+use http::{Version, request::Parts, uri::Authority};
 
 use super::host;
-use crate::sessions::{Denial, SESSION_PATH, Sessions, bearer_token};
+use crate::sessions::{Denial, SESSION_PATH, Sessions};
 
 /// Headers that proxies add. Behind a proxy, a loopback address does not identify a local user.
 const FORWARDING_HEADERS: [&str; 3] = ["forwarded", "x-real-ip", "via"];
@@ -35,17 +35,18 @@ pub(super) enum LocalReads {
     Refused,
 }
 
-/// Returns the caller of a request with an `Authorization` header. `proxy_user` is the user whom a trusted proxy reports.
+/// Returns the caller of a request with an `Authorization` header. `token` is the bearer token in that header, and
+/// `proxy_user` is the user whom a trusted proxy reports.
 ///
 /// # Errors
 ///
 /// Returns an error if the header has no valid token, even if the path needs no credentials.
 pub(super) fn with_token(
-    headers: &HeaderMap,
+    token: Option<&[u8]>,
     proxy_user: Option<&str>,
     sessions: &Sessions,
 ) -> Result<Principal, Denial> {
-    let outcome = bearer_token(headers).and_then(|token| sessions.caller_with_token(token));
+    let outcome = token.and_then(|token| sessions.caller_with_token(token));
     let Some(outcome) = outcome else { return Err(unknown_credentials(sessions).into()) };
     let caller = outcome?;
     let Some(user) = proxy_user else { return Ok(caller) };

@@ -35,7 +35,11 @@ use arsenal_core::{
     locks::IgnorePoison as _,
     principal::{Principal, Role},
 };
-use http::{HeaderMap, Method, header::AUTHORIZATION, request::Parts};
+use http::{
+    HeaderMap, HeaderValue, Method,
+    header::{AUTHORIZATION, GetAll},
+    request::Parts,
+};
 pub use routes::{SESSION_PATH, routes};
 #[cfg(feature = "sso")]
 pub(crate) use sso::ProxiedOrigin;
@@ -232,7 +236,12 @@ impl Sessions {
 
 /// Returns the bearer token of a request that has exactly one `Authorization` header.
 pub(crate) fn bearer_token(headers: &HeaderMap) -> Option<&[u8]> {
-    let mut values = headers.get_all(AUTHORIZATION).iter();
+    bearer_token_in(&headers.get_all(AUTHORIZATION))
+}
+
+/// As [`bearer_token`], for the values of the header `Authorization`.
+pub(crate) fn bearer_token_in<'a>(authorization: &GetAll<'a, HeaderValue>) -> Option<&'a [u8]> {
+    let mut values = authorization.iter();
     let value = values.next()?;
     if values.next().is_some() {
         return None;

@@ -39,7 +39,7 @@ use super::{
 use crate::{
     connections::OnlyProbes,
     probes::{HEALTH, READINESS},
-    sessions::{Denial, Sessions, bearer_token},
+    sessions::{Denial, Sessions, bearer_token, bearer_token_in},
 };
 
 /// The paths that are answered even if there are too many connections, because monitoring needs them most then.
@@ -68,9 +68,11 @@ impl GateRules {
         Self::check_connections(request)?;
 
         let forwarded = ForwardedHeaders::of(request, &self.trusted);
+        let authorization = request.headers.get_all(header::AUTHORIZATION);
         // A browser never adds a token by itself, so a request with a token needs no protection against other sites.
-        if request.headers.contains_key(header::AUTHORIZATION) {
-            return identity::with_token(&request.headers, forwarded.user, &self.sessions);
+        if authorization.iter().next().is_some() {
+            let token = bearer_token_in(&authorization);
+            return identity::with_token(token, forwarded.user, &self.sessions);
         }
 
         let host = match forwarded.host {
