@@ -26,7 +26,7 @@ use arsenal_core::limits::{
     UPLOAD_IN_JSON_BYTES_MAX, UPLOAD_PROGRESS_BYTES_MIN, UPLOADS_MAX,
 };
 use arsenal_http::{
-    connections::{HEAD_BYTES_MAX, HEAD_MAX},
+    connections::{BUFFER_BYTES_MAX, HEAD_BYTES_MAX, HEAD_MAX, UPLOAD_BUFFER_BYTES_MAX},
     sessions::SESSION_LIFETIME,
 };
 
@@ -74,6 +74,8 @@ fn rows_of_requests() -> Vec<[String; 3]> {
             "`--http-connections`; half of `ulimit -n`",
         ),
         row("idle time of an HTTP connection", &time(IDLE_DEFAULT), "`--http-idle`"),
+        row("buffer of an HTTP connection, in each direction", &bytes(BUFFER_BYTES_MAX), ""),
+        row("the same in a program with uploads", &bytes(UPLOAD_BUFFER_BYTES_MAX), ""),
         row("size of a request head", &bytes(HEAD_BYTES_MAX), ""),
         row("time to receive a request head", &time(HEAD_MAX), ""),
         row("size of a request body", &bytes(BODY_BYTES_MAX), "`#[operation(body_limit = …)]`"),

@@ -96,9 +96,9 @@ impl Spool {
             let folder = folder.map_or_else(env::temp_dir, |folder| folder.path);
             fs::create_dir_all(&folder)?;
             let (file, spooled) = SpooledFile::create_in(&folder)?;
-            Ok(Writer { file, spooled, batch: Vec::new() })
+            Ok(Writer { file, spooled, batch: Vec::with_capacity(BATCH_BYTES) })
         });
-        Self { batch: Vec::new(), length: 0, writing }
+        Self { batch: Vec::with_capacity(BATCH_BYTES), length: 0, writing }
     }
 
     /// Appends a chunk. Waits while the disk is behind, which slows the client down.

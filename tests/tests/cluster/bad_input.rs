@@ -188,9 +188,12 @@ fn what_is_too_large_for_a_connection_is_refused_with_the_limit() {
     let node = cluster.node("a");
     for bytes in [20_000, 2 << 20] {
         // The larger head also outgrows the buffer of the connection.
-        let cookie = "x".repeat(bytes.min(100_000));
-        let refused = node.request("GET", "/healthz").header("cookie", &cookie).send();
-        let problem = refused.problem(431, "too_large");
+        let value = "x".repeat(bytes.min(100_000));
+        let mut request = node.request("GET", "/healthz");
+        for number in 0..bytes / value.len() {
+            request = request.header(&format!("x-padding-{number}"), &value);
+        }
+        let problem = request.send().problem(431, "too_large");
         assert!(problem["detail"].to_string().contains("16384 bytes"), "{problem}");
         let mut tab = Tab::open(node.address(), &[]).unwrap();
         tab.say(&json!({ "watch": 1, "path": "x".repeat(bytes) }));

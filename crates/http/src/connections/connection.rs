@@ -20,12 +20,12 @@ use tower_service::Service;
 
 use super::{large_head, slots::Slot, stream::TimedStream, upgrade::Upgrade};
 
-/// Maximum size of the buffer of one connection. hyper refuses a request head that does not fit.
-const BUFFER_BYTES_MAX: usize = 64 * 1024;
+/// Maximum size of each buffer of one connection, for reading and for writing. hyper refuses a request head that does not fit.
+pub const BUFFER_BYTES_MAX: usize = 64 * 1024;
 
 /// The same in a program with uploads, which lose a quarter of their speed with smaller reads. Other programs do without,
 /// because any client can fill the buffer with a head that never ends.
-const UPLOAD_BUFFER_BYTES_MAX: usize = 256 * 1024;
+pub const UPLOAD_BUFFER_BYTES_MAX: usize = 256 * 1024;
 
 /// Maximum time for a connection to finish its current response after it was evicted.
 const LEAVE_MAX: Duration = Duration::from_secs(10);

@@ -24,6 +24,7 @@ pub use certificate::HttpCertificate;
 #[cfg(feature = "tls")]
 pub use certificate_expiry::expires_at;
 pub(crate) use connection::OnlyProbes;
+pub use connection::{BUFFER_BYTES_MAX, UPLOAD_BUFFER_BYTES_MAX};
 pub use encryption::Encryption;
 #[cfg(not(feature = "tls"))]
 pub use encryption::expires_at;
