@@ -21,6 +21,7 @@ mod request;
 mod schemas;
 mod search;
 #[cfg(test)]
+#[cfg(feature = "described")]
 mod tests;
 
 use std::{sync::Arc, time::Duration};
@@ -171,6 +172,10 @@ impl From<&'static OperationSpec> for DescribedOperation {
 
 impl DescribedOperation {
     /// Returns the specification, if this program has the operation.
+    #[cfg_attr(
+        not(feature = "described"),
+        expect(clippy::unnecessary_wraps, reason = "all operations are linked then")
+    )]
     pub const fn spec(&self) -> Option<&'static OperationSpec> {
         match self.definition {
             Definition::Linked(spec) => Some(spec),
