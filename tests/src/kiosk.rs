@@ -1,4 +1,4 @@
-//! A program with routes, a layer, settings and a task of its own.
+//! A program with routes, layers, settings and a task of its own.
 
 use std::io::{self, Write as _};
 
@@ -19,7 +19,11 @@ struct Settings {
 }
 
 pub(crate) fn program() -> Program {
-    Program::new()
+    let program = Program::new();
+    // The layer gives flate2 other features than `cargo run` does.
+    #[cfg(feature = "heavy")]
+    let program = program.layer(tower_http::compression::CompressionLayer::new());
+    program
         .settings::<Settings>()
         .routes(Router::new().route("/kiosk/till", get(describe)))
         .public_routes(Router::new().route("/kiosk/door", get(describe)))

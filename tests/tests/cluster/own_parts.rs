@@ -1,7 +1,8 @@
 //! The routes, layers, settings and tasks of a program, on the nodes of `dev`.
 
-use std::fs;
+use std::{fs, io::read_to_string};
 
+use flate2::read::GzDecoder;
 use serde_json::json;
 
 use crate::harness::{Dev, Process, SANDBOXES, until};
@@ -42,6 +43,23 @@ fn each_node_has_the_routes_settings_and_tasks_of_the_program() {
         "{output}"
     );
     assert_eq!(output.matches("goes home").count(), 2, "{output}");
+}
+
+#[test]
+fn a_layer_of_tower_http_compresses_operations_and_routes_on_request() {
+    // The layer leaves the shortest answers as they are.
+    let long_text = "News".repeat(20);
+    let flags = ["--no-demo", "--nodes", "1", "--sign", &long_text];
+    let dev = Dev::start_with_variables(&flags, &KIOSK);
+    let node = dev.node(0);
+    for path in ["/api/v1/test/author", "/kiosk/door"] {
+        let request = || node.request("GET", path).header("x-author", &long_text);
+        let plain = request().send();
+        assert!(plain.text().contains(&long_text), "{}", plain.text());
+        let compressed = request().header("accept-encoding", "gzip").send();
+        assert_eq!(compressed.header("content-encoding"), "gzip", "{path}");
+        assert_eq!(read_to_string(GzDecoder::new(&*compressed.body)).unwrap(), plain.text());
+    }
 }
 
 #[test]
