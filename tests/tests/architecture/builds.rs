@@ -27,6 +27,30 @@ fn the_quick_tests_compile_nothing_again_that_cargo_run_has_built() {
     );
 }
 
+/// Only a build with that feature, as in `.ci/run`, has fetched the packages that this test looks at.
+#[cfg(feature = "heavy")]
+#[test]
+fn the_checks_with_other_features_share_the_foreign_crates_with_the_heavy_tests() {
+    let for_tests = built("--workspace --features arsenal-tests/heavy --edges normal,build,dev");
+    for package in ["arsenal", "arsenal-server"] {
+        // As `with_whole_core` of .ci/stages.sh.
+        let for_check = built(&format!(
+            "--package {package} --package arsenal-same-features --no-default-features --edges normal,build \
+             --features arsenal-same-features/foreign,arsenal-same-features/core"
+        ));
+        assert!(for_check.iter().any(|package| package.starts_with("tokio ")), "{for_check:?}");
+        let is_shared = |package: &&String| {
+            !package.starts_with("arsenal") || package.starts_with("arsenal-core ")
+        };
+        let again: Vec<_> = for_check.difference(&for_tests).filter(is_shared).collect();
+        assert!(
+            again.is_empty(),
+            "The heavy tests give these other features, so `.ci/run` compiles them and all above them again. Add the \
+             dependency that asks for those to the feature `foreign` of tests/features/Cargo.toml: {again:#?}"
+        );
+    }
+}
+
 #[test]
 fn a_node_has_a_tool_if_the_program_has_both_features() {
     let has = |features: &str, package: &str, tool: &str| {
