@@ -31,11 +31,13 @@ fn the_quick_tests_compile_nothing_again_that_cargo_run_has_built() {
 #[cfg(feature = "heavy")]
 #[test]
 fn the_checks_with_other_features_share_the_foreign_crates_with_the_heavy_tests() {
-    let for_tests = built("--workspace --features arsenal-tests/heavy --edges normal,build,dev");
+    // Build scripts and macros get their own copy of a crate, which would hide a difference.
+    let for_tests =
+        built("--workspace --features arsenal-tests/heavy --edges normal,dev,no-proc-macro");
     for package in ["arsenal", "arsenal-server"] {
         // As `with_whole_core` of .ci/stages.sh.
         let for_check = built(&format!(
-            "--package {package} --package arsenal-same-features --no-default-features --edges normal,build \
+            "--package {package} --package arsenal-same-features --no-default-features --edges normal,no-proc-macro \
              --features arsenal-same-features/foreign,arsenal-same-features/core"
         ));
         assert!(for_check.iter().any(|package| package.starts_with("tokio ")), "{for_check:?}");
