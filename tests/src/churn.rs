@@ -1,6 +1,6 @@
 //! Short-lived actors, many per second, and one actor that receives a message from each.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use arsenal_cluster::{
     node::RuntimeExt as _,
@@ -11,13 +11,20 @@ use ractor::{Actor, ActorProcessingErr, ActorRef, SupervisionEvent};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use tokio::time::{MissedTickBehavior, interval};
+use tokio::{
+    sync::{OwnedSemaphorePermit, Semaphore},
+    time::{MissedTickBehavior, interval},
+};
 
 /// Lifetime of a short-lived actor.
 const LIFE: Duration = Duration::from_millis(100);
 
 /// Interval at which actors are started.
 const BEAT: Duration = Duration::from_millis(10);
+
+/// Maximum number of short-lived actors at once. A node that has fallen behind would otherwise start thousands before the
+/// first of them ends, and their memory would look like a leak.
+const ALIVE_MAX: usize = 1000;
 
 /// The result of a run.
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
@@ -47,9 +54,10 @@ pub(crate) async fn churn(
     duration_ms: u32,
 ) -> Result<Churned, OperationError> {
     let runtime = context.runtime()?;
-    let (counter, _) = Teller::spawn_instrumented(None, Teller, None)
+    let (counter, _) = Teller::spawn_instrumented(None, Teller { _place: None }, None)
         .await
         .map_err(|error| OperationError::internal().because(error.to_string()))?;
+    let places = Arc::new(Semaphore::new(ALIVE_MAX));
     let mut beats = interval(BEAT);
     beats.set_missed_tick_behavior(MissedTickBehavior::Burst);
     let per_beat = per_second / 100;
@@ -58,7 +66,8 @@ pub(crate) async fn churn(
     for _ in 0..duration_ms / 10 {
         beats.tick().await;
         for _ in 0..per_beat {
-            runtime.spawn(None, Child::actor(Teller, Some(counter.clone()))).await?;
+            let teller = Teller { _place: Arc::clone(&places).acquire_owned().await.ok() };
+            runtime.spawn(None, Child::actor(teller, Some(counter.clone()))).await?;
             started += 1;
         }
         let request = json!({
@@ -72,7 +81,10 @@ pub(crate) async fn churn(
 }
 
 /// Sends a message to another actor, or receives one, and stops after a moment.
-struct Teller;
+struct Teller {
+    /// The place of a short-lived actor among the [`ALIVE_MAX`].
+    _place: Option<OwnedSemaphorePermit>,
+}
 
 /// A message between these actors.
 #[derive(ArsenalMessage, Debug)]
