@@ -179,14 +179,27 @@ stage_quick() {
     timeout --foreground 20m cargo test "${locked[@]}" --workspace --features arsenal-tests/heavy --profile heavy
 }
 
+# The heavy tests that do not notice how little of the processor they get.
+ON_VIRTUAL_TIME='binary_id(arsenal-tests::seeds) or binary_id(arsenal-tests::splits) or binary_id(arsenal-cluster::directory)
+    or (binary_id(arsenal-tests::scenarios) and not test(=real_processes_show_the_same))'
+
+test_on_virtual_time() {
+    # The deliberate defects test the simulator's checks and not the product. The long run has them.
+    heavy_tests "($ON_VIRTUAL_TIME) and not test(/::every_defect_/)"
+}
+
 stage_heavy() {
     cargo_tool cargo-nextest
     install_readers
     by_apt nginx:nginx-light promtool:prometheus prometheus-alertmanager:prometheus-alertmanager \
         systemd-analyze:systemd tmux:tmux ip:iproute2 go:golang-go faketime:faketime
     build_programs
-    # The deliberate defects test the simulator's checks and not the product. The long run has them.
-    heavy_tests 'not package(arsenal-compiler-tests) and not test(/::every_defect_/)'
+    # Real nodes mostly wait, and simulated ones only compute.
+    start_when_idle test_on_virtual_time
+    local code=0
+    heavy_tests "not package(arsenal-compiler-tests) and not ($ON_VIRTUAL_TIME)" || code=$?
+    finish test_on_virtual_time
+    return "$code"
 }
 
 stage_faults() {
