@@ -192,7 +192,7 @@ impl Search {
             result.replay.report.summary.problem = None;
         }
         let second_run = if can_repeat && self.is_due_to_repeat(seed, &result.replay) {
-            Some(self.run_again(experiment, started_at)?)
+            Some(self.run_again(experiment)?)
         } else {
             None
         };

@@ -37,16 +37,14 @@ impl Search {
             || offset.is_multiple_of(self.repeat_every)
     }
 
-    /// Runs a seed for the second time. `first_started_at` is the start of its first run.
-    pub(super) fn run_again(
-        &self,
-        experiment: Experiment,
-        first_started_at: Instant,
-    ) -> io::Result<SeedResult> {
+    /// Runs a seed for the second time, after its first run has ended.
+    pub(super) fn run_again(&self, experiment: Experiment) -> io::Result<SeedResult> {
         if experiment.seed == self.first_job.experiment.seed {
+            // The first run may have read a clock just before its end, and the second may get there sooner.
+            let gap_began_at = Instant::now();
             // `park_timeout` may return early.
-            while first_started_at.elapsed() < CLOCK_GAP {
-                thread::park_timeout(CLOCK_GAP.saturating_sub(first_started_at.elapsed()));
+            while gap_began_at.elapsed() < CLOCK_GAP {
+                thread::park_timeout(CLOCK_GAP.saturating_sub(gap_began_at.elapsed()));
             }
         }
         self.run_quietly(experiment)
