@@ -1,7 +1,5 @@
 //! An ordinary ractor program with one trouble of each kind. It has an attribute on its actors, and one line in `main`.
 
-#![cfg_attr(feature = "waits", expect(dead_code, reason = "the other troubles are not started"))]
-
 #[cfg(feature = "v14")]
 extern crate ractor14 as ractor;
 #[cfg(feature = "v15")]
@@ -21,7 +19,6 @@ mod forms;
 mod guest;
 mod hangs;
 mod healing;
-#[cfg(feature = "waits")]
 #[path = "../../src/places.rs"]
 #[rustfmt::skip]
 mod places;
@@ -29,7 +26,6 @@ mod places;
 mod replacing;
 #[cfg(feature = "tls")]
 mod tls;
-#[cfg(feature = "waits")]
 mod waits;
 
 use std::{env, future::pending};
@@ -42,6 +38,7 @@ type Outcome<T = ()> = Result<T, ActorProcessingErr>;
 #[cfg_attr(not(feature = "node"), tokio::main(flavor = "current_thread"))]
 #[cfg_attr(feature = "node", tokio::main)]
 async fn main() -> Outcome {
+    let has = |word: &str| env::args().any(|argument| argument == word);
     #[cfg(feature = "tls")]
     if has("provider") {
         rustls::crypto::ring::default_provider().install_default().expect("it is the first");
@@ -69,16 +66,10 @@ async fn main() -> Outcome {
     if has("tls") {
         tls::connect()?;
     }
-    #[cfg(feature = "waits")]
-    waits::start();
-    #[cfg(not(feature = "waits"))]
-    start_troubles().await?;
-    pending().await
-}
-
-async fn start_troubles() -> Outcome {
     if has("blocked") {
         hangs::block().await?;
+    } else if has("waits") {
+        waits::start();
     } else if has("healing") {
         healing::start().await?;
     } else if has("by-hand") {
@@ -89,10 +80,5 @@ async fn start_troubles() -> Outcome {
         factories::start().await?;
         forms::start().await?;
     }
-    Ok(())
-}
-
-/// Returns true if the command line has this word.
-fn has(word: &str) -> bool {
-    env::args().any(|argument| argument == word)
+    pending().await
 }
