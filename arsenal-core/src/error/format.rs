@@ -27,6 +27,14 @@ impl<Body> ErrorResponse<Body> {
     }
 }
 
+impl OperationError {
+    /// In the function that shapes errors, returns the name of the operation that the request was for, such as `user.update`.
+    /// Returns `None` everywhere else, and for a request that was for none of the operations of this process.
+    pub fn operation(&self) -> Option<&str> {
+        self.0.operation
+    }
+}
+
 /// The function that gives all errors of the program's operations their shape. A node finds it among its services.
 #[derive(Clone)]
 pub struct ErrorFormat {
@@ -80,8 +88,14 @@ impl ErrorFormat {
 
     /// Returns the response for an error; `None` if the function of the program has failed. The client
     /// then gets the problem document.
-    pub(crate) fn apply(&self, error: &OperationError) -> Option<ShapedError> {
-        let shaped = catch_unwind(AssertUnwindSafe(|| (self.shape)(error))).ok().flatten();
+    pub(crate) fn apply(
+        &self,
+        error: &OperationError,
+        operation: Option<&'static str>,
+    ) -> Option<ShapedError> {
+        let mut error = OperationError(error.0.clone());
+        error.0.operation = operation;
+        let shaped = catch_unwind(AssertUnwindSafe(|| (self.shape)(&error))).ok().flatten();
         if shaped.is_none() {
             tracing::error!(code = %error.code(), "the function that shapes errors has failed");
         }

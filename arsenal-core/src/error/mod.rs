@@ -58,6 +58,8 @@ struct Parts {
     quorum: Option<Quorum>,
     suggestion: Option<String>,
     course: Course,
+    /// Set only in the copy that an [`ErrorFormat`] gets.
+    operation: Option<&'static str>,
     source: Option<Arc<dyn Error + Send + Sync>>,
 }
 
@@ -75,6 +77,7 @@ impl OperationError {
             quorum: None,
             suggestion: None,
             course: Course::default(),
+            operation: None,
             source: None,
         }))
     }

@@ -112,18 +112,25 @@ impl Responder {
     /// Returns the response for the error of an operation.
     #[cold]
     pub(super) fn failure(&self, spec: &OperationSpec, error: &OperationError) -> Response {
-        let mut response =
-            if spec.is_built_in() { self.problem(error) } else { self.in_own_shape(error) };
+        let mut response = if spec.is_built_in() {
+            self.problem(error)
+        } else {
+            self.shaped(error, Some(spec.name))
+        };
         if response.status() == StatusCode::UNAUTHORIZED && spec.is_open() {
             self.add_challenges(spec, response.headers_mut());
         }
         response
     }
 
-    /// Returns the response for an error, in the shape of the program's errors.
+    /// Returns the response for an error that belongs to no operation, in the shape of the program's errors.
     pub(super) fn in_own_shape(&self, error: &OperationError) -> Response {
+        self.shaped(error, None)
+    }
+
+    fn shaped(&self, error: &OperationError, operation: Option<&'static str>) -> Response {
         let format = self.registry().error_format().filter(|_| self.shapes_errors);
-        match format.and_then(|format| format.apply(error)) {
+        match format.and_then(|format| format.apply(error, operation)) {
             Some(shaped) => {
                 let mut response =
                     with_error_headers(self.bare(shaped.status, shaped.body.into()), error);

@@ -40,7 +40,7 @@ pub(super) fn responses(
         listed.unwrap_or_default().iter().map(|status| (*status, Entry::default())).collect();
     for KnownError { sample, description } in known_errors(spec) {
         let status = format
-            .and_then(|format| format.apply(&sample))
+            .and_then(|format| format.apply(&sample, Some(spec.name)))
             .map_or_else(|| sample.status(), |shaped| shaped.status);
         if listed.is_none() && entries.iter().all(|(known, _)| *known != status) {
             entries.push((status, Entry::default()));

@@ -28,9 +28,13 @@ struct Fault {
     allowed: Option<u32>,
 }
 
-/// Gives an error the shape of the contract, which has 400 for invalid input.
+/// Gives an error the shape of the contract, which has 400 for invalid input, except in a search.
 pub fn shape_error(error: &OperationError) -> ErrorResponse<impl Serialize + JsonSchema + use<>> {
-    let status = if *error.code() == Code::InvalidInput { 400 } else { error.status() };
+    let status = match (error.code(), error.operation()) {
+        (Code::InvalidInput, Some("album.search")) => 422,
+        (Code::InvalidInput, _) => 400,
+        _ => error.status(),
+    };
     let fields = error
         .broken_rules()
         .map(|broken| format!("{} {:?}", broken.field(), broken.kind))

@@ -61,3 +61,16 @@ fn one_function_shapes_all_errors_of_the_program() {
         "#/components/schemas/Fault"
     );
 }
+
+#[test]
+fn the_status_of_an_error_can_depend_on_its_operation() {
+    let gallery = Gallery::start_with(&[("GALLERY_ERRORS", "1")]);
+    let fault = gallery.request("POST /searches").form("words=").send().expect(422);
+    assert_eq!(fault["fields"], json!(["words MinLength"]));
+    let document = gallery.request("GET /openapi.json").send().expect(200);
+    let invalid = &document["paths"]["/searches"]["post"]["responses"]["422"];
+    assert_eq!(
+        invalid["content"]["application/json"]["schema"]["$ref"],
+        "#/components/schemas/Fault"
+    );
+}
