@@ -20,6 +20,8 @@ use crate::{
     spec::OperationSpec,
 };
 
+const TAKES_NO_BODY: &str = "this operation takes no body";
+
 /// The body that an operation reads into memory.
 #[derive(Clone, Copy)]
 pub(super) struct Expected {
@@ -71,11 +73,17 @@ pub(super) fn check_none(body: &[u8]) -> Result<(), InvalidInput> {
     if body.trim_ascii().is_empty() || significant.eq(*b"{}") {
         return Ok(());
     }
-    Err(InvalidInput::new(vec![Violation::of(
-        ViolationPlace::Body,
-        "",
-        "this operation takes no body",
-    )]))
+    Err(InvalidInput::new(vec![Violation::of(ViolationPlace::Body, "", TAKES_NO_BODY)]))
+}
+
+/// Rewords an error of [`read`] for an operation that takes no body: another media type would not help its client.
+#[cold]
+pub(super) fn as_unwanted(error: OperationError) -> OperationError {
+    if *error.code() != Code::UnsupportedMediaType {
+        return error;
+    }
+    OperationError::new(Code::UnsupportedMediaType, TAKES_NO_BODY)
+        .suggest("send the request without a body")
 }
 
 async fn read_checked(

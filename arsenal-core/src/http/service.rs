@@ -351,10 +351,11 @@ pub(super) async fn read(
     body: Body,
     deadline: Instant,
 ) -> Result<Bytes, OperationError> {
-    let bytes = body::read(headers, body, body::Expected::of(spec), deadline).await?;
+    let received = body::read(headers, body, body::Expected::of(spec), deadline).await;
     if spec.has_body() {
-        return Ok(bytes);
+        return received;
     }
+    let bytes = received.map_err(body::as_unwanted)?;
     body::check_none(&bytes)?;
     Ok(Bytes::new())
 }

@@ -61,6 +61,14 @@ impl<'a> FormObject<'a> {
             .filter(|list| self.schema.field(list).is_known())
             .unwrap_or(name);
         let schema = self.schema.field(name);
+        // With `unknown = ignore`, `category[id]=1` would be lost without a word.
+        if !schema.is_known()
+            && let Some((outer_name, _key)) = name.split_once('[')
+            && self.schema.field(outer_name).is_known()
+        {
+            let message = "cannot have a key in brackets: send an object as JSON, and repeat the field for a list";
+            return Err(OperationError::invalid_input([Violation::of_body(outer_name, message)]));
+        }
         let is_list = schema.types().contains(&"array");
         Ok(Field {
             name: name.to_owned(),

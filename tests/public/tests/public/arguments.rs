@@ -48,6 +48,24 @@ fn a_form_gets_all_its_violations_under_the_names_of_its_fields() {
 }
 
 #[test]
+fn a_key_in_brackets_is_refused_with_the_spelling_that_works() {
+    let gallery = Gallery::start();
+    let problem =
+        gallery.request("POST /searches").form("words=a&years[0]=2026").send().expect(422);
+    let violation = &problem["violations"][0];
+    assert_eq!(violation["name"], "years");
+    assert!(violation["message"].as_str().unwrap().contains("repeat the field"), "{violation}");
+}
+
+#[test]
+fn an_operation_without_a_body_does_not_ask_for_json_in_place_of_a_form() {
+    let gallery = Gallery::start();
+    let problem =
+        gallery.request("POST /albums/old:like").by("ada").form("stars=5").send().expect(415);
+    assert_eq!(problem["detail"], "this operation takes no body");
+}
+
+#[test]
 fn another_encoding_is_refused_with_those_that_are_accepted() {
     let gallery = Gallery::start();
     let problem = gallery.request("POST /session").json(&json!({})).send().expect(415);
