@@ -175,6 +175,11 @@ build_quick() {
 stage_quick() {
     finish build_quick
     wait_for_background
+    # cargo runs one test program at a time, which often leaves a core idle.
+    if is_wanted budget && can_count_budget; then
+        finish build_budget
+        start_when_idle count_budget
+    fi
     # cargo has no time limit for a test.
     timeout --foreground 20m cargo test "${locked[@]}" --workspace --features arsenal-tests/heavy --profile heavy
 }
@@ -285,11 +290,19 @@ build_budget() {
     cargo build --profile budget --locked --manifest-path benches/budget/Cargo.toml
 }
 
-stage_budget() {
+can_count_budget() {
     by_apt valgrind:valgrind
-    has valgrind && has python3 || { skip "the budget" "valgrind and python3"; return; }
-    finish build_budget
+    has valgrind && has python3
+}
+
+count_budget() {
     benches/budget/budget.py --quick
+}
+
+stage_budget() {
+    can_count_budget || { skip "the budget" "valgrind and python3"; return; }
+    finish build_budget
+    finish count_budget
     benches/budget/code_size.py
 }
 
