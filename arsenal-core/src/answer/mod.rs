@@ -74,12 +74,17 @@ pub enum Reply {
     Http(Box<HttpReply>),
 }
 
+/// A closure in its place would be compiled again for each type of answer.
+#[cold]
+fn encoding_failed(error: serde_json::Error) -> OperationError {
+    OperationError::internal().because(error)
+}
+
 impl Reply {
     /// Encodes a value.
     pub fn json<T: Serialize>(value: &T) -> Result<Self, OperationError> {
         let mut out = Vec::with_capacity(ANSWER_BYTES_USUAL);
-        serde_json::to_writer(&mut out, value)
-            .map_err(|error| OperationError::internal().because(error))?;
+        serde_json::to_writer(&mut out, value).map_err(encoding_failed)?;
         Ok(Self::Json(out.into()))
     }
 

@@ -228,13 +228,12 @@ impl<T: Test, S: Slot<Value = T::Value>> Slot for Checked<T, S> {
     fn settle(&mut self, index: usize, parameter: &Parameter, report: &mut Report) {
         self.slot.settle(index, parameter, report);
         let Some(value) = self.slot.value() else { return };
-        for rule in parameter.rules.iter().filter(|rule| !T::obeys(value, rule)) {
-            report.broken_rule(
-                index,
-                parameter,
-                rule,
-                Breach::of(rule, &|half| T::obeys(value, half)),
-            );
+        // Without `filter`, which would be compiled again for each argument.
+        for rule in parameter.rules {
+            if !T::obeys(value, rule) {
+                let breach = Breach::of(rule, &|half| T::obeys(value, half));
+                report.broken_rule(index, parameter, rule, breach);
+            }
         }
     }
     #[inline]
