@@ -5,6 +5,7 @@ use std::{io, path::Path};
 use clap::{ArgMatches, FromArgMatches as _, Subcommand};
 use tokio::runtime::Runtime;
 
+use super::connect::note_other_servers;
 use crate::{
     error::{Exit, Failure},
     new::{self, ExperimentFlags, NewCommand, ObserverFlags},
@@ -51,7 +52,9 @@ pub(crate) enum New {
 pub(crate) fn run(matches: &ArgMatches, runtime: &Runtime) -> Option<Result<(), Failure>> {
     let outcome = match ClusterCommand::from_arg_matches(matches).ok()? {
         ClusterCommand::Top { options, cluster, server } => runtime.block_on(async {
-            let mut client = server.client()?;
+            let place = server.place()?;
+            note_other_servers(&place);
+            let mut client = server.client_at(&place)?;
             if let Some(cluster) = &cluster {
                 client = client.with_cluster(cluster);
             }

@@ -9,7 +9,7 @@ use crate::{
     catalogue::{Audience, Callers},
     error::{Exit, Failure},
     output::{Tree, say},
-    settings::{CallerSettings, Credential, Given, Place, ServerFlags},
+    settings::{CallerSettings, Credential, Given, Place, ServerFlags, Servers},
 };
 
 /// A client, with the facts about its credentials.
@@ -36,14 +36,21 @@ pub(super) async fn connect(flags: &CommonFlags, callers: &Callers) -> Result<Co
     let route =
         Route { server: &flags.server, caller: &caller, cluster: flags.request.cluster.as_deref() };
     let place = route.place(callers)?;
-    if place.is_one_of_several {
-        let server = &place.server;
-        say(format_args!("several servers run on this machine; this is {server} (--server)"));
-    }
+    note_other_servers(&place);
     let connection = route.connect(place, callers)?;
     let Some(node) = &flags.request.node else { return Ok(connection) };
     let client = client_of_node(connection.client, node, &flags.server).await?;
     Ok(Connection { client, ..connection })
+}
+
+/// Names the server that is asked and the other choices, if several run on this machine and the user has chosen none.
+pub(super) fn note_other_servers(place: &Place) {
+    if !place.is_one_of_several {
+        return;
+    }
+    let choices = Servers::read().unwrap_or_default().running_names().join(", ");
+    let Place { source, server, .. } = place;
+    say(format_args!("asking {source} ({server}); --context chooses one of {choices}"));
 }
 
 impl Route<'_> {

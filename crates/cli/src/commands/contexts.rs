@@ -10,13 +10,13 @@ use crate::{
     error::Failure,
     harmless::plain,
     output::say,
-    settings::{Context, Contexts, KeptCredentials, ServerFlags, contexts_file, expanded},
+    settings::{Context, Contexts, KeptCredentials, ServerFlags, Servers, contexts_file, expanded},
 };
 
 /// Names servers, and chooses the one that commands use
 #[derive(Clone, Debug, Subcommand)]
 pub(crate) enum ContextCommand {
-    /// Lists the servers; a star marks the current one
+    /// Lists the saved servers and the programs on this machine; a star marks the current one
     #[command(visible_alias = "ls")]
     List,
     /// Shows which server commands ask now, and with which credentials
@@ -45,16 +45,25 @@ pub(crate) enum ContextCommand {
     #[command(visible_alias = "rm")]
     Remove {
         /// The name
-        #[arg(add = ArgValueCompleter::new(names))]
+        #[arg(add = ArgValueCompleter::new(saved_names))]
         name: String,
     },
 }
 
-/// Returns the names that begin with what was typed.
+/// Completes the name of a saved or a running server.
 fn names(typed: &OsStr) -> Vec<CompletionCandidate> {
-    let all = Contexts::read().unwrap_or_default().contexts.into_keys();
+    completions(Servers::read().unwrap_or_default().names().into_iter(), typed)
+}
+
+/// Completes the name of a saved server.
+fn saved_names(typed: &OsStr) -> Vec<CompletionCandidate> {
+    completions(Contexts::read().unwrap_or_default().contexts.into_keys(), typed)
+}
+
+/// Returns the names that begin with what was typed.
+fn completions(names: impl Iterator<Item = String>, typed: &OsStr) -> Vec<CompletionCandidate> {
     let typed = typed.to_string_lossy();
-    all.filter(|name| name.starts_with(&*typed)).map(CompletionCandidate::new).collect()
+    names.filter(|name| name.starts_with(&*typed)).map(CompletionCandidate::new).collect()
 }
 
 /// Runs the command, and returns its result.
@@ -64,7 +73,7 @@ fn names(typed: &OsStr) -> Vec<CompletionCandidate> {
 /// The file cannot be read or written, or a context does not exist.
 pub(crate) fn run(command: ContextCommand) -> Result<String, Failure> {
     match command {
-        ContextCommand::List => return Ok(listed(&Contexts::read()?)),
+        ContextCommand::List => return Ok(listed(&Servers::read()?)),
         ContextCommand::Show(flags) => return shown(&flags),
         ContextCommand::Set { name, server, token_file, ca_file } => {
             // The address is checked now, not at the first command.
@@ -75,7 +84,7 @@ pub(crate) fn run(command: ContextCommand) -> Result<String, Failure> {
         }
         ContextCommand::Use { name } => Contexts::change(|contexts| {
             if let Some(name) = &name {
-                contexts.named(name)?;
+                Servers::read()?.named(name)?;
             }
             contexts.current = name;
             Ok(())
@@ -110,12 +119,16 @@ fn set(
     Ok(())
 }
 
-fn listed(contexts: &Contexts) -> String {
-    let row = |(name, context): (&String, &Context)| {
-        let mark = if contexts.current.as_ref() == Some(name) { '*' } else { ' ' };
-        format!("{mark} {name}  {}\n", context.server)
+fn listed(servers: &Servers) -> String {
+    let row = |name: &str, place: &str| {
+        let mark = if servers.saved.current.as_deref() == Some(name) { '*' } else { ' ' };
+        format!("{mark} {name}  {place}\n")
     };
-    contexts.contexts.iter().map(row).collect()
+    let saved = servers.saved.contexts.iter().map(|(name, context)| row(name, &context.server));
+    let running = servers.running.iter().map(|node| {
+        row(&servers.name_of(node), &format!("{}  (runs on this machine)", node.url()))
+    });
+    saved.chain(running).collect()
 }
 
 fn shown(flags: &ServerFlags) -> Result<String, Failure> {

@@ -18,7 +18,7 @@ use crate::{
     catalogue::{Callers, Details, Operation, now},
     error::{Exit, Failure},
     output::{Reading, Screen, Tree, say, write},
-    settings::{CallerFlags, CallerSettings, Contexts},
+    settings::{CallerFlags, CallerSettings, Servers},
 };
 
 /// Returns the names of the contexts that `--context a,b` or `--all-contexts` chooses; `None` if the flags
@@ -27,22 +27,22 @@ pub(super) fn contexts(named: Option<&str>, is_all: bool) -> Result<Option<Vec<S
     if !is_all && named.is_none_or(|names| !names.contains(',')) {
         return Ok(None);
     }
-    let saved = Contexts::read()?;
+    let servers = Servers::read()?;
     let mut names: Vec<String> = match named {
         Some(_) if is_all => return Err(Failure::usage("use either --context or --all-contexts")),
         // The name of a context may itself contain a comma.
-        Some(name) if saved.contexts.contains_key(name) => return Ok(None),
+        Some(name) if servers.saved.contexts.contains_key(name) => return Ok(None),
         Some(list) => list
             .split(',')
             .map(str::trim)
             .filter(|name| !name.is_empty())
             .map(str::to_owned)
             .collect(),
-        None => saved.contexts.keys().cloned().collect(),
+        None => servers.saved.contexts.keys().cloned().collect(),
     };
     // An unknown name is refused before any request is sent.
     for name in &names {
-        saved.named(name)?;
+        servers.named(name)?;
     }
     let mut seen = BTreeSet::new();
     names.retain(|name| seen.insert(name.clone()));

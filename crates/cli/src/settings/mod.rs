@@ -6,6 +6,7 @@
 mod contexts;
 mod credentials;
 mod selection;
+mod servers;
 pub(crate) mod sessions;
 
 /// The nodes that run on this machine, for commands without any settings.
@@ -28,6 +29,7 @@ use clap::Args;
 pub(crate) use contexts::{Context, Contexts, file as contexts_file};
 pub(crate) use credentials::{CallerFlags, CallerSettings, Credential, Given, KeptCredentials};
 use selection::{ClientEnvironment, Selection, TokenSource};
+pub(crate) use servers::Servers;
 
 use crate::error::Failure;
 
@@ -41,7 +43,7 @@ pub struct ServerFlags {
     /// The address of a server or of a proxy, or `ARSENAL_SERVER` [default: the current context, or a server on this machine]
     #[arg(long, value_name = "URL")]
     pub server: Option<String>,
-    /// The server that `context set` has given this name, or `ARSENAL_CONTEXT`
+    /// A program on this machine or a saved server, as `context list` names it, or `ARSENAL_CONTEXT`
     #[arg(long, value_name = "NAME")]
     pub context: Option<String>,
     /// A file with the token, or `ARSENAL_TOKEN_FILE`; `ARSENAL_TOKEN` contains the token itself
@@ -62,7 +64,7 @@ pub struct Place {
     pub server: String,
     /// The setting from which the address comes, in words, such as "the context `prod`".
     pub source: String,
-    /// True if several clusters run on this machine, and no setting selects a cluster.
+    /// True if several programs or clusters run on this machine, and no setting selects one.
     pub is_one_of_several: bool,
     /// The bearer token, if a source has one for this server.
     pub token: Option<String>,

@@ -12,11 +12,7 @@ use std::{env, path::PathBuf};
 use arsenal_client::address;
 use arsenal_core::name::NodeName;
 
-use super::{
-    Context, Contexts, ServerFlags,
-    local::{self, LocalNode},
-    sessions,
-};
+use super::{Context, ServerFlags, Servers, local::LocalNode, sessions};
 use crate::{error::Failure, program_name::program_name};
 
 /// The default address of a node, and of the first node of `arsenal dev`.
@@ -43,11 +39,9 @@ pub(super) struct ClientEnvironment {
     empty_token_variable: Option<&'static str>,
     /// The value of `ARSENAL_CA_FILE`.
     ca_file: Option<PathBuf>,
-    contexts: Contexts,
+    servers: Servers,
     /// The folder with the sessions of `login`.
     sessions: Option<PathBuf>,
-    /// The servers that run on this machine.
-    nodes: Vec<LocalNode>,
     /// The name under which this program announces itself if it serves without a cluster.
     own_name: String,
 }
@@ -79,9 +73,10 @@ impl ServerFlags {
     /// Selects the server and the sources of its credentials.
     pub(super) fn select(&self, environment: &ClientEnvironment) -> Result<Selection, Failure> {
         let context = match self.context_name(environment) {
-            Some(name) => Some(environment.contexts.named(name)?),
+            Some(name) => Some(environment.servers.named(name)?),
             None => None,
         };
+        let context = context.as_ref();
         let server = address(&self.server_address(context, environment))?;
         // `--server` can override the address of a context. The files of the context are not meant for that server.
         let context = context.filter(|context| is_same_server(&context.server, &server));
@@ -102,7 +97,7 @@ impl ServerFlags {
         if self.server.is_some() || environment.server.is_some() {
             return None;
         }
-        environment.context.as_ref().or(environment.contexts.current.as_ref())
+        environment.context.as_ref().or(environment.servers.saved.current.as_ref())
     }
 
     /// Returns the address of the server, as its source spells it.
@@ -137,7 +132,8 @@ impl ServerFlags {
         if let Some(file) = session.filter(|file| file.exists()) {
             return TokenSource::File(file);
         }
-        let node = environment.nodes.iter().find(|node| is_same_server(&node.url(), server));
+        let node =
+            environment.servers.running.iter().find(|node| is_same_server(&node.url(), server));
         let file_of_node = node.map(|node| &node.token_file);
         match (&environment.token_file, file_of_node) {
             // The file of the node has all rights, so it must not replace a file that the user has named.
@@ -147,17 +143,16 @@ impl ServerFlags {
         }
     }
 
-    /// Returns true if several clusters run on this machine, and no setting selects a server.
+    /// Returns true if several programs or clusters run on this machine, and no setting selects a server.
     pub(super) fn is_one_of_several(&self, environment: &ClientEnvironment) -> bool {
         let has_address = self.server.is_some() || environment.server.is_some();
         if has_address || self.context_name(environment).is_some() {
             return false;
         }
-        // The nodes of one cluster have the same token file.
-        let mut token_files: Vec<_> =
-            environment.preferred_nodes().map(|node| &node.token_file).collect();
-        token_files.dedup();
-        token_files.len() > 1
+        // The nodes of one cluster share a token file. So do the copies of one program, but they also share their name.
+        let mut nodes = environment.preferred_nodes();
+        let Some(chosen) = nodes.next() else { return false };
+        nodes.any(|other| other.token_file != chosen.token_file || other.name == chosen.name)
     }
 
     /// Names the setting from which the address of the server comes, for people.
@@ -172,10 +167,7 @@ impl ServerFlags {
             return String::from("ARSENAL_SERVER");
         }
         match environment.preferred_nodes().next() {
-            Some(node) if node.name == environment.own_name => {
-                format!("{} on this machine", node.name)
-            }
-            Some(node) => format!("node {} on this machine", node.name),
+            Some(node) => format!("`{}` on this machine", environment.servers.name_of(node)),
             None => String::from("the usual address; no server was found"),
         }
     }
@@ -196,9 +188,8 @@ impl ClientEnvironment {
             token_file: variable(TOKEN_FILE_VARIABLE).map(PathBuf::from),
             empty_token_variable: [TOKEN_VARIABLE, TOKEN_FILE_VARIABLE].into_iter().find(is_empty),
             ca_file: variable("ARSENAL_CA_FILE").map(PathBuf::from),
-            contexts: Contexts::read()?,
+            servers: Servers::read()?,
             sessions: sessions::folder(),
-            nodes: local::nodes(),
             own_name: NodeName::like(program_name()).to_string(),
         })
     }
@@ -210,8 +201,8 @@ impl ClientEnvironment {
 
     /// Returns the servers of this program on this machine. If the program has none, returns all servers on this machine.
     fn preferred_nodes(&self) -> impl Iterator<Item = &LocalNode> {
-        let has_own = self.nodes.iter().any(|node| node.name == self.own_name);
-        self.nodes.iter().filter(move |node| !has_own || node.name == self.own_name)
+        let has_own = self.servers.running.iter().any(|node| node.name == self.own_name);
+        self.servers.running.iter().filter(move |node| !has_own || node.name == self.own_name)
     }
 }
 
@@ -225,6 +216,7 @@ fn is_same_server(candidate: &str, server: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::settings::Contexts;
 
     fn sample_environment() -> ClientEnvironment {
         let context = |server: &str, token: &str| Context {
@@ -242,8 +234,9 @@ mod tests {
             name: String::from("a"),
             token_file: PathBuf::from("/local"),
         };
-        let contexts = Contexts { current: None, contexts: contexts.into() };
-        ClientEnvironment { contexts, nodes: vec![node], ..ClientEnvironment::default() }
+        let saved = Contexts { current: None, contexts: contexts.into() };
+        let servers = Servers { saved, running: vec![node] };
+        ClientEnvironment { servers, ..ClientEnvironment::default() }
     }
 
     fn server_and_token(
@@ -258,7 +251,7 @@ mod tests {
     fn a_program_prefers_the_server_that_has_its_name() {
         let flags = ServerFlags::default();
         let mut environment = sample_environment();
-        environment.nodes.push(LocalNode {
+        environment.servers.running.push(LocalNode {
             http: "127.0.0.1:4100".parse().unwrap(),
             name: String::from("shop"),
             token_file: "/shop".into(),
@@ -271,6 +264,25 @@ mod tests {
             (String::from("http://127.0.0.1:4100"), TokenSource::OptionalFile("/shop".into()));
         assert_eq!(server_and_token(&flags, &environment), own);
         assert!(!flags.is_one_of_several(&environment));
+    }
+
+    #[test]
+    fn copies_of_a_program_are_several_servers_and_nodes_of_a_cluster_are_not() {
+        let with_second = |name: &str| {
+            let mut environment = sample_environment();
+            let first = environment.servers.running[0].clone();
+            let http = "127.0.0.1:4001".parse().unwrap();
+            environment.servers.running.push(LocalNode { http, name: name.to_owned(), ..first });
+            environment
+        };
+        assert!(!ServerFlags::default().is_one_of_several(&with_second("b")));
+        let copies = with_second("a");
+        assert!(ServerFlags::default().is_one_of_several(&copies));
+
+        let by_name = ServerFlags { context: Some("a:4001".into()), ..ServerFlags::default() };
+        let selection = by_name.select(&copies).unwrap();
+        assert_eq!(selection.server, "http://127.0.0.1:4001");
+        assert_eq!(selection.token, TokenSource::OptionalFile("/local".into()));
     }
 
     #[test]
@@ -307,7 +319,7 @@ mod tests {
         let local =
             (String::from("http://127.0.0.1:4000"), TokenSource::OptionalFile("/local".into()));
         assert_eq!(server_and_token(&ServerFlags::default(), &environment), local);
-        environment.contexts.current = text("prod");
+        environment.servers.saved.current = text("prod");
         let prod = (String::from("https://prod.example"), TokenSource::File("/prod".into()));
         assert_eq!(server_and_token(&ServerFlags::default(), &environment), prod);
         environment.server = text("http://LOCALHOST:4000/ ");
