@@ -5,6 +5,8 @@ use std::fmt::Write as _;
 use clap::{ArgGroup, Command};
 use unicode_width::UnicodeWidthStr as _;
 
+use crate::catalogue::Catalogue;
+
 /// The width of the text.
 const WIDTH: usize = 100;
 
@@ -23,9 +25,14 @@ pub(crate) fn has_cluster(program: &Command) -> bool {
     program.get_groups().all(|group| group.get_id() != STANDALONE)
 }
 
+/// Returns true unless the program or its server is known to have no cluster.
+fn speaks_of_cluster(program: &Command, catalogue: &Catalogue) -> bool {
+    has_cluster(program) && !catalogue.is_served_alone()
+}
+
 /// Returns the exit codes of a program's commands.
-pub(crate) fn exit_codes(program: &Command) -> &'static str {
-    if has_cluster(program) {
+pub(crate) fn exit_codes(program: &Command, catalogue: &Catalogue) -> &'static str {
+    if speaks_of_cluster(program, catalogue) {
         "1 failed, 2 wrong usage, 3 not found, 4 refused by the state of the cluster,\n\
          5 not allowed, 6 no answer, 7 some nodes did not answer"
     } else {
@@ -35,7 +42,12 @@ pub(crate) fn exit_codes(program: &Command) -> &'static str {
 }
 
 /// Returns the text of `--help`. `groups` are the names of the groups of operations.
-pub(crate) fn overview(command: &Command, groups: &[String], has_colors: bool) -> String {
+pub(crate) fn overview(
+    command: &Command,
+    catalogue: &Catalogue,
+    groups: &[String],
+    has_colors: bool,
+) -> String {
     let name = command.get_name();
     let about = command.get_about().map(ToString::to_string).unwrap_or_default();
     let heading = |text: &str| {
@@ -69,7 +81,7 @@ pub(crate) fn overview(command: &Command, groups: &[String], has_colors: bool) -
     } else {
         String::new()
     };
-    let exit_codes = exit_codes(command);
+    let exit_codes = exit_codes(command, catalogue);
     format!(
         "{about}\n\n{} {name} [COMMAND]\n\n{}\n{}\n{}\n{}\n\
          {}\n  -h, --help     Prints help\n  -V, --version  Prints the version\n\n\
@@ -78,7 +90,11 @@ pub(crate) fn overview(command: &Command, groups: &[String], has_colors: bool) -
         heading("Usage:"),
         heading("Commands:"),
         rows(&own),
-        heading(if has_cluster(command) { "Operations of the cluster:" } else { "Operations:" }),
+        heading(if speaks_of_cluster(command, catalogue) {
+            "Operations of the cluster:"
+        } else {
+            "Operations:"
+        }),
         rows(&operations),
         heading("Options:"),
     )

@@ -55,7 +55,7 @@ pub(crate) fn page(program: &Command, catalogue: &Catalogue) -> String {
         roff.text([roman(meaning)]);
     }
     roff.control("SH", ["EXIT STATUS"]);
-    roff.text([roman(exit_codes(program))]);
+    roff.text([roman(exit_codes(program, catalogue))]);
     roff.render()
 }
 

@@ -53,6 +53,7 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
             // Help is an error in `clap`, too. If printing fails, only the exit code remains.
             drop(refusal.print());
             hint_at_operations(program, &catalogue, arguments, &refusal);
+            hint_at_server(arguments, &refusal);
             hint_at_file_flag(&catalogue, arguments, &refusal);
             return ExitCode::from(u8::try_from(refusal.exit_code()).unwrap_or(2));
         }
@@ -156,6 +157,19 @@ fn hint_at_operations(
     }
 }
 
+/// Names the choices of servers, if an unknown command may be an operation of a server that was not asked.
+fn hint_at_server(arguments: &[OsString], refusal: &clap::Error) {
+    let flags = server_flags(&words_of(&reordered(arguments)));
+    let has_several_contexts = flags.context.as_ref().is_some_and(|names| names.contains(','));
+    if refusal.kind() != ErrorKind::InvalidSubcommand || has_several_contexts {
+        return;
+    }
+    match flags.place_without_token() {
+        Ok(place) => commands::note_other_servers(&place),
+        Err(failure) => say(format_args!("{failure}")),
+    }
+}
+
 /// Names the flag for files, if a file was typed without that flag for an operation that can take one.
 fn hint_at_file_flag(catalogue: &Catalogue, arguments: &[OsString], refusal: &clap::Error) {
     let Some(ContextValue::String(word)) = refusal.get(ContextKind::InvalidArg) else { return };
@@ -179,9 +193,8 @@ fn is_outdated(
     parsed: &Result<ArgMatches, clap::Error>,
 ) -> bool {
     match parsed {
-        Ok(matches) => {
-            chosen(program, catalogue, matches).is_some_and(|(one, _)| one.is_missing_there)
-        }
+        Ok(matches) => chosen(program, catalogue, matches)
+            .is_some_and(|(operation, matches)| commands::exceeds_server(operation, matches)),
         Err(error) => {
             [ErrorKind::InvalidSubcommand, ErrorKind::UnknownArgument].contains(&error.kind())
         }

@@ -26,6 +26,9 @@ const FRESH_FOR: Duration = Duration::from_mins(1);
 /// The longest wait for the operations of a server. After it, a command goes on without the server's current list.
 const WAIT_MAX: Duration = Duration::from_secs(1);
 
+/// The longest wait of a command that would fail without the current list.
+const NEEDED_WAIT_MAX: Duration = Duration::from_secs(5);
+
 const DOCUMENT: &str = "/openapi.json";
 
 /// The remembered operations of one server.
@@ -73,17 +76,18 @@ impl Cache {
     }
 
     /// Returns the operations of the server, or the cached operations if the server does not answer. With
-    /// `now`, the server is asked even if it was asked a moment ago.
+    /// `now`, the server is asked even if it was asked a moment ago, and gets more time.
     pub(crate) async fn refreshed(&self, client: &Client, now: bool) -> Vec<Operation> {
         let stored = self.read();
         if !now && !self.is_near && stored.is_some() && self.is_fresh() {
             return stored.map(Stored::into_operations).unwrap_or_default();
         }
-        let mut request = Request::get(DOCUMENT).timeout(WAIT_MAX);
+        let wait_max = if now { NEEDED_WAIT_MAX } else { WAIT_MAX };
+        let mut request = Request::get(DOCUMENT).timeout(wait_max);
         if let Some(stored) = stored.as_ref().filter(|stored| !stored.etag.is_empty()) {
             request = request.header("If-None-Match", &stored.etag);
         }
-        let Ok(Ok(answer)) = timeout(WAIT_MAX, client.bytes(&request)).await else {
+        let Ok(Ok(answer)) = timeout(wait_max, client.bytes(&request)).await else {
             return stored.map(Stored::into_operations).unwrap_or_default();
         };
         let stored = match (stored, serde_json::from_slice::<Value>(&answer.value)) {

@@ -100,7 +100,7 @@ fn operation(path: &str, method: &str, object: &Value, shared: &Shared<'_>) -> O
         is_idempotent: is("x-arsenal-idempotent"),
         is_deprecated: is("deprecated"),
         is_long: is("x-arsenal-long"),
-        has_cluster: object.get("x-arsenal-target").is_some(),
+        has_cluster: Some(object.get("x-arsenal-target").is_some()),
         answer: answer(object, definitions),
         parameters: with_flags(parameters, &callers),
         callers,

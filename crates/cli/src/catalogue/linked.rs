@@ -4,7 +4,6 @@ use arsenal_core::{
     duration::milliseconds,
     effect::Effect,
     openapi::{input_schema, output_schema},
-    registry::Registry,
     spec::{Location, OperationSpec},
 };
 use serde_json::{Map, Value};
@@ -60,7 +59,7 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
         is_idempotent: spec.is_idempotent,
         is_deprecated: spec.is_deprecated,
         is_long: spec.is_long(),
-        has_cluster: Registry::linked().any(|spec| spec.name == "cluster.status"),
+        has_cluster: None,
         answer: answer(spec),
         parameters: with_flags(parameters.collect(), &callers),
         callers,

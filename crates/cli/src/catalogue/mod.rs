@@ -30,6 +30,8 @@ pub(crate) struct Catalogue {
     operations: BTreeMap<String, Operation>,
     /// True if the server has shown only what the public may call, so that it may have more.
     is_public_view: bool,
+    /// True if the server has described itself, and has no cluster.
+    is_served_alone: bool,
 }
 
 impl Catalogue {
@@ -37,7 +39,7 @@ impl Catalogue {
     pub(crate) fn linked() -> Self {
         let shown = Registry::linked().filter(|spec| !spec.is_internal);
         let named = shown.map(|spec| (spec.name.to_owned(), Operation::linked(spec)));
-        Self { operations: named.collect_inserting(), is_public_view: false }
+        Self { operations: named.collect_inserting(), ..Self::default() }
     }
 
     /// Returns the operations of the committed OpenAPI document.
@@ -58,6 +60,7 @@ impl Catalogue {
         self.is_public_view = served
             .iter()
             .all(|operation| operation.details().callers.audience != Audience::Operators);
+        self.is_served_alone = served.iter().all(|operation| operation.details().is_served_alone());
         for operation in self.operations.values_mut() {
             operation.is_missing_there = true;
         }
@@ -69,6 +72,11 @@ impl Catalogue {
     /// Returns true if the server has shown only what the public may call.
     pub(crate) const fn is_public_view(&self) -> bool {
         self.is_public_view
+    }
+
+    /// Returns true if the server has described itself, and has no cluster.
+    pub(crate) const fn is_served_alone(&self) -> bool {
+        self.is_served_alone
     }
 
     /// Returns the schemes of each operation of the server that identifies its callers. Those of one operation are the ways

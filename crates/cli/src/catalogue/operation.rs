@@ -67,8 +67,8 @@ pub(crate) struct Details {
     pub is_deprecated: bool,
     /// True if the operation answers with a run, and continues.
     pub is_long: bool,
-    /// True if the server is a node of a cluster.
-    pub has_cluster: bool,
+    /// True if the server is a node of a cluster; `None` if the server has not described the operation.
+    pub has_cluster: Option<bool>,
     /// The schema of the answer.
     pub answer: AnswerSchema,
     /// The parameters.
@@ -249,6 +249,11 @@ impl Operation {
 }
 
 impl Details {
+    /// Returns true if the server has described the operation, and has no cluster.
+    pub(crate) fn is_served_alone(&self) -> bool {
+        self.has_cluster == Some(false)
+    }
+
     /// Returns the effect of the operation.
     pub(crate) fn effect(&self) -> Effect {
         Effect::parse(&self.declared_effect)

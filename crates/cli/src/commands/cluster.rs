@@ -16,7 +16,7 @@ use crate::{
 /// The commands that only a program with a cluster has.
 #[derive(Debug, Subcommand)]
 pub(crate) enum ClusterCommand {
-    /// Shows the cluster live in the terminal: problems, nodes, busy and stuck processes
+    /// Shows a live view in the terminal: problems, busy and stuck processes, and any nodes
     Top {
         #[command(flatten)]
         options: TopOptions,

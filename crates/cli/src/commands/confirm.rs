@@ -23,7 +23,7 @@ pub(super) async fn confirm(call: &Call<'_>, dry_run: Option<Tree>) -> Result<()
     }
     if !io::stdin().is_terminal() {
         let name = &call.operation.name;
-        let subject = if call.details.has_cluster { "cluster" } else { "server" };
+        let subject = if call.details.has_cluster == Some(true) { "cluster" } else { "server" };
         let effect = if call.details.callers.audience.is_open() {
             String::from("it removes something")
         } else {
@@ -49,7 +49,7 @@ fn question(call: &Call<'_>, dry_run: &Tree) -> String {
     let planned = dry_run.get("nodes").and_then(Tree::items).unwrap_or_default();
     let nodes: Vec<String> =
         planned.iter().filter_map(|entry| entry.get("node")).map(cell).collect();
-    let names_nodes = call.details.has_cluster && !nodes.is_empty();
+    let names_nodes = !call.details.is_served_alone() && !nodes.is_empty();
     let on_nodes = if names_nodes { format!(" on {}", nodes.join(", ")) } else { String::new() };
     let in_cluster =
         call.client.cluster().map(|name| format!(" in cluster {name}")).unwrap_or_default();

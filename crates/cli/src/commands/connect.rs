@@ -4,7 +4,7 @@
 
 use arsenal_client::{Client, Request};
 
-use super::{flags::CommonFlags, run::SIMULATED};
+use super::{flags::CommonFlags, run::SIMULATED, size};
 use crate::{
     catalogue::{Audience, Callers},
     error::{Exit, Failure},
@@ -44,7 +44,7 @@ pub(super) async fn connect(flags: &CommonFlags, callers: &Callers) -> Result<Co
 }
 
 /// Names the server that is asked and the other choices, if several run on this machine and the user has chosen none.
-pub(super) fn note_other_servers(place: &Place) {
+pub(crate) fn note_other_servers(place: &Place) {
     if !place.is_one_of_several {
         return;
     }
@@ -113,7 +113,10 @@ async fn client_of_node(
     server: &ServerFlags,
 ) -> Result<Client, Failure> {
     let request = Request::get("/api/v1/cluster/nodes/{node}").path("node", node);
-    let answer = server.client()?.call::<Tree>(&request).await?;
+    let answer = match server.client()?.call::<Tree>(&request).await {
+        Ok(answer) => answer,
+        Err(error) => return Err(size::explain_missing_node(error.into(), server).await),
+    };
     // A simulated node has no address: the real node passes requests on to it.
     if answer.about.mode == SIMULATED {
         return Ok(client.with_mode(&format!("{SIMULATED}; node={node}"))?);

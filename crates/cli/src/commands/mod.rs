@@ -30,6 +30,7 @@ mod report;
 mod run;
 mod secrets;
 mod several;
+mod size;
 mod stream;
 mod tree;
 mod upload;
@@ -39,9 +40,11 @@ mod whole;
 pub(crate) use api::{ApiFlags, run as run_api};
 pub(crate) use blame::{asks_for_token, message};
 use clap::Subcommand;
+pub(crate) use connect::note_other_servers;
 pub(crate) use contexts::{ContextCommand, run as run_context};
 pub use lines::Document;
 pub(crate) use run::run as run_operation;
+pub(crate) use size::exceeds_server;
 pub(crate) use tree::{flag, groups, kebab};
 pub(crate) use whole::{
     chosen, describing_client, is_own, other_cluster, reordered, server_flags, typed_operation,

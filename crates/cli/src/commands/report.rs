@@ -3,7 +3,7 @@
 use arsenal_client::About;
 use arsenal_core::{answer::Shortfall, effect::Effect, schema::SchemaView};
 
-use super::{pages, run::Call};
+use super::{pages, run::Call, size::is_from_cluster};
 use crate::{
     error::{Exit, Failure},
     output::{Tree, cell, is_empty, say},
@@ -77,7 +77,7 @@ pub(super) fn shortfall(
 
     let is_only_unanswered = unfinished.iter().all(|field| field.kind == Shortfall::Unanswered);
     let exit = if is_only_unanswered { Exit::Partial } else { Exit::Failed };
-    let mut lines = vec![headline(call, answer, exit)];
+    let mut lines = vec![headline(call, answer, about, exit)];
     lines.extend(unfinished.iter().take(QUOTED_MAX).map(|field| format!("  {}", field.line)));
     if unfinished.len() > QUOTED_MAX {
         lines.push(format!("  and {} more", unfinished.len() - QUOTED_MAX));
@@ -86,14 +86,14 @@ pub(super) fn shortfall(
 }
 
 /// Returns the first line of the failure for an answer that reports unfinished work.
-fn headline(call: &Call<'_>, answer: &Tree, exit: Exit) -> String {
+fn headline(call: &Call<'_>, answer: &Tree, about: &About, exit: Exit) -> String {
     let is_about_clusters =
         call.details.path.starts_with("/api/v1/clusters") && call.operation.tag() == "clusters";
     if exit == Exit::Partial {
         if is_about_clusters {
             return String::from("not everything could be read");
         }
-        let noun = if call.details.has_cluster { "nodes" } else { "servers" };
+        let noun = if is_from_cluster(about) { "nodes" } else { "servers" };
         return format!("some {noun} did not answer");
     }
     let is_comparison = is_about_clusters && answer.get("is_equal").is_some();

@@ -26,7 +26,7 @@ use super::{
     long,
     paste::CommandWriter,
     report::report,
-    several, stream, tree,
+    several, size, stream, tree,
     upload::Upload,
 };
 use crate::{
@@ -211,8 +211,7 @@ async fn carry_out(call: &Call<'_>, batches: Option<Batches<'_>>) -> Result<(), 
 /// Returns the failure for a command whose operation the server does not have.
 fn missing(operation: &Operation, flags: &CommonFlags) -> Failure {
     let needs_data_dir = ["audit", "token"].contains(&operation.tag());
-    let hint =
-        if needs_data_dir { "; a program without a cluster has it with --data-dir" } else { "" };
+    let hint = if needs_data_dir { "; it needs --data-dir or ARSENAL_DATA_DIR" } else { "" };
     let name = &operation.name;
     let message = match &flags.request.cluster {
         Some(cluster) => {
@@ -233,9 +232,8 @@ fn refuse_ignored_flags(
     if flags.request.no_wait && !details.is_long {
         return Err(Failure::usage(format!("`{name}` is not a long operation, and always waits")));
     }
-    let chooses_node = flags.request.node.is_some() || flags.server.simulated == Some(true);
-    if chooses_node && !details.has_cluster {
-        return Err(Failure::usage("this server runs alone; choose another one with --server"));
+    if size::lacks_chosen_node(details, flags) {
+        return Err(size::runs_alone());
     }
     if flags.request.node.is_some() && flags.request.cluster.is_some() {
         return Err(Failure::usage(
@@ -318,7 +316,7 @@ impl Call<'_> {
         let name = &self.operation.name;
         let flags = &self.flags;
         let is_for_people = flags.output.drops_data();
-        if flags.request.dry_run && is_for_people && !self.details.has_cluster {
+        if flags.request.dry_run && is_for_people && !size::is_from_cluster(about) {
             say(format_args!("{name}: the request is valid; nothing ran"));
             return Ok(());
         }
@@ -404,7 +402,7 @@ impl Call<'_> {
         let findings = self.paste.catalogue.get("cluster.findings");
         let has_actors = findings.is_some_and(|operation| !operation.is_missing_there);
         let is_built_in = has_actors && ACTOR_TAGS.contains(&self.operation.tag());
-        let is_alone = is_built_in && !self.details.has_cluster;
+        let is_alone = is_built_in && !size::is_from_cluster(about);
         let reading = Reading { schema: schema.clone(), now_ms, is_alone, command: &command };
         self.flags.output.text(answer, &reading, screen)
     }

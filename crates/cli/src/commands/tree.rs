@@ -156,6 +156,8 @@ fn useless(details: &Details) -> Vec<&'static str> {
         && details.has_body()
         && details.parameter_at(Place::Raw).is_none();
     let rules = [
+        ("node", details.is_served_alone()),
+        ("simulated", details.is_served_alone()),
         ("null", !has_json),
         ("save", !details.has_raw_answer()),
         ("overwrite", !details.has_raw_answer()),

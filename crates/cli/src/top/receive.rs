@@ -58,7 +58,7 @@ pub(super) fn answer(
             }
             let next = match &*problem.code {
                 "unauthenticated" if model.token_note.is_some() => model.token_note.clone(),
-                "unauthenticated" => Some(String::from("start `top` with a token of this cluster")),
+                "unauthenticated" => Some(String::from("start `top` with a token for this server")),
                 _ => problem.suggestion.clone(),
             };
             [Some(problem.to_string()), next].into_iter().flatten().collect::<Vec<_>>().join(": ")

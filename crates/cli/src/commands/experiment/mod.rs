@@ -7,10 +7,10 @@ mod file_kind;
 
 use std::path::PathBuf;
 
-use arsenal_client::{Client, Method, Request};
+use arsenal_client::{About, Client, Method, Request};
 use clap::{Arg, ArgMatches, value_parser};
 
-use super::{arguments::refuse_large, flags::CommonFlags, lines::Document};
+use super::{arguments::refuse_large, flags::CommonFlags, lines::Document, size::is_from_cluster};
 use crate::{
     catalogue::Details,
     error::Failure,
@@ -97,8 +97,7 @@ pub(super) async fn prepare(
     }
 
     // A node that the user has chosen with `--node` stays. If it cannot be the runner, it says so itself.
-    let runner = text_field(&plan.value, "runner");
-    if details.has_cluster && runner != plan.about.node {
+    if let Some(runner) = other_runner(&plan.value, &plan.about) {
         flags.request.node.get_or_insert(runner);
     }
     // The answer of a dry run contains the plan anyway.
@@ -106,6 +105,12 @@ pub(super) async fn prepare(
         announce(&plan.value);
     }
     Ok(())
+}
+
+/// Returns the runner of a plan, unless that is the server which has answered.
+fn other_runner(plan: &Tree, about: &About) -> Option<String> {
+    let runner = text_field(plan, "runner");
+    (is_from_cluster(about) && runner != about.node).then_some(runner)
 }
 
 /// Replaces a failure that lists mistakes of the file by a failure that shows each mistake with its line.
@@ -131,4 +136,19 @@ fn announce(plan: &Tree) {
 /// Returns a field of an object as printable text, which is empty if there is no such field.
 fn text_field(object: &Tree, name: &str) -> String {
     object.get(name).map(cell).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_another_node_of_a_cluster_directs_a_run_to_its_runner() {
+        let plan: Tree = serde_json::from_str(r#"{"runner":"b"}"#).unwrap();
+        let answered_by =
+            |node: &str| other_runner(&plan, &About { node: node.to_owned(), ..About::default() });
+        assert_eq!(answered_by("a").as_deref(), Some("b"));
+        assert_eq!(answered_by("b"), None);
+        assert_eq!(answered_by(""), None, "a server without a cluster names no node");
+    }
 }

@@ -60,7 +60,7 @@ pub(crate) fn whole(program: &Command, catalogue: &Catalogue, words: &[String]) 
     let program = program.subcommands(top_level_groups).subcommand(call);
 
     let has_colors = Screen::of(&OutputFlags::default()).has_colors;
-    let overview = help::overview(&program, &top_level_names, has_colors);
+    let overview = help::overview(&program, catalogue, &top_level_names, has_colors);
     program.override_help(overview)
 }
 
@@ -159,6 +159,23 @@ fn hide_cluster_flags(command: Command) -> Command {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::catalogue::Details;
+
+    #[test]
+    fn the_help_speaks_of_a_cluster_only_if_the_server_has_one() {
+        for has_cluster in [true, false] {
+            let details = Details { has_cluster: Some(has_cluster), ..Details::default() };
+            let served = Operation::served("job.list".into(), "Lists jobs.".into(), details);
+            let catalogue = Catalogue::default().overlaid(vec![served]);
+            let help = |line: &str| {
+                let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
+                let command = whole(&Command::new("shop"), &catalogue, &words[1..]);
+                command.try_get_matches_from(words).unwrap_err().to_string()
+            };
+            assert_eq!(help("shop --help").contains("cluster"), has_cluster);
+            assert_eq!(help("shop job list --help").contains("--node"), has_cluster);
+        }
+    }
 
     #[test]
     fn a_later_command_gives_way_to_a_group_of_the_program() {
