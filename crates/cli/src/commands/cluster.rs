@@ -38,13 +38,14 @@ pub(crate) enum New {
     Create(NewCommand),
     /// Adds a dashboard for its actors to the ractor program in this folder
     ///
-    /// The command adds the dependency, and `#[arsenal::observed]` to each actor in `src/`. It then says
-    /// where the one line in `main` goes. In a workspace, it changes all crates below the folder.
+    /// Each actor outside of tests gets the attribute `observed`. Libraries get the light crate `arsenal-actors`.
+    /// Programs that link the actors get `arsenal`, and the line that starts it if they have `#[tokio::main]`. In a
+    /// workspace, the command changes all crates below the folder.
     Observer(ObserverFlags),
     /// Writes a chaos experiment, with its schema for editors and its test
     ///
-    /// These names give ready ones: lost-node, partition, slow-link, rolling-restart and full-disk. Any other name gives
-    /// one with random faults.
+    /// These names give ready ones: lost-node, partition, slow-link, rolling-restart, full-disk and kill-actors. Any other
+    /// name gives one with random faults, or kill-actors in a crate that observes actors without a cluster.
     Experiment(ExperimentFlags),
 }
 

@@ -63,6 +63,11 @@ impl Changes {
         self.0.is_empty()
     }
 
+    /// True if all files that change are in this folder or below it.
+    pub(super) fn are_below(&self, folder: &Path) -> bool {
+        self.0.iter().all(|change| change.path.starts_with(folder))
+    }
+
     /// Returns the changes as a unified diff, which `git apply` and `patch -p1` take.
     pub(super) fn preview(&self, folder: &Path) -> Vec<String> {
         let diff = |Change { path, text, before }: &Change| {

@@ -73,6 +73,14 @@ pub struct AppFlags {
 #[derive(Args, Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct ObserverFlags {
+    /// Changes only the programs of this package, and the crates that they link; may be repeated
+    #[arg(short, long = "package", value_name = "NAME")]
+    pub packages: Vec<String>,
+
+    /// Puts everything behind a Cargo feature with this name, such as `arsenal`
+    #[arg(long, value_name = "NAME")]
+    pub feature: Option<String>,
+
     /// Folder or Git address of Arsenal's repository [default: a copy nearby]
     #[arg(long, value_name = "PATH_OR_URL")]
     pub arsenal: Option<String>,

@@ -9,6 +9,7 @@ use std::{
 use clap::Args;
 
 use super::{
+    actor_experiment,
     changes::{Changes, shown},
     command::print,
     error::NewError,
@@ -22,8 +23,11 @@ const NAME_LENGTH_MAX: usize = 64;
 /// The name of the file with the JSON Schema, which lies beside the experiments.
 const SCHEMA_FILE: &str = "experiment.schema.json";
 
-/// The setup, load, checks and cleanup with which each new experiment ends, mostly as comments.
+/// The setup, load, checks and cleanup with which each new experiment on nodes ends, mostly as comments.
 const STEPS: &str = include_str!("experiments/steps.toml");
+
+/// The duration and the faults of an experiment on nodes that is not ready-made.
+const RANDOM_FAULTS: &str = include_str!("experiments/random.toml");
 
 /// The flags of `arsenal new experiment`.
 #[derive(Args, Clone, Debug)]
@@ -54,15 +58,22 @@ pub(crate) fn add_experiment(
     let directive =
         if schema.is_some() { format!("#:schema ./{SCHEMA_FILE}\n\n") } else { String::new() };
     let mut changes = Changes::default();
-    let faults = faults_for(&name);
-    changes.create(file.clone(), format!("{directive}name = \"{name}\"\n{faults}\n{STEPS}"))?;
+    let node_faults = ready_faults(&name);
+    let of_actors = match node_faults {
+        Some(_) => None,
+        None => actor_experiment::text(&name, &folder)?,
+    };
+    let of_nodes = format!("{}\n{STEPS}", node_faults.unwrap_or(RANDOM_FAULTS));
+    let body = of_actors.as_ref().unwrap_or(&of_nodes);
+    changes.create(file.clone(), format!("{directive}name = \"{name}\"\n{body}"))?;
     if let Some(schema) = schema {
         write_schema(experiments_folder.join(SCHEMA_FILE), schema, &mut changes)?;
     }
 
     let mut program = "arsenal";
     let mut remark = None;
-    match &package {
+    // A search starts none of the program's actors, so its test would find none to kill.
+    match package.as_ref().filter(|_| of_actors.is_none()) {
         Some(package) if can_search(package) => {
             program = "cargo run --";
             remark = add_test(package, &name, &mut changes);
@@ -81,11 +92,19 @@ pub(crate) fn add_experiment(
     let mut report = changes.write(&folder)?;
     report.extend(remark);
     let file = shown(&file, &folder);
-    report.push(format!(
+    report.push(match of_actors {
+        Some(_) => actor_experiment::next_steps(&file),
+        None => next_steps(program, &file),
+    });
+    print(&report, output)
+}
+
+/// Returns the commands that run an experiment with faults of nodes.
+fn next_steps(program: &str, file: &str) -> String {
+    format!(
         "\nNext, put your own operations into the file. Then:\n  {program} experiment search {file}   # on simulated nodes\n  \
          {program} experiment run {file}      # on nodes that are running"
-    ));
-    print(&report, output)
+    )
 }
 
 /// Returns the name that the user has typed in lower case and with hyphens: `Lost_node.toml` becomes `lost-node`.
@@ -101,16 +120,16 @@ fn normalized_name(typed: &str) -> Result<String, NewError> {
     Ok(name)
 }
 
-/// Returns the duration and the faults of the ready-made experiment with this name. Any other name gets random faults.
-fn faults_for(name: &str) -> &'static str {
-    match name {
+/// Returns the duration and the faults of the ready-made experiment on nodes that has this name.
+fn ready_faults(name: &str) -> Option<&'static str> {
+    Some(match name {
         "lost-node" => include_str!("experiments/lost-node.toml"),
         "partition" => include_str!("experiments/partition.toml"),
         "slow-link" => include_str!("experiments/slow-link.toml"),
         "rolling-restart" => include_str!("experiments/rolling-restart.toml"),
         "full-disk" => include_str!("experiments/full-disk.toml"),
-        _ => include_str!("experiments/random.toml"),
-    }
+        _ => return None,
+    })
 }
 
 /// Creates the file of the schema, or replaces the schema of an earlier version.

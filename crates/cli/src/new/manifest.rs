@@ -1,7 +1,7 @@
 //! Adds missing dependencies to a Cargo.toml, and leaves the rest of its text alone.
 
 use toml::{Table, Value};
-use toml_edit::DocumentMut;
+use toml_edit::{DocumentMut, Key};
 
 use crate::saved;
 
@@ -32,6 +32,10 @@ pub(super) const CORE: Needed =
 
 /// The part of that library that runs a program.
 pub(super) const SERVER: Needed = Needed::normal("arsenal-server", Origin::Arsenal("server"), &[]);
+
+/// The part of that library that observes actors, without a server.
+pub(super) const ACTORS: Needed =
+    Needed::normal("arsenal-actors", Origin::Arsenal("arsenal-cluster/actors"), &[]);
 
 /// The dependencies of an operation and its test, besides Arsenal.
 pub(super) const OPERATION: [Needed; 4] = [
@@ -106,17 +110,6 @@ pub(super) enum State {
     Without(Vec<&'static str>),
 }
 
-/// Features, each with another one that includes it.
-const INCLUDED: [(&str, &str); 7] = [
-    ("rt", "rt-multi-thread"),
-    ("actors", "history"),
-    ("actors", "node"),
-    ("actors", "supervisor"),
-    ("actors", "sandboxes"),
-    ("actors", "simulation"),
-    ("actors", "cluster"),
-];
-
 fn missing_features(
     needed: &[&'static str],
     entry: Option<&Value>,
@@ -127,23 +120,27 @@ fn missing_features(
         [entry, workspace].iter().flatten().filter_map(features).flatten().collect();
     let has = |name: &str| {
         present.iter().filter_map(Value::as_str).any(|present| {
-            present == name || present == "full" || INCLUDED.contains(&(name, present))
+            present == name || present == "full" || (name == "rt" && present == "rt-multi-thread")
         })
     };
     needed.iter().copied().filter(|name| !has(name)).collect()
 }
 
-/// Adds a line to a table. If its keys are sorted, they stay so. Returns `None` if the manifest has
-/// the table in another form than under a heading.
-pub(super) fn add(manifest: &str, table: &str, line: &str) -> Option<String> {
+/// Adds a line to the table with this heading. If its keys are sorted or aligned, they stay so. Returns `None` if the
+/// manifest has the table in another form than under a heading.
+pub(super) fn add(manifest: &str, heading: &str, line: &str) -> Option<String> {
     let mut document: DocumentMut = manifest.parse().ok()?;
     let mut added: DocumentMut = line.parse().ok()?;
     let name = added.iter().next()?.0.to_owned();
-    if !document.contains_key(table) {
+    if table_at(&mut document, heading).is_none() {
         // toml_edit would put a new table before the last comments, which belong to the table above.
-        document = format!("{}\n\n[{table}]\n", manifest.trim_end()).parse().ok()?;
+        document = format!("{}\n\n[{heading}]\n", manifest.trim_end()).parse().ok()?;
     }
-    let table = document.get_mut(table)?.as_table_mut().filter(|table| !table.is_dotted())?;
+    let table = table_at(&mut document, heading).filter(|table| !table.is_dotted())?;
+    if let Some(width) = aligned_width(table) {
+        let padding = " ".repeat(width.saturating_sub(name.len()).max(1));
+        added.key_mut(&name)?.leaf_decor_mut().set_suffix(padding);
+    }
     // Entries with a heading of their own, such as `[dependencies.serde]`, stay where they are.
     let keys = table.get_values().into_iter().filter_map(|(path, _)| path.first().copied());
     let keys: Vec<String> = keys.map(|key| key.get().to_owned()).collect();
@@ -154,6 +151,20 @@ pub(super) fn add(manifest: &str, table: &str, line: &str) -> Option<String> {
         table.insert_formatted(&key, item);
     }
     Some(saved::like(manifest, &document.to_string()))
+}
+
+/// Returns the table with a heading such as `workspace.dependencies`.
+fn table_at<'a>(document: &'a mut DocumentMut, heading: &str) -> Option<&'a mut toml_edit::Table> {
+    let keys = Key::parse(heading).ok()?;
+    keys.iter().try_fold(document.as_table_mut(), |table, key| table.get_mut(key)?.as_table_mut())
+}
+
+/// Returns the width to which the last key of a table is padded, if it is padded.
+fn aligned_width(table: &toml_edit::Table) -> Option<usize> {
+    let (path, _) = table.get_values().pop()?;
+    let [key] = path.as_slice() else { return None };
+    let padding = key.leaf_decor().suffix()?.as_str()?.len();
+    (padding > 1).then(|| key.len() + padding)
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ fn a_line_is_added_in_order_and_the_rest_stays() {
     for (before, after) in [
         ("[package]\nname = \"a\"\n", "[package]\nname = \"a\"\n\n[dependencies]\nserde = \"1\"\n"),
         ("[lints]\n# a = 1\n", "[lints]\n# a = 1\n\n[dependencies]\nserde = \"1\"\n"),
+        ("[dependencies]\nb       = \"1\"\n", "[dependencies]\nb       = \"1\"\nserde   = \"1\"\n"),
         ("[dependencies]\n", "[dependencies]\nserde = \"1\"\n"),
         ("[dependencies]\n\n[lints]\n", "[dependencies]\nserde = \"1\"\n\n[lints]\n"),
         (

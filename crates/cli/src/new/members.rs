@@ -1,27 +1,31 @@
 //! The crates of a workspace, with their dependencies and their programs, as `cargo metadata` lists them.
+//!
+//! Cargo is not asked to resolve them: that would need the network, and would write the lock file.
 
 use std::{
-    collections::BTreeSet,
-    fs,
+    collections::BTreeMap,
     path::{Path, PathBuf},
 };
 
-use arsenal_core::lean::{CollectInserting as _, SharedSort as _, from_json};
+use arsenal_core::lean::from_json;
 use serde::Deserialize;
 
 use super::{error::NewError, workspace::cargo};
 
-/// The part of the output of `cargo metadata` that is read.
-#[derive(Deserialize)]
-struct Metadata {
+/// The crates of a workspace, or a crate that has none.
+#[derive(Debug, Default, Deserialize)]
+pub(super) struct Members {
     packages: Vec<Member>,
+    pub(super) workspace_root: PathBuf,
 }
 
 /// A crate of the workspace.
 #[derive(Debug, Deserialize)]
 pub(super) struct Member {
     pub(super) name: String,
-    manifest_path: PathBuf,
+    pub(super) manifest_path: PathBuf,
+    /// Each feature, with what it turns on.
+    pub(super) features: BTreeMap<String, Vec<String>>,
     dependencies: Vec<Dependency>,
     targets: Vec<Target>,
 }
@@ -29,92 +33,112 @@ pub(super) struct Member {
 /// A dependency of a crate, as the manifest declares it.
 #[derive(Debug, Deserialize)]
 pub(super) struct Dependency {
-    name: String,
+    /// The name of the package.
+    pub(super) name: String,
     /// The required version, such as `^0.15.10`.
     pub(super) req: String,
     /// The name in the manifest, if that differs from the name of the package.
     pub(super) rename: Option<String>,
     /// `dev` or `build`; `None` for a dependency of the crate's own code.
     kind: Option<String>,
-    optional: bool,
+    pub(super) optional: bool,
+    pub(super) uses_default_features: bool,
+    pub(super) features: Vec<String>,
     /// The platforms that have the dependency; `None` if all do.
-    target: Option<String>,
-}
-
-impl Dependency {
-    /// Returns true if all builds of the crate have the dependency, under the name of its package.
-    pub(super) const fn is_plain(&self) -> bool {
-        !self.optional && self.target.is_none() && self.rename.is_none()
-    }
-
-    /// Returns true if this is a dependency of the crate's own code on the package with this name.
-    fn is_normal_on(&self, package: &str) -> bool {
-        self.name == package && self.kind.is_none()
-    }
+    pub(super) target: Option<String>,
+    /// The registry or the repository, such as `git+URL?tag=v1`.
+    pub(super) source: Option<String>,
+    pub(super) path: Option<PathBuf>,
 }
 
 /// A library, program, test or example of a crate.
 #[derive(Debug, Deserialize)]
-struct Target {
+pub(super) struct Target {
+    pub(super) name: String,
     kind: Vec<String>,
-    src_path: PathBuf,
+    pub(super) src_path: PathBuf,
+    #[serde(default, rename = "required-features")]
+    pub(super) required_features: Vec<String>,
+}
+
+impl Members {
+    /// Returns the workspace of a folder.
+    pub(super) fn around(folder: &Path) -> Result<Self, NewError> {
+        let json = cargo(folder, &["metadata", "--no-deps", "--format-version", "1"])?;
+        from_json(&json).map_err(NewError::failed)
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Member> {
+        self.packages.iter()
+    }
+
+    /// Returns the crates below a folder, and the crate to which a folder such as `src` belongs.
+    pub(super) fn at(&self, folder: &Path) -> Vec<&Member> {
+        let innermost =
+            self.iter().map(Member::folder).filter(|root| folder.starts_with(root)).max();
+        let is_meant = |root: &Path| root.starts_with(folder) || Some(root) == innermost;
+        self.iter().filter(|member| is_meant(member.folder())).collect()
+    }
+
+    /// Returns the crate of the workspace that a dependency links. A procedural macro only runs in the compiler.
+    pub(super) fn linked_by(&self, dependency: &Dependency) -> Option<&Member> {
+        let path = dependency.path.as_deref()?;
+        self.iter().find(|member| member.folder() == path && member.library().is_some())
+    }
 }
 
 impl Member {
-    /// Returns all crates of the workspace of a folder.
-    pub(super) fn all(folder: &Path) -> Result<Vec<Self>, NewError> {
-        let json = cargo(folder, &["metadata", "--no-deps", "--format-version", "1"])?;
-        Ok(from_json::<Metadata>(&json).map_err(NewError::failed)?.packages)
-    }
-
     /// Returns the folder with the manifest of the crate.
     pub(super) fn folder(&self) -> &Path {
         self.manifest_path.parent().unwrap_or(&self.manifest_path)
     }
 
+    /// Returns the dependencies of the crate's own code: not those of its tests or its build script.
+    pub(super) fn dependencies(&self) -> impl Iterator<Item = &Dependency> {
+        self.dependencies.iter().filter(|dependency| dependency.kind.is_none())
+    }
+
     /// Returns the dependency of the crate's own code on a package.
-    pub(super) fn dependency(&self, name: &str) -> Option<&Dependency> {
-        self.dependencies.iter().find(|dependency| dependency.is_normal_on(name))
+    pub(super) fn dependency(&self, package: &str) -> Option<&Dependency> {
+        self.dependencies().find(|dependency| dependency.name == package)
     }
 
-    /// Returns true if the crate's own code has a package under several names, as for two of its versions.
-    pub(super) fn has_twice(&self, name: &str) -> bool {
-        let dependencies =
-            self.dependencies.iter().filter(|dependency| dependency.is_normal_on(name));
-        let names: BTreeSet<_> =
-            dependencies.map(|dependency| &dependency.rename).collect_inserting();
-        names.len() > 1
+    /// Returns the dependencies on ractor, and on forks that stand in its place.
+    pub(super) fn ractors(&self) -> impl Iterator<Item = &Dependency> {
+        self.dependencies()
+            .filter(|dependency| dependency.name == "ractor" || dependency.key() == "ractor")
     }
 
-    /// Returns the file with the `main` of each program of the crate.
-    pub(super) fn programs(&self) -> impl Iterator<Item = &Path> {
-        let programs = self.targets.iter().filter(|target| target.kind == ["bin"]);
-        programs.map(|program| program.src_path.as_path())
+    pub(super) fn library(&self) -> Option<&Target> {
+        self.targets.iter().find(|target| target.kind.iter().any(|kind| kind.ends_with("lib")))
     }
 
-    /// Returns the Rust files below the folder `src` of the crate, and the main files of its programs.
-    pub(super) fn sources(&self) -> Result<Vec<PathBuf>, NewError> {
-        let mut files: Vec<PathBuf> = self.programs().map(Path::to_owned).collect();
-        let source_folder = self.folder().join("src");
-        let mut folders = if source_folder.is_dir() { vec![source_folder] } else { Vec::new() };
-        while let Some(folder) = folders.pop() {
-            for entry in fs::read_dir(&folder).map_err(NewError::at(&folder))? {
-                let entry = entry.map_err(NewError::at(&folder))?;
-                // Links are not followed: they may lead in a circle, or out of the crate.
-                let file_type = entry.file_type().map_err(NewError::at(&folder))?;
-                let path = entry.path();
-                // A folder with a manifest is another crate.
-                if file_type.is_dir() && !path.join("Cargo.toml").exists() {
-                    folders.push(path);
-                } else if file_type.is_file()
-                    && path.extension().is_some_and(|extension| extension == "rs")
-                {
-                    files.push(path);
-                }
-            }
-        }
-        files.shared_sort();
-        files.dedup();
-        Ok(files)
+    pub(super) fn programs(&self) -> impl Iterator<Item = &Target> {
+        self.targets.iter().filter(|target| target.kind == ["bin"])
+    }
+}
+
+impl PartialEq for Member {
+    /// The crates of a workspace have distinct names.
+    fn eq(&self, other: &Self) -> bool {
+        self.name == other.name
+    }
+}
+
+impl Dependency {
+    /// Returns the name that the manifest uses.
+    pub(super) fn key(&self) -> &str {
+        self.rename.as_ref().unwrap_or(&self.name)
+    }
+
+    /// Returns true for the packages of Arsenal that programs depend on.
+    pub(super) fn is_on_arsenal(&self) -> bool {
+        ["arsenal", "arsenal-actors", "arsenal-cluster", "arsenal-core", "arsenal-server"]
+            .contains(&self.name.as_str())
+    }
+
+    /// Returns the address of the repository with its query, if the dependency comes from Git.
+    pub(super) fn git(&self) -> Option<&str> {
+        self.source.as_ref()?.strip_prefix("git+")
     }
 }

@@ -1,13 +1,15 @@
 //! `arsenal new`: writes an operation with its test, or a whole program, or adds Arsenal to a program with actors.
 
-mod actors;
+mod actor_experiment;
 mod app;
 mod changes;
+mod code;
 mod command;
 mod error;
 mod experiment;
 mod grammar;
 mod library;
+mod linking;
 mod manifest;
 mod members;
 mod module;
@@ -15,6 +17,7 @@ mod name;
 mod observer;
 mod operation;
 mod package_name;
+mod size;
 mod source;
 mod template;
 mod workspace;

@@ -88,7 +88,7 @@ fn is_of_cargo(folder: &Path) -> bool {
     folder.components().any(|part| part.as_os_str() == "checkouts")
 }
 
-fn quoted(text: &str) -> String {
+pub(super) fn quoted(text: &str) -> String {
     toml::Value::from(text).to_string()
 }
 

@@ -2,3 +2,4 @@
 
 mod app;
 mod observer;
+mod observer_diffs;

@@ -18,7 +18,7 @@ const TEXT: &str = r#"impl Actor for InAString { type Msg = (); }"#;
 
 /// Käse.
 #[async_trait]
-+#[arsenal::observed]
++#[arsenal_actors::observed]
 impl<T: Send> ractor::Actor for Generic<T>
 where
     T: Fn() -> u8,
@@ -27,11 +27,11 @@ where
 }
 
 mod inner {
-+\t#[arsenal::observed]
++\t#[arsenal_actors::observed]
 \timpl Worker for Hand { type Key = u8; }
 
     #[ractor::actor(message = Bell)]
-+    #[arsenal::observed]
++    #[arsenal_actors::observed]
     impl Door {}
 }
 
@@ -106,17 +106,15 @@ fn each_actor_gets_one_line_and_the_report_says_what_is_left() {
         let report = observer(folder.path(), false).unwrap();
         assert_eq!(read(&folder, "core/src/deep/mod.rs"), source(true, ending));
         assert!(
-            read(&folder, "core/Cargo.toml")
-                .contains("arsenal\", features = [\"actors\"] }\nractor")
+            read(&folder, "core/Cargo.toml").contains("arsenal-actors.workspace = true\nractor")
         );
         assert!(
             report.contains("got the attribute: 3\ncore/src/deep/mod.rs:26: a macro"),
             "{report}"
         );
-        assert!(
-            report.ends_with("app/src/main.rs:3 (its crate needs the same dependency)\n"),
-            "{report}"
-        );
+        assert!(report.contains("app (app/src/main.rs:3) has no async `main`"), "{report}");
+
+        assert!(report.contains("CI and image builds lack it"), "{report}");
 
         let again = observer(&folder.path().join("core/src"), false).unwrap();
         assert!(again.starts_with("Nothing to change."), "{again}");
@@ -173,6 +171,6 @@ fn a_library_with_the_attribute_behind_a_feature_gets_no_dependency() {
     let folder = workspace("0.16", "\n");
     let actor = "#[cfg_attr(feature = \"arsenal\", arsenal_actors::observed)]\nimpl Actor for A { type Msg = (); }";
     fs::write(folder.path().join("core/src/deep/mod.rs"), actor).unwrap();
-    let report = observer(folder.path(), false).unwrap();
+    let report = observer(&folder.path().join("core"), false).unwrap();
     assert!(report.starts_with("Nothing to change."), "{report}");
 }
