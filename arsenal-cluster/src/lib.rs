@@ -34,7 +34,10 @@ pub mod simulation;
 pub mod supervisor;
 pub mod voters;
 
-pub use arsenal_actors::{blueprint, blueprint_catalogue, child_start, instrument, trace};
+pub use arsenal_actors::{
+    ActorLimits, TimeLimit, blueprint, blueprint_catalogue, child_start, declare_limits,
+    instrument, trace,
+};
 pub use arsenal_core::clock::WallClock;
 pub use arsenal_directory::{self as directory};
 pub use arsenal_membership::{

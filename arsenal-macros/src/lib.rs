@@ -202,6 +202,11 @@ pub fn actors_blueprint(attribute: TokenStream, item: TokenStream) -> TokenStrea
 ///
 /// | Key | Meaning | Default |
 /// |---|---|---|
+/// | `handling = "5m"` | the time that a handler or a callback may take; `"endless"` if it need not end | learnt |
+/// | `handling(Watch = "endless", post_start = "1m")` | the same for single variants and callbacks | that of the type |
+/// | `silence = "10m"` | the time for which a handler may wait without being woken, or `"endless"` | learnt |
+/// | `backlog = "10m"` | the time for which messages may wait; `"endless"` if the actor always has work | none |
+/// | `actors = 10_000` | the number of actors up to which a steady rise is no leak | 19 |
 /// | `ractor = path` | the path of ractor, if it is renamed or comes through another crate | `::ractor` |
 /// | `crate = path` | the path of `arsenal` or `arsenal_actors`, if it is renamed | the crate that exports the macro |
 #[proc_macro_attribute]

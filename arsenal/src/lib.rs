@@ -140,7 +140,7 @@
 //! | `simulation` | `node`, and simulated clusters; the module `simulation` |
 //! | `search` | `experiments` and `simulation`; the command `experiment search`, `repeatable!` and `testing::search` |
 //! | `sso` | `tls`, and single sign-on at an OpenID Connect provider |
-//! | `otel` | with `node`: traces and metrics for a collector of OpenTelemetry |
+//! | `otel` | with `actors`: measurements, and with `node` also traces, for a collector of OpenTelemetry |
 //! | `demo` | with `node`: the blueprints of the demo, which the command `dev` starts |
 //! | `async-trait` | with `node`: for a program that has this feature of ractor |
 //!
@@ -187,7 +187,9 @@ pub mod testing;
 
 #[cfg(feature = "observer")]
 #[doc(inline)]
-pub use arsenal_actors::{factory_stats, waiting_times, with_waiting_times};
+pub use arsenal_actors::{
+    ActorLimits, TimeLimit, declare_limits, factory_stats, waiting_times, with_waiting_times,
+};
 #[doc(inline)]
 pub use arsenal_core::{
     context::NodeContext, name::NodeName, openapi::DocumentHead, operations, secret::Secret,

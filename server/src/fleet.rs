@@ -63,7 +63,7 @@ fn compared_settings(config: &ServeConfig, service: &ServiceConfig) -> BTreeMap<
         None => String::from("by memory"),
     };
     let of_node = [
-        ("alert-receivers", config.alerts.targets.len().to_string()),
+        ("alert-receivers", config.alerts.receiver_count().to_string()),
         ("allow-faults", config.allows_faults.to_string()),
         ("always-profile", config.always_profiles.to_string()),
         ("cluster-cert", config.files.certificates.is_some().to_string()),

@@ -24,16 +24,9 @@ mod mode;
 #[path = "mode/absent.rs"]
 mod mode;
 mod notices;
-mod notify;
 #[cfg(all(test, feature = "demo", feature = "sandboxes", feature = "simulation"))]
 mod operations_tests;
-#[cfg(feature = "otel")]
-mod otlp;
-#[cfg(not(feature = "otel"))]
-#[path = "otlp_absent.rs"]
-mod otlp;
 mod outages;
-mod outgoing;
 mod program;
 mod providers;
 mod routes;

@@ -13,12 +13,14 @@ use arsenal_cluster::{
     },
     node::{Node, NodeBuilder, NodeRuntime},
 };
-use arsenal_core::{registry::Registry, telemetry::MetricsSource};
+use arsenal_core::{context::NodeParts, registry::Registry, telemetry::MetricsSource};
+use arsenal_export::{AlertSource, Notifier, Otlp};
 use arsenal_http::{
     middleware::AnsweredBy,
     sessions::{self, Sessions},
     thread_apart::ThreadApart,
 };
+use arsenal_runtime::node::ClusterNode;
 use arsenal_service::{
     OwnRoutes, StartError,
     clock::now,
@@ -40,7 +42,7 @@ use ractor_cluster::NodeServerMessage;
 use tokio::task::JoinSet;
 
 use crate::{
-    config::{AlertConfig, ConfigError, ServeConfig},
+    config::{ConfigError, ServeConfig},
     credentials::{Credentials, read_cluster_tls},
     data_dir::DataDir,
     discovery,
@@ -51,8 +53,6 @@ use crate::{
     notices::{
         tell_addresses, tell_chosen_voters, tell_packages, warn_of_exposure, warn_of_second_secret,
     },
-    notify::{Notifier, SigningKey, Targets},
-    otlp::Otlp,
     providers::warn_of_two_providers,
     routes::{Switched, answered_by, readiness, readiness_of, routes, switched},
 };
@@ -76,7 +76,7 @@ pub(crate) fn serve(
     planned.setting_values = Some(values.clone());
     let refused = |error: anyhow::Error| ConfigError::new(format!("{error:#}"));
     let name = config.name.as_str();
-    let otlp = config.collector.as_ref().map(|collector| Otlp::start(collector, name));
+    let otlp = config.collector.as_ref().map(|collector| Otlp::start(collector, "arsenal", name));
     let otlp = otlp.transpose().map_err(refused)?;
     let spans = otlp.as_ref().map(|otlp| Box::new(otlp.spans()) as _);
     let log = Log::start(name, &config.service.log, spans).map_err(refused)?;
@@ -117,7 +117,10 @@ async fn run(
         return Ok(());
     };
     if let Some(otlp) = otlp {
-        otlp.measure(started.node.runtime());
+        otlp.measure(
+            started.node.runtime().monitor_handle(),
+            cluster_name(started.node.parts()).as_deref(),
+        );
     }
     started.node.until_formed(FORMING_MAX).await;
     let served = Served {
@@ -264,8 +267,11 @@ pub(crate) async fn start(
             Arc::new(crate::outages::Dev(socket.into()));
         builder = builder.state(|_| dev);
     }
-    if let Some(notifier) = notifier(&config.alerts, config.service.scheme(), http)? {
-        builder = builder.component(|_| notifier);
+    let dashboard = format!("{}://{http}", config.service.scheme());
+    if let Some(notifier) =
+        Notifier::new(&config.alerts, AlertSource::Cluster(cluster_name), dashboard)?
+    {
+        builder = builder.tool(|assembly| notifier.install(assembly));
     }
     let peers = KnownPeers::new(data_dir.peers_file(), data_dir.peers());
     if !peers.are_none() {
@@ -279,6 +285,7 @@ pub(crate) async fn start(
     let builder = metrics.into_iter().fold(builder, NodeBuilder::metrics);
     let node = builder.start(Arc::clone(&network) as _, now()).await.map_err(anyhow::Error::new)?;
     let node = Arc::new(node);
+    node.runtime().monitor_handle().configure_thresholds(&config.thresholds);
     let (sessions, mut tasks) = guard::start(&config.service, &credentials.tokens, node.parts())?;
     tasks.spawn(peers.remember(Arc::downgrade(node.runtime())).boxed());
     if let Some(count) = config.simulate {
@@ -321,23 +328,9 @@ fn with_access(builder: NodeBuilder, config: &ServiceConfig) -> NodeBuilder {
     })
 }
 
-/// Creates the component that notifies others of alerts, if there are any.
-fn notifier(
-    config: &AlertConfig,
-    scheme: &str,
-    http: SocketAddr,
-) -> Result<Option<Notifier>, StartError> {
-    if config.targets.is_empty() {
-        return Ok(None);
-    }
-    let key = config.secret.as_deref().map(SigningKey::read).transpose();
-    let key = key.map_err(|error| ConfigError::new(error.to_string()))?;
-    Ok(Some(Notifier::new(Targets {
-        list: config.targets.clone(),
-        key,
-        labels: config.labels.clone(),
-        dashboard: config.link_url.clone().unwrap_or_else(|| format!("{scheme}://{http}")),
-    })))
+/// Returns the current name of the cluster, which a node may learn from the others.
+fn cluster_name(parts: &NodeParts) -> Option<String> {
+    Some(parts.services.get::<Arc<ClusterNode>>()?.cluster_name()?.to_string())
 }
 
 /// Lets the node start operating system processes for sandboxes.

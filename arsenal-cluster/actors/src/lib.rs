@@ -38,6 +38,7 @@ pub mod frame_budget;
 #[cfg(feature = "ractor")]
 pub mod instrument;
 mod library;
+mod limits;
 #[cfg(feature = "ractor")]
 pub mod message;
 #[doc(hidden)]
@@ -62,6 +63,8 @@ pub mod trace;
 mod waiting_times;
 
 pub use arsenal_macros::actors_observed as observed;
+pub use limits::{ActorLimits, TimeLimit};
+pub use recording::declare_limits;
 pub use waiting_times::{waiting_times, with_waiting_times};
 
 arsenal_core::own_crate!(built_ins);

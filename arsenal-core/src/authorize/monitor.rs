@@ -45,6 +45,7 @@ const ALLOWED: &[&str] = &[
     "process.failures",
     "process.find",
     "process.list",
+    "process.types",
     "profile.compare",
     "profile.export",
     "profile.inspect",

@@ -60,8 +60,13 @@ fn expected_arguments(name: &str, actor_trait: ActorTrait) -> Option<&'static [&
     })
 }
 
-/// Wraps the body of a callback. Any other function stays unchanged.
-pub(super) fn wrap(function: &mut ImplItemFn, actor_trait: ActorTrait, errors: &mut Errors) {
+/// Wraps the body of a callback. Any other function stays unchanged. `limited` are the variants that have limits.
+pub(super) fn wrap(
+    function: &mut ImplItemFn,
+    actor_trait: ActorTrait,
+    limited: &[&Ident],
+    errors: &mut Errors,
+) {
     let name = function.sig.ident.to_string();
     let Some(expected) = expected_arguments(&name, actor_trait) else { return };
     if function.sig.inputs.len() != expected.len() + 1 {
@@ -76,7 +81,7 @@ pub(super) fn wrap(function: &mut ImplItemFn, actor_trait: ActorTrait, errors: &
         .collect();
     let form = Form::of(&function.sig);
     let inner = boxed_async_block(function, form);
-    let begin = begin_call(&name, actor_trait, &names, inner.unwrap_or(&function.block));
+    let begin = begin_call(&name, actor_trait, &names, inner.unwrap_or(&function.block), limited);
     let body = body_as_future(function, inner, &patterns);
     let call = Ident::new("__call", Span::mixed_site());
     let outcome = Ident::new("__outcome", Span::mixed_site());
@@ -172,6 +177,7 @@ fn begin_call(
     actor_trait: ActorTrait,
     arguments: &[Ident],
     body: &Block,
+    limited: &[&Ident],
 ) -> TokenStream {
     let callback = match name {
         "post_start" => quote!(__arsenal::Callback::PostStart),
@@ -183,7 +189,7 @@ fn begin_call(
             quote!(__arsenal::Call::pre_start::<__Ractor, Self, Self::Msg, Self::State>(&#myself))
         }
         (ActorTrait::Actor, "handle", [myself, message]) => {
-            let namer = variants::namer(body, Argument::Message(message));
+            let namer = variants::namer(body, Argument::Message(message), limited);
             quote!(__arsenal::Receipt::of::<__Ractor, _>(&#myself, &#message, #namer))
         }
         (ActorTrait::Actor, _, [myself, ..]) | (_, "handle_supervisor_evt", [myself, ..]) => {
@@ -196,7 +202,7 @@ fn begin_call(
                     ::core::any::TypeId::of::<__factory::WorkerMessage<Self::Key, Self::Message>>(),
                 )),
                 ("handle", [job]) => {
-                    let namer = variants::namer(body, Argument::Job(job));
+                    let namer = variants::namer(body, Argument::Job(job), limited);
                     quote!(#worker.receipt(&#job.msg, #namer))
                 }
                 _ => quote!(#worker.later(#callback)),

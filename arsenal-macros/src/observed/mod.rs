@@ -8,6 +8,7 @@
 
 mod callback;
 mod defaults;
+mod limits;
 mod variants;
 
 use proc_macro2::TokenStream;
@@ -18,11 +19,11 @@ use syn::{
     spanned::Spanned as _,
 };
 
-use self::callback::ActorTrait;
+use self::{callback::ActorTrait, limits::Limits};
 use crate::{errors::Errors, expected, keys};
 
 /// The keys that the attribute accepts.
-const KEYS: &[&str] = &["ractor", "crate"];
+const KEYS: &[&str] = &["handling", "silence", "backlog", "actors", "ractor", "crate"];
 
 /// The paths of the crates that the expansion names.
 struct CratePaths {
@@ -41,12 +42,12 @@ pub(crate) fn expand(
     arsenal: TokenStream,
 ) -> TokenStream {
     let mut errors = Errors::new();
-    let crate_paths = crate_paths(attribute, arsenal, &mut errors);
+    let (crate_paths, limits) = read_keys(attribute, arsenal, &mut errors);
     let block = syn::parse2::<ItemImpl>(item.clone()).map_err(|error| {
         syn::Error::new(error.span(), "`#[observed]` belongs on the `impl Actor` of a type")
     });
     let expanded = errors.keep(block).map(|block| match block.trait_ {
-        Some(_) => expand_trait_impl(block, &crate_paths, &mut errors),
+        Some(_) => expand_trait_impl(block, &crate_paths, &limits, &mut errors),
         None => expand_inherent_impl(block, attribute, &crate_paths),
     });
     match errors.finish() {
@@ -56,29 +57,38 @@ pub(crate) fn expand(
 }
 
 /// Reads the keys of the attribute. `arsenal` is the default for the key `crate`.
-fn crate_paths(attribute: &TokenStream, arsenal: TokenStream, errors: &mut Errors) -> CratePaths {
+fn read_keys(
+    attribute: &TokenStream,
+    arsenal: TokenStream,
+    errors: &mut Errors,
+) -> (CratePaths, Limits) {
+    let mut limits = Limits::default();
     let mut renamed: Option<Path> = None;
     let mut ractor: Option<Path> = None;
     let parser = |input: ParseStream<'_>| {
-        keys::each(input, errors, |key, input, _| match key.to_string().as_str() {
+        keys::each(input, errors, |key, input, errors| match key.to_string().as_str() {
             "crate" => keys::set(&mut renamed, key, keys::value(input)?),
             "ractor" => keys::set(&mut ractor, key, keys::value(input)?),
-            _ => Err(expected::unknown("key", key, KEYS)),
+            _ => limits
+                .read(key, input, errors)
+                .unwrap_or_else(|| Err(expected::unknown("key", key, KEYS))),
         });
         Ok(())
     };
     let parsed = parser.parse2(attribute.clone());
     errors.keep(parsed);
-    CratePaths {
+    let crate_paths = CratePaths {
         arsenal: renamed.map_or(arsenal, |path| quote!(#path)),
         ractor: ractor.map_or_else(|| quote!(::ractor), |path| quote!(#path)),
-    }
+    };
+    (crate_paths, limits)
 }
 
 /// Expands the attribute on an `impl` of `Actor`, `ThreadLocalActor` or `Worker`.
 fn expand_trait_impl(
     mut block: ItemImpl,
     crate_paths: &CratePaths,
+    limits: &Limits,
     errors: &mut Errors,
 ) -> TokenStream {
     if let Some(second) = block.attrs.iter().find(|attribute| is_named(attribute, "observed")) {
@@ -99,9 +109,10 @@ fn expand_trait_impl(
     defaults::add(&mut block, actor_trait, &crate_paths.ractor);
     for item in &mut block.items {
         if let ImplItem::Fn(function) = item {
-            callback::wrap(function, actor_trait, errors);
+            callback::wrap(function, actor_trait, &limits.variants(), errors);
         }
     }
+    let limits = limits.constant();
     let CratePaths { arsenal, ractor } = crate_paths;
     let factory =
         (actor_trait == ActorTrait::Worker).then(|| quote!(use #ractor::factory as __factory;));
@@ -114,6 +125,7 @@ fn expand_trait_impl(
             __arsenal::ractor_library!(__Ractor, #ractor);
             impl #generics __arsenal::Observed for #actor #bounds {
                 const SUPERVISES: bool = #supervises;
+                #limits
             }
             #block
         };

@@ -26,18 +26,33 @@ impl<'a> Argument<'a> {
 }
 
 /// Returns a closure from a message to the name of its variant, for the handler with this body.
-pub(super) fn namer(body: &Block, argument: Argument<'_>) -> TokenStream {
+///
+/// A limit applies by the name of its variant. So those in `limited` that the handler does not match are added, and the compiler
+/// refuses one that does not exist.
+pub(super) fn namer(body: &Block, argument: Argument<'_>, limited: &[&Ident]) -> TokenStream {
     let mut search = Search { argument, imports: Vec::new() };
     let mut arms = Vec::new();
+    let mut unmatched = limited.to_vec();
     for Arm { attributes, pattern } in search.in_block(body).unwrap_or_default() {
         for VariantPattern { path, fields } in variants(pattern) {
             let Some(name) = variant_name(&path) else { continue };
+            unmatched.retain(|variant| variant.unraw() != name);
             // A variant may exist only under the `cfg` of its arm.
             let conditions = attributes.iter().filter(|attribute| is_cfg(attribute));
             arms.push(quote!(#(#conditions)* #path #fields => ::core::option::Option::Some(#name.into()),));
         }
     }
     let imports = if arms.is_empty() { Vec::new() } else { search.imports };
+    let message_type = match argument {
+        Argument::Message(_) => quote!(Self::Msg),
+        Argument::Job(_) => quote!(Self::Message),
+    };
+    for variant in unmatched {
+        let name = variant.unraw().to_string();
+        arms.push(
+            quote!(#message_type::#variant { .. } => ::core::option::Option::Some(#name.into()),),
+        );
+    }
     let message = Ident::new("__message", Span::mixed_site());
     quote! {
         |#message| {
@@ -211,7 +226,7 @@ mod tests {
     fn a_let_on_the_argument_names_its_variant() {
         let message = parse_quote!(message);
         let names = |body: Block| {
-            namer(&body, Argument::Message(&message)).to_string().contains("\"Reserve\"")
+            namer(&body, Argument::Message(&message), &[]).to_string().contains("\"Reserve\"")
         };
         assert!(names(parse_quote!({
             let Stock::Reserve(id, _) = message;

@@ -72,7 +72,8 @@ pub(super) fn text<T>(
     read(&literal.value()).ok_or_else(|| syn::Error::new(literal.span(), message))
 }
 
-fn milliseconds(text: &str) -> Option<u64> {
+/// Reads a time such as `2s`.
+pub(crate) fn milliseconds(text: &str) -> Option<u64> {
     let (number, unit) = number_and_rest(text)?;
     let factor = match unit {
         "ms" => 1,

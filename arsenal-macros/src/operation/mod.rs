@@ -16,6 +16,7 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use syn::{ItemFn, spanned::Spanned as _};
 
+pub(crate) use self::amounts::milliseconds;
 use crate::{
     errors::Errors,
     signature::{self, Subject},

@@ -3,7 +3,7 @@
 //! A *process* is an actor as Arsenal lists it. The *tools* are the optional parts, such as the profiler. An
 //! *inspector* turns measurements into *findings*, which are the current problems of the node.
 
-use std::sync::Arc;
+use std::{net::SocketAddr, sync::Arc};
 
 use arsenal_actors::{
     findings::ProcessInspector,
@@ -18,8 +18,14 @@ use arsenal_core::{
     name::NodeName,
     registry::Registry,
 };
-use arsenal_node::{Assembly, Node, NodeBasics};
-use arsenal_service::{StartError, clock::now, equipment::Equipment, guard, standalone};
+use arsenal_export::{AlertSource, Notifier, Otlp};
+use arsenal_node::{
+    Assembly, Node, NodeBasics,
+    health::{Monitor, host_name},
+};
+use arsenal_service::{
+    StartError, clock::now, equipment::Equipment, guard, guest::GuestListener, standalone,
+};
 use tokio::runtime::Handle;
 
 use super::{config::Config, host::Host};
@@ -34,6 +40,7 @@ pub(super) async fn start_node(
     equipment: Equipment,
     config: &Config,
     program_runtime: Option<Handle>,
+    listener: Option<&GuestListener>,
 ) -> Result<Arc<NodeParts>, StartError> {
     let (settings, access) = guard::open_alone(&config.service)?;
     let data_folder = config.service.keeps_data.then(|| config.service.data_dir.clone());
@@ -65,6 +72,8 @@ pub(super) async fn start_node(
     assembly.inspectors.push(Arc::new(ProcessInspector { table: Arc::clone(&processes) }));
     assembly.inspectors.push(Arc::clone(&host) as _);
     assembly.components.push(Arc::clone(&host) as _);
+    assembly.metrics.push(Arc::clone(&host) as _);
+    assembly.metrics.extend(listener.map(|listener| listener.metrics(&config.service)));
 
     #[cfg(feature = "profiles")]
     arsenal_profiler::install(&mut assembly, &processes, config.tools.profiler());
@@ -80,6 +89,10 @@ pub(super) async fn start_node(
 
     assembly.add_monitoring(host, &[Host::NAME]);
     assembly.components.push(Arc::new(TracingPart(traces)));
+    let monitor =
+        Arc::clone(assembly.services.get::<Arc<Monitor>>().expect("the monitoring was just added"));
+    monitor.configure_thresholds(&config.thresholds);
+    add_exports(&mut assembly, &monitor, config, listener.map(GuestListener::address))?;
 
     let Assembly { services, metrics, components, .. } = assembly;
     let parts = standalone::node(registry, equipment, services)?;
@@ -88,4 +101,29 @@ pub(super) async fn start_node(
     let started = node.components().start(&parts, Handle::current(), components, Vec::new()).await;
     started.map_err(anyhow::Error::new)?;
     Ok(parts)
+}
+
+/// Adds the parts that send alerts and measurements to other systems, if the settings name any.
+fn add_exports(
+    assembly: &mut Assembly,
+    monitor: &Arc<Monitor>,
+    config: &Config,
+    address: Option<SocketAddr>,
+) -> Result<(), StartError> {
+    let host = host_name().unwrap_or_else(|| String::from("localhost"));
+    let port =
+        address.or(config.service.http_rules.probes).map(|address| format!(":{}", address.port()));
+    let instance = host + &port.unwrap_or_default();
+    if let Some(collector) = &config.collector {
+        let otlp = Otlp::start(collector, assembly.node.name().as_str(), &instance)?;
+        otlp.measure(monitor, config.cluster_name.as_deref());
+        assembly.provide(&Arc::new(otlp));
+    }
+    // The address below which a program nests the routes is unknown, so links are then relative.
+    let dashboard = address.map(|address| format!("{}://{address}", config.service.scheme()));
+    let source = AlertSource::Program { instance, cluster_name: config.cluster_name.clone() };
+    if let Some(notifier) = Notifier::new(&config.alerts, source, dashboard.unwrap_or_default())? {
+        notifier.install(assembly);
+    }
+    Ok(())
 }

@@ -4,17 +4,41 @@
 use std::env;
 
 use arsenal_core::name::is_cluster_name;
+use arsenal_export::{AlertConfig, Collector};
+use arsenal_node::health::ThresholdSetting;
 use arsenal_service::{
-    config::{ALLOW_FAULTS, ALWAYS_PROFILE, CLUSTERS, SETTINGS, ServiceConfig, always_profiles},
+    config::{
+        ALLOW_FAULTS, ALWAYS_PROFILE, CLUSTERS, SETTINGS, ServiceConfig, THRESHOLDS,
+        always_profiles,
+    },
     equipment::Title,
     settings::{ConfigError, Flags, Setting, Settings, Table, values::switch},
 };
+
+use super::unused::unused_settings;
 
 const CLUSTER_NAME: Setting =
     Setting::one("cluster-name", "NAME", "Name of this program among other clusters");
 
 /// All settings of the size `actors`, which is Arsenal with observed actors but without a cluster.
-const TABLE: Table = Table(&[SETTINGS, &[ALLOW_FAULTS, ALWAYS_PROFILE, CLUSTERS, CLUSTER_NAME]]);
+const TABLE: Table = Table(&[
+    SETTINGS,
+    AlertConfig::FLAGS,
+    Collector::FLAGS,
+    &[ALLOW_FAULTS, ALWAYS_PROFILE, CLUSTERS, CLUSTER_NAME, THRESHOLDS],
+]);
+
+/// The default maximum of HTTP connections. A guest shares the limit of open files with its program, and does not raise it.
+const CONNECTIONS_MAX: usize = 128;
+
+/// The server that answers the requests for the dashboard.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ServedBy {
+    /// Arsenal, on a port of its own.
+    Arsenal,
+    /// The program, which nests the routes into its router.
+    Program,
+}
 
 /// The checked settings.
 pub(super) struct Config {
@@ -27,6 +51,14 @@ pub(super) struct Config {
     pub(super) tools: ToolSettings,
     /// The name under which other clusters know this program.
     pub(super) cluster_name: Option<String>,
+    pub(super) served_by: ServedBy,
+    /// True if no setting names the address of the dashboard.
+    pub(super) has_default_address: bool,
+    pub(super) alerts: AlertConfig,
+    pub(super) collector: Option<Collector>,
+    pub(super) thresholds: Vec<ThresholdSetting>,
+    /// One sentence for each reason for which settings have no effect.
+    pub(super) unused: Vec<String>,
 }
 
 /// The settings of the tools.
@@ -44,8 +76,9 @@ pub(super) struct ToolSettings {
 
 impl Config {
     /// Reads the settings from the flags, the `ARSENAL_*` variables and the file, in that order of precedence.
-    pub(super) fn load(flags: &Flags) -> Result<Self, ConfigError> {
-        let mut settings = Settings::read(TABLE, flags.clone(), |name| env::var(name).ok())?;
+    pub(super) fn load(flags: &Flags, served_by: ServedBy) -> Result<Self, ConfigError> {
+        let mut settings =
+            Settings::read(TABLE, flags.clone(), |name| env::var(name).ok())?.without_flags();
         if !cfg!(feature = "fleet") && settings.has("clusters") {
             let setting = settings.spelled("clusters");
             settings.refuse(format!("{setting}: this program lacks the feature `fleet`"));
@@ -57,9 +90,28 @@ impl Config {
         let cluster_name = settings.one("cluster-name", "a cluster name", |name| {
             is_cluster_name(name).then(|| name.to_owned())
         });
+        let alerts = AlertConfig::of(&mut settings);
+        let collector = Collector::of(&mut settings);
+        let thresholds = settings.list_split("thresholds", ThresholdSetting::split, str::parse);
+        let unused = unused_settings(&settings, TABLE, served_by);
+        let has_default_address = !settings.has("http");
+        let has_default_connections = !settings.has("http-connections");
         // This comes last, because it reports the mistakes of all settings at once.
-        let service = ServiceConfig::load(settings, Title::of_program().name)?;
-        Ok(Self { service, tools, cluster_name })
+        let mut service = ServiceConfig::load(settings, Title::of_program().name)?;
+        if has_default_connections {
+            service.http_rules.connections_max = CONNECTIONS_MAX;
+        }
+        Ok(Self {
+            service,
+            tools,
+            cluster_name,
+            served_by,
+            has_default_address,
+            alerts,
+            collector,
+            thresholds,
+            unused,
+        })
     }
 }
 

@@ -37,7 +37,7 @@ pub(super) fn start(
     }
     tasks.spawn(Arc::clone(fleet).run(Arc::clone(node), None).boxed());
     #[cfg(unix)]
-    reload_on_hangup(Arc::clone(fleet), flags, tasks)?;
+    reload_on_hangup(Arc::clone(fleet), flags, config.served_by, tasks)?;
     Ok(())
 }
 
@@ -46,13 +46,14 @@ pub(super) fn start(
 fn reload_on_hangup(
     fleet: Arc<Fleet>,
     flags: Flags,
+    served_by: super::config::ServedBy,
     tasks: &mut JoinSet<()>,
 ) -> Result<(), StartError> {
     use tokio::signal::unix::{SignalKind, signal};
 
     let mut hangups = signal(SignalKind::hangup()).map_err(anyhow::Error::new)?;
     let reload = move || {
-        let config = Config::load(&flags).map_err(|error| error.to_string())?;
+        let config = Config::load(&flags, served_by).map_err(|error| error.to_string())?;
         fleet.configure(&config.service.clusters, fleet.settings())
     };
     let reloading = async move {

@@ -8,8 +8,14 @@ use std::{
 
 use arsenal_actors::process::ProcessTable;
 use arsenal_core::{
-    clock::WallClock, context::NodeParts, duration::milliseconds, error::OperationError,
-    locks::IgnorePoison as _, name::NodeName,
+    clock::WallClock,
+    context::NodeParts,
+    duration::milliseconds,
+    error::OperationError,
+    locks::IgnorePoison as _,
+    name::NodeName,
+    process::ProcessCounts,
+    telemetry::{Exposition, MetricsSource},
 };
 use arsenal_node::{
     component::{Component, ComponentError},
@@ -47,8 +53,8 @@ pub(super) struct Host {
     /// The runtime of the program; `None` if Arsenal was started outside of any runtime.
     runtime: Option<Handle>,
     clock: WallClock,
-    /// The number of actors at the last count.
-    actor_count: Mutex<Option<usize>>,
+    /// The numbers of actors at the last count.
+    counts: Mutex<Option<ProcessCounts>>,
     scheduling_delay: SchedulingDelay,
 }
 
@@ -65,8 +71,23 @@ impl Host {
             processes,
             runtime,
             clock,
-            actor_count: Mutex::default(),
+            counts: Mutex::default(),
             scheduling_delay: SchedulingDelay::default(),
+        }
+    }
+
+    /// Returns the last counts, with the current total.
+    fn counts(&self) -> Option<ProcessCounts> {
+        let mut counts = self.counts.lock().ignore_poison().clone()?;
+        self.processes.update_totals(&mut counts);
+        Some(counts)
+    }
+}
+
+impl MetricsSource for Host {
+    fn write(&self, text: &mut Exposition) {
+        if let Some(counts) = self.counts() {
+            self.processes.write_metrics(&counts, text);
         }
     }
 }
@@ -86,7 +107,7 @@ impl Component for Host {
             }
             let count_started_at = Instant::now();
             let counts = self.processes.run_blocking(ProcessTable::measure).await?;
-            *self.actor_count.lock().ignore_poison() = Some(counts.total);
+            *self.counts.lock().ignore_poison() = Some(counts);
             let pause = count_started_at.elapsed() * PAUSE_PER_COUNT;
             sleep(pause.clamp(PAUSE_MIN, PAUSE_MAX)).await;
         }
@@ -99,8 +120,7 @@ impl Probe for Host {
     }
 
     fn read(&self, values: &mut Values) -> Totals {
-        let actor_count = *self.actor_count.lock().ignore_poison();
-        values.write(Series::Actors, actor_count.map(|count| as_f64(count as u64)));
+        values.write(Series::Actors, self.counts().map(|counts| as_f64(counts.total as u64)));
         let totals = self.processes.read(values);
         // `#[observed]` cannot count a mailbox, so 0 would be a claim without a measurement.
         let waiting = values.read(Series::MailboxMessages).filter(|waiting| *waiting > 0.0);

@@ -15,6 +15,7 @@ mod serving;
 #[cfg(feature = "remedies")]
 mod site;
 mod start;
+mod unused;
 
 pub use observing::Observing;
 pub use start::{Observer, observe};

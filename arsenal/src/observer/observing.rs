@@ -10,6 +10,16 @@ pub struct Observing {
 }
 
 impl Observing {
+    /// Returns the value for a program in which `ARSENAL_DISABLED` has switched Arsenal off.
+    pub(super) fn disabled() -> Self {
+        Self { address: SocketAddr::from(([0, 0, 0, 0], 0)), sign_in_url: String::new() }
+    }
+
+    /// Returns true if `ARSENAL_DISABLED` has switched Arsenal off. The addresses are then `0.0.0.0:0` and empty.
+    pub const fn is_disabled(&self) -> bool {
+        self.address.port() == 0
+    }
+
     /// Returns the address of the dashboard.
     pub const fn address(&self) -> SocketAddr {
         self.address

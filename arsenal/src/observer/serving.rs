@@ -2,15 +2,14 @@
 //!
 //! The *fleet* is the feature that relays a request to another cluster, if the request names that cluster.
 
-use std::{future::pending, sync::Arc};
+use std::sync::Arc;
 
 use anyhow::anyhow;
 use arsenal_access::secrets::{Token, Tokens};
 use arsenal_core::{context::NodeParts, http, local::reachable, registry::Registry};
 #[cfg(feature = "fleet")]
-use arsenal_fleet::{Detour, to_clusters};
+use arsenal_fleet::to_clusters;
 use arsenal_http::{
-    connections,
     middleware::AnsweredBy,
     probes,
     sessions::{self, Sessions},
@@ -19,7 +18,8 @@ use arsenal_service::{
     StartError,
     config::ServiceConfig,
     equipment::{Planned, Title},
-    guard::{self, Guarded, guard},
+    guard::{self, guard},
+    guest::GuestListener,
     server,
     settings::Flags,
     standalone,
@@ -28,10 +28,11 @@ use axum::{Router, http::HeaderValue};
 use futures_util::FutureExt as _;
 use tokio::{runtime::Handle, task::JoinSet};
 
-use super::{Observing, assembly::start_node, config::Config};
-
-/// Maximum number of HTTP connections. A guest shares the limit of open files with its program, and does not raise it.
-const CONNECTIONS_MAX: usize = 128;
+use super::{
+    Observing,
+    assembly::start_node,
+    config::{Config, ServedBy},
+};
 
 /// A node that has started inside of a program. It answers requests after [`serve`](Self::serve), or through the
 /// routes of [`router`](Self::router).
@@ -39,6 +40,8 @@ pub(super) struct Guest {
     config: ServiceConfig,
     node: Arc<NodeParts>,
     sessions: Sessions,
+    /// The address of the dashboard, until it is served; `None` if the program serves the routes.
+    listener: Option<GuestListener>,
     /// The headers by which a response says where it comes from.
     answered_by: AnsweredBy,
     /// The background work of the server, which ends when the guest is dropped.
@@ -48,31 +51,44 @@ pub(super) struct Guest {
 impl Guest {
     /// Starts the node on the current runtime. `program_runtime` is the runtime on which the actors of the program run.
     pub(super) async fn start(
+        #[cfg_attr(
+            not(feature = "fleet"),
+            expect(unused_variables, reason = "only the fleet reloads")
+        )]
         flags: Flags,
+        config: Config,
         planned: Planned,
         program_runtime: Option<Handle>,
     ) -> Result<Self, StartError> {
-        let config = Config::load(&flags)?;
+        // The address for probes is fixed, so the dashboard must not move onto it.
+        let probe_listener = GuestListener::for_probes(&config.service)?;
+        let listener = match config.served_by {
+            ServedBy::Arsenal => {
+                Some(GuestListener::bind(&config.service, config.has_default_address)?)
+            }
+            ServedBy::Program => None,
+        };
         let tokens = read_tokens(&config.service)?;
         let registry = registry(&config.service)?;
         let opened = planned.open(|| Ok(config.service.data_dir.clone())).await?;
-        let node = start_node(registry, opened.equipment, &config, program_runtime).await?;
-        #[cfg_attr(not(feature = "fleet"), expect(unused_mut, reason = "the fleet adds tasks"))]
+        let node =
+            start_node(registry, opened.equipment, &config, program_runtime, listener.as_ref())
+                .await?;
         let (sessions, mut tasks) = guard::start(&config.service, &tokens, &node)?;
         #[cfg(feature = "fleet")]
         super::fleet::start(&node, flags, &config, &mut tasks)?;
+        if let Some(probe_listener) = probe_listener {
+            tasks.spawn(probe_listener.serve_probes(Arc::clone(&node)));
+        }
         let cluster_name = config.cluster_name.and_then(|name| HeaderValue::try_from(name).ok());
         let answered_by = AnsweredBy::default().in_cluster(cluster_name);
-        Ok(Self { config: config.service, node, sessions, answered_by, tasks })
+        Ok(Self { config: config.service, node, sessions, listener, answered_by, tasks })
     }
 
-    /// Binds the configured address, and answers requests there from now on.
+    /// Answers requests at the address of the dashboard from now on.
     pub(super) fn serve(&mut self) -> Result<Observing, StartError> {
-        let rules = &self.config.http_rules;
-        let listener_settings =
-            server::listener_settings(rules, rules.connections_max.min(CONNECTIONS_MAX))?;
-        let listener = server::bind(self.config.http, "ARSENAL_HTTP sets another address")?;
-        let address = listener.local_addr().map_err(anyhow::Error::new)?;
+        let listener = self.listener.take().expect("a guest that serves has bound its address");
+        let address = listener.address();
         let sign_in_code = self.sessions.new_code().map_err(|error| anyhow!("{error}"))?;
         // While the announcement exists, commands of the same user find this server without any settings.
         let announcement = server::announce(&self.config, address, &self.node);
@@ -80,7 +96,7 @@ impl Guest {
         let routes = self.guarded_routes(probes::routes(always_ready));
         let serving = async move {
             // A guest never shuts down by itself: it ends with the program.
-            connections::serve(listener, listener_settings, routes, pending()).await;
+            listener.serve(routes).await;
             drop(announcement);
         };
         self.tasks.spawn(serving.boxed());
@@ -94,11 +110,11 @@ impl Guest {
 
     /// Returns the routes for the server of the program. They lack the health probes, which that server has itself.
     pub(super) fn router(&self) -> Router {
-        Router::new().fallback_service(self.guarded_routes(Router::new()))
+        self.guarded_routes(Router::new())
     }
 
     /// Returns all routes of Arsenal and `further_routes`, behind the access rules.
-    fn guarded_routes(&self, further_routes: Router) -> Guarded<Detour<Router>> {
+    fn guarded_routes(&self, further_routes: Router) -> Router {
         let node = &self.node;
         let operations = standalone::pages(node).merge(http::router(Arc::clone(node)));
         // The dashboard and MCP call operations inside of the process, and such a call may name another cluster, too.
@@ -108,20 +124,17 @@ impl Guest {
             .merge(arsenal_dashboard::router(Arc::clone(node), inner_calls.clone()))
             .merge(arsenal_mcp::router(Arc::clone(node), inner_calls))
             .merge(operations);
-        guard(
+        Router::new().fallback_service(guard(
             &self.config.http_rules,
             guard::site(&self.config.http_rules, node),
             self.sessions.clone(),
             self.answered_by.clone(),
             to_clusters(routes, node),
-        )
+        ))
     }
 }
 
 /// Without the fleet, no request takes a detour to another cluster.
-#[cfg(not(feature = "fleet"))]
-type Detour<Routes> = Routes;
-
 #[cfg(not(feature = "fleet"))]
 const fn to_clusters(routes: Router, _node: &NodeParts) -> Router {
     routes

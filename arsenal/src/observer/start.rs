@@ -9,6 +9,7 @@ use std::{
 };
 
 use anyhow::anyhow;
+use arsenal_actors::recording::is_disabled;
 use arsenal_core::{
     answer::IntoReply,
     error::{ErrorResponse, OperationError},
@@ -18,23 +19,38 @@ use arsenal_service::{Program, StartError, settings::Flags};
 use axum::Router;
 use tokio::runtime::{Builder, Handle, Runtime};
 
-use super::{Observing, serving::Guest};
+use super::{
+    Observing,
+    config::{Config, ServedBy},
+    serving::Guest,
+};
 
 /// Serves the dashboard for the actors of this program, and prints one line with its address. Call it once, in `main`.
 ///
-/// The address is `127.0.0.1:4000`, or that in `ARSENAL_HTTP`. If Arsenal cannot start, the line says why, and the
-/// program goes on without it. [`Observer`] returns that error instead.
+/// The address is that in `ARSENAL_HTTP`, or else the first free port from `127.0.0.1:4000` on. If Arsenal cannot start, the
+/// line says why, and the program goes on without it. [`Observer`] returns that error instead.
+///
+/// With `ARSENAL_DISABLED=true`, this function and `#[observed]` do nothing.
 pub fn observe() {
-    let line = match Observer::new().start() {
-        Ok(observing) => format!("Arsenal: {}", observing.sign_in_url()),
-        Err(error) => format!("Arsenal is off: {error}"),
-    };
-    // The standard output belongs to the program. A closed standard error is no reason to panic, as `eprintln!` would.
+    if is_disabled() {
+        return;
+    }
+    let mut notes = Vec::new();
+    let line =
+        match Observer::new().run(ServedBy::Arsenal, Guest::serve, &mut |note| notes.push(note)) {
+            Ok(observing) => format!("Arsenal: {}", observing.sign_in_url()),
+            Err(error) => format!("Arsenal is off: {error}"),
+        };
     drop(writeln!(io::stderr(), "{line}"));
     // These warnings are in the log too, but the program may have no subscriber.
-    for warning in arsenal_service::warnings_of_replaced_operations() {
-        drop(writeln!(io::stderr(), "Arsenal: {warning}"));
-    }
+    notes.extend(arsenal_service::warnings_of_replaced_operations());
+    notes.into_iter().for_each(print_note);
+}
+
+/// Prints to the standard error, because the standard output belongs to the program. A closed standard error is no reason to
+/// panic, as `eprintln!` would.
+fn print_note(note: impl fmt::Display) {
+    drop(writeln!(io::stderr(), "Arsenal: {note}"));
 }
 
 /// Starts Arsenal as [`observe`] does, with other settings. Settings that have no method here come from `ARSENAL_*`
@@ -87,26 +103,33 @@ impl Observer {
         Self { program: self.program.document(head), ..self }
     }
 
-    /// Starts Arsenal on a port of its own. Prints nothing.
+    /// Starts Arsenal on a port of its own. Prints nothing but the settings that it does not use. With `ARSENAL_DISABLED`,
+    /// it starts nothing, and [succeeds](Observing::is_disabled).
     ///
     /// # Errors
     ///
     /// The settings are not valid, the port is taken, or the operations cannot be served together.
     pub fn start(self) -> Result<Observing, StartError> {
-        self.run(Guest::serve)
+        if is_disabled() {
+            return Ok(Observing::disabled());
+        }
+        self.run(ServedBy::Arsenal, Guest::serve, &mut print_note)
     }
 
     /// Starts Arsenal, and returns its routes to nest into the router of the program. The routes then run on the
     /// runtime of the program, and do not answer while that runtime is blocked.
     ///
     /// Changes need the token. So do reads, unless the server provides `ConnectInfo<SocketAddr>` and the client is on
-    /// this machine.
+    /// this machine. With `ARSENAL_DISABLED`, there are no routes.
     ///
     /// # Errors
     ///
     /// The settings are not valid, or the operations cannot be served together.
     pub fn router(self) -> Result<Router, StartError> {
-        self.run(|guest| Ok(guest.router()))
+        if is_disabled() {
+            return Ok(Router::new());
+        }
+        self.run(ServedBy::Program, |guest| Ok(guest.router()), &mut print_note)
     }
 
     /// Replaces the value of a setting.
@@ -117,11 +140,16 @@ impl Observer {
     /// Starts the thread of Arsenal, and waits until the node has started there and `open` has made it reachable.
     fn run<T: Send + 'static>(
         self,
+        served_by: ServedBy,
         open: fn(&mut Guest) -> Result<T, StartError>,
+        on_unused_settings: &mut dyn FnMut(String),
     ) -> Result<T, StartError> {
+        let config = Config::load(&self.flags, served_by)?;
+        config.unused.iter().cloned().for_each(on_unused_settings);
         let program_runtime = Handle::try_current().ok();
         let (outcome_sender, outcome_receiver) = mpsc::channel();
-        let life_of_thread = move || match self.start_on_this_thread(program_runtime, open) {
+        let life_of_thread = move || match self.start_on_this_thread(config, program_runtime, open)
+        {
             Ok(started) => {
                 drop(outcome_sender.send(Ok(started.opened)));
                 // The runtime has only this thread, so it runs the tasks of the guest only while it is blocked on.
@@ -138,14 +166,16 @@ impl Observer {
     /// Creates a runtime for the current thread, starts the node on that runtime, and calls `open`.
     fn start_on_this_thread<T>(
         self,
+        config: Config,
         program_runtime: Option<Handle>,
         open: fn(&mut Guest) -> Result<T, StartError>,
     ) -> Result<Started<T>, StartError> {
         let runtime = Builder::new_current_thread().thread_name("arsenal").enable_all().build();
         let runtime = runtime.map_err(anyhow::Error::new)?;
-        let starting = Guest::start(self.flags, self.program.into_planned(), program_runtime);
+        let starting =
+            Guest::start(self.flags, config, self.program.into_planned(), program_runtime);
         let mut guest = runtime.block_on(starting)?;
-        // `open` does not wait, but it binds sockets and spawns tasks, which needs the runtime.
+        // `open` does not wait, but it spawns tasks, which needs the runtime.
         let opened = runtime.block_on(async { open(&mut guest) })?;
         Ok(Started { runtime, guest, opened })
     }

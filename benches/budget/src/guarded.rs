@@ -39,7 +39,7 @@ pub async fn requests(method: Method, named: u32, is_audited: bool, count: u32) 
     if is_audited {
         trail.start(&node)?;
     }
-    let access = Access::new(Arc::new(FileSettings::open(Some(folder))?), Some(folder), None);
+    let access = Access::new(Arc::new(FileSettings::open(folder)?), Some(folder), None);
     let rules = GateRules {
         site: None,
         names: Vec::new(),
@@ -62,7 +62,7 @@ pub async fn requests(method: Method, named: u32, is_audited: bool, count: u32) 
 
 /// Creates one token and returns it. The others are copies with other ids.
 async fn store_tokens(folder: &Path, registry: &Registry, count: u32) -> Outcome<String> {
-    let settings = Arc::new(FileSettings::open(Some(folder))?);
+    let settings = Arc::new(FileSettings::open(folder)?);
     let access = Access::new(settings.clone(), Some(folder), None);
     let grant = Grant { role: TokenRole::Operate, scopes: vec!["item".into()] };
     let draft = TokenDraft { name: "ann".into(), grant, ttl: None };

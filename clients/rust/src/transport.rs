@@ -40,7 +40,7 @@ pub fn client(server: &str, authorities: &[u8]) -> Result<Client, Error> {
 }
 
 /// Refuses an address with `https` in a program without TLS. The message omits the address, which may hold a secret.
-pub(crate) fn ensure_supported(server: &str) -> Result<(), Error> {
+pub fn ensure_supported(server: &str) -> Result<(), Error> {
     let is_https = server.get(..6).is_some_and(|scheme| scheme.eq_ignore_ascii_case("https:"));
     if is_https && !cfg!(feature = "tls") {
         return Err(Error::Unusable(String::from(

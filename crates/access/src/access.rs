@@ -31,7 +31,7 @@ use tokio::{
 
 use crate::{
     audit::Trail,
-    settings::{FileSettings, Settings},
+    settings::{MemorySettings, Settings},
     sign_outs::{SIGN_OUT, SignOuts},
     tokens::{CallerName, NamedTokens, TOKEN},
 };
@@ -97,7 +97,7 @@ impl Access {
 
     /// Creates an `Access` without named tokens and without an audit, which writes nothing to disk.
     pub fn in_memory() -> Arc<Self> {
-        Self::new(Arc::new(FileSettings::default()), None, None)
+        Self::new(Arc::new(MemorySettings::default()), None, None)
     }
 
     /// Returns the `Access` of the server on which an operation runs.

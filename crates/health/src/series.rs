@@ -183,7 +183,10 @@ series! {
         /// Free space on the disk of the data directory.
         DiskFreeBytes = 25, "disk_free_bytes", Bytes, Sum;
     }
-    later {}
+    later {
+        /// Tasks of the runtime, including one for each actor.
+        RuntimeTasks = 26, "runtime_tasks", Count, Sum;
+    }
 }
 
 /// The rules by which unusual values of a series become findings.

@@ -102,7 +102,7 @@ pub enum RemedyOutcome {
     Helped,
     /// The finding has stayed, or has come back.
     NotHelped,
-    /// The finding could not be checked, so the effect of the call is unknown.
+    /// The finding could not be checked, or might have ended by itself, so the effect of the call is unknown.
     Unproven,
     /// The operation has answered with an error.
     Failed,

@@ -1,9 +1,7 @@
 //! Measures the resources that this process uses.
 
-use std::time::Duration;
-
 use arsenal_membership::Resources;
-use arsenal_node::health::{open_files_limit, own_process};
+use arsenal_node::health::own_process;
 use sysinfo::{IS_SUPPORTED_SYSTEM, Process, System};
 
 /// Samples the resource usage of this process only. CPU usage is measured between two samples, so
@@ -30,25 +28,4 @@ impl Sampler {
             load_one_minute: Some(System::load_average().one),
         }
     }
-}
-
-/// The resource usage of this process, for metrics.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Usage {
-    pub(crate) cpu: Duration,
-    pub(crate) memory_bytes: u64,
-    pub(crate) open_files: Option<usize>,
-    pub(crate) open_files_max: Option<usize>,
-}
-
-/// Returns the current usage; `None` if the operating system is not supported.
-pub(crate) fn usage() -> Option<Usage> {
-    let mut system = System::new();
-    let process = own_process(&mut system)?;
-    Some(Usage {
-        cpu: Duration::from_millis(process.accumulated_cpu_time()),
-        memory_bytes: process.memory(),
-        open_files: process.open_files(),
-        open_files_max: open_files_limit().and_then(|limit| usize::try_from(limit).ok()),
-    })
 }

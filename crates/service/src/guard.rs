@@ -7,7 +7,7 @@ use arsenal_access::{
     Access,
     audit::Trail,
     secrets::Tokens,
-    settings::{FileSettings, Settings},
+    settings::{FileSettings, MemorySettings, Settings},
 };
 use arsenal_core::context::NodeParts;
 use arsenal_http::{
@@ -87,8 +87,10 @@ pub fn open_alone(config: &ServiceConfig) -> Result<(Arc<dyn Settings>, Arc<Acce
         folders::create_data_dir(data_dir)?;
         trail = config.audit.map(|audit| Trail::new(data_dir, audit));
     }
-    let file_settings = FileSettings::open(data_dir).map_err(anyhow::Error::new)?;
-    let settings: Arc<dyn Settings> = Arc::new(file_settings);
+    let settings: Arc<dyn Settings> = match data_dir {
+        Some(data_dir) => Arc::new(FileSettings::open(data_dir).map_err(anyhow::Error::new)?),
+        None => Arc::new(MemorySettings::default()),
+    };
     let access = Access::new(Arc::clone(&settings), data_dir, trail);
     Ok((settings, access))
 }

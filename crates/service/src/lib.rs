@@ -14,6 +14,7 @@ mod expiry;
 mod files_open;
 pub mod folders;
 pub mod guard;
+pub mod guest;
 pub mod listed_origins;
 pub mod logs;
 #[cfg(all(feature = "cli", feature = "mcp"))]

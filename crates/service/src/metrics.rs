@@ -14,7 +14,8 @@ pub(crate) struct ServerMetrics {
     /// The number of open HTTP connections.
     pub(crate) connections: Arc<AtomicUsize>,
     pub(crate) connections_max: usize,
-    pub(crate) log: Output,
+    /// `None` if the log belongs to the program.
+    pub(crate) log: Option<Output>,
     pub(crate) certificates: Arc<CertificateExpiries>,
 }
 
@@ -26,9 +27,11 @@ impl MetricsSource for ServerMetrics {
         let help = "Maximum number of open HTTP connections. Beyond it, only probes are answered.";
         text.family("arsenal_http_connections_max", Kind::Gauge, help)
             .sample(&[], self.connections_max);
-        let help = "Number of log lines that were dropped because the output was too slow.";
-        text.family("arsenal_log_lines_dropped", Kind::Counter, help)
-            .sample(&[], self.log.dropped());
+        if let Some(log) = &self.log {
+            let help = "Number of log lines that were dropped because the output was too slow.";
+            text.family("arsenal_log_lines_dropped", Kind::Counter, help)
+                .sample(&[], log.dropped());
+        }
         self.certificates.write(text);
     }
 }

@@ -1,6 +1,9 @@
 //! The life of the HTTP server: it binds its addresses, answers, reloads its files, and stops in order.
 
-use std::{convert::Infallible, fmt, io, net::SocketAddr, path::PathBuf, pin::pin, sync::Arc};
+use std::{
+    convert::Infallible, fmt, io, net::SocketAddr, path::PathBuf, pin::pin, sync::Arc,
+    time::Duration,
+};
 
 use anyhow::Context as _;
 use arsenal_core::{
@@ -57,7 +60,7 @@ const PROBE_CONNECTIONS_MAX: usize = 64;
 
 /// All routes `S`, or the pages at the address for probes. hyper is compiled once for each type that it serves, so both
 /// listeners have this one.
-type ListenerRoutes<S> = Either<S, Router>;
+pub(crate) type ListenerRoutes<S> = Either<S, Router>;
 
 /// A server that has its addresses, and does not answer yet.
 pub struct Server<'a> {
@@ -133,7 +136,7 @@ impl<'a> Server<'a> {
         Arc::new(ServerMetrics {
             connections: Arc::clone(&self.listener_settings.open),
             connections_max: self.listener_settings.connections_max,
-            log: self.log.output().clone(),
+            log: Some(self.log.output().clone()),
             certificates: Arc::clone(&self.expiries),
         })
     }
@@ -178,9 +181,7 @@ impl<'a> Server<'a> {
         // Connections are accepted on a thread of their own, so that they do not wait behind the work of the node.
         let http_thread = ThreadApart::start("http").map_err(anyhow::Error::new)?;
         if let Some(listener) = probe_listener {
-            // This address has no access rules: whoever reaches it may read probes and metrics.
-            let reader = Extension(Principal::new("probe", Role::Read));
-            let pages = probes::routes(readiness).merge(metrics_router(node)).layer(reader);
+            let pages = probe_pages(node, readiness);
             serve_probes(
                 &http_thread,
                 listener,
@@ -274,6 +275,24 @@ impl<S> fmt::Debug for Served<S> {
     }
 }
 
+/// Returns the pages at the address for probes. It has no access rules: whoever reaches it may read probes and metrics.
+pub(crate) fn probe_pages(node: Arc<NodeParts>, readiness: Readiness) -> Router {
+    let reader = Extension(Principal::new("probe", Role::Read));
+    probes::routes(readiness).merge(metrics_router(node)).layer(reader)
+}
+
+/// Returns the limits of the address for probes, whose requests run on `work`.
+pub(crate) fn probe_settings(idle_max: Duration, work: Handle) -> ListenerSettings {
+    ListenerSettings {
+        connections_max: PROBE_CONNECTIONS_MAX,
+        idle_max,
+        has_uploads: false,
+        encryption: None,
+        work,
+        open: Arc::default(),
+    }
+}
+
 /// Serves the probes on the thread that accepts connections, so that they answer while the node is busy.
 fn serve_probes<S>(
     http_thread: &ThreadApart,
@@ -285,14 +304,8 @@ where
     S: Service<Request, Response = Response, Error = Infallible> + Clone + Send + Sync + 'static,
     S::Future: Send,
 {
-    let listener_settings = ListenerSettings {
-        connections_max: PROBE_CONNECTIONS_MAX,
-        has_uploads: false,
-        encryption: None,
-        work: http_thread.handle().clone(),
-        open: Arc::default(),
-        ..listener_settings.clone()
-    };
+    let listener_settings =
+        probe_settings(listener_settings.idle_max, http_thread.handle().clone());
     let listener = move_to_runtime(http_thread.handle(), listener)?;
     let no_shutdown = std::future::pending().boxed();
     let serving = connections::serve(listener, listener_settings, pages, no_shutdown);

@@ -5,7 +5,7 @@ use arsenal_node::findings::ClusterHealth;
 
 use super::findings::list::call_list_findings;
 
-/// Shows the health of the cluster and of each node.
+/// Shows the health as a whole, and of each node.
 ///
 /// It is derived from the findings: `critical` if the whole does not work, `degraded` if a part does not,
 /// `warning` if somebody should look, and `unknown` if a node does not answer.

@@ -6,7 +6,7 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Shows the supervision trees of all nodes, with the paths to failures.
+/// Shows all supervision trees, with the paths to failures.
 ///
 /// `failing` marks an unhealthy process and all its supervisors, even if the unhealthy process
 /// itself is not shown. `failing=true` shows only those paths, and `health` describes the problem.

@@ -3,7 +3,7 @@
 use arsenal_actors::process::{GroupQuery, Pattern, ProcessGroup, ProcessTable};
 use arsenal_core::prelude::*;
 
-/// Lists ractor's process groups, with their members on each node.
+/// Lists ractor's process groups, with their members.
 ///
 /// A group with members on several nodes has one row per node.
 #[operation(

@@ -16,7 +16,7 @@ pub use crate::health::released::{MeasurementHistory, SeriesHistory, history};
 /// The time range if a request has none, in seconds.
 const LAST: u32 = 15 * 60;
 
-/// Shows how measurements have changed, on one node or on all.
+/// Shows how measurements have changed.
 ///
 /// Samples of the last 15 minutes are kept for each second, those of the last six hours in steps of ten seconds,
 /// and those of the last seven days in steps of a minute. A node that nobody watches measures itself every ten

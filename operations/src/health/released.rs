@@ -120,7 +120,9 @@ pub async fn call_share_history(
 
 /// Runs the operation `threshold.list`.
 pub async fn list_thresholds(context: NodeContext) -> Result<Vec<ThresholdRow>, OperationError> {
-    thresholds::list::list(context).await.map(each)
+    let mut rows = thresholds::list::list(context).await?;
+    rows.retain(|row| row.actor_type.is_none());
+    Ok(each(rows))
 }
 
 /// Runs the operation `threshold.set`.
@@ -130,7 +132,7 @@ pub async fn set_threshold(
     warning: u64,
     critical: u64,
 ) -> Result<ThresholdRow, OperationError> {
-    thresholds::set::set(context, name.into(), warning, critical).await.map(released_row)
+    thresholds::set::set(context, name.into(), None, warning, critical).await.map(released_row)
 }
 
 /// Runs the operation `threshold.reset`.
@@ -138,7 +140,7 @@ pub async fn reset_threshold(
     context: NodeContext,
     name: ThresholdName,
 ) -> Result<ThresholdRow, OperationError> {
-    thresholds::reset::reset(context, name.into()).await.map(released_row)
+    thresholds::reset::reset(context, name.into(), None).await.map(released_row)
 }
 
 /// Converts the row of a threshold that was requested by a released name.

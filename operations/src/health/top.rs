@@ -7,7 +7,7 @@ use arsenal_actors::{
 use arsenal_core::prelude::*;
 use arsenal_node::findings::Inspection;
 
-/// Lists the first ten actors of the cluster, now or at a moment of the last 15 minutes.
+/// Lists the first ten actors, now or at a moment of the last 15 minutes.
 ///
 /// `process.list` has more orders and filters, for the actors of now.
 #[operation(

@@ -6,7 +6,7 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Shows all known details of a process on any node.
+/// Shows all known details of a process.
 ///
 /// For a process that is not instrumented, only ractor's data is known; other fields are absent.
 #[operation(get, "/api/v1/processes/{pid}", tag = "process", target = owner(pid), without_cluster)]

@@ -8,7 +8,7 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Stops a process on any node.
+/// Stops a process.
 ///
 /// `stop` lets the running handler finish and discards waiting messages. `drain` handles the
 /// waiting messages first. `kill` cancels the handler at its next await point; a handler that never

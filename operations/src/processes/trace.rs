@@ -8,7 +8,7 @@ use arsenal_core::prelude::*;
 
 use crate::traces::{TraceOnNodes, TraceOptions, start_from};
 
-/// Traces the messages of a process on any node.
+/// Traces the messages of a process.
 ///
 /// Records each message that the process receives, its waiting time, the result of its handler, and
 /// the messages that the handler sends. With `follow`, each received message begins a request (or

@@ -6,7 +6,7 @@ use arsenal_actors::process::{
 };
 use arsenal_core::prelude::*;
 
-/// Lists the supervisors on all nodes.
+/// Lists all supervisors.
 ///
 /// The rows have the same format as in `/api/v1/cluster/processes`. Sort by `children` to see the
 /// largest supervisors, by `children_failed` to see those with the most failures below them, and by

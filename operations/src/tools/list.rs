@@ -5,7 +5,7 @@ use arsenal_node::{Node, component::ComponentStatus};
 
 use super::of_all;
 
-/// Lists the components of every node, with their state and health.
+/// Lists all components, with their state and health.
 ///
 /// A node is made of components: gossip, discovery, sandboxes, tracing, and those that the program adds.
 /// A component that fails is restarted; `last_error` says why.

@@ -5,7 +5,7 @@ use arsenal_core::prelude::*;
 
 use super::{TraceOnNodes, TraceOptions, start};
 
-/// Traces the messages of all actors of a type, on all nodes.
+/// Traces the messages of all actors of a type.
 ///
 /// The messages that their handlers send are recorded, too, but not the messages that result from
 /// those: to trace a whole request, use `process.trace` with `follow`. Only instrumented actors are

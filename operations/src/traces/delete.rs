@@ -8,7 +8,7 @@ use super::{
     finding::{end, find},
 };
 
-/// Ends a tracing session on all nodes, before its time is over.
+/// Ends a tracing session before its time is over.
 ///
 /// Its events stay available for at most ten minutes; see `trace.create`.
 #[operation(delete, "/api/v1/traces/{id}", tag = "trace", partition = any, rehearse = rehearse, without_cluster)]

@@ -13,7 +13,7 @@ use futures_util::{StreamExt as _, stream};
 
 use super::finding::find;
 
-/// Streams the events of a tracing session on all nodes, until the session ends everywhere.
+/// Streams all events of a tracing session, until the session ends.
 ///
 /// The stream begins with the first event, or after the event in `Last-Event-ID`; no event is lost.
 /// A slow client receives events late, but does not block any actor. Events of one node arrive in

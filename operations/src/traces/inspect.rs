@@ -9,7 +9,7 @@ use super::{Encoded, reading::read};
 /// Maximum number of events in one response, over all nodes.
 const EVENTS_SHOWN_MAX: u32 = 10_000;
 
-/// Shows a tracing session with its events on all nodes, in order.
+/// Shows a tracing session with all its events, in order.
 ///
 /// The events of one node are in the order of their numbers. No message is received before it was
 /// sent, even if the clocks of the nodes differ. The session may still be running.

@@ -6,7 +6,7 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Lists the tracing sessions of all nodes, newest first.
+/// Lists all tracing sessions, newest first.
 ///
 /// Lists running sessions, and those that ended less than ten minutes ago. A node runs at most 8
 /// sessions at a time. It keeps the last 16 ended sessions, and fewer if new sessions need the

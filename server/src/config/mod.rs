@@ -1,7 +1,6 @@
 //! The configuration of `arsenal serve`. Flags take precedence over `ARSENAL_*` variables, the
 //! configuration file and defaults, in this order.
 
-mod alerts;
 mod combinations;
 // The manual also has the settings of single sign-on. Clippy knows a test module only by a plain `cfg(test)`.
 #[cfg(test)]
@@ -17,7 +16,6 @@ mod settings;
 mod values;
 mod voters;
 
-pub(crate) use alerts::AlertConfig;
 pub(crate) use arsenal_service::settings::ConfigError;
 pub(crate) use credential_files::{CertificateFiles, CredentialFiles};
 pub(crate) use discover::Discover;

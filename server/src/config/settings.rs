@@ -14,14 +14,18 @@ use std::{
 use arsenal_cluster::simulation::live::NODES_MAX;
 use arsenal_cluster::{membership::Zone, network::ClusterName};
 use arsenal_core::{lean::CollectInserting as _, name::NodeName};
+use arsenal_export::{AlertConfig, Collector};
+use arsenal_node::health::ThresholdSetting;
 use arsenal_service::{
-    config::{ALLOW_FAULTS, ALWAYS_PROFILE, CLUSTERS, SETTINGS, ServiceConfig, always_profiles},
+    config::{
+        ALLOW_FAULTS, ALWAYS_PROFILE, CLUSTERS, SETTINGS, ServiceConfig, THRESHOLDS,
+        always_profiles,
+    },
     settings::{Setting, Settings, Table},
 };
-use http::Uri;
 
 use super::{
-    AlertConfig, ConfigError, CredentialFiles, Discover,
+    ConfigError, CredentialFiles, Discover,
     discover::{Join, name_server},
     values::{self, LABEL, NODE_NAME, PATH, ZONE, address, label, path, switch},
     voters::voters,
@@ -123,6 +127,12 @@ serve_settings! {
     alerts: AlertConfig {
         flags: AlertConfig::FLAGS,
         read: AlertConfig::of(settings),
+    }
+
+    /// The thresholds that differ from their defaults.
+    thresholds: Vec<ThresholdSetting> {
+        flags: &[THRESHOLDS],
+        read: settings.list_split("thresholds", ThresholdSetting::split, str::parse),
     }
 
     /// The cluster addresses of other nodes, without the node's own address.
@@ -259,16 +269,9 @@ serve_settings! {
     }
 
     /// The collector of OpenTelemetry that gets spans and measurements.
-    collector: Option<Uri> {
-        flags: &[Setting::one(
-            "otlp",
-            "URL",
-            "Address of an OpenTelemetry collector (OTLP over HTTP) for traces and measurements, \
-             such as `http://127.0.0.1:4318`; needs a program with the feature `otel`",
-        )],
-        read: settings.one("otlp", "an address such as http://127.0.0.1:4318", |text| {
-            text.parse().ok().filter(|url: &Uri| url.host().is_some() && url.scheme().is_some())
-        }),
+    collector: Option<Collector> {
+        flags: Collector::FLAGS,
+        read: Collector::of(settings),
     }
 
     /// The settings that every program has.

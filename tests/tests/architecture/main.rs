@@ -19,10 +19,10 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, metadata, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 50] = [
+const OURS: [(&str, &[&str]); 51] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
-    ("arsenal-actors", &["arsenal-core", "arsenal-macros", "arsenal-node"]),
+    ("arsenal-actors", &["arsenal-core", "arsenal-health", "arsenal-macros", "arsenal-node"]),
     ("arsenal-network", &["arsenal-core"]),
     ("arsenal-membership", &["arsenal-core", "arsenal-network"]),
     ("arsenal-directory", &["arsenal-core", "arsenal-network"]),
@@ -134,6 +134,7 @@ const OURS: [(&str, &[&str]); 50] = [
         "arsenal-server",
         &[
             "arsenal-experiments",
+            "arsenal-export",
             "arsenal-fleet",
             "arsenal-runtime",
             "arsenal-search",
@@ -161,6 +162,7 @@ const OURS: [(&str, &[&str]); 50] = [
             "arsenal-node",
             "arsenal-access",
             "arsenal-experiments",
+            "arsenal-export",
             "arsenal-fleet",
             "arsenal-http",
             "arsenal-mcp",
@@ -182,6 +184,10 @@ const OURS: [(&str, &[&str]); 50] = [
     ("arsenal-profiles-on-node", &["arsenal-server"]),
     ("arsenal-remedies-on-node", &["arsenal-server"]),
     ("arsenal-remedies", &["arsenal-access", "arsenal-actors", "arsenal-core", "arsenal-node"]),
+    (
+        "arsenal-export",
+        &["arsenal-access", "arsenal-client", "arsenal-core", "arsenal-node", "arsenal-service"],
+    ),
     ("arsenal-fleet", &["arsenal-access", "arsenal-client", "arsenal-core", "arsenal-node"]),
     ("self-healing", &["arsenal"]),
     ("arsenal-experiments", &["arsenal-access", "arsenal-actors", "arsenal-core", "arsenal-node"]),
@@ -287,7 +293,13 @@ fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal-server", &tools);
     assert_needs_none(
         "arsenal --features node",
-        &["arsenal-experiments", "arsenal-fleet", "arsenal-remedies", "arsenal-search"],
+        &[
+            "arsenal-experiments",
+            "arsenal-export",
+            "arsenal-fleet",
+            "arsenal-remedies",
+            "arsenal-search",
+        ],
     );
     assert_needs_none("arsenal --features observer", &["arsenal-stacks", "backtrace"]);
 }

@@ -18,7 +18,7 @@ fn the_view_outlives_its_node_and_hands_the_terminal_back() {
     let terminal = Terminal::open("view");
     terminal.types(&format!("{PROGRAM} top --server {address} --token-file {token}"));
     terminal.presses("Enter");
-    terminal.shows("A Stuck actor does not finish `hang`");
+    terminal.shows("stuck.0` does not finish `hang`");
 
     terminal.types("2/stuck");
     terminal.shows("1 of 1");

@@ -296,6 +296,9 @@ impl<'a> Running<'a> {
     fn end(&mut self, took: Option<Duration>) {
         if self.is_unfinished {
             self.is_unfinished = false;
+            if self.is_measured || self.has_waited {
+                self.record.note_return();
+            }
             self.record.ended(self.is_measured, self.has_waited, took);
         }
     }
@@ -315,6 +318,9 @@ impl<'a> Running<'a> {
         }
         if !self.record.is(Flag::HasTask) {
             self.record.set_task(task);
+        }
+        if self.has_waited && !was_probed {
+            self.record.note_wake_up();
         }
         self.record.waits_for(waiting::last(), was_probed);
         if !self.has_waited || took.is_some() {

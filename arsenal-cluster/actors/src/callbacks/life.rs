@@ -1,6 +1,6 @@
 //! The start and the end of an actor's record.
 
-use std::sync::Arc;
+use std::sync::{Arc, atomic::Ordering};
 
 use crate::{
     recording::{End, History, Record, Types, panics, records},
@@ -32,6 +32,10 @@ pub(crate) fn started(record: &Record, supervisor: Option<u64>) {
 /// Moves the record of an actor that has ended to the history.
 pub(crate) fn end(record: &Record) {
     records::end(record.local);
+    record.add_to_type();
+    if !record.home.is_simulated() {
+        record.of_type().ended.fetch_add(1, Ordering::Relaxed);
+    }
     if let Some(quota) = record.quota.get() {
         quota.release();
     }

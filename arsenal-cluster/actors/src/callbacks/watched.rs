@@ -82,6 +82,9 @@ impl RunningCallback<'_> {
 
     /// Records that a poll has returned `Pending`, and whose reply the callback waits for.
     fn waits(&mut self, task: &Waker, was_probed: bool) {
+        if self.has_waited && !was_probed {
+            self.record.note_wake_up();
+        }
         self.record.waits_for(waiting::last(), was_probed);
         if !self.has_waited {
             self.record.set_task(task);
@@ -92,6 +95,7 @@ impl RunningCallback<'_> {
 
     /// Records the result of the callback. An error ends the actor, and so does the end of `post_stop`.
     fn ends(self, error: Option<&Failure>) {
+        self.record.note_return();
         match error {
             Some(error) => self.record.failed(error),
             None if self.callback == Callback::PostStop => self.record.ends(End::Stopped),

@@ -35,6 +35,13 @@ fn describe(name: &str, group: &[(&NodeName, &FactoryBacklog)]) -> Finding {
     finding.meaning =
         String::from("More jobs arrive than are completed: results are late, and memory grows.");
     finding.advice = String::from("Give the factory more workers, or a limit for its queue.");
+    if level == FindingLevel::Warning {
+        finding.mark_as_maybe_healthy();
+        finding.meaning =
+            String::from("Results are late. If the queue keeps growing, so does the memory.");
+        finding.advice += " If this is normal, give the factory a name, and its workers \
+                           `#[arsenal::observed(backlog = \"endless\")]`.";
+    }
     finding.next = pids.first().map(next::show_process).into_iter().collect();
     finding.name_processes(&pids);
     finding.number("mailbox_depth", jobs);

@@ -2,10 +2,10 @@
 
 use crate::process::FailedProcesses;
 use arsenal_core::name::NodeName;
-use arsenal_node::findings::wording::{actors, many, span};
+use arsenal_node::findings::wording::{many, span};
 use litemap::LiteMap;
 
-use super::{Facts, Finding, FindingCode, FindingLevel, next};
+use super::{Facts, Finding, FindingCode, FindingLevel, next, processes::named_actors};
 
 type Group<'a> = Vec<(&'a NodeName, &'a FailedProcesses)>;
 
@@ -20,15 +20,23 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
     let described = groups.iter().filter_map(|((kind, is_loop), group)| {
         // The last failure represents all of them.
         let (_, last) = group.iter().min_by_key(|(_, failed)| failed.last_ago_ms)?;
-        Some(if *is_loop { crash_loop(kind, last, group) } else { failures(kind, last, group) })
+        let name = last.processes.first().and_then(|pid| facts.name_of(pid));
+        let describe = if *is_loop { crash_loop } else { failures };
+        Some(describe(kind, name, last, group))
     });
     described.collect()
 }
 
-fn crash_loop(kind: &str, last: &FailedProcesses, group: &Group<'_>) -> Finding {
+fn crash_loop(
+    kind: &str,
+    name: Option<&str>,
+    last: &FailedProcesses,
+    group: &Group<'_>,
+) -> Finding {
     let times = group.iter().fold(0, |sum, (_, failed)| sum + u64::from(failed.in_a_row));
     let mut found = about(FindingCode::CrashLoop, kind, last, group);
-    found.summary = format!("{kind} actors fail repeatedly");
+    let example = name.map(|name| format!(", lately `{name}`")).unwrap_or_default();
+    found.summary = format!("{kind} actors fail repeatedly{example}");
     found.evidence = format!(
         "{} in a row, the last {} ago, after {}: {}",
         many(times, "failure"),
@@ -42,11 +50,11 @@ fn crash_loop(kind: &str, last: &FailedProcesses, group: &Group<'_>) -> Finding 
     found
 }
 
-fn failures(kind: &str, last: &FailedProcesses, group: &Group<'_>) -> Finding {
+fn failures(kind: &str, name: Option<&str>, last: &FailedProcesses, group: &Group<'_>) -> Finding {
     let count = group.iter().fold(0, |sum, (_, failed)| sum + failed.count as u64);
     let unreplaced = group.iter().fold(0, |sum, (_, failed)| sum + u64::from(failed.unreplaced));
     let mut found = about(FindingCode::Failures, kind, last, group);
-    found.summary = format!("{} failed", actors(count, kind));
+    found.summary = format!("{} failed", named_actors(count, kind, name));
     found.evidence = format!(
         "The last {} ago, after {}: {}",
         span(last.last_ago_ms),

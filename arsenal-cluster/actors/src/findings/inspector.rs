@@ -2,12 +2,15 @@
 
 use std::{collections::BTreeMap, fmt, sync::Arc};
 
-use arsenal_core::{error::OperationError, name::NodeName};
+use arsenal_core::{error::OperationError, name::NodeName, process::ProcessId};
 use arsenal_node::findings::{Detector, Evidence, Inspector};
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 
-use crate::process::{ProcessQuery, ProcessTable, ProcessTroubles, SortKey};
+use crate::process::{
+    HandlerVerdict, ProcessQuery, ProcessTable, SortKey,
+    open::{ProcessTroubles, UnhealthyProcesses},
+};
 
 /// Number of actors in each of the lists that a node remembers of a past moment.
 const TOP_LENGTH: u32 = 10;
@@ -44,6 +47,14 @@ pub(super) struct Facts {
     pub(super) shares: BTreeMap<NodeName, Report>,
 }
 
+impl Facts {
+    /// Returns the name of the first process of a group.
+    pub(super) fn name_of(&self, pid: &ProcessId) -> Option<&str> {
+        let names = &self.shares.get(&pid.node)?.processes.names;
+        names.iter().find(|known| known.local == pid.local).map(|known| known.name.as_str())
+    }
+}
+
 /// The part of this crate in the report of a node.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
@@ -60,9 +71,14 @@ pub struct ProcessInspector {
 #[async_trait]
 impl Inspector for ProcessInspector {
     async fn report(&self, report: &mut Evidence) -> Result<bool, OperationError> {
-        let processes = self.table.troubles().await?;
+        let processes = self.table.run_blocking(ProcessTable::diagnose).await?;
         let ProcessTroubles { unhealthy, failed, factories, .. } = &processes;
-        let is_calm = unhealthy.is_empty() && failed.is_empty() && factories.is_empty();
+        // A handler that may be healthy can stay for days, and must not keep the node measuring at the full rate.
+        let is_doubtful = |group: &UnhealthyProcesses| {
+            group.diagnosis.handler.is_some_and(HandlerVerdict::may_be_healthy)
+        };
+        let is_calm =
+            unhealthy.iter().all(is_doubtful) && failed.is_empty() && factories.is_empty();
         report.add(&Report { processes });
         Ok(!is_calm)
     }

@@ -1,11 +1,13 @@
 //! Detects mailboxes that receive more messages than are handled.
 
 use crate::process::ProcessTrouble;
-use arsenal_node::findings::wording::{actors, many, span};
+use arsenal_node::findings::wording::{many, span};
 
 use super::{
-    Facts, Finding, FindingCode, next,
-    processes::{Group, about, count, grouped, worst},
+    Facts, Finding, FindingCode, FindingLevel,
+    declaration::Declaration,
+    next,
+    processes::{Group, about, count, grouped, who, worst},
 };
 
 /// Fraction of its life from which a process counts as busy. Below it, the handlers of the process
@@ -36,15 +38,18 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
         .then_some(())
     };
     let groups = grouped(facts, behind).into_iter();
-    groups.map(|((kind, ()), group)| describe(kind, &group)).collect()
+    groups.map(|((kind, ()), group)| describe(facts, kind, &group)).collect()
 }
 
-fn describe(kind: &str, group: &Group<'_>) -> Finding {
+fn describe(facts: &Facts, kind: &str, group: &Group<'_>) -> Finding {
     let number = count(group);
     let backlog = Backlog::of(group);
     let mut found = about(FindingCode::MailboxGrowth, kind, group);
-    found.summary =
-        format!("{} {} behind", actors(number, kind), if number == 1 { "falls" } else { "fall" });
+    found.summary = format!(
+        "{} {} behind",
+        who(facts, kind, group),
+        if number == 1 { "falls" } else { "fall" }
+    );
     found.evidence = backlog.evidence();
     found.measure = Some(String::from("mailbox_depth"));
     found.meaning = String::from(
@@ -63,10 +68,7 @@ fn describe(kind: &str, group: &Group<'_>) -> Finding {
         found.number("waited_ms", backlog.waited_ms);
     } else {
         let verb = if number == 1 { "is" } else { "are" };
-        found.summary = format!("{} {verb} never idle", actors(number, kind));
-        found.meaning = String::from(
-            "Probably more messages arrive than are handled: responses are late, and memory grows.",
-        );
+        found.summary = format!("{} {verb} never idle", who(facts, kind, group));
         found.measure = Some(String::from("not_idle_ms"));
         found.number("not_idle_ms", backlog.never_idle_ms);
     }
@@ -76,6 +78,7 @@ fn describe(kind: &str, group: &Group<'_>) -> Finding {
             found.number(name, rate);
         }
     }
+    add_diagnosis(&mut found, kind, &backlog, group);
     let Some(worst) = worst(group) else { return found };
     found.next = vec![next::show_process(&worst.pid), next::trace_process(&worst.pid)];
     if worst.can_restart {
@@ -86,6 +89,30 @@ fn describe(kind: &str, group: &Group<'_>) -> Finding {
         found.next.push(next::list_processes(kind, sort));
     }
     found
+}
+
+/// Says whether the backlog keeps growing. One that does not may be normal, so the advice offers to declare it.
+fn add_diagnosis(finding: &mut Finding, actor_type: &str, backlog: &Backlog, group: &Group<'_>) {
+    let diagnoses = || group.iter().map(|(_, unhealthy)| &unhealthy.diagnosis);
+    if finding.level == FindingLevel::Critical
+        || diagnoses().any(|diagnosis| diagnosis.keeps_growing)
+    {
+        return;
+    }
+    finding.mark_as_maybe_healthy();
+    let waited_ms = backlog.oldest_ms.max(backlog.waited_ms);
+    let is_measured = backlog.is_counted() || waited_ms > 0;
+    finding.meaning = String::from(if is_measured {
+        "Responses are late. If the backlog keeps growing, so does the memory."
+    } else {
+        "Either more messages arrive than are handled, or the actor always has work by design."
+    });
+    let declaration = Declaration {
+        actor_type,
+        has_attribute: diagnoses().any(|diagnosis| diagnosis.has_attribute),
+    };
+    let line = declaration.time("backlog", None, is_measured.then_some(waited_ms));
+    finding.advice = format!("{} If this is normal, declare {line}.", finding.advice);
 }
 
 impl Backlog {

@@ -3,8 +3,10 @@
 //! A detector is a file with a pure function from facts to findings, and a line in [`detect`].
 
 mod deadlock;
+mod declaration;
 mod factories;
 mod failures;
+mod growth;
 mod inspector;
 mod mailboxes;
 mod next;
@@ -14,6 +16,7 @@ mod processes;
 mod stuck;
 mod trees;
 mod unjudged;
+mod victims;
 
 use arsenal_core::error::OperationError;
 use arsenal_node::findings::{Evidence, Finding, FindingCode, FindingLevel, Findings};
@@ -34,9 +37,12 @@ pub fn detect(evidence: &Evidence, findings: &mut Findings) -> Result<(), Operat
         failures::detect,
         deadlock::detect,
         trees::detect,
+        growth::detect,
     ];
     let facts: Facts = evidence.read()?;
-    findings.findings.extend(detectors.iter().flat_map(|detect| detect(&facts)));
+    let mut found = detectors.iter().flat_map(|detect| detect(&facts)).collect();
+    victims::fold(&facts, &mut found);
+    findings.findings.append(&mut found);
     findings.looked_at.processes =
         facts.shares.values().map(|share| share.processes.processes).sum();
     findings.looked_at.not_judged = unjudged::list(&facts);

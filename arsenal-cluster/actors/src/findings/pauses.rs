@@ -1,11 +1,11 @@
 //! Detects paused processes.
 
 use crate::process::ProcessTrouble;
-use arsenal_node::findings::wording::{actors, span};
+use arsenal_node::findings::wording::span;
 
 use super::{
     Facts, Finding, FindingCode, next,
-    processes::{Group, about, count, grouped, worst},
+    processes::{Group, about, count, grouped, who, worst},
 };
 
 pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
@@ -18,10 +18,10 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
         | ProcessTrouble::Other => None,
     };
     let groups = grouped(facts, paused).into_iter();
-    groups.map(|((kind, ()), group)| describe(kind, &group)).collect()
+    groups.map(|((kind, ()), group)| describe(facts, kind, &group)).collect()
 }
 
-fn describe(kind: &str, group: &Group<'_>) -> Finding {
+fn describe(facts: &Facts, kind: &str, group: &Group<'_>) -> Finding {
     let number = count(group);
     let rest = group.iter().map(|(_, unhealthy)| match unhealthy.trouble {
         ProcessTrouble::Paused { rest_ms } => rest_ms,
@@ -34,7 +34,7 @@ fn describe(kind: &str, group: &Group<'_>) -> Finding {
     let rest = rest.max().unwrap_or_default();
     let verb = if number == 1 { "is" } else { "are" };
     let mut found = about(FindingCode::ProcessUnwell, kind, group);
-    found.summary = format!("{} {verb} paused", actors(number, kind));
+    found.summary = format!("{} {verb} paused", who(facts, kind, group));
     found.evidence = format!("Paused by an operation, for {} more", span(rest));
     found.meaning = String::from("Messages wait until the actor is resumed.");
     found.advice = String::from("Resume the actor, unless an operator is examining it.");

@@ -1,16 +1,24 @@
 //! Gives the health history of a node the measurements of its processes, and gives the processes their
 //! thresholds.
 
-use arsenal_node::health::{Probe, Series, ThresholdName, Thresholds, Totals, Values, as_f64};
+use arsenal_node::health::{
+    Probe, Series, ThresholdKey, ThresholdName, Thresholds, Totals, Values, as_f64,
+};
 
 use crate::{
-    process::{ProcessTable, ProcessThresholds},
+    process::{Judged, ProcessTable, ProcessThresholds, Threshold, TypeThreshold},
     recording::handler_durations,
 };
 
 impl Probe for ProcessTable {
     fn use_thresholds(&self, thresholds: &Thresholds) {
-        self.set_thresholds(process_thresholds(thresholds));
+        let of_types =
+            thresholds.of_types().filter_map(|(key, values)| type_threshold(key, values)).collect();
+        self.change_rules(|rules| {
+            rules.general = process_thresholds(thresholds);
+            rules.growing_actors = Some(thresholds.get(ThresholdName::GrowingActors));
+            rules.of_types = of_types;
+        });
     }
 
     fn read(&self, values: &mut Values) -> Totals {
@@ -27,6 +35,21 @@ impl Probe for ProcessTable {
         }
         totals
     }
+}
+
+/// Converts a threshold that is set for a type; `None` if it does not judge processes.
+#[expect(clippy::wildcard_enum_match_arm, reason = "most thresholds judge other things")]
+fn type_threshold(key: &ThresholdKey, values: Threshold) -> Option<TypeThreshold> {
+    let judged = match key.name {
+        ThresholdName::MailboxDepth => Judged::MailboxDepth,
+        ThresholdName::OldestMessageMs => Judged::OldestMessage,
+        ThresholdName::HandlingMs => Judged::Handling,
+        ThresholdName::FailuresInARow => Judged::FailuresInARow,
+        ThresholdName::GrowingActors => Judged::GrowingActors,
+        _ => return None,
+    };
+    let mut parts = key.actor_type.as_ref()?.splitn(2, '.').map(str::to_owned);
+    Some(TypeThreshold { judged, actor_type: parts.next()?, message: parts.next(), values })
 }
 
 /// Picks the thresholds that judge processes from all thresholds of a node.

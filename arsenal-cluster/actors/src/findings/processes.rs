@@ -3,8 +3,9 @@
 
 use std::cmp::Reverse;
 
-use crate::process::{ProcessTrouble, UnhealthyProcess, UnhealthyProcesses};
+use crate::process::{ProcessTrouble, UnhealthyProcess, open::UnhealthyProcesses};
 use arsenal_core::{health::PROCESSES_NAMED_MAX, lean::SharedSort as _, name::NodeName};
+use arsenal_node::findings::wording::actors;
 use litemap::LiteMap;
 
 use super::{Facts, Finding, FindingCode, FindingLevel};
@@ -40,6 +41,7 @@ pub(super) fn about(code: FindingCode, subject: &str, group: &Group<'_>) -> Find
     let mut found = Finding::new(code, FindingLevel::of(status), subject);
     found.nodes = group.iter().map(|(node, _)| (*node).clone()).collect();
     found.nodes.shared_sort();
+    found.nodes.dedup();
     found.since = group.iter().filter_map(|(_, unhealthy)| unhealthy.since.clone()).min();
     found.processes = worst.map(|process| process.pid.clone()).take(PROCESSES_NAMED_MAX).collect();
     found.actor_type = group.first().map(|(_, unhealthy)| unhealthy.actor_type.clone());
@@ -55,4 +57,20 @@ pub(super) fn count(group: &Group<'_>) -> u64 {
 /// Returns the process that is affected most.
 pub(super) fn worst<'a>(group: &Group<'a>) -> Option<&'a UnhealthyProcess> {
     group.iter().find_map(|(_, unhealthy)| unhealthy.worst.first())
+}
+
+/// Returns the subject of a summary: ``Worker `mail` ``, ``Worker `mail` and 2 more``, or `3 Worker actors` if the process
+/// has no name.
+pub(super) fn named_actors(count: u64, actor_type: &str, name: Option<&str>) -> String {
+    match name {
+        Some(name) if count > 1 => format!("{actor_type} `{name}` and {} more", count - 1),
+        Some(name) => format!("{actor_type} `{name}`"),
+        None => actors(count, actor_type),
+    }
+}
+
+/// Returns the subject of the summary about a group.
+pub(super) fn who(facts: &Facts, actor_type: &str, group: &Group<'_>) -> String {
+    let name = worst(group).and_then(|process| facts.name_of(&process.pid));
+    named_actors(count(group), actor_type, name)
 }

@@ -1,88 +1,105 @@
 //! Detects handlers that do not end.
 
-use arsenal_node::findings::wording::{actors, span};
+use std::cmp::Reverse;
+
+use arsenal_core::lean::SharedSort as _;
+use arsenal_node::findings::wording::span;
 
 use super::{
     Facts, Finding, FindingCode,
     deadlock::locked,
+    declaration::Declaration,
     next,
-    processes::{Group, about, count, grouped, worst},
+    processes::{Group, about, count, grouped, who, worst},
 };
 use crate::{
-    process::{ProcessTrouble, UnhealthyProcess},
+    process::{
+        HandlerCase, HandlerVerdict, ProcessTrouble, UnhealthyProcess, open::UnhealthyProcesses,
+    },
     recording::Callback,
 };
 
 /// Returns one finding for each actor type and message whose handler does not end.
 pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
     let locked = locked(facts);
-    // A deadlock is one finding, not one for each of its actors.
-    let is_deadlock = |group: &Group<'_>| {
-        let mut worst = group.iter().flat_map(|(_, unhealthy)| &unhealthy.worst);
-        worst.all(|process| locked.contains(&process.pid))
-    };
-    let groups = grouped(facts, stuck_handler).into_iter().filter(|(_, group)| !is_deadlock(group));
-    groups.map(|((actor_type, handler), group)| describe(actor_type, handler, &group)).collect()
+    let groups = grouped(facts, |trouble| StuckHandler::of(trouble).map(|handler| handler.message));
+    let described = groups.into_iter().filter_map(|((actor_type, _), mut group)| {
+        // A deadlock is one finding, not one for each of its actors.
+        group.retain(|(_, part)| !part.worst.iter().all(|process| locked.contains(&process.pid)));
+        // Remedies act on the processes of a finding, so one that hangs must not share it with one that may be healthy.
+        if !group.iter().all(|(_, part)| may_be_healthy(part)) {
+            group.retain(|(_, part)| !may_be_healthy(part));
+        }
+        group.shared_sort_by_key(|(_, part)| {
+            Reverse((part.status, part.diagnosis.handler.map(HandlerVerdict::gravity)))
+        });
+        describe(facts, actor_type, &group)
+    });
+    described.collect()
 }
 
-/// The properties by which the stuck handlers of one actor type are grouped.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+/// The longest of some handlers that do not end.
+#[derive(Clone, Copy)]
 struct StuckHandler<'a> {
     /// The name of the message or of the callback, if it is known.
     message: Option<&'a str>,
     /// True if the handler awaits something, and false if it keeps a thread busy.
     waits: bool,
+    duration_ms: u64,
 }
 
-/// Returns the handler that does not end; `None` for any other trouble.
-fn stuck_handler(trouble: &ProcessTrouble) -> Option<StuckHandler<'_>> {
-    match trouble {
-        ProcessTrouble::Stuck { message, waits, .. } => {
-            Some(StuckHandler { message: message.as_deref(), waits: *waits })
-        }
-        ProcessTrouble::Behind { .. }
-        | ProcessTrouble::Late { .. }
-        | ProcessTrouble::NeverIdle { .. }
-        | ProcessTrouble::Paused { .. }
-        | ProcessTrouble::Other => None,
+impl<'a> StuckHandler<'a> {
+    /// Returns the handler that does not end; `None` for any other trouble.
+    fn of(trouble: &'a ProcessTrouble) -> Option<Self> {
+        let ProcessTrouble::Stuck { message, waits, longest_ms } = trouble else { return None };
+        Some(Self { message: message.as_deref(), waits: *waits, duration_ms: *longest_ms })
     }
 }
 
-/// Returns the finding for a group of actors of one type that are stuck in the same way.
-fn describe(actor_type: &str, handler: StuckHandler<'_>, group: &Group<'_>) -> Finding {
-    let StuckHandler { message, waits } = handler;
+fn may_be_healthy(processes: &UnhealthyProcesses) -> bool {
+    processes.diagnosis.handler.is_some_and(HandlerVerdict::may_be_healthy)
+}
+
+/// Returns the finding for actors of one type that are stuck in the same message. The first part of the group speaks for all.
+fn describe(facts: &Facts, actor_type: &str, group: &Group<'_>) -> Option<Finding> {
+    let (_, gravest) = group.first()?;
+    let handler = StuckHandler::of(&gravest.trouble)?;
+    let StuckHandler { message, waits, .. } = handler;
+    let verdict = gravest.diagnosis.handler;
+    let parts = || {
+        group.iter().filter_map(|(_, part)| Some((StuckHandler::of(&part.trouble)?, part.count)))
+    };
+    let longest_ms = parts().map(|(handler, _)| handler.duration_ms).max().unwrap_or_default();
+    let blocked_threads: usize =
+        parts().filter(|(handler, _)| !handler.waits).map(|(_, count)| count).sum();
     let actor_count = count(group);
-    let durations_ms = group.iter().map(|(_, unhealthy)| match unhealthy.trouble {
-        ProcessTrouble::Stuck { longest_ms, .. } => longest_ms,
-        ProcessTrouble::Behind { .. }
-        | ProcessTrouble::Late { .. }
-        | ProcessTrouble::NeverIdle { .. }
-        | ProcessTrouble::Paused { .. }
-        | ProcessTrouble::Other => 0,
-    });
-    let longest_ms = durations_ms.max().unwrap_or_default();
-    let handled = message.map_or_else(|| String::from("a message"), |name| format!("`{name}`"));
-    let activity = if waits { "waited for something" } else { "kept a thread busy" };
     let subject =
         message.map_or_else(|| actor_type.to_owned(), |name| format!("{actor_type}.{name}"));
-    let callback = message.and_then(Callback::named);
+    let predicate = match (may_be_healthy(gravest), actor_count) {
+        (true, 1) => "takes long for",
+        (true, _) => "take long for",
+        (false, 1) => "does not finish",
+        (false, _) => "do not finish",
+    };
     let worst = worst(group);
-    let owner = if callback.is_some() { "Its" } else { "The handler of" };
+
     let mut finding = about(FindingCode::StuckHandler, &subject, group);
-    finding.summary = format!(
-        "{} {} not finish {handled}",
-        actors(actor_count, actor_type),
-        if actor_count == 1 { "does" } else { "do" }
-    );
-    finding.evidence = format!("{owner} {handled} has {activity} for {}", span(longest_ms));
+    finding.summary = format!("{} {predicate} {}", who(facts, actor_type, group), quoted(message));
+    finding.evidence = evidence(handler, verdict);
     finding.measure = Some(String::from("handling_ms"));
-    finding.meaning = String::from(meaning(callback));
+    finding.meaning = String::from(meaning(message.and_then(Callback::named)));
     finding.advice = advice(waits, worst);
     finding.number("handling_ms", longest_ms);
-    if !waits {
-        finding.number("blocked_threads", actor_count);
+    if blocked_threads > 0 {
+        finding.number("blocked_threads", blocked_threads);
     }
-    let Some(worst) = worst else { return finding };
+    if let Some(verdict) = verdict {
+        let declaration =
+            Declaration { actor_type, has_attribute: gravest.diagnosis.has_attribute };
+        add_verdict(&mut finding, verdict, &how_to_declare(handler, verdict, declaration));
+    }
+
+    let Some(worst) = worst else { return Some(finding) };
     finding.next.push(next::show_process(&worst.pid));
     // A handler that keeps a thread busy cannot be ended, so no action on the process is suggested.
     if !waits {
@@ -95,7 +112,96 @@ fn describe(actor_type: &str, handler: StuckHandler<'_>, group: &Group<'_>) -> F
     if actor_count > 1 {
         finding.next.push(next::list_processes(actor_type, "handling_time"));
     }
-    finding
+    Some(finding)
+}
+
+fn add_verdict(finding: &mut Finding, verdict: HandlerVerdict, how_to_declare: &str) {
+    finding.number("silent_ms", verdict.silent_ms);
+    if verdict.case == HandlerCase::AwaitsActor {
+        finding.mark_as_effect();
+    }
+    if verdict.may_be_healthy() {
+        finding.mark_as_maybe_healthy();
+        finding.advice = String::from("It may be healthy, so no built-in remedy ends it.");
+    }
+    finding.advice = format!("{} {how_to_declare}", finding.advice);
+}
+
+fn quoted(message: Option<&str>) -> String {
+    message.map_or_else(|| String::from("a message"), |name| format!("`{name}`"))
+}
+
+/// Returns the sentence that says which case it is. An earlier release reports no verdict.
+fn evidence(handler: StuckHandler<'_>, verdict: Option<HandlerVerdict>) -> String {
+    let owner =
+        if handler.message.and_then(Callback::named).is_some() { "Its" } else { "The handler of" };
+    let subject = format!("{owner} {}", quoted(handler.message));
+    let duration = span(handler.duration_ms);
+    let activity = if handler.waits { "waited for something" } else { "kept a thread busy" };
+    let Some(verdict) = verdict else { return format!("{subject} has {activity} for {duration}") };
+
+    let silence = span(verdict.silent_ms);
+    let expected = span(verdict.expected_ms);
+    let usual = if verdict.expected_ms > 0 {
+        format!(" (usually up to {expected})")
+    } else {
+        String::new()
+    };
+    let run = format!("{subject} has run for {duration}{usual}");
+    let silent = if verdict.silent_ms + 1_000 >= handler.duration_ms {
+        format!("{run} without being woken")
+    } else {
+        format!("{run}, and was last woken {silence} ago")
+    };
+    match verdict.case {
+        HandlerCase::Progressing => format!("{run}, but it is woken and goes on"),
+        HandlerCase::Silent => silent,
+        HandlerCase::Timed => format!("{silent}, but a timer will wake it"),
+        HandlerCase::AwaitsActor => format!("{silent}, because another actor has not replied"),
+        HandlerCase::LockInUse => format!("{silent}, but an older handler may hold its lock"),
+        HandlerCase::Locked => format!("{silent}: no handler that gets on can hold its lock"),
+        HandlerCase::Unwakeable => format!("{silent}, and nothing can wake it"),
+        HandlerCase::FellSilent => {
+            format!(
+                "{subject} used to be woken at least every {expected}, but not for the last {silence}"
+            )
+        }
+        HandlerCase::SilentTooLong => {
+            format!("{subject} has not been woken for {silence}; its limit is {expected}")
+        }
+        HandlerCase::Overdue => {
+            format!("{subject} has run for {duration}; its limit is {expected}")
+        }
+        HandlerCase::AboveThreshold => {
+            format!("{subject} has run for {duration}; its threshold is {expected}")
+        }
+        HandlerCase::Blocking => format!("{subject} has kept a thread busy for {silence}"),
+    }
+}
+
+/// Returns the sentence with the line that would make the handler no finding.
+fn how_to_declare(
+    handler: StuckHandler<'_>,
+    verdict: HandlerVerdict,
+    declaration: Declaration<'_>,
+) -> String {
+    let handling = |seen_ms| declaration.time("handling", handler.message, seen_ms);
+    let limited = handling(Some(handler.duration_ms));
+    if verdict.case == HandlerCase::AboveThreshold {
+        String::from("If that time is normal, raise the threshold `handling_ms` of its type.")
+    } else if verdict.case == HandlerCase::Progressing {
+        format!(
+            "If it is meant never to end, declare {}; else its limit, such as {limited}.",
+            handling(None)
+        )
+    } else if verdict.case == HandlerCase::SilentTooLong || (verdict.is_endless && handler.waits) {
+        format!(
+            "If such pauses are normal, add {}.",
+            declaration.time("silence", None, Some(verdict.silent_ms))
+        )
+    } else {
+        format!("If that time is normal, declare its limit, such as {limited}.")
+    }
 }
 
 /// Returns the consequence of a callback that does not end; `None` stands for the handler of a message.

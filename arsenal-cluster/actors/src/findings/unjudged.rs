@@ -3,7 +3,7 @@
 use arsenal_node::findings::{NotJudged, wording::many};
 
 use super::Facts;
-use crate::process::ProcessTroubles;
+use crate::process::open::ProcessTroubles;
 
 /// The advice for actors that have no record.
 const ADVICE_TO_OBSERVE: &str = "Put `#[arsenal::observed]` on the `impl Actor` of each type.";

@@ -12,9 +12,12 @@ use super::waking::is_wake;
 use crate::{
     callbacks::{self, Given, handled, watched},
     library::ListingGuard,
+    limits::ActorLimits,
     message::transit,
     message::transit::encode_again,
-    recording::{ActorQuota, Arrival, Callback, Flag, NotedTask, Record, Types, records},
+    recording::{
+        ActorQuota, Arrival, Callback, Flag, NotedTask, Record, Types, declare_limits, records,
+    },
     trace::Carried,
 };
 
@@ -58,6 +61,13 @@ impl<A> Instrumented<A> {
     #[must_use]
     pub fn measured_fully(mut self) -> Self {
         self.counted.is_measured_fully = true;
+        self
+    }
+
+    /// Declares what is normal for all actors of this type, as [`declare_limits`] does.
+    #[must_use]
+    pub fn limits(self, limits: ActorLimits) -> Self {
+        declare_limits::<A>(limits);
         self
     }
 

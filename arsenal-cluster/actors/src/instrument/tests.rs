@@ -1,7 +1,13 @@
 //! Tests of the counters with actors that each do one thing.
 
-use std::{cell::Cell, rc::Rc, time::Duration};
+use std::{
+    cell::Cell,
+    rc::Rc,
+    sync::Arc,
+    time::{Duration, UNIX_EPOCH},
+};
 
+use arsenal_core::clock::WallClock;
 use ractor::{
     Actor, ActorCell, ActorId, ActorProcessingErr, ActorRef, ActorStatus, Message,
     message::{BoxedDowncastErr, BoxedMessage},
@@ -9,9 +15,11 @@ use ractor::{
 };
 use tokio::time::{Instant, advance, sleep, timeout};
 
-use super::{SpawnInstrumented as _, SpawnInstrumentedLocal as _};
+use super::{Instrumented, SpawnInstrumented as _, SpawnInstrumentedLocal as _};
 use crate::{
+    ActorLimits,
     message::ArsenalMessage,
+    process::{HealthStatus, ProcessQuery, ProcessTable},
     recording::{End, Flag, History, NodeScope, Record, clock, records},
 };
 
@@ -74,7 +82,7 @@ impl Actor for Worker {
     }
 }
 
-async fn worker() -> (ActorRef<Order>, std::sync::Arc<Record>) {
+async fn worker() -> (ActorRef<Order>, Arc<Record>) {
     let (worker, _) = Worker::spawn_instrumented(None, Worker, ()).await.unwrap();
     let record = records::get(worker.get_id().pid()).unwrap();
     (worker, record)
@@ -291,5 +299,45 @@ impl Actor for Idle {
         (): &mut (),
     ) -> Result<(), ActorProcessingErr> {
         Ok(())
+    }
+}
+
+/// An actor whose limits no other test shares.
+struct Importer;
+
+impl Actor for Importer {
+    type Msg = Order;
+    type State = u64;
+    type Arguments = ();
+
+    async fn pre_start(&self, _: ActorRef<Order>, (): ()) -> Result<u64, ActorProcessingErr> {
+        Ok(0)
+    }
+
+    async fn handle(
+        &self,
+        myself: ActorRef<Order>,
+        order: Order,
+        count: &mut u64,
+    ) -> Result<(), ActorProcessingErr> {
+        Actor::handle(&Worker, myself, order, count).await
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_handler_is_judged_from_the_end_of_the_limit_of_its_message() {
+    let _at_home = NodeScope::simulated().enter();
+    let clock = WallClock::set(UNIX_EPOCH);
+    let table = Arc::new(ProcessTable::new("a".parse().unwrap(), 1, true, clock));
+    let limits = ActorLimits::new().handling_of("Wait", Duration::from_secs(300));
+    let (importer, _) =
+        Actor::spawn(None, Instrumented::new(Importer).limits(limits), ()).await.unwrap();
+    importer.cast(Order::Wait(Duration::from_secs(1_000))).unwrap();
+    for (seconds, expected) in
+        [(290, HealthStatus::Ok), (20, HealthStatus::Warning), (30, HealthStatus::Critical)]
+    {
+        sleep(Duration::from_secs(seconds)).await;
+        let listed = table.rank(ProcessQuery { limit: 1, ..Default::default() }).await.unwrap();
+        assert_eq!(listed.items[0].row.health.status, expected, "{:?}", listed.items);
     }
 }

@@ -191,8 +191,7 @@ fn is_alive(actor: &AnyActor) -> bool {
     actor.status() != ProcessStatus::Stopped
 }
 
-/// Returns the current tick. Unlike `clock::tick`, this advances while no record keeps the coarse clock
-/// running.
+/// Returns the current tick. Unlike `clock::tick`, this advances before there has been a record.
 fn current_tick() -> u64 {
     clock::nanos() / clock::nanos_of(1)
 }

@@ -5,11 +5,11 @@
 
 use std::sync::Arc;
 
-use super::{Observed, ending::EndWatcher, workers::StartingWorker};
+use super::{Observed, declare_limits_of, ending::EndWatcher, workers::StartingWorker};
 use crate::{
     callbacks::{self, Failure, watched},
     library::{Library, any_actor, remember},
-    recording::{Callback, Record, Types, records},
+    recording::{Callback, Record, Types, is_disabled, records},
 };
 
 /// One call of a callback of an observed actor.
@@ -33,6 +33,10 @@ pub(super) enum PendingStart {
 impl Call {
     /// Begins the record of the actor `A`, with the messages `M` and the state `S`.
     pub fn pre_start<L: Library, A: Observed, M: 'static, S>(cell: &L::Cell) -> Self {
+        if is_disabled() {
+            return Self::of(None, Callback::PreStart);
+        }
+        declare_limits_of::<A>();
         let types = Types { ends_with_child: !A::SUPERVISES, ..Types::of_attribute::<A, M, S>() };
         Self::starting::<L>(cell, types)
     }

@@ -1,6 +1,6 @@
 //! The stats hook of a factory, for any version of ractor.
 
-use crate::recording::{JobEvent, UNNAMED, count_job};
+use crate::recording::{JobEvent, UNNAMED, count_job, is_disabled};
 
 /// Counts the jobs of a factory. The text is the place of `factory_stats!` in the source, which serves as the
 /// name of a factory that has no name.
@@ -10,6 +10,9 @@ pub struct FactoryStats(pub &'static str);
 impl FactoryStats {
     /// Records an event that the hook of the factory with this name reports.
     pub fn count(self, factory: &str, event: JobEvent) {
+        if is_disabled() {
+            return;
+        }
         let name = if factory == UNNAMED { self.0 } else { factory };
         count_job(name, event);
     }

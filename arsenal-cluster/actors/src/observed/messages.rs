@@ -1,6 +1,6 @@
 //! Records the messages that the handler of an observed actor gets. This code runs for each message.
 
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 
 use futures_util::FutureExt as _;
 
@@ -8,13 +8,15 @@ use super::variants::discriminant_of;
 use crate::{
     callbacks::{Failure, Given, handled, unrecorded},
     library::Library,
-    recording::{Arrival, Record, Types, records},
+    recording::{Arrival, Record, Types, is_disabled, records},
     trace::Carried,
 };
 
-/// A record that stands in for the record of an actor that has none. Nothing is written to it.
-static NO_RECORD: LazyLock<Arc<Record>> =
-    LazyLock::new(|| Arc::new(Record::new(u64::MAX, Types::of_attribute::<(), (), ()>())));
+thread_local! {
+    /// A record that stands in for the record of an actor that has none. Nothing is written to it. If observing is off, each
+    /// message takes it, so threads must not share its reference count.
+    static NO_RECORD: Arc<Record> = Arc::new(Record::new(u64::MAX, Types::of_attribute::<(), (), ()>()));
+}
 
 /// A message that an actor is about to handle.
 #[derive(Debug)]
@@ -39,8 +41,7 @@ impl Receipt {
     ) -> Self {
         // This closure has another type for each handler, so each copy of `look` has one caller, and is inlined.
         let clone = |record: &Arc<Record>| Arc::clone(record);
-        // `look` may remember that there was no record, from a message that was sent before the actor started.
-        let find = |local| records::look(local, clone).or_else(|| records::get(local));
+        let find = |local| records::look(local, clone).or_else(|| look_again(local));
         Self::with(L::local(cell).and_then(find), Arrival::of_last_unboxed::<M>(), message, name)
     }
 
@@ -53,7 +54,7 @@ impl Receipt {
         name: impl FnOnce(&M) -> Option<String>,
     ) -> Self {
         let Some(record) = record else {
-            return Self { record: Arc::clone(&NO_RECORD), arrival: None };
+            return Self { record: NO_RECORD.with(Arc::clone), arrival: None };
         };
         if record.is_occupied() {
             return Self { record, arrival: None };
@@ -95,6 +96,13 @@ impl Receipt {
     pub fn key_of_job<K>(key: Option<K>) -> Result<K, Failure> {
         key.ok_or_else(|| "the job was dropped by an operation of Arsenal".into())
     }
+}
+
+/// Looks for a record without the cache, which may remember that there was none from a message that was sent before the
+/// actor started.
+#[cold]
+fn look_again(local: u64) -> Option<Arc<Record>> {
+    if is_disabled() { None } else { records::get(local) }
 }
 
 impl<F> Given for Body<F> {

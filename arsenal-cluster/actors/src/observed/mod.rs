@@ -25,6 +25,7 @@ pub use self::{
 pub use crate::{
     callbacks::Failure,
     library::{GroupPlace, Library, ProcessStatus, Signal, first_number},
+    limits::{ActorLimits, TimeLimit},
     ractor_library,
     recording::{Callback, JobEvent},
 };
@@ -41,6 +42,16 @@ pub use crate::{
 pub trait Observed {
     /// True if the actor handles the end of a child itself.
     const SUPERVISES: bool;
+
+    /// Returns the limits that the keys of the attribute declare, if it has such keys.
+    const LIMITS: Option<fn() -> ActorLimits> = None;
+}
+
+/// Gives a type the limits of its attribute.
+fn declare_limits_of<A: Observed>() {
+    if let Some(limits) = A::LIMITS {
+        crate::recording::TypeRecord::named(std::any::type_name::<A>()).declare_once(limits);
+    }
 }
 
 /// Compiles only for a type with the attribute.

@@ -21,14 +21,14 @@ use arsenal_core::locks::IgnorePoison as _;
 use dashmap::DashMap;
 use futures_util::future::BoxFuture;
 
-use super::{Call, Observed, Receipt, calls::PendingStart, ending::EndWatcher};
+use super::{Call, Observed, Receipt, calls::PendingStart, declare_limits_of, ending::EndWatcher};
 use crate::{
     callbacks,
     library::{
         ActorHandle, ActorKey, AnyActor, IDS_PER_VERSION, Library, ListingGuard, ProcessStatus,
         Signal, any_actor,
     },
-    recording::{Arrival, Callback, Record, Types, panics, records},
+    recording::{Arrival, Callback, Record, Types, is_disabled, panics, records},
 };
 
 /// The number of the next stand-in. The numbers are in the range of a 999th version of ractor, which no program
@@ -72,6 +72,7 @@ impl<L: Library> Worker<'_, L> {
     /// Begins the `pre_start` of the worker `W`, with the jobs `M` and the state `S`. `message_type` is the type of
     /// the messages of the worker's actor.
     pub fn pre_start<W: Observed, M: 'static, S>(self, message_type: TypeId) -> Call {
+        declare_limits_of::<W>();
         // The factory gets the jobs, so a description of their type says nothing about this mailbox.
         let types = Types {
             message_spec: None,
@@ -110,8 +111,11 @@ impl<L: Library> Worker<'_, L> {
         Receipt::with(self.record(), Arrival::UNKNOWN, job, name)
     }
 
-    /// Returns the slot of the worker; `None` if the factory runs on another node.
+    /// Returns the slot of the worker; `None` if the factory runs on another node, or if observing is off.
     fn slot(&self) -> Option<WorkerSlot> {
+        if is_disabled() {
+            return None;
+        }
         Some(WorkerSlot { factory: L::local(self.factory)?, number: self.number })
     }
 

@@ -6,7 +6,7 @@ use crate::process::{
     FailureQuery, NodeRanking, Pattern, ProcessFailure, ProcessTable, merge_rankings,
 };
 
-/// Lists recent process failures on all nodes, newest first.
+/// Lists all recent process failures, newest first.
 ///
 /// Each row has the error message, and the source location of a panic. A node keeps the last 1,000
 /// failures of instrumented processes since its start. A process that is restarted repeatedly

@@ -4,7 +4,7 @@ use arsenal_core::{prelude::*, process::ProcessName};
 
 use crate::process::{NamedProcess, ProcessTable};
 
-/// Finds the processes with a given name on all nodes.
+/// Finds all processes with a given name.
 ///
 /// Searches the names that Arsenal gave and the names in ractor. A name is unique on its node, so
 /// the result has several processes only if several nodes use the name. Operations that take the id

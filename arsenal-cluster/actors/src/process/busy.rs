@@ -1,12 +1,20 @@
-//! The share of time for which the processes of a node keep its threads busy, from one measurement
-//! to the next.
+//! The regular measurement of the processes of a node: their numbers, their backlogs, and the share of time for which they
+//! keep its threads busy.
 
-use std::{collections::BTreeMap, sync::MutexGuard, time::Duration};
+use std::{
+    collections::BTreeMap,
+    sync::{MutexGuard, atomic::Ordering},
+    time::Duration,
+};
 
 use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _, process::ProcessCounts};
+use litemap::LiteMap;
 
-use super::{HealthTotals, ProcessTable};
-use crate::recording::{Record, clock, records, short_type};
+use super::{
+    HealthStatus, HealthTotals, ProcessTable, callees::SAMPLED_PER_TYPE, trends::Followed,
+    type_sums::OfType,
+};
+use crate::recording::{Record, clock, records, running_factories, short_type};
 
 /// The last measurement.
 #[derive(Debug, Default)]
@@ -16,14 +24,8 @@ pub(super) struct Busy {
     /// The share of all instrumented processes; `None` before the second measurement.
     share: Option<f64>,
     by_type: BTreeMap<String, f64>,
-}
-
-/// The sums over all processes of one type.
-#[derive(Default)]
-struct OfType {
-    count: usize,
-    busy: Duration,
-    waiting: u64,
+    /// The sums by the full name of the type.
+    pub(super) sums: BTreeMap<&'static str, OfType>,
 }
 
 impl ProcessTable {
@@ -44,23 +46,64 @@ impl ProcessTable {
         records::each(|record| {
             if record.home == self.home {
                 let sums = types.entry(record.types.actor).or_default();
-                sums.count += 1;
+                let vitals = checkup.vitals(record);
+                let status = vitals.status();
+                sums.add(record, &vitals, now);
                 sums.busy += busy_time(record, now, over);
-                sums.waiting += record.depth().unwrap_or_default();
-                healths.count(Some(checkup.health_of(record)));
+                if status != HealthStatus::Ok && sums.troubled.len() < SAMPLED_PER_TYPE {
+                    sums.troubled.push(record.local);
+                }
+                sums.unhealthy += u64::from(status != HealthStatus::Ok);
+                healths.count(Some(status));
+                record.add_to_type();
             }
         });
+        for (name, sums) in &mut types {
+            sums.follow(self.busy().sums.get(name));
+        }
         let busy = types.iter().map(|(name, sums)| (*name, sums.busy)).collect_inserting();
         let measured = before.is_some().then(|| shares(&busy, over));
         let (share, by_type) = measured.flatten().unzip();
         let waiting = types.iter().filter(|(_, sums)| sums.waiting > 0);
         self.backlogs()
             .note(now, || waiting.map(|(name, sums)| (*name, sums.waiting)).collect_inserting());
-        *self.busy() = Busy { at: Some(now), share, by_type: by_type.unwrap_or_default() };
+        *self.busy() = Busy {
+            at: Some(now),
+            share,
+            by_type: by_type.unwrap_or_default(),
+            sums: types.clone(),
+        };
         self.note_healths(healths);
         self.note_order(locals, now);
         records::give_back();
-        self.counts_of(total, types.into_iter().map(|(name, sums)| (name, sums.count)))
+        let troubled = types.values().flat_map(|sums| &sums.troubled);
+        for record in troubled.filter_map(|local| records::get(*local)) {
+            self.sample_callee(&record, now);
+        }
+        let counts = self.counts_of(total, types.iter().map(|(name, sums)| (*name, sums.count)));
+        self.note_trends(&types, now);
+        counts
+    }
+
+    /// Gives the numbers of a measurement to the trends, and tells the rules which backlogs keep growing.
+    fn note_trends(&self, types: &BTreeMap<&'static str, OfType>, now: u64) {
+        let mut numbers = LiteMap::new_vec();
+        numbers.insert(Followed::Actors(None), self.uninstrumented.load(Ordering::Relaxed) as u64);
+        for (name, sums) in types {
+            numbers.insert(Followed::Actors(Some(name)), sums.count as u64);
+            numbers.insert(Followed::Backlog(name), sums.backlog());
+        }
+        for (name, jobs) in running_factories(self.home, now) {
+            let waiting = self.waiting_jobs(&name, &jobs);
+            numbers.insert(Followed::Jobs(name), waiting);
+        }
+        let mut trends = self.trends();
+        trends.note(now, numbers);
+        let growing =
+            types.keys().copied().filter(|name| trends.keeps_growing(&Followed::Backlog(name)));
+        let growing = growing.collect();
+        drop(trends);
+        self.change_rules(|rules| rules.growing_backlogs = growing);
     }
 
     /// Returns the shares of the last measurement: the total, and that of each type that was busy.
@@ -69,7 +112,7 @@ impl ProcessTable {
         (busy.share, busy.by_type.clone())
     }
 
-    fn busy(&self) -> MutexGuard<'_, Busy> {
+    pub(super) fn busy(&self) -> MutexGuard<'_, Busy> {
         self.busy.lock().ignore_poison()
     }
 }

@@ -2,9 +2,11 @@
 //! operations on them.
 
 mod any_json;
+mod awaited;
 mod backlogs;
 mod blocking;
 mod busy;
+mod callees;
 mod child_specs;
 mod cluster_names;
 mod counts;
@@ -19,6 +21,8 @@ mod health;
 mod linked;
 mod listing;
 mod lookup;
+#[cfg(feature = "operations")]
+mod metrics;
 mod named;
 mod names;
 mod observing;
@@ -38,7 +42,10 @@ mod table;
 mod totals;
 mod traced;
 mod trees;
-mod troubles;
+mod trends;
+pub(crate) mod troubles;
+mod type_sums;
+mod types;
 mod unlinked;
 mod whole_tree;
 
@@ -54,6 +61,7 @@ pub use failures::{FailureQuery, ProcessFailure};
 #[doc(hidden)]
 pub use faults::{ActorFault, ActorLease};
 pub use groups::{GroupQuery, ProcessGroup};
+pub(crate) use health::{HandlerCase, HandlerVerdict, Judged, TypeThreshold};
 pub use health::{Health, HealthStatus, ProcessThresholds, Threshold};
 #[cfg(feature = "ractor")]
 pub use linked::{above, below, cells};
@@ -78,9 +86,11 @@ pub use totals::{HealthTotals, ProcessPage, merge_processes};
 pub use traced::check_subject;
 pub use trees::{Omission, OmittedBy, SupervisedProcess, SupervisionTrees, TreesQuery};
 pub use troubles::{
-    FactoryBacklog, FailedProcesses, PROCESSES_NAMED_MAX, ProcessTrouble, ProcessTroubles,
-    UnhealthyProcess, UnhealthyProcesses, WaitingProcess,
+    FactoryBacklog, FailedProcesses, PROCESSES_NAMED_MAX, ProcessTrouble, UnhealthyProcess,
+    WaitingProcess,
+    released::{ProcessTroubles, UnhealthyProcesses},
 };
+pub use types::{ProcessType, merge_types};
 pub use whole_tree::{Rest, WholeTree};
 
 use crate::library as handle;
@@ -88,3 +98,9 @@ use crate::library as handle;
 pub use crate::library::{
     ActorHandle, ActorKey, ActorSource, AnyActor, GroupPlace, ProcessStatus, Signal,
 };
+
+/// The successors of released types, with which Arsenal works.
+#[doc(hidden)]
+pub mod open {
+    pub use super::troubles::{ProcessTroubles, UnhealthyProcesses};
+}

@@ -2,6 +2,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    sync::Arc,
     time::Duration,
 };
 
@@ -11,7 +12,7 @@ use super::{
     ActorHandle, ActorKey, HandlerTimes, Handling, HealthStatus, Process, ProcessCounters,
     ProcessKind, ProcessTable, Rates,
     handle::lineage,
-    health::{ProcessThresholds, Vitals, health, uncounted},
+    health::{Rules, Uncounted, Vitals, health, uncounted},
 };
 use crate::recording::{Counts, History, Record, clock, records, short_type};
 
@@ -35,7 +36,7 @@ pub(super) struct Checkup {
     bursts: BTreeMap<u64, u32>,
     /// Number of children that failed and were not replaced, by supervisor.
     pub(super) unreplaced: BTreeMap<u64, u32>,
-    pub(super) thresholds: ProcessThresholds,
+    pub(super) rules: Arc<Rules>,
 }
 
 impl Checkup {
@@ -46,22 +47,45 @@ impl Checkup {
 
     /// Returns the numbers that the health of a process is judged by.
     pub(super) fn vitals(&self, record: &Record) -> Vitals {
-        let depth = record.depth();
-        let not_idle = record.not_idle(self.now);
-        let handling_ms = record.handling(self.now).map_or(0, |handling| millis(handling.duration));
-        let waited_ms = record.waited().map(millis);
-        Vitals {
-            mailbox_depth: depth.unwrap_or_default(),
-            oldest_message_ms: record.oldest(self.now).map_or(0, millis),
-            handling_ms,
-            uncounted: uncounted(depth, waited_ms, not_idle.map(millis), handling_ms),
-            age_ms: millis(Duration::from_nanos(self.now.saturating_sub(record.started_at))),
-            restarts: record.restarts(),
-            burst_below: self.bursts.get(&record.local).copied().unwrap_or_default(),
-            is_paused: record.paused_until().is_some(),
-            thresholds: self.thresholds,
+        let burst_below = self.bursts.get(&record.local).copied().unwrap_or_default();
+        read_vitals(record, burst_below, &self.rules, self.now)
+    }
+}
+
+/// Reads the numbers of a process, and adds the rules of its type if there is anything to judge.
+fn read_vitals(record: &Record, burst_below: u32, rules: &Rules, now: u64) -> Vitals {
+    let depth = record.depth();
+    let not_idle_ms = record.not_idle(now).map(millis);
+    let handling = record.handling(now);
+    let handling_ms = handling.map_or(0, |handling| millis(handling.duration));
+    let mut vitals = Vitals {
+        mailbox_depth: depth.unwrap_or_default(),
+        oldest_message_ms: record.oldest(now).map_or(0, millis),
+        handling_ms,
+        uncounted: uncounted(depth, record.waited().map(millis), not_idle_ms, handling_ms),
+        age_ms: millis(Duration::from_nanos(now.saturating_sub(record.started_at))),
+        restarts: record.restarts(),
+        burst_below,
+        is_paused: record.paused_until().is_some(),
+        ..Vitals::default()
+    };
+    if vitals.is_at_rest() {
+        return vitals;
+    }
+    let rules = rules.of(record.of_type());
+    vitals.backlog = rules.backlog();
+    vitals.failures_in_a_row = Some(rules.failures_in_a_row());
+    if let Some(handling) = handling {
+        let rule = rules.handler(handling.message);
+        let progress = record.progress(handling, now);
+        vitals.handler = rule.judge(&progress);
+        vitals.needs_stack = rule.needs_stack(&progress);
+        if rule.is_endless() {
+            // These describe the message before the handler, and would stay for ever.
+            vitals.uncounted = Uncounted::default();
         }
     }
+    vitals
 }
 
 impl ProcessTable {
@@ -99,7 +123,8 @@ impl ProcessTable {
             protected: kind == ProcessKind::Internal
                 || record.as_ref().is_some_and(|record| record.is_protected()),
             health: record.as_ref().zip(counts.as_ref()).map(|(record, counts)| {
-                health(counts, history.burst_below(record.local), self.thresholds())
+                let burst_below = history.burst_below(record.local);
+                health(counts, read_vitals(record, burst_below, &self.rules(), clock::nanos()))
             }),
             counts,
             rank: None,
@@ -131,7 +156,7 @@ impl ProcessTable {
 
     /// Returns the history of this node's instrumented processes.
     #[doc(hidden)]
-    pub fn history(&self) -> std::sync::Arc<History> {
+    pub fn history(&self) -> Arc<History> {
         History::of(self.home)
     }
 
@@ -149,7 +174,7 @@ impl ProcessTable {
             now: clock::nanos(),
             bursts: history.bursts(),
             unreplaced: history.unreplaced(),
-            thresholds: self.thresholds(),
+            rules: self.rules(),
         }
     }
 
@@ -250,6 +275,6 @@ pub fn millis(duration: Duration) -> u64 {
 }
 
 #[expect(clippy::cast_precision_loss, reason = "counters are far below 2^52")]
-fn as_f64(number: u64) -> f64 {
+pub(super) fn as_f64(number: u64) -> f64 {
     number as f64
 }

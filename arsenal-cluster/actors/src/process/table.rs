@@ -16,12 +16,15 @@ use super::{
     ActorSource, AnyActor, HealthTotals, Names, ProcessId, ProcessThresholds, SimulatedActors,
     backlogs::Backlogs,
     busy::Busy,
+    callees::CalleeSamples,
     cluster_names::{ClusterNames, FurtherNames},
     handle::{AllLibraries, descendants},
+    health::Rules,
     listing::{Kept, StartOrder},
     started::Started,
     totals::NOT_COUNTED,
     trees::Forests,
+    trends::Trends,
 };
 use crate::recording::{NodeScope, records};
 
@@ -55,7 +58,9 @@ pub struct ProcessTable {
     pub(super) uninstrumented: AtomicUsize,
     /// The health of the instrumented processes at the last count.
     pub(super) healths: Mutex<Option<HealthTotals>>,
-    thresholds: RwLock<ProcessThresholds>,
+    rules: RwLock<Arc<Rules>>,
+    pub(super) trends: Mutex<Trends>,
+    pub(super) callees: Arc<CalleeSamples>,
     pub(super) start_order: Mutex<StartOrder>,
     /// Cached lists of many processes.
     pub(super) kept: Kept,
@@ -102,7 +107,9 @@ impl ProcessTable {
             backlogs: Mutex::default(),
             uninstrumented: AtomicUsize::new(NOT_COUNTED),
             healths: Mutex::default(),
-            thresholds: RwLock::default(),
+            rules: RwLock::default(),
+            trends: Mutex::default(),
+            callees: Arc::default(),
             start_order: Mutex::default(),
             kept: Kept::default(),
             forests: Forests::default(),
@@ -191,12 +198,21 @@ impl ProcessTable {
 
     /// Returns the values from which on numbers of processes count as problems.
     pub fn thresholds(&self) -> ProcessThresholds {
-        *self.thresholds.read().ignore_poison()
+        self.rules().general
     }
 
     /// Sets the values from which on numbers of processes count as problems.
     pub fn set_thresholds(&self, thresholds: ProcessThresholds) {
-        *self.thresholds.write().ignore_poison() = thresholds;
+        self.change_rules(|rules| rules.general = thresholds);
+    }
+
+    /// Returns the rules by which processes are judged at this moment.
+    pub(super) fn rules(&self) -> Arc<Rules> {
+        Arc::clone(&self.rules.read().ignore_poison())
+    }
+
+    pub(crate) fn change_rules(&self, change: impl FnOnce(&mut Rules)) {
+        change(Arc::make_mut(&mut self.rules.write().ignore_poison()));
     }
 
     /// Returns the id of one of this node's actors.

@@ -36,7 +36,7 @@ pub struct HealthTotals {
     pub unknown: usize,
 }
 
-/// One page of the processes of the cluster, with totals over all pages.
+/// One page of processes, with totals over all pages.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessPage {
     /// The page.

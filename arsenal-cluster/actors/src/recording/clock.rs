@@ -2,23 +2,21 @@
 //!
 //! Each message is stamped with a *tick*, a tenth of a second. The tick comes from a counter that a
 //! dedicated thread advances, because reading a real clock twice would cost a tenth of what ractor
-//! needs for a message. Simulated nodes read their virtual time instead.
+//! needs for a message. The thread rests once a tick has passed that nobody read, so an idle program is
+//! not woken for it. Simulated nodes read their virtual time instead.
 //!
 //! Of the handlers, one in 64 and one per tick are measured; the others are assumed to take as long.
 
 use std::{
     cell::Cell,
-    sync::{
-        OnceLock,
-        atomic::{AtomicBool, AtomicU32, Ordering},
-    },
+    sync::OnceLock,
     thread::{self, Thread},
     time::Duration,
 };
 
 use tokio::time::Instant;
 
-use super::{node_scope::NodeScope, records};
+use super::{coarse_clock::CoarseClock, node_scope::NodeScope};
 
 /// Length of a tick.
 const TICK_NANOS: u64 = 100_000_000;
@@ -29,11 +27,11 @@ const PHASE_STEP: u64 = 61_803_399;
 /// Time between the start of the clock and its first reading.
 const EARLIER: Duration = Duration::from_secs(60);
 
-/// Ticks of real time since the start of the clock.
-static TICKS: AtomicU32 = AtomicU32::new(0);
+/// The coarse clock of real time.
+static COARSE: CoarseClock = CoarseClock::new();
 
-/// Set while the tick thread is parked because there are no records.
-static IS_PARKED: AtomicBool = AtomicBool::new(false);
+/// The thread that advances [`COARSE`], once there has been a record.
+static TICKING: OnceLock<Option<Thread>> = OnceLock::new();
 
 thread_local! {
     /// The start of the clock of the simulated node that has its turn.
@@ -66,7 +64,29 @@ pub(crate) fn instant_of(nanos: u64) -> Instant {
 /// Returns the current tick. If time is real, the result may be one tick behind.
 #[inline]
 pub(crate) fn tick() -> u32 {
-    if NodeScope::current().is_simulated() { exact_tick() } else { TICKS.load(Ordering::Relaxed) }
+    if NodeScope::current().is_simulated() {
+        return exact_tick();
+    }
+    COARSE.current().unwrap_or_else(first_reading)
+}
+
+/// Returns the same as [`tick`] to a reader of records, for whom the thread need not run.
+pub(crate) fn tick_without_waking() -> u32 {
+    if NodeScope::current().is_simulated() {
+        return exact_tick();
+    }
+    COARSE.shown().unwrap_or_else(|| noticed_tick(real_nanos()))
+}
+
+#[cold]
+fn first_reading() -> u32 {
+    let reading = COARSE.read(noticed_tick(real_nanos()));
+    if reading.ends_rest
+        && let Some(thread) = TICKING.wait()
+    {
+        thread.unpark();
+    }
+    reading.tick
 }
 
 /// Returns the beginning of a tick in nanoseconds.
@@ -74,49 +94,47 @@ pub(crate) fn nanos_of(tick: u32) -> u64 {
     u64::from(tick).saturating_mul(TICK_NANOS)
 }
 
-/// Advances ticks as long as there are records. Must be called whenever a record was created.
-pub(crate) fn keep_ticking() {
-    static TICKING: OnceLock<Option<Thread>> = OnceLock::new();
-    // Its time must not become that of the real node.
+/// Starts the coarse clock, unless it runs. Must be called whenever a record was created.
+pub(crate) fn start_ticking() {
+    // A simulated node has no use for real time.
     if OWN_EPOCH.get().is_some() {
         return;
     }
-    let ticking = TICKING.get_or_init(|| {
-        TICKS.store(exact_tick(), Ordering::Relaxed);
+    TICKING.get_or_init(|| {
+        COARSE.advance(noticed_tick(real_nanos()));
         let spawned = thread::Builder::new().name(String::from("arsenal-ticks")).spawn(advance);
         if let Err(error) = &spawned {
             tracing::error!(%error, "failed to spawn the tick thread; message ages are not available");
         }
         spawned.ok().map(|handle| handle.thread().clone())
     });
-    if IS_PARKED.swap(false, Ordering::SeqCst) {
-        // The first messages must not be stamped with the time at which the thread was parked.
-        TICKS.store(exact_tick(), Ordering::Relaxed);
-        if let Some(thread) = ticking {
-            thread.unpark();
-        }
-    }
 }
 
 #[expect(clippy::infinite_loop, reason = "it lasts as long as the process")]
 fn advance() {
-    let mut phase = 0;
     loop {
-        TICKS.store(exact_tick(), Ordering::Relaxed);
-        if records::is_empty() {
-            IS_PARKED.store(true, Ordering::SeqCst);
-            // Checked again: a record that was created in between did not wake this thread.
-            if records::is_empty() {
-                thread::park();
-            }
-            IS_PARKED.store(false, Ordering::SeqCst);
-        } else {
-            // Ticks are samples of what actors do, so they must not keep step with a timer of the program.
-            phase = (phase + PHASE_STEP) % TICK_NANOS;
-            let next = nanos_of(exact_tick().saturating_add(1)) + phase;
-            thread::park_timeout(Duration::from_nanos(next.saturating_sub(nanos())));
+        let Some(shown) = COARSE.shown() else {
+            thread::park();
+            continue;
+        };
+        let now = real_nanos();
+        match noticed_at(shown.saturating_add(1)).checked_sub(now) {
+            None | Some(0) => COARSE.advance(noticed_tick(now)),
+            Some(remaining) => thread::park_timeout(Duration::from_nanos(remaining)),
         }
     }
+}
+
+/// Returns the moment from which the coarse clock shows a tick. Ticks are samples of what actors do, so they
+/// must not keep step with a timer of the program.
+fn noticed_at(tick: u32) -> u64 {
+    nanos_of(tick) + u64::from(tick) * PHASE_STEP % TICK_NANOS
+}
+
+/// Returns the tick that the coarse clock shows at a moment.
+fn noticed_tick(nanos: u64) -> u32 {
+    let tick = tick_of(nanos);
+    if nanos >= noticed_at(tick) { tick } else { tick.saturating_sub(1) }
 }
 
 fn exact_tick() -> u32 {
@@ -128,17 +146,39 @@ pub(crate) fn tick_of(nanos: u64) -> u32 {
     u32::try_from(nanos / TICK_NANOS).unwrap_or(u32::MAX)
 }
 
+/// Returns the nanoseconds since the clock of this process started, whatever the runtime's clock says.
+#[expect(clippy::disallowed_methods, reason = "all runtimes of the process share it")]
+fn real_nanos() -> u64 {
+    let since = std::time::Instant::now().saturating_duration_since(process_epoch().into_std());
+    u64::try_from(since.as_nanos()).unwrap_or(u64::MAX)
+}
+
+fn epoch() -> Instant {
+    OWN_EPOCH.get().unwrap_or_else(process_epoch)
+}
+
 /// Returns the start of the clock. It is in real time, even if the first caller is in a runtime
 /// whose clock is ahead. It lies [`EARLIER`] in the past, because the clock of a paused runtime may
 /// have started before the first call.
 #[expect(clippy::disallowed_methods, reason = "all runtimes of the process share it")]
-fn epoch() -> Instant {
+fn process_epoch() -> Instant {
     static EPOCH: OnceLock<Instant> = OnceLock::new();
-    if let Some(own) = OWN_EPOCH.get() {
-        return own;
-    }
     *EPOCH.get_or_init(|| {
         let now = std::time::Instant::now();
         Instant::from_std(now.checked_sub(EARLIER).unwrap_or(now))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tick_is_shown_from_a_moment_within_it() {
+        for tick in (1..2_000).chain([u32::MAX - 1]) {
+            let moment = noticed_at(tick);
+            assert_eq!(tick_of(moment), tick);
+            assert_eq!([moment - 1, moment].map(noticed_tick), [tick - 1, tick]);
+        }
+    }
 }

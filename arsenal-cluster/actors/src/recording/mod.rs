@@ -3,8 +3,8 @@
 //!
 //! The wrappers around the callbacks of actors write the records. Traces and the table of processes read them.
 
-mod all_handlers;
 pub mod clock;
+mod coarse_clock;
 mod control;
 mod drains;
 mod histogram;
@@ -21,14 +21,16 @@ pub mod records;
 mod screen;
 mod send_times;
 pub(crate) mod stamps;
+mod switch;
 mod tasks;
 mod type_names;
+mod type_record;
+mod usual_times;
 pub(crate) mod waiting;
 
 #[cfg(feature = "ractor")]
 pub use self::screen::Screen;
 pub use self::{
-    all_handlers::handler_durations,
     control::Disturbance,
     history::{End, Ended, FailedLately, FailureOrRestart, History},
     jobs::{FactoryCounters, JobEvent, factory_counters},
@@ -36,15 +38,19 @@ pub use self::{
     node_scope::{InNodeScope, NodeScope},
     panics::shortened,
     quota::ActorQuota,
-    record::{Arrival, Callback, Counts, Flag, Handling, Record, Types},
+    record::{Arrival, Awaited, Callback, Counts, Flag, Handling, Record, Types},
+    switch::{DISABLED_VARIABLE, is_disabled},
     tasks::{TasksNoted, current_actor},
     type_names::short_type,
+    type_record::{declare_limits, handler_durations},
     waiting::Calling,
 };
 pub(crate) use self::{
     control::Held,
     drains::{drain_factory, loses_jobs},
     jobs::{Jobs, UNNAMED, count_job, running_factories},
+    record::Progress,
+    type_record::TypeRecord,
     waiting::WaitsFor,
 };
 #[cfg(feature = "ractor")]

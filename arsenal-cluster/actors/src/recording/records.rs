@@ -61,7 +61,7 @@ pub(crate) fn begin(local: u64, types: Types) -> Arc<Record> {
         Arc::new(record)
     };
     let record = Arc::clone(&*RECORDS.entry(local).or_insert_with(made));
-    clock::keep_ticking();
+    clock::start_ticking();
     record
 }
 
@@ -103,10 +103,6 @@ pub(crate) fn each(mut look: impl FnMut(&Arc<Record>)) {
     for record in RECORDS.iter() {
         look(&record);
     }
-}
-
-pub(crate) fn is_empty() -> bool {
-    RECORDS.is_empty()
 }
 
 /// Calls `look` with the record of an actor that is sent a message, or handles one. Returns `None` if the actor has

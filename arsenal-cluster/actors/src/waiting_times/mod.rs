@@ -15,7 +15,7 @@ use std::any::type_name;
 use tracing::{Dispatch, Subscriber, dispatcher, subscriber::NoSubscriber};
 
 use self::stamping::Stamping;
-use crate::recording::stamps::SETUP;
+use crate::recording::{is_disabled, stamps::SETUP};
 
 /// Parts of the type names of layers that look up the id of a span without going through the outermost
 /// subscriber. Such a layer would not find a ticket. A boxed layer or subscriber may contain such a layer.
@@ -41,6 +41,9 @@ const INCOMPATIBLE_TYPES: [&str; 4] = [
 ///
 /// It needs ractor's default feature `message_span_propogation`.
 pub fn with_waiting_times<S: Subscriber + Send + Sync>(subscriber: S) -> Dispatch {
+    if is_disabled() {
+        return Dispatch::new(subscriber);
+    }
     if INCOMPATIBLE_TYPES.iter().any(|name| type_name::<S>().contains(name)) {
         SETUP.get_or_init(|| {
             Err("Waiting times are off: they would disturb a layer of tracing-opentelemetry or tracing-error, which \
@@ -54,6 +57,9 @@ pub fn with_waiting_times<S: Subscriber + Send + Sync>(subscriber: S) -> Dispatc
 
 /// Does what [`with_waiting_times`] does, in a program that has no subscriber. Nothing is logged.
 pub fn waiting_times() {
+    if is_disabled() {
+        return;
+    }
     let installed =
         dispatcher::set_global_default(Dispatch::new(Stamping::new(NoSubscriber::new())));
     SETUP.get_or_init(|| {

@@ -22,7 +22,7 @@ impl Client {
         )
     }
 
-    /// Lists the alerts of the cluster: findings that have lasted.
+    /// Lists the alerts: findings that have lasted.
     ///
     /// There is one alert for each finding, whichever node raised it. The thresholds
     /// `alert_after_s` and `alert_ends_after_s` say how long a finding has to last, and to be gone.
@@ -35,8 +35,8 @@ impl Client {
 
     /// Sends a test notification to each receiver of alerts.
     ///
-    /// The receivers are those of `--alert-webhook` and `--alertmanager` on the node that answers.
-    /// Alertmanager gets an empty list, which it accepts and shows nowhere.
+    /// The receivers are those of the settings `alert-webhook` and `alertmanager` on the node that
+    /// answers. Alertmanager gets an empty list, which it accepts and shows nowhere.
     ///
     /// `POST /api/v1/health/alerts/test`
     #[inline]
@@ -119,7 +119,7 @@ pub struct Alert {
     /// The last change that others were notified of.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub notified_at_ms: Option<i64>,
-    /// The node that watches the cluster and raised it.
+    /// The node that raised it.
     pub raised_by: String,
     /// The silence because of which nobody is notified.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -128,7 +128,7 @@ pub struct Alert {
     pub since: String,
 }
 
-/// The alerts of the cluster.
+/// The current and the earlier alerts.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Alerts {
     /// Alerts that have ended, the last one first.

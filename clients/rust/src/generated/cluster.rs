@@ -64,7 +64,7 @@ impl Client {
         Call::events(self, Request::get("/api/v1/cluster/events").query_of(query))
     }
 
-    /// Lists the problems of the cluster, with their duration and suggested actions.
+    /// Lists the current problems, with their duration and suggested actions.
     ///
     /// The most severe problem comes first. Each finding has a code, numbers, and operations with
     /// their arguments filled in that show details or help. Processes of one type with the same
@@ -78,7 +78,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/findings").query_of(query))
     }
 
-    /// Shows the health of the cluster and of each node.
+    /// Shows the health as a whole, and of each node.
     ///
     /// It is derived from the findings: `critical` if the whole does not work, `degraded` if a part
     /// does not, `warning` if somebody should look, and `unknown` if a node does not answer.
@@ -593,7 +593,7 @@ texts! {
     LinkHealed = "link_healed", }
 }
 
-/// The problems of the cluster, and the scope of the check.
+/// The current problems, and the scope of the check.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Findings {
     /// Time of the check (RFC 3339).

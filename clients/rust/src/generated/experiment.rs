@@ -52,7 +52,7 @@ impl Client {
         )
     }
 
-    /// Imports a run of `experiment search` or of another cluster, under a new id.
+    /// Imports a run of `experiment search` or from elsewhere, under a new id.
     ///
     /// The body is a replay: the file `NAME.replay.json` of a search, or the answer of
     /// `experiment.replay`.
@@ -112,13 +112,13 @@ impl Client {
         )
     }
 
-    /// Runs a chaos experiment on the real nodes, and returns its report.
+    /// Runs a chaos experiment with real faults, and returns its report.
     ///
-    /// The nodes need `--allow-faults`. Setup, load and cleanup change real data, as the caller;
-    /// the dry run shows them with the targets and the blast radius. No fault begins unless all
-    /// checks hold. The run ends early if an `always` check fails, if something breaks outside of
-    /// its targets, or on `experiment.stop`. If this node is lost, all faults end within ten
-    /// seconds.
+    /// Faults must be allowed, with `--allow-faults` or `ARSENAL_ALLOW_FAULTS`. Setup, load and
+    /// cleanup change real data, as the caller; the dry run shows them with the targets and the
+    /// blast radius. No fault begins unless all checks hold. The run ends early if an `always`
+    /// check fails, if something breaks outside of its targets, or on `experiment.stop`. If this
+    /// node is lost, all faults end within ten seconds.
     ///
     /// `POST /api/v1/cluster/experiments`
     #[inline]

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Client {
-    /// Shows how measurements have changed, on one node or on all.
+    /// Shows how measurements have changed.
     ///
     /// Samples of the last 15 minutes are kept for each second, those of the last six hours in
     /// steps of ten seconds, and those of the last seven days in steps of a minute. A node that
@@ -33,7 +33,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/health/metrics").query_of(query))
     }
 
-    /// Lists the first ten actors of the cluster, now or at a moment of the last 15 minutes.
+    /// Lists the first ten actors, now or at a moment of the last 15 minutes.
     ///
     /// `process.list` has more orders and filters, for the actors of now.
     ///

@@ -5,6 +5,19 @@
 
 use crate::prelude::*;
 
+impl Client {
+    /// Counts the observed actors of each type: those that run, that are unhealthy, and that have
+    /// failed.
+    ///
+    /// The numbers are a few seconds old, or up to a minute with very many actors.
+    ///
+    /// `GET /api/v1/cluster/process-types`
+    #[inline]
+    pub fn process_types(&self) -> Call<Gathered<Vec<ProcessType>>> {
+        Call::json(self, Request::get("/api/v1/cluster/process-types"))
+    }
+}
+
 /// Somebody takes care of an alert.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -44,7 +57,7 @@ pub struct Alert {
     /// The last change that others were notified of.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub notified_at_ms: Option<i64>,
-    /// The node that watches the cluster and raised it.
+    /// The node that raised it.
     pub raised_by: String,
     /// The silence because of which nobody is notified.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -53,7 +66,7 @@ pub struct Alert {
     pub since: String,
 }
 
-/// The alerts of the cluster.
+/// The current and the earlier alerts.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Alerts {
@@ -771,6 +784,8 @@ pub enum FindingCode {
     SandboxOrphaned,
     /// A child of the cluster runs on the wrong node.
     ChildMisplaced,
+    /// The number of actors of a type, of tasks or of open files only rises, or the memory does.
+    Growth,
     /// A node differs from the others.
     NodeDiffers,
     /// A measurement suddenly differs from its past.
@@ -804,9 +819,10 @@ texts! {
     OperationFailing = "operation_failing", OperationSlow = "operation_slow",
     RestartsShort = "restarts_short", ProcessUnwell = "process_unwell", SandboxLost =
     "sandbox_lost", SandboxStopped = "sandbox_stopped", SandboxOrphaned =
-    "sandbox_orphaned", ChildMisplaced = "child_misplaced", NodeDiffers = "node_differs",
-    Anomaly = "anomaly", VoterMissing = "voter_missing", VersionSkew = "version_skew",
-    Failures = "failures", Custom = "custom", RemedyExhausted = "remedy_exhausted", }
+    "sandbox_orphaned", ChildMisplaced = "child_misplaced", Growth = "growth",
+    NodeDiffers = "node_differs", Anomaly = "anomaly", VoterMissing = "voter_missing",
+    VersionSkew = "version_skew", Failures = "failures", Custom = "custom",
+    RemedyExhausted = "remedy_exhausted", }
 }
 
 /// The severity of a finding.
@@ -825,7 +841,7 @@ texts! {
     FindingLevel { Critical = "critical", Warning = "warning", }
 }
 
-/// The problems of the cluster, and the scope of the check.
+/// The current problems, and the scope of the check.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Findings {
@@ -1224,6 +1240,23 @@ pub struct OperationRuns {
     pub unanswered: Vec<String>,
 }
 
+/// The actors of one type.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ProcessType {
+    /// The time for which the handlers have lately kept threads busy; 1 is one thread all the time.
+    pub busy_share: f64,
+    /// Number of actors that have failed since the start.
+    pub failed: u64,
+    /// Number of actors that run.
+    pub running: u64,
+    /// The Rust type of the actors, without its modules.
+    #[serde(rename = "type")]
+    pub type_: String,
+    /// Number of running actors whose health is not `ok`.
+    pub unhealthy: u64,
+}
+
 /// The quorum verdict and the voters that it is based on. Problems of a cluster contain it as
 /// `cluster`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -1453,7 +1486,8 @@ pub enum RemedyOutcome {
     Helped,
     /// The finding has stayed, or has come back.
     NotHelped,
-    /// The finding could not be checked, so the effect of the call is unknown.
+    /// The finding could not be checked, or might have ended by itself, so the effect of the call
+    /// is unknown.
     Unproven,
     /// The operation has answered with an error.
     Failed,
@@ -1671,6 +1705,8 @@ pub enum Series {
     HandlerP99Ms,
     /// Free space on the disk of the data directory.
     DiskFreeBytes,
+    /// Tasks of the runtime, including one for each actor.
+    RuntimeTasks,
     /// A value that this version of the client does not know.
     Other(String),
 }
@@ -1687,7 +1723,7 @@ texts! {
     "operations_per_s", OperationErrorsPerS = "operation_errors_per_s", FramesPerS =
     "frames_per_s", RoundTripMs = "round_trip_ms", GossipNodes = "gossip_nodes",
     OperationP99Ms = "operation_p99_ms", HandlerP99Ms = "handler_p99_ms", DiskFreeBytes =
-    "disk_free_bytes", }
+    "disk_free_bytes", RuntimeTasks = "runtime_tasks", }
 }
 
 /// A series of all nodes over a time range.
@@ -1777,6 +1813,14 @@ pub enum ThresholdName {
     /// Time after the end of a finding until its alert ends, in seconds: for warnings, and for
     /// critical ones.
     AlertEndsAfterS,
+    /// Number of actors of a type, while that number only rises.
+    GrowingActors,
+    /// Number of tasks of the runtime that are no actors, while that number only rises.
+    GrowingTasks,
+    /// Number of open files and connections, while that number only rises.
+    GrowingFiles,
+    /// Resident memory of the process while it only rises, in MB.
+    GrowingMemoryMb,
     /// A value that this version of the client does not know.
     Other(String),
 }
@@ -1788,7 +1832,9 @@ texts! {
     "open_files_percent", DiskPercent = "disk_percent", OperationErrorsPercent =
     "operation_errors_percent", OperationSlowPercent = "operation_slow_percent",
     ClockSkewMs = "clock_skew_ms", AlertAfterS = "alert_after_s", AlertEndsAfterS =
-    "alert_ends_after_s", }
+    "alert_ends_after_s", GrowingActors = "growing_actors", GrowingTasks =
+    "growing_tasks", GrowingFiles = "growing_files", GrowingMemoryMb =
+    "growing_memory_mb", }
 }
 
 /// A threshold, as operations show it.
@@ -1807,6 +1853,10 @@ pub struct ThresholdRow {
     pub is_changed: bool,
     /// The name.
     pub name: ThresholdName,
+    /// The type of the actors to which the values apply; absent if they apply to all others.
+    #[serde(rename = "type")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub type_: Option<String>,
     /// The value from which on it is a warning.
     pub warning: u64,
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Client {
-    /// Lists recent process failures on all nodes, newest first.
+    /// Lists all recent process failures, newest first.
     ///
     /// Each row has the error message, and the source location of a panic. A node keeps the last
     /// 1,000 failures of instrumented processes since its start. A process that is restarted
@@ -19,7 +19,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/failures").query_of(query))
     }
 
-    /// Finds the processes with a given name on all nodes.
+    /// Finds all processes with a given name.
     ///
     /// Searches the names that Arsenal gave and the names in ractor. A name is unique on its node,
     /// so the result has several processes only if several nodes use the name. Operations that take
@@ -35,7 +35,7 @@ impl Client {
         )
     }
 
-    /// Shows all known details of a process on any node.
+    /// Shows all known details of a process.
     ///
     /// For a process that is not instrumented, only ractor's data is known; other fields are
     /// absent.
@@ -208,7 +208,7 @@ impl Client {
         )
     }
 
-    /// Stops a process on any node.
+    /// Stops a process.
     ///
     /// `stop` lets the running handler finish and discards waiting messages. `drain` handles the
     /// waiting messages first. `kill` cancels the handler at its next await point; a handler that
@@ -231,7 +231,7 @@ impl Client {
         )
     }
 
-    /// Traces the messages of a process on any node.
+    /// Traces the messages of a process.
     ///
     /// Records each message that the process receives, its waiting time, the result of its handler,
     /// and the messages that the handler sends. With `follow`, each received message begins a

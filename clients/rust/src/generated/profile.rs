@@ -22,8 +22,7 @@ impl Client {
         )
     }
 
-    /// Records where the CPU time, the waits or the allocations of nodes go, and returns the top
-    /// functions.
+    /// Records where the CPU time, the waits or the allocations go, and returns the top functions.
     ///
     /// Each stack begins with its node, the type of its actor and the message. A node that cannot
     /// take the profile, or ends meanwhile, is listed under `failures`. The node that receives the
@@ -87,7 +86,7 @@ impl Client {
         )
     }
 
-    /// Lists the profiles that the nodes keep, the newest first.
+    /// Lists the profiles that are kept, the newest first.
     ///
     /// `GET /api/v1/cluster/profiles`
     #[inline]
@@ -134,8 +133,8 @@ pub struct ProfileCompareQuery {
 /// The body of [`Client::profile_create`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ProfileCreateBody {
-    /// For `cpu`: returns the time around this moment (RFC 3339) of the last 15 minutes. The nodes
-    /// need `--always-profile`.
+    /// For `cpu`: returns the time around this moment (RFC 3339) of the last 15 minutes. That needs
+    /// `--always-profile` or `ARSENAL_ALWAYS_PROFILE`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,
     /// The time to record, in ms; at most one minute.

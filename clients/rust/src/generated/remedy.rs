@@ -5,7 +5,7 @@ use super::*;
 impl Client {
     /// Approves a proposal, and makes the proposed call.
     ///
-    /// The caller needs the right to that call, which may restart a process or change the cluster.
+    /// The caller needs the right to that call, which may restart a process or make another change.
     /// The finding is read again first: if the finding is gone, or its process has been replaced,
     /// the answer is `conflict`. The response is the attempt, with an `error` if the call has
     /// failed. `remedy.attempt` shows later whether the attempt has helped.
@@ -137,7 +137,7 @@ impl Client {
 
     /// Restores the budget of a rule, which ends `remedy_exhausted`.
     ///
-    /// The response lists the targets that were reset. The hourly budget of the whole cluster stays
+    /// The response lists the targets that were reset. The hourly budget of all rules stays
     /// unchanged.
     ///
     /// `POST /api/v1/health/remedies/{name}/reset`
@@ -517,7 +517,8 @@ pub enum RemedyOutcome {
     Helped,
     /// The finding has stayed, or has come back.
     NotHelped,
-    /// The finding could not be checked, so the effect of the call is unknown.
+    /// The finding could not be checked, or might have ended by itself, so the effect of the call
+    /// is unknown.
     Unproven,
     /// The operation has answered with an error.
     Failed,
@@ -665,7 +666,7 @@ pub enum RemedyState {
     CannotHelp,
     /// An attempt runs, or is being proved.
     Busy,
-    /// The hourly budget of the cluster is spent.
+    /// The hourly budget of all rules is spent.
     OverBudget,
     /// The rule has given up on the target.
     Exhausted,

@@ -927,7 +927,7 @@ texts! {
     ProcessKind { Worker = "worker", Supervisor = "supervisor", Internal = "internal", }
 }
 
-/// One page of the processes of the cluster, with totals over all pages.
+/// One page of processes, with totals over all pages.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessPage {
     /// The rows.

@@ -72,7 +72,7 @@ impl Client {
         )
     }
 
-    /// Lists the supervisors on all nodes.
+    /// Lists all supervisors.
     ///
     /// The rows have the same format as in `/api/v1/cluster/processes`. Sort by `children` to see
     /// the largest supervisors, by `children_failed` to see those with the most failures below
@@ -267,7 +267,7 @@ impl Client {
         )
     }
 
-    /// Shows the supervision trees of all nodes, with the paths to failures.
+    /// Shows all supervision trees, with the paths to failures.
     ///
     /// `failing` marks an unhealthy process and all its supervisors, even if the unhealthy process
     /// itself is not shown. `failing=true` shows only those paths, and `health` describes the

@@ -5,7 +5,7 @@ use super::*;
 impl Client {
     /// Lists the values from which on something is a problem.
     ///
-    /// They are the same on all nodes, and outlive restarts.
+    /// The values for single types follow the general ones.
     ///
     /// `GET /api/v1/health/thresholds`
     #[inline]
@@ -13,7 +13,9 @@ impl Client {
         Call::json(self, Request::get("/api/v1/health/thresholds"))
     }
 
-    /// Restores the default values of a threshold, on all nodes.
+    /// Restores the default values of a threshold, in general or for one type.
+    ///
+    /// [`Call::query`] sets `type`.
     ///
     /// `DELETE /api/v1/health/thresholds/{name}`
     #[inline]
@@ -25,9 +27,12 @@ impl Client {
         )
     }
 
-    /// Sets the values from which on something is a problem, on all nodes.
+    /// Sets the values from which on something is a problem, in general or for one type.
     ///
-    /// The voters of the cluster keep them.
+    /// They hold on all nodes, and outlive restarts. A program without a data directory keeps them
+    /// until it ends.
+    ///
+    /// [`Call::query`] sets `type`.
     ///
     /// `PUT /api/v1/health/thresholds/{name}`
     #[inline]

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Client {
-    /// Lists the components of every node, with their state and health.
+    /// Lists all components, with their state and health.
     ///
     /// A node is made of components: gossip, discovery, sandboxes, tracing, and those that the
     /// program adds. A component that fails is restarted; `last_error` says why.
@@ -34,7 +34,7 @@ impl Client {
         )
     }
 
-    /// Shows one component on every node that has it.
+    /// Shows one component, wherever it runs.
     ///
     /// `GET /api/v1/tools/{name}`
     #[inline]

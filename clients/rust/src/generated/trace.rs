@@ -3,7 +3,7 @@
 use super::*;
 
 impl Client {
-    /// Traces the messages of all actors of a type, on all nodes.
+    /// Traces the messages of all actors of a type.
     ///
     /// The messages that their handlers send are recorded, too, but not the messages that result
     /// from those: to trace a whole request, use `process.trace` with `follow`. Only instrumented
@@ -19,7 +19,7 @@ impl Client {
         Call::json(self, Request::new(Method::POST, "/api/v1/traces").json_of(body))
     }
 
-    /// Ends a tracing session on all nodes, before its time is over.
+    /// Ends a tracing session before its time is over.
     ///
     /// Its events stay available for at most ten minutes; see `trace.create`.
     ///
@@ -32,7 +32,7 @@ impl Client {
         )
     }
 
-    /// Streams the events of a tracing session on all nodes, until the session ends everywhere.
+    /// Streams all events of a tracing session, until the session ends.
     ///
     /// The stream begins with the first event, or after the event in `Last-Event-ID`; no event is
     /// lost. A slow client receives events late, but does not block any actor. Events of one node
@@ -63,7 +63,7 @@ impl Client {
         )
     }
 
-    /// Shows a tracing session with its events on all nodes, in order.
+    /// Shows a tracing session with all its events, in order.
     ///
     /// The events of one node are in the order of their numbers. No message is received before it
     /// was sent, even if the clocks of the nodes differ. The session may still be running.
@@ -81,7 +81,7 @@ impl Client {
         )
     }
 
-    /// Lists the tracing sessions of all nodes, newest first.
+    /// Lists all tracing sessions, newest first.
     ///
     /// Lists running sessions, and those that ended less than ten minutes ago. A node runs at most
     /// 8 sessions at a time. It keeps the last 16 ended sessions, and fewer if new sessions need

@@ -7,7 +7,6 @@
 use std::{
     collections::BTreeMap,
     fs,
-    future::pending,
     io::{self, ErrorKind},
     path::{Path, PathBuf},
     sync::{Arc, Mutex, MutexGuard},
@@ -18,7 +17,7 @@ use arsenal_core::{error::OperationError, lean::spawn_blocking, locks::IgnorePoi
 use futures_util::future::BoxFuture;
 use tokio::time::{Instant, sleep};
 
-use super::{Change, Precondition, Settings, StoreFuture};
+use super::{Change, Settings, StoreFuture};
 use crate::files::{self, private_options};
 
 /// The name of the file in the data directory.
@@ -31,12 +30,12 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 const LOCK_RETRY_DELAY: Duration = Duration::from_millis(10);
 
 /// The content of the file: the JSON text of each record, by kind and then by name.
-type Records = BTreeMap<String, BTreeMap<String, String>>;
+pub(super) type Records = BTreeMap<String, BTreeMap<String, String>>;
 
-/// A store of settings in a file. Without a data directory, the store is empty and refuses changes.
-#[derive(Debug, Default)]
+/// A store of settings in a file.
+#[derive(Debug)]
 pub struct FileSettings {
-    file: Option<Arc<SettingsFile>>,
+    file: Arc<SettingsFile>,
 }
 
 /// The file of the settings, with a copy of its records in memory.
@@ -77,8 +76,7 @@ enum WriteOutcome {
 
 impl FileSettings {
     /// Opens the store in a data directory, and reads its file if that exists.
-    pub fn open(data_dir: Option<&Path>) -> io::Result<Self> {
-        let Some(data_dir) = data_dir else { return Ok(Self::default()) };
+    pub fn open(data_dir: &Path) -> io::Result<Self> {
         let file = SettingsFile {
             path: data_dir.join(FILE_NAME),
             cache: Mutex::default(),
@@ -87,20 +85,15 @@ impl FileSettings {
         if let Err(error) = file.poll() {
             return Err(io::Error::other(format!("cannot read {}: {error}", file.path.display())));
         }
-        Ok(Self { file: Some(Arc::new(file)) })
+        Ok(Self { file: Arc::new(file) })
     }
 
-    /// Runs I/O on the file, on a blocking thread. Fails with `conflict` without a data directory.
+    /// Runs I/O on the file, on a blocking thread.
     async fn with_file<T: Send + 'static>(
         &self,
         work: impl FnOnce(&SettingsFile) -> io::Result<T> + Send + 'static,
     ) -> Result<T, OperationError> {
-        let Some(file) = self.file.clone() else {
-            return Err(OperationError::conflict(
-                "the change cannot be stored, because the program has no data directory",
-            )
-            .suggest("start it with a folder in ARSENAL_DATA_DIR"));
-        };
+        let file = Arc::clone(&self.file);
         let task = spawn_blocking(move || {
             work(&file).map_err(|error| format!("{}: {error}", file.path.display()))
         });
@@ -131,20 +124,10 @@ impl SettingsFile {
         }
         // The cache may lack a change of another copy, which this write must not undo.
         let mut records = self.read()?;
-        let records_of_kind = records.entry(change.kind.to_owned()).or_default();
-        let current_value = records_of_kind.get(&change.name).map(String::as_str);
-        let precondition_holds = match &change.before {
-            Precondition::Anything => true,
-            Precondition::Exactly(expected) => expected.as_deref() == current_value,
-        };
-        if !precondition_holds {
+        if !change.apply_to(&mut records) {
             self.publish(records);
             return Ok(WriteOutcome::Rejected);
         }
-        match change.value {
-            Some(value) => records_of_kind.insert(change.name, value),
-            None => records_of_kind.remove(&change.name),
-        };
         files::replace(&self.path, &serde_json::to_string_pretty(&records)?)?;
         self.publish(records);
         Ok(WriteOutcome::Written)
@@ -181,14 +164,13 @@ impl FileStamp {
 
 impl Settings for FileSettings {
     fn all(&self, kind: &str) -> Vec<(String, Box<str>)> {
-        let Some(file) = &self.file else { return Vec::new() };
-        let cache = file.cache();
+        let cache = self.file.cache();
         let Some(records) = cache.records.get(kind) else { return Vec::new() };
         records.iter().map(|(name, json)| (name.clone(), json.as_str().into())).collect()
     }
 
     fn get(&self, kind: &str, name: &str) -> Option<Box<str>> {
-        let cache = self.file.as_ref()?.cache();
+        let cache = self.file.cache();
         let json = cache.records.get(kind)?.get(name)?;
         Some(json.as_str().into())
     }
@@ -214,7 +196,7 @@ impl Settings for FileSettings {
     }
 
     fn changed_since(&self, revision: u64) -> (u64, Option<Vec<(String, String)>>) {
-        let current_revision = self.file.as_ref().map_or(0, |file| file.cache().revision);
+        let current_revision = self.file.cache().revision;
         // The file is read as a whole, so after any change it is unknown which records differ.
         let changed_records = (current_revision == revision).then(Vec::new);
         (current_revision, changed_records)
@@ -222,8 +204,7 @@ impl Settings for FileSettings {
 
     fn wait_for_change(&self, revision: u64) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            let Some(file) = &self.file else { return pending().await };
-            while file.cache().revision == revision {
+            while self.file.cache().revision == revision {
                 sleep(POLL_INTERVAL).await;
                 // If the file cannot be read, the cache stays in use. The next change reports the error.
                 drop(self.with_file(SettingsFile::poll).await);
@@ -245,7 +226,7 @@ mod tests {
     #[tokio::test]
     async fn a_change_is_there_after_a_restart() {
         let data_dir = tempfile::tempdir().unwrap();
-        let restart = || FileSettings::open(Some(data_dir.path())).unwrap();
+        let restart = || FileSettings::open(data_dir.path()).unwrap();
         assert!(restart().change(set("a", "1").only_if(None), TIME_LIMIT).await.unwrap());
         assert!(restart().change(set("b", "2"), TIME_LIMIT).await.unwrap());
         assert!(!restart().change(set("a", "3").only_if(None), TIME_LIMIT).await.unwrap());
@@ -256,8 +237,8 @@ mod tests {
     #[tokio::test]
     async fn two_copies_of_a_program_keep_and_see_the_changes_of_each_other() {
         let data_dir = tempfile::tempdir().unwrap();
-        let first_copy = FileSettings::open(Some(data_dir.path())).unwrap();
-        let second_copy = FileSettings::open(Some(data_dir.path())).unwrap();
+        let first_copy = FileSettings::open(data_dir.path()).unwrap();
+        let second_copy = FileSettings::open(data_dir.path()).unwrap();
         first_copy.change(set("a", "1"), TIME_LIMIT).await.unwrap();
         let (revision, _) = first_copy.changed_since(0);
         second_copy.change(set("b", "2"), TIME_LIMIT).await.unwrap();
@@ -272,7 +253,7 @@ mod tests {
         let utf16 = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
         for saved in [text.as_bytes().to_vec(), utf16] {
             fs::write(data_dir.path().join(FILE_NAME), saved).unwrap();
-            let settings = FileSettings::open(Some(data_dir.path())).unwrap();
+            let settings = FileSettings::open(data_dir.path()).unwrap();
             assert_eq!(settings.all("silence"), [("a".into(), "1".into())]);
         }
     }
@@ -281,10 +262,8 @@ mod tests {
     async fn a_change_that_cannot_be_kept_is_refused() {
         let parent = tempfile::tempdir().unwrap();
         let missing_dir = parent.path().join("gone");
-        for data_dir in [None, Some(missing_dir.as_path())] {
-            let settings = FileSettings::open(data_dir).unwrap();
-            settings.change(set("a", "1"), TIME_LIMIT).await.unwrap_err();
-            assert_eq!(settings.all("silence"), []);
-        }
+        let settings = FileSettings::open(&missing_dir).unwrap();
+        settings.change(set("a", "1"), TIME_LIMIT).await.unwrap_err();
+        assert_eq!(settings.all("silence"), []);
     }
 }

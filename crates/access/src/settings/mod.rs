@@ -2,15 +2,18 @@
 //! tokens, silences of alerts, and thresholds.
 //!
 //! [`Settings`] is the interface. In a cluster, the voters (the nodes whose majority decides changes) keep the records,
-//! and each node has a copy. A program without a cluster keeps them in a file: [`FileSettings`].
+//! and each node has a copy. A program without a cluster keeps them in a file: [`FileSettings`]. Without a data
+//! directory, it has [`MemorySettings`].
 
 mod file;
+mod memory;
 
 use std::{fmt, time::Duration};
 
 use arsenal_core::error::OperationError;
 pub use file::FileSettings;
 use futures_util::future::BoxFuture;
+pub use memory::MemorySettings;
 
 /// The result of a request that has to wait for the disk or for the voters.
 pub type StoreFuture<'a, T> = BoxFuture<'a, Result<T, OperationError>>;
@@ -73,6 +76,21 @@ impl Change {
     /// Returns an unconditional change that stores a record, or removes the record if `value` is `None`.
     pub fn set(kind: &'static str, name: &str, value: Option<String>) -> Self {
         Self { kind, name: name.to_owned(), value, before: Precondition::Anything }
+    }
+
+    /// Makes the change in a copy of the records. Returns false if its precondition does not hold.
+    fn apply_to(self, records: &mut file::Records) -> bool {
+        let records_of_kind = records.entry(self.kind.to_owned()).or_default();
+        let current_value = records_of_kind.get(&self.name).map(String::as_str);
+        if matches!(&self.before, Precondition::Exactly(expected) if expected.as_deref() != current_value)
+        {
+            return false;
+        }
+        match self.value {
+            Some(value) => records_of_kind.insert(self.name, value),
+            None => records_of_kind.remove(&self.name),
+        };
+        true
     }
 
     /// Turns the change into a compare-and-swap: the record must have the `expected` text, or must not

@@ -13,7 +13,7 @@ use crate::settings::{Change, FileSettings};
 
 /// Returns the tokens as a node without a history sees them, such as a node that has just joined.
 fn new_node(store_dir: &TempDir) -> NamedTokens {
-    let store = FileSettings::open(Some(store_dir.path())).unwrap();
+    let store = FileSettings::open(store_dir.path()).unwrap();
     let tokens = NamedTokens::new(Arc::new(store), None);
     tokens.reload_all();
     tokens

@@ -2,6 +2,8 @@
 
 pub mod anomaly;
 pub mod forecast;
+#[doc(hidden)]
+pub mod growth;
 pub mod peers;
 
 mod counter;

@@ -25,8 +25,11 @@ async fn create_admin_token(access: &Access) -> String {
 #[tokio::test]
 async fn a_reader_can_sign_neither_for_others_nor_for_ever() {
     let folder = tempfile::tempdir().unwrap();
-    let folder = Some(folder.path());
-    let access = Access::new(Arc::new(FileSettings::open(folder).unwrap()), folder, None);
+    let access = Access::new(
+        Arc::new(FileSettings::open(folder.path()).unwrap()),
+        Some(folder.path()),
+        None,
+    );
     let ann = SessionHolder::NamedToken(create_admin_token(&access).await);
     let admin = Token::random().unwrap();
     let reader = Token::random().unwrap();

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use arsenal_core::{
-    health::Threshold,
     lean::{CollectInserting as _, SharedSort as _},
     name::NodeName,
 };
@@ -35,8 +34,9 @@ pub(super) struct Book {
 }
 
 /// The time for which a finding lasts until it is an alert, or is gone until its alert ends.
-fn patience(threshold: Threshold, level: FindingLevel) -> i64 {
-    let seconds = match level {
+fn patience(thresholds: &Thresholds, name: ThresholdName, finding: &Finding) -> i64 {
+    let threshold = thresholds.of_type(name, finding.actor_type.as_deref());
+    let seconds = match finding.level {
         FindingLevel::Critical => threshold.critical,
         FindingLevel::Warning => threshold.warning,
     };
@@ -52,7 +52,6 @@ impl Book {
         me: &NodeName,
         now: i64,
     ) {
-        let after = thresholds.get(ThresholdName::AlertAfterS);
         let mut pending = BTreeMap::new();
         let mut lasting = BTreeMap::new();
         for finding in &seen.findings {
@@ -67,7 +66,7 @@ impl Book {
             let first = self.pending.get(&finding.id).copied().unwrap_or(now);
             // A finding that is older than the memory of this node has already lasted.
             let begun = first.min(finding.since_ms().unwrap_or(first));
-            if now - begun >= patience(after, finding.level) {
+            if now - begun >= patience(thresholds, ThresholdName::AlertAfterS, finding) {
                 let at = self.next_change(now);
                 let alert = Alert::new(finding, seen.at.clone(), me, at);
                 self.firing.insert(finding.id.clone(), alert);
@@ -77,7 +76,7 @@ impl Book {
             }
         }
         self.pending = pending;
-        self.end_gone(seen, &lasting, thresholds.get(ThresholdName::AlertEndsAfterS), now);
+        self.end_gone(seen, &lasting, thresholds, now);
     }
 
     /// Forgets what was seen but is no change yet: another node watches now.
@@ -117,7 +116,7 @@ impl Book {
         &mut self,
         seen: &Findings,
         lasting: &BTreeMap<String, &Finding>,
-        after: Threshold,
+        thresholds: &Thresholds,
         now: i64,
     ) {
         // Of nodes that do not answer, it is not known if their problems last.
@@ -130,7 +129,7 @@ impl Book {
             if found.is_none() && seen.looked_at.unlisted > 0 {
                 continue;
             }
-            let patience = patience(after, alert.finding.level);
+            let patience = patience(thresholds, ThresholdName::AlertEndsAfterS, &alert.finding);
             let mut is_over = |node: Option<&NodeName>| {
                 let key = (id.clone(), node.cloned());
                 let since = gone_before.get(&key).copied().unwrap_or(now);

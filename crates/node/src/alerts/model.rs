@@ -42,7 +42,7 @@ pub struct Alert {
     /// The silence because of which nobody is notified.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub silenced_by: Option<String>,
-    /// The node that watches the cluster and raised it.
+    /// The node that raised it.
     pub raised_by: NodeName,
     /// The time of the last change, in ms since 1970.
     pub changed_at_ms: i64,
@@ -82,7 +82,7 @@ pub(crate) fn named_after<'a>(
     })
 }
 
-/// The alerts of the cluster.
+/// The current and the earlier alerts.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Alerts")]
 #[non_exhaustive]

@@ -392,14 +392,27 @@ impl MetricsSource for Alerts {
         let alerts = counts(&self.book().firing().map(|alert| &alert.finding).collect::<Vec<_>>());
         let findings = self.findings.lock().ignore_poison().clone();
         let families = [
-            ("arsenal_alerts", "Alerts of the cluster that fire; the same on all nodes.", alerts),
-            ("arsenal_findings", "Findings of the cluster, on the node that watches it.", findings),
+            ("arsenal_alerts", "Alerts that fire; the same on all nodes.", alerts),
+            ("arsenal_findings", "Current findings, on the node that raises alerts.", findings),
         ];
         for (name, help, counts) in families {
             let mut family = text.family(name, Kind::Gauge, help);
             for ((code, level), count) in counts {
                 family.sample(&[("code", code.as_str()), ("level", level.as_str())], count);
             }
+        }
+
+        let help = "1 for each alert that fires, with the type of its actors if it has one.";
+        let mut family = text.family("arsenal_alert_firing", Kind::Gauge, help);
+        for alert in self.book().firing() {
+            let finding = &alert.finding;
+            let labels = [
+                ("finding", alert.id.as_str()),
+                ("code", finding.code.as_str()),
+                ("level", finding.level.as_str()),
+                ("type", finding.actor_type.as_deref().unwrap_or_default()),
+            ];
+            family.sample(&labels, 1);
         }
     }
 }

@@ -153,6 +153,8 @@ finding_codes! {
     SandboxOrphaned = "sandbox_orphaned";
     /// A child of the cluster runs on the wrong node.
     ChildMisplaced = "child_misplaced" { subject: Child };
+    /// The number of actors of a type, of tasks or of open files only rises, or the memory does.
+    Growth = "growth" { looks_back: true, raises: &[Series::MemoryBytes] };
     /// A node differs from the others.
     NodeDiffers = "node_differs" { looks_back: true, is_comparison: true };
     /// A measurement suddenly differs from its past.

@@ -90,7 +90,8 @@ pub trait Inspector: Send + Sync + 'static {
 }
 
 /// Runs the given detectors and the built-in detectors of every node, and returns their findings
-/// with the critical ones first. Within a level, findings are in the order of [`FindingCode`].
+/// with the critical ones first. Within a level, causes come before effects, and then in the order of
+/// [`FindingCode`].
 ///
 /// # Errors
 ///
@@ -105,9 +106,10 @@ pub fn detect(
         detect(evidence, &mut findings)?;
     }
     causes::remove_symptoms(&mut findings.findings);
-    findings.findings.shared_sort_by(|left, right| {
-        (left.level, left.code, &left.id).cmp(&(right.level, right.code, &right.id))
-    });
+    let rank = |finding: &Finding| (finding.level, finding.is_effect(), finding.code);
+    findings
+        .findings
+        .shared_sort_by(|left, right| (rank(left), &left.id).cmp(&(rank(right), &right.id)));
     Ok(findings)
 }
 

@@ -10,6 +10,7 @@ mod code;
 mod detector;
 mod disks;
 mod evidence;
+mod growth;
 mod inspection;
 mod measured;
 mod model;

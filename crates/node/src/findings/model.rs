@@ -14,7 +14,11 @@ use serde_json::{Map, Number, Value};
 
 use super::{FindingCode, WaitStack};
 
-/// The problems of the cluster, and the scope of the check.
+// These marks are among the `numbers` of a finding, which earlier releases keep when they store or pass on an alert.
+const MAY_BE_HEALTHY: &str = "may_be_healthy";
+const IS_EFFECT: &str = "is_effect";
+
+/// The current problems, and the scope of the check.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[expect(clippy::struct_field_names, reason = "the list is what the path is called")]
 #[non_exhaustive]
@@ -205,6 +209,27 @@ impl Finding {
     #[doc(hidden)]
     pub fn proposals(&self) -> impl Iterator<Item = &NextOperation> {
         self.next.iter().filter(|next| next.operation == super::next::APPROVE)
+    }
+
+    /// Returns true if the symptom may also be that of healthy work, which would end by itself.
+    pub fn may_be_healthy(&self) -> bool {
+        self.numbers.contains_key(MAY_BE_HEALTHY)
+    }
+
+    /// Says that [`Self::may_be_healthy`] holds.
+    #[doc(hidden)]
+    pub fn mark_as_maybe_healthy(&mut self) {
+        self.number(MAY_BE_HEALTHY, 1);
+    }
+
+    /// Says that the cause is probably elsewhere, which puts the finding after the others of its level.
+    #[doc(hidden)]
+    pub fn mark_as_effect(&mut self) {
+        self.number(IS_EFFECT, 1);
+    }
+
+    pub(super) fn is_effect(&self) -> bool {
+        self.numbers.contains_key(IS_EFFECT)
     }
 
     /// Adds processes, up to the maximum number that a finding names.

@@ -6,10 +6,12 @@ use std::collections::BTreeMap;
 use arsenal_core::{context::NodeContext, error::OperationError, name::NodeName};
 use serde::{Deserialize, Serialize};
 
-use super::{Evidence, Findings, Problem, detector::own_problems, disks, measured, own, tools};
+use super::{
+    Evidence, Findings, Problem, detector::own_problems, disks, growth, measured, own, tools,
+};
 use crate::{
     component::{ComponentState, ComponentStatus},
-    health::{MeasuredTroubles, Monitor},
+    health::{MeasuredTroubles, Monitor, growth::GrowingResource},
     readable::readable,
 };
 
@@ -36,6 +38,9 @@ pub(super) struct Report {
     clock_ms: Option<i64>,
     /// The problems in the measurements of the node.
     pub(super) measured: MeasuredTroubles,
+    /// The resources whose use only rises.
+    #[serde(deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]
+    pub(super) growing: Vec<GrowingResource>,
     /// The reason for which the node cannot write to its data directory.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) disk_error: Option<String>,
@@ -51,6 +56,7 @@ impl Report {
     /// Collects the report of this node.
     pub(super) async fn of(monitor: &Monitor, context: &NodeContext) -> Self {
         let (own, failed_detectors) = own_problems(context).await;
+        let growing = monitor.growing_resources().await;
         let mut failed_tools = monitor.node.components().list();
         failed_tools.retain(|tool| tool.state == ComponentState::Failed);
         failed_tools.truncate(FAILED_TOOLS_MAX);
@@ -58,6 +64,7 @@ impl Report {
             failed_tools,
             clock_ms: Some(monitor.node.clock().millis()),
             measured: monitor.measured_troubles(),
+            growing,
             disk_error: monitor.disk_error().or_else(|| audit_error(context)),
             own,
             failed_detectors,
@@ -85,6 +92,7 @@ pub(super) fn detect(evidence: &Evidence, findings: &mut Findings) -> Result<(),
     let facts: Facts = evidence.read()?;
     let detectors = [tools::detect, disks::detect, measured::detect, own::detect];
     findings.findings.extend(detectors.iter().flat_map(|detect| detect(&facts)));
+    growth::detect(&facts, &mut findings.findings);
     findings.looked_at.not_judged.extend(own::not_judged(&facts));
     Ok(())
 }

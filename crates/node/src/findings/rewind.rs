@@ -49,10 +49,10 @@ impl Rewind {
 }
 
 pub(super) fn pack(moment: &Evidence) -> Vec<u8> {
+    // The encoder has a high cost for each write, and serde writes each token by itself.
+    let text = serde_json::to_vec(moment).expect("it has only text keys");
     let mut packed = DeflateEncoder::new(Vec::new(), Compression::fast());
-    let written = serde_json::to_writer(&mut packed, moment);
-    written.expect("it has only text keys, and memory takes everything");
-    let _written = packed.flush();
+    packed.write_all(&text).expect("memory takes everything");
     packed.finish().expect("memory takes everything")
 }
 

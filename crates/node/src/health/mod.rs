@@ -2,6 +2,7 @@
 
 mod control_group;
 mod deviations;
+pub(crate) mod growth;
 mod history;
 #[cfg(feature = "history")]
 mod history_file;
@@ -12,9 +13,11 @@ mod machine;
 mod memory_limits;
 mod merging;
 mod monitor;
+mod open_files;
 mod operations;
 mod own_process;
 mod pace;
+mod process_metrics;
 mod resources;
 mod sampling;
 mod thresholds;
@@ -39,11 +42,13 @@ pub use self::{
     merging::{MeasurementHistory, SeriesHistory},
     monitor::Monitor,
     operations::OperationTrouble,
-    own_process::{open_files_limit, own_process},
+    own_process::{host_name, open_files_limit, own_process},
     pace::{SamplingRate, SamplingReason},
     resources::{Resource, ShortResource},
     sampling::{Probe, Totals},
-    thresholds::{THRESHOLD, ThresholdName, ThresholdRow, Thresholds},
+    thresholds::{
+        THRESHOLD, ThresholdKey, ThresholdName, ThresholdRow, ThresholdSetting, Thresholds,
+    },
     time::{read_time, time_of},
 };
 use crate::readable::readable;

@@ -23,17 +23,21 @@ use arsenal_health::{
     timings::Timings,
 };
 use tokio::{
+    runtime::Handle,
     sync::Notify,
     time::{Instant, timeout_at},
 };
 
 use super::{
-    MeasuredTroubles, Probe, SamplingRate,
+    MeasuredTroubles, Probe, SamplingRate, ThresholdSetting,
     deviations::{Deviations, durations, p99},
+    growth::{GrowingResource, GrowthWatch},
     history_file::HistoryFile,
     machine::Machine,
+    open_files,
     operations::OperationWatch,
     pace::Pace,
+    process_metrics,
     resources::short_resources,
     sampling::{Sampler, second},
 };
@@ -57,6 +61,10 @@ pub struct Monitor {
     pub(crate) node: Arc<Node>,
     probe: Arc<dyn Probe>,
     folder: Option<PathBuf>,
+    /// The thresholds from the settings of the program.
+    pub(super) configured_thresholds: OnceLock<Vec<ThresholdSetting>>,
+    /// The runtime of the actors. The probe knows it only on that runtime, and a scrape may run on another one.
+    runtime: OnceLock<Option<Handle>>,
     state: Mutex<State>,
     pace: Mutex<Pace>,
     /// Woken when a client begins to watch the measurements.
@@ -72,6 +80,7 @@ pub(super) struct State {
     pub(super) history: History,
     operations: OperationWatch,
     deviations: Deviations,
+    growth: GrowthWatch,
     /// The reason for which the history is not written.
     disk_error: Option<String>,
     /// The last damage of the file, and the time at which it was found.
@@ -88,6 +97,8 @@ impl Monitor {
             node,
             probe,
             folder,
+            configured_thresholds: OnceLock::new(),
+            runtime: OnceLock::new(),
             state: Mutex::default(),
             pace: Mutex::default(),
             watched: Notify::new(),
@@ -107,6 +118,11 @@ impl Monitor {
 
     fn pace(&self) -> MutexGuard<'_, Pace> {
         self.pace.lock().ignore_poison()
+    }
+
+    /// Gives the current thresholds to the parts that judge actors.
+    pub(super) fn apply_thresholds(&self) {
+        self.probe.use_thresholds(&self.thresholds());
     }
 
     /// Returns how often the node measures itself.
@@ -168,6 +184,7 @@ impl Monitor {
         let sample = sampler.sample(&readings, machine, late);
         let mut state = self.state();
         state.operations.note(&readings, now);
+        state.growth.push(&sample.values, now);
         let completed = state.history.push(&sample);
         if let Some(ten) = &completed.ten {
             state.deviations.push(ten, now);
@@ -179,6 +196,9 @@ impl Monitor {
     #[expect(clippy::infinite_loop, reason = "ended with the component")]
     pub(crate) async fn measure(&self, parts: &NodeParts) {
         let mut machine = (!self.node.is_simulated()).then(|| Machine::new(self.folder.clone()));
+        if !self.node.is_simulated() {
+            self.runtime.get_or_init(|| self.probe.runtime());
+        }
         let mut sampler = Sampler::new(&self.node, &*self.probe);
         let mut written_at = Instant::now();
         let mut due = Instant::now();
@@ -189,7 +209,7 @@ impl Monitor {
             }
             let now = Instant::now();
             let late = now.saturating_duration_since(due);
-            self.probe.use_thresholds(&self.thresholds());
+            self.apply_thresholds();
             let mut read = None;
             if let Some(mut used) = machine.take() {
                 let done = self.node.run_blocking(move || (used.read(), used)).await;
@@ -248,6 +268,18 @@ impl Monitor {
         self.state().disk_error.clone()
     }
 
+    /// Returns the resources of this node whose use only rises.
+    pub(crate) async fn growing_resources(&self) -> Vec<GrowingResource> {
+        let thresholds = self.thresholds();
+        let mut growing = self.state().growth.current(&thresholds);
+        for resource in &mut growing {
+            if resource.series == Series::OpenFiles {
+                resource.source = self.node.run_blocking(open_files::describe).await.ok().flatten();
+            }
+        }
+        growing
+    }
+
     /// Returns what is wrong in the measurements of this node.
     pub fn measured_troubles(&self) -> MeasuredTroubles {
         let thresholds = self.thresholds();
@@ -293,6 +325,9 @@ fn levels(history: &History) -> BTreeMap<String, f64> {
 
 impl MetricsSource for Monitor {
     fn write(&self, text: &mut Exposition) {
+        if !self.node.is_simulated() {
+            process_metrics::write(text, self.runtime.get().and_then(Option::as_ref));
+        }
         if let Some(free) = self.last_measured(Series::DiskFreeBytes) {
             let help = "Free space on the disk of the data directory.";
             text.family("arsenal_disk_free_bytes", Kind::Gauge, help).sample(&[], free);

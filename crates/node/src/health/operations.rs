@@ -82,18 +82,17 @@ impl OperationWatch {
         let (Some((_, before)), Some((_, last))) = (self.notes.front(), self.notes.back()) else {
             return Vec::new();
         };
-        let errors = thresholds.get(ThresholdName::OperationErrorsPercent);
-        let slowness = thresholds.get(ThresholdName::OperationSlowPercent);
         let mut troubles = Vec::new();
         let mut since = LiteMap::new_vec();
         for (name, counts) in last {
             let before = before.get(name).copied().unwrap_or_default();
             let Counts { runs, faults, slow, limit_ms } = counts.since(before);
-            let status = |bad: u64, threshold: arsenal_core::health::Threshold| {
-                threshold.status((100 * bad).checked_div(runs)?).filter(|_| bad >= BAD_MIN)
+            let status = |bad: u64, threshold: ThresholdName| {
+                let percent = (100 * bad).checked_div(runs).filter(|_| bad >= BAD_MIN)?;
+                thresholds.of_type(threshold, Some(name)).status(percent)
             };
-            let failing = status(faults, errors);
-            let slowness = status(slow, slowness);
+            let failing = status(faults, ThresholdName::OperationErrorsPercent);
+            let slowness = status(slow, ThresholdName::OperationSlowPercent);
             if failing.is_none() && slowness.is_none() {
                 continue;
             }

@@ -46,3 +46,9 @@ pub fn open_files_limit() -> Option<u64> {
     #[cfg(not(unix))]
     None
 }
+
+/// Returns the name of the machine or the container.
+#[doc(hidden)]
+pub fn host_name() -> Option<String> {
+    System::host_name()
+}

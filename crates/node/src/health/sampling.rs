@@ -108,6 +108,7 @@ impl<'a> Sampler<'a> {
         if let Some(runtime) = runtime.filter(|_| machine.is_some()) {
             let queue = runtime.global_queue_depth();
             values.write(Series::RuntimeQueue, Some(as_f64(queue as u64)));
+            values.write(Series::RuntimeTasks, Some(as_f64(runtime.num_alive_tasks() as u64)));
         } else {
             values.write(Series::RuntimeBusyPercent, None);
         }

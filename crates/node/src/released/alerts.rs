@@ -12,7 +12,7 @@ use super::{Finding, FindingCode};
 use crate::alerts::{self as open, Acknowledgement, named_after};
 
 frozen! {
-    /// The alerts of the cluster.
+    /// The current and the earlier alerts.
     #[derive(Clone, Debug)]
     pub struct Alerts for open::AlertList {
         /// The alerts that fire, the worst first.
@@ -44,7 +44,7 @@ frozen! {
         pub acknowledged: Option<Acknowledgement>,
         /// The silence because of which nobody is notified.
         pub silenced_by: Option<String>,
-        /// The node that watches the cluster and raised it.
+        /// The node that raised it.
         pub raised_by: NodeName,
         /// The time of the last change, in ms since 1970.
         pub changed_at_ms: i64,

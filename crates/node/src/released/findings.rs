@@ -14,7 +14,7 @@ use crate::{
 };
 
 frozen! {
-    /// The problems of the cluster, and the scope of the check.
+    /// The current problems, and the scope of the check.
     #[derive(Clone, Debug, PartialEq)]
     #[expect(clippy::struct_field_names, reason = "the list is what the path is called")]
     pub struct Findings for open::Findings {

@@ -146,7 +146,7 @@ frozen! {
         pub default_critical: u64,
         /// True if an operator has changed the values.
         pub is_changed: bool,
-    }
+    } later { actor_type }
 }
 
 /// All thresholds that [`ThresholdName`] names.
@@ -161,7 +161,10 @@ impl Thresholds {
 
     /// Returns all thresholds as operations show them.
     pub fn rows(&self) -> Vec<ThresholdRow> {
-        each(self.0.rows())
+        // The released row cannot say that its values are those of one type.
+        let mut rows = self.0.rows();
+        rows.retain(|row| row.actor_type.is_none());
+        each(rows)
     }
 }
 

@@ -20,5 +20,5 @@ pub(crate) use self::{
     call_table::{CallTable, LinesObstacle},
     folding::fold,
     owner::{handler_name, owner_frames},
-    wait_kind::wait_kind,
+    wait_kind::{awaited, wait_kind},
 };

@@ -1,5 +1,6 @@
 //! Recognises the kind of thing that a future waits for, by the library functions at the inner end of its stack.
 
+use arsenal_actors::recording::Awaited;
 use arsenal_node::findings::WaitKind;
 
 use super::Call;
@@ -34,4 +35,22 @@ fn kind_of_call(call: &Call) -> Option<WaitKind> {
         }
     }
     None
+}
+
+/// Returns what one wait means for the health of its handler.
+pub(crate) fn awaited(calls: &[&Call]) -> Awaited {
+    let mentions = |part| {
+        calls.iter().any(|call| !call.is_own && call.module_path.to_lowercase().contains(part))
+    };
+    let kind = wait_kind(calls);
+    if kind == WaitKind::Timer {
+        Awaited::Timer
+    } else if kind == WaitKind::Reply && mentions("ractor::rpc") {
+        Awaited::Actor
+    } else if kind == WaitKind::Lock && (mentions("mutex") || mentions("rwlock")) {
+        // A bare semaphore also serves as a pool or a limit of a rate, for which long waits are normal.
+        Awaited::Lock
+    } else {
+        Awaited::Other
+    }
 }

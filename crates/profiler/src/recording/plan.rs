@@ -50,7 +50,7 @@ pub struct ProfilePlan {
     #[param(length(min = 1, max = 200))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
-    /// For `cpu`: returns the time around this moment (RFC 3339) of the last 15 minutes. The nodes need `--always-profile`.
+    /// For `cpu`: returns the time around this moment (RFC 3339) of the last 15 minutes. That needs `--always-profile` or `ARSENAL_ALWAYS_PROFILE`.
     #[param(length(max = 40))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,

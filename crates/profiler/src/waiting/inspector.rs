@@ -10,7 +10,7 @@ use std::{
 };
 
 use arsenal_actors::{
-    process::{PROCESSES_NAMED_MAX, ProcessTrouble, ProcessTroubles},
+    process::{PROCESSES_NAMED_MAX, ProcessTrouble, open::ProcessTroubles},
     recording::records,
 };
 use arsenal_core::{
@@ -83,7 +83,7 @@ impl WaitInspector {
                 !work_ids.is_subset(&snapshot.work_ids),
                 snapshot.taken_at.elapsed() >= SNAPSHOT_AGE_MAX,
             ),
-            None => (true, true),
+            None => (!work_ids.is_empty(), true),
         };
         if !has_new_work && !is_outdated {
             return;
@@ -131,13 +131,18 @@ impl Inspector for WaitInspector {
             return Ok(false);
         }
         let Some(parts) = self.reader.parts() else { return Ok(false) };
-        let mut work = stuck_handlers(report);
+        let mut troubles: ProcessTroubles = report.get("processes").unwrap_or_default();
+        let stuck = stuck_handlers(&troubles);
+        let mut work = handlers_of(&stuck);
         work.extend(slow_operations(&parts));
+        let work_ids: BTreeSet<WorkId> = work.iter().map(PendingWork::id).collect_inserting();
+        // These are only to be judged. Their stacks are not reported, and no report waits for them.
+        troubles.unprobed.retain(|local| !stuck.contains(local));
+        work.extend(handlers_of(&troubles.unprobed));
         if work.is_empty() {
             *self.snapshot.lock().ignore_poison() = None;
             return Ok(false);
         }
-        let work_ids: BTreeSet<WorkId> = work.iter().map(PendingWork::id).collect_inserting();
         self.refresh_snapshot(work, work_ids.clone()).await;
         if let Some(snapshot) = &*self.snapshot.lock().ignore_poison() {
             report.set("stacks", &snapshot.still_valid_waits(&work_ids));
@@ -165,17 +170,23 @@ impl Inspector for WaitInspector {
     }
 }
 
-/// Returns the stuck handlers that the inspector of processes has named in a report.
+/// Returns the local numbers of the stuck handlers that the inspector of processes has named.
 ///
 /// The worst handler of each group comes before the second worst of any, so that each finding gets a stack.
-fn stuck_handlers(report: &Evidence) -> Vec<PendingWork> {
-    let troubles: ProcessTroubles = report.get("processes").unwrap_or_default();
-    let mut stuck_groups = troubles.unhealthy;
-    stuck_groups.retain(|group| matches!(group.trouble, ProcessTrouble::Stuck { .. }));
+fn stuck_handlers(troubles: &ProcessTroubles) -> Vec<u64> {
+    let stuck_groups = || {
+        troubles
+            .unhealthy
+            .iter()
+            .filter(|group| matches!(group.trouble, ProcessTrouble::Stuck { .. }))
+    };
     let worst_first = (0..PROCESSES_NAMED_MAX)
-        .flat_map(|rank| stuck_groups.iter().filter_map(move |group| group.worst.get(rank)));
-    let records = worst_first.filter_map(|process| records::get(process.pid.local));
-    records.take(HANDLERS_MAX).map(PendingWork::Handler).collect()
+        .flat_map(|rank| stuck_groups().filter_map(move |group| group.worst.get(rank)));
+    worst_first.map(|process| process.pid.local).take(HANDLERS_MAX).collect()
+}
+
+fn handlers_of(locals: &[u64]) -> Vec<PendingWork> {
+    locals.iter().copied().filter_map(records::get).map(PendingWork::Handler).collect()
 }
 
 /// Returns runs of operations that have used at least half of their time limit, which is what findings call slow.

@@ -14,7 +14,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_actors::process::ProcessTable;
+use arsenal_actors::{process::ProcessTable, recording::Awaited};
 use arsenal_core::{context::NodeParts, error::OperationError, profiling::Label};
 use arsenal_node::{Node, memory::give_back};
 use arsenal_stacks::{
@@ -28,7 +28,7 @@ use super::{
     named_waits::{ObservedStack, waits_of},
 };
 use crate::{
-    frames::CallTable,
+    frames::{CallTable, awaited},
     symbolication::{lines_obstacle, resolve_missing},
 };
 
@@ -64,6 +64,9 @@ pub(crate) struct WaitReader {
 struct TakenStacks {
     /// The stacks of each item of that list, in its order.
     by_work: Vec<Vec<ObservedStack>>,
+    /// For each item that has answered a probe, the [`Record::step`](arsenal_actors::recording::Record::step) of its handler
+    /// before that probe.
+    probed_steps: Vec<Option<u64>>,
     /// A note for users that says why some items have no stack.
     note: Option<String>,
 }
@@ -120,6 +123,7 @@ impl WaitReader {
             for (work, stacks) in work.iter().zip(&taken.by_work) {
                 waits.extend(waits_of(work, stacks, &table, &processes));
             }
+            taken.tell_processes(&work, &table, &processes);
             NodeWaits { waits, note: taken.note.or_else(|| table.note_on_names(program_file)) }
         };
         self.node.run_blocking(name_stacks).await
@@ -128,6 +132,7 @@ impl WaitReader {
     /// Takes the stacks of these handlers and operations: by a probe if possible, and otherwise from their threads.
     async fn take_stacks(&self, work: &[PendingWork]) -> Result<TakenStacks, OperationError> {
         let probe_guard = self.probe_lock.lock().await;
+        let steps: Vec<Option<u64>> = work.iter().map(|work| Some(work.record()?.step())).collect();
         let answers = join_all(work.iter().map(probe_if_awaiting)).await;
         drop(probe_guard);
 
@@ -135,6 +140,11 @@ impl WaitReader {
         let unanswered_labels: Vec<Label> = unanswered.map(|(work, _)| work.label()).collect();
         let threads = self.find_threads(&unanswered_labels).await?;
 
+        let probed_steps = answers
+            .iter()
+            .zip(steps)
+            .map(|(answer, step)| step.filter(|_| answer.is_some()))
+            .collect();
         let mut by_work = Vec::new();
         for (work, answer) in work.iter().zip(answers) {
             by_work.push(match answer {
@@ -142,7 +152,7 @@ impl WaitReader {
                 None => threads.with_label(work.label()).cloned().into_iter().collect(),
             });
         }
-        Ok(TakenStacks { by_work, note: threads.note })
+        Ok(TakenStacks { by_work, probed_steps, note: threads.note })
     }
 
     /// Returns the stacks of the threads that have these labels, and perhaps of other threads.
@@ -157,6 +167,33 @@ impl WaitReader {
             threads.note = threads.add_running(labels).await.err();
         }
         Ok(threads)
+    }
+}
+
+impl TakenStacks {
+    /// Tells the table of processes what the probed handlers wait for, which decides whether they count as hanging.
+    fn tell_processes(&self, work: &[PendingWork], table: &CallTable, processes: &ProcessTable) {
+        let mut handlers = Vec::new();
+        for ((work, stacks), probed_step) in work.iter().zip(&self.by_work).zip(&self.probed_steps)
+        {
+            // Naming the stacks may have taken seconds, in which a healthy handler has gone on.
+            let Some(record) = work.record().filter(|record| Some(record.step()) == *probed_step)
+            else {
+                continue;
+            };
+            let mut waits: Vec<Awaited> =
+                stacks.iter().map(|observed| awaited(&table.calls_of(&observed.stack))).collect();
+            waits.extend(
+                work.callee(processes).filter(|_| !stacks.is_empty()).map(|_| Awaited::Actor),
+            );
+            // Any of several waits can end the silence, so the most hopeful one counts.
+            let by_hope = [Awaited::Actor, Awaited::Timer, Awaited::Other, Awaited::Lock];
+            handlers.push((
+                record,
+                by_hope.into_iter().find(|kind| waits.contains(kind)).unwrap_or(Awaited::Nothing),
+            ));
+        }
+        processes.note_awaited(&handlers);
     }
 }
 

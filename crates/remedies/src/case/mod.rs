@@ -122,7 +122,15 @@ impl<'a> Case<'a> {
     /// If only the start of the whole finding is known, this is the earliest time that is possible.
     pub(crate) fn began_at_ms(&self, alert: &Alert, snapshot: &ClusterSnapshot) -> i64 {
         if let Some(began_at_ms) = self.measured_start_ms(snapshot) {
-            return began_at_ms;
+            // A handler is a problem only from the end of its limit, or from its last sign of life.
+            let since = self
+                .finding
+                .since
+                .as_deref()
+                .filter(|_| self.finding.code == FindingCode::StuckHandler);
+            return since
+                .and_then(parse_time_ms)
+                .map_or(began_at_ms, |since_ms| since_ms.min(snapshot.now_ms).max(began_at_ms));
         }
         let finding_start = parse_time_ms(self.finding.since.as_ref().unwrap_or(&alert.since));
         // A process cannot have had the problem before the process started.

@@ -15,7 +15,7 @@ use super::{DecisionCause, Hold, RemedyCandidate, RemedyState};
 use crate::{
     case::Case,
     finding_kinds::{affected_process_count, is_same_kind},
-    rule::RemedyGuard,
+    rule::{BUILT_IN_RULES, RemedyGuard},
     snapshot::ClusterSnapshot,
 };
 
@@ -55,10 +55,21 @@ pub(super) fn check(
             check_no_upgrade(snapshot)?;
         }
     }
+    check_not_maybe_healthy(candidate)?;
     if candidate.rule().has_guard(RemedyGuard::CommonCause) {
         check_no_common_cause(&candidate.case, snapshot)?;
     }
     Ok(())
+}
+
+/// Holds a built-in rule back from work that may be healthy. The author of any other rule knows the program.
+fn check_not_maybe_healthy(candidate: &RemedyCandidate<'_>) -> Result<(), Hold> {
+    if !candidate.case.finding.may_be_healthy() || !BUILT_IN_RULES.contains_key(candidate.rule_name)
+    {
+        return Ok(());
+    }
+    let reason = "the actor may be healthy; the rule acts once it exceeds a limit or a critical threshold of its type";
+    Err(Hold::new(RemedyState::CannotHelp, reason))
 }
 
 /// Holds if a silence covers the alert, on all nodes or on the node of the case.

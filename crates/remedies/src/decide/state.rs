@@ -35,7 +35,7 @@ pub enum RemedyState {
     CannotHelp,
     /// An attempt runs, or is being proved.
     Busy,
-    /// The hourly budget of the cluster is spent.
+    /// The hourly budget of all rules is spent.
     OverBudget,
     /// The rule has given up on the target.
     Exhausted,

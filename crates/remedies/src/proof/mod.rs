@@ -170,6 +170,11 @@ fn close_after_finding_stayed_away(entry: &mut LedgerEntry, snapshot: &ClusterSn
         let detail = "the actor has ended, and its supervisor has started no other";
         entry.close(RemedyOutcome::NotHelped, detail);
         entry.attempt.exhausted = Some(detail.to_owned());
+    } else if entry.attempt.finding.may_be_healthy() {
+        entry.close(
+            RemedyOutcome::Unproven,
+            "the finding is gone, but it might have ended by itself",
+        );
     } else {
         let proof_time = span(entry.proof_ms.unsigned_abs());
         entry.close(RemedyOutcome::Helped, format!("the finding has stayed away for {proof_time}"));

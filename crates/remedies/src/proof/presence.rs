@@ -31,8 +31,15 @@ pub(super) enum Presence {
 /// Returns the presence of the problem that an entry answers.
 pub(super) fn presence_of_problem(entry: &LedgerEntry, snapshot: &ClusterSnapshot) -> Presence {
     let attempt = &entry.attempt;
-    let findings_of_same_kind =
-        || snapshot.findings.iter().filter(|finding| is_same_kind(finding, &attempt.finding));
+    // The successor of an actor that hung may be busy with a long and healthy job.
+    let is_only_long = |finding: &Finding| {
+        finding.code == FindingCode::StuckHandler
+            && finding.may_be_healthy()
+            && !attempt.finding.may_be_healthy()
+    };
+    let is_alike =
+        |finding: &&Finding| is_same_kind(finding, &attempt.finding) && !is_only_long(finding);
+    let findings_of_same_kind = || snapshot.findings.iter().filter(is_alike);
 
     let mut cases = findings_of_same_kind().flat_map(|finding| cases_of(finding, snapshot));
     if cases.any(|case| case.target == attempt.target && !is_bystander(&case, attempt, snapshot)) {

@@ -1,8 +1,5 @@
 //! The metrics of a node, and of the cluster as the node sees it.
 
-use std::time::Duration;
-
-use arsenal_actors::instrument::handler_durations;
 use arsenal_core::{
     membership::{Cluster as _, NodeStatus, Verdict},
     name::NodeName,
@@ -10,10 +7,8 @@ use arsenal_core::{
     telemetry::{Exposition, Kind, MetricsSource},
 };
 use arsenal_network::endpoint::PeerState;
-use arsenal_node::health::as_f64;
 
 use super::ClusterNode;
-use crate::resources::usage;
 
 const VERDICTS: [Verdict; 7] = [
     Verdict::Solo,
@@ -28,12 +23,7 @@ const VERDICTS: [Verdict; 7] = [
 impl MetricsSource for ClusterNode {
     fn write(&self, text: &mut Exposition) {
         self.write_cluster(text);
-        self.write_processes(text);
-        if !self.processes.is_shared() {
-            write_usage(text);
-            write_handlers(text);
-            write_runtime(text);
-        }
+        self.processes.write_metrics(&self.last_counts(), text);
     }
 }
 
@@ -86,74 +76,4 @@ impl ClusterNode {
         let help = "Frames that were sent to other nodes.";
         text.family("arsenal_cluster_frames", Kind::Counter, help).sample(&[], sent);
     }
-
-    fn write_processes(&self, text: &mut Exposition) {
-        let counts = self.measurements.counting.last(&self.processes);
-        let help = "Actors of this node by type, for the 50 most frequent types.";
-        let mut family = text.family("arsenal_actors", Kind::Gauge, help);
-        for (name, count) in counts.by_type.iter().flatten() {
-            family.sample(&[("type", name)], count);
-        }
-        let help = "Actors of this node, of all types.";
-        text.family("arsenal_actors_all", Kind::Gauge, help).sample(&[], counts.total);
-        let help = "Actors that failed since this node started, by type.";
-        let mut family = text.family("arsenal_actor_failures", Kind::Counter, help);
-        for (name, count) in self.processes.failed_by_type() {
-            family.sample(&[("type", &name)], count);
-        }
-        let help = "Messages waiting in mailboxes, by actor type; measured at most 5 s ago.";
-        let mut family = text.family("arsenal_mailbox_messages", Kind::Gauge, help);
-        for (name, count) in self.processes.waiting_by_type() {
-            family.sample(&[("type", &name)], count);
-        }
-    }
-}
-
-/// Writes the durations of all message handlers, with one bucket for each factor of four.
-fn write_handlers(text: &mut Exposition) {
-    let mut total = 0;
-    let mut sum = 0.0;
-    let mut buckets = Vec::new();
-    for (index, (from, count)) in handler_durations().enumerate() {
-        total += count;
-        let from = Duration::from_nanos(from).as_secs_f64();
-        // On average, a duration lies in the middle of its power of two.
-        sum += 1.5 * from * as_f64(count);
-        if index % 2 == 1 && (1e-6..60.0).contains(&from) {
-            buckets.push((2.0 * from, total));
-        }
-    }
-    buckets.push((f64::INFINITY, total));
-    let help = "Duration of the message handlers of all actors.";
-    text.family("arsenal_handler_duration_seconds", Kind::Histogram, help).histogram(
-        &[],
-        &buckets,
-        sum,
-    );
-}
-
-/// Writes the resource usage of this OS process, under the names that are usual in Prometheus.
-fn write_usage(text: &mut Exposition) {
-    let Some(usage) = usage() else { return };
-    text.family("process_cpu_seconds", Kind::Counter, "CPU time used by the process.")
-        .sample(&[], usage.cpu.as_secs_f64());
-    text.family("process_resident_memory_bytes", Kind::Gauge, "Resident memory of the process.")
-        .sample(&[], usage.memory_bytes);
-    if let Some(open) = usage.open_files {
-        text.family("process_open_fds", Kind::Gauge, "Number of open file descriptors.")
-            .sample(&[], open);
-    }
-    if let Some(allowed) = usage.open_files_max {
-        text.family("process_max_fds", Kind::Gauge, "Maximum number of open file descriptors.")
-            .sample(&[], allowed);
-    }
-}
-
-fn write_runtime(text: &mut Exposition) {
-    let metrics = tokio::runtime::Handle::current().metrics();
-    let busy = (0..metrics.num_workers()).map(|worker| metrics.worker_total_busy_duration(worker));
-    let busy: Duration = busy.sum();
-    let help = "Time for which the threads of the runtime were busy, added up.";
-    text.family("arsenal_runtime_busy_seconds", Kind::Counter, help)
-        .sample(&[], busy.as_secs_f64());
 }

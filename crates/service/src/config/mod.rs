@@ -17,5 +17,7 @@ mod tokens;
 pub use self::http::{CONNECTIONS_DEFAULT, HttpConfig, IDLE_DEFAULT};
 pub use http::public_url;
 pub use service::{Exposure, ServiceConfig};
-pub use table::{ALLOW_FAULTS, ALWAYS_PROFILE, CLUSTERS, SETTINGS, TABLE, always_profiles};
+pub use table::{
+    ALLOW_FAULTS, ALWAYS_PROFILE, CLUSTERS, SETTINGS, TABLE, THRESHOLDS, always_profiles,
+};
 pub use tokens::{TokenFiles, unusable};

@@ -167,9 +167,10 @@ impl Exposure {
     pub fn refuse(self, settings: &mut Settings) {
         let Self { key, address, remedy } = self;
         let spelled = settings.spelled(key);
+        let advice = settings
+            .advice(&format!("set {remedy} or, if the network is trusted, add --insecure-bind"));
         settings.refuse(format!(
-            "{spelled}: {address} is not a loopback address, and its traffic is not encrypted; \
-             set {remedy} or, if the network is trusted, add --insecure-bind"
+            "{spelled}: {address} is not a loopback address, and its traffic is not encrypted; {advice}"
         ));
     }
 

@@ -18,6 +18,14 @@ pub const ALLOW_FAULTS: Setting = Setting::switch(
      that hang, leak and crash; for tests",
 );
 
+/// The setting `--thresholds`, for programs that have findings.
+pub const THRESHOLDS: Setting = Setting::repeated(
+    "thresholds",
+    "NAME=WARNING/CRITICAL",
+    "Default of a threshold, such as `mailbox_depth=5000/50000`, or for one type `handling_ms:Worker=60000/300000`; \
+     may be given several times, or with commas. Set the same on all nodes",
+);
+
 /// The setting `--clusters`, for programs that can read other clusters.
 pub const CLUSTERS: Setting = Setting::repeated(
     "clusters",

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use super::{
     CONFIG, ConfigError, Flags, Table,
-    layer::{Layer, LayerSource},
+    layer::{INSECURE_BIND, Layer, LayerSource, variable},
 };
 
 /// The layers in order of precedence, and the mistakes found so far.
@@ -15,6 +15,8 @@ use super::{
 pub struct Settings {
     layers: Vec<Layer>,
     mistakes: Vec<String>,
+    /// False if the command line belongs to the program, so that no advice may name a flag.
+    has_flags: bool,
 }
 
 /// The unparsed values of a setting, from the layer with the highest precedence that has the setting.
@@ -38,7 +40,7 @@ impl Settings {
         environment: impl Fn(&str) -> Option<String>,
     ) -> Result<Self, ConfigError> {
         let layers = vec![Layer::from_flags(flags), Layer::from_environment(table, environment)?];
-        let mut settings = Self { layers, mistakes: Vec::new() };
+        let mut settings = Self { layers, mistakes: Vec::new(), has_flags: true };
         let file = settings.one(CONFIG, "a path", |text| Some(text.to_owned()));
         if let Some(file) = file.filter(|file| !file.is_empty()) {
             settings.layers.push(Layer::from_file(table, Path::new(&file))?);
@@ -173,7 +175,32 @@ impl Settings {
 
     /// Returns the key as the layer with the highest precedence spells it, such as `--http` or `ARSENAL_HTTP`.
     pub fn spelled(&self, key: &str) -> String {
-        self.find(key).map_or_else(|| format!("--{key}"), |raw| raw.spelled)
+        self.find(key).map_or_else(|| self.way_to_set(key), |raw| raw.spelled)
+    }
+
+    /// Lets advice name variables instead of flags.
+    #[must_use]
+    pub fn without_flags(self) -> Self {
+        Self { has_flags: false, ..self }
+    }
+
+    /// Returns what a user would write to set a key, for advice.
+    pub fn way_to_set(&self, key: &str) -> String {
+        if self.has_flags {
+            format!("--{key}")
+        } else if key == INSECURE_BIND {
+            format!("`{key} = true` to the file in {}", variable(CONFIG))
+        } else {
+            variable(key)
+        }
+    }
+
+    /// Returns advice with each `--flag` replaced by the way in which this program takes the setting.
+    pub(crate) fn advice(&self, text: &str) -> String {
+        let respell = |word: &str| {
+            word.strip_prefix("--").map_or_else(|| word.to_owned(), |key| self.way_to_set(key))
+        };
+        text.split(' ').map(respell).collect::<Vec<_>>().join(" ")
     }
 
     /// Returns true if a key has a value, valid or not.

@@ -100,6 +100,11 @@ impl Table {
         self.settings().any(|setting| setting.owner == Owner::ProgramSecret)
     }
 
+    /// Returns true if a setting is read from the variable with this name.
+    pub fn has_variable(self, name: &str) -> bool {
+        self.settings().any(|setting| super::variable(setting.key) == name)
+    }
+
     /// Returns the setting with this key.
     pub(super) fn get(self, key: &str) -> Option<&'static Setting> {
         self.settings().find(|setting| setting.key == key)

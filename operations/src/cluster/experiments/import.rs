@@ -6,7 +6,7 @@ use arsenal_experiments::{
     report::{CallCounts, ExperimentReplay, ExperimentReport, ExperimentSummary, ReplayEvent},
 };
 
-/// Imports a run of `experiment search` or of another cluster, under a new id.
+/// Imports a run of `experiment search` or from elsewhere, under a new id.
 ///
 /// The body is a replay: the file `NAME.replay.json` of a search, or the answer of `experiment.replay`.
 #[operation(post, "/api/v1/cluster/experiment-imports", name = "experiment.import", status = 201, partition = any, without_cluster)]

@@ -3,9 +3,9 @@
 use arsenal_core::prelude::*;
 use arsenal_experiments::{Experiments, file::ExperimentFile, report::ExperimentReport};
 
-/// Runs a chaos experiment on the real nodes, and returns its report.
+/// Runs a chaos experiment with real faults, and returns its report.
 ///
-/// The nodes need `--allow-faults`. Setup, load and cleanup change real data, as the caller; the dry run shows them with
+/// Faults must be allowed, with `--allow-faults` or `ARSENAL_ALLOW_FAULTS`. Setup, load and cleanup change real data, as the caller; the dry run shows them with
 /// the targets and the blast radius. No fault begins unless all checks hold. The run ends early if an `always` check
 /// fails, if something breaks outside of its targets, or on `experiment.stop`. If this node is lost, all faults end
 /// within ten seconds.

@@ -5,7 +5,7 @@ use arsenal_node::findings::{Findings, Inspection};
 
 pub use crate::cluster::released::{call_findings, findings};
 
-/// Lists the problems of the cluster, with their duration and suggested actions.
+/// Lists the current problems, with their duration and suggested actions.
 ///
 /// The most severe problem comes first. Each finding has a code, numbers, and operations with their
 /// arguments filled in that show details or help. Processes of one type with the same problem are

@@ -7,7 +7,7 @@ use arsenal_profiler::{
     profile::{FUNCTIONS_SHOWN, ProfileReport, ProfileView},
 };
 
-/// Records where the CPU time, the waits or the allocations of nodes go, and returns the top functions.
+/// Records where the CPU time, the waits or the allocations go, and returns the top functions.
 ///
 /// Each stack begins with its node, the type of its actor and the message. A node that cannot take the profile, or ends
 /// meanwhile, is listed under `failures`. The node that receives the request keeps its last 16 profiles in memory.

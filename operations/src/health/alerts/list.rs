@@ -5,7 +5,7 @@ use arsenal_node::alerts::{self, AlertList};
 
 pub use crate::health::released::{Alerts, list_alerts};
 
-/// Lists the alerts of the cluster: findings that have lasted.
+/// Lists the alerts: findings that have lasted.
 ///
 /// There is one alert for each finding, whichever node raised it. The thresholds `alert_after_s` and
 /// `alert_ends_after_s` say how long a finding has to last, and to be gone.

@@ -5,7 +5,7 @@ use arsenal_remedies::{Remedies, RemedyAttempt};
 
 /// Approves a proposal, and makes the proposed call.
 ///
-/// The caller needs the right to that call, which may restart a process or change the cluster. The finding is read
+/// The caller needs the right to that call, which may restart a process or make another change. The finding is read
 /// again first: if the finding is gone, or its process has been replaced, the answer is `conflict`. The response is the attempt,
 /// with an `error` if the call has failed. `remedy.attempt` shows later whether the attempt has helped.
 #[operation(

@@ -5,7 +5,7 @@ use arsenal_remedies::Remedies;
 
 /// Restores the budget of a rule, which ends `remedy_exhausted`.
 ///
-/// The response lists the targets that were reset. The hourly budget of the whole cluster stays unchanged.
+/// The response lists the targets that were reset. The hourly budget of all rules stays unchanged.
 #[operation(
     post,
     "/api/v1/health/remedies/{name}/reset",

@@ -1,16 +1,16 @@
 //! `PUT /api/v1/health/thresholds/{name}`
 
 use arsenal_core::{health::Threshold, prelude::*};
-use arsenal_node::health::{Monitor, ThresholdName, ThresholdRow};
+use arsenal_node::health::{Monitor, ThresholdKey, ThresholdName, ThresholdRow};
 
 pub use crate::health::released::set_threshold;
 
 /// The largest value of the format `int64`, which the schema declares. A larger one means "never" just as well.
 const VALUE_MAX: u64 = i64::MAX.unsigned_abs();
 
-/// Sets the values from which on something is a problem, on all nodes.
+/// Sets the values from which on something is a problem, in general or for one type.
 ///
-/// The voters of the cluster keep them.
+/// They hold on all nodes, and outlive restarts. A program without a data directory keeps them until it ends.
 #[operation(
     put,
     "/api/v1/health/thresholds/{name}",
@@ -26,6 +26,10 @@ pub(crate) async fn set(
     context: NodeContext,
     /// The threshold.
     name: ThresholdName,
+    /// The type of the actors, such as `Worker`; for `handling_ms` also one of its messages, such as `Worker.Import`; for
+    /// the thresholds of operations, an operation.
+    #[param(query, name = "type", example = "Worker")]
+    actor_type: Option<String>,
     /// The value from which on it is a warning.
     #[param(example = 100)]
     warning: u64,
@@ -33,20 +37,21 @@ pub(crate) async fn set(
     #[param(example = 1000)]
     critical: u64,
 ) -> Result<ThresholdRow, OperationError> {
-    let monitor = Monitor::of(&context)?;
-    let threshold = capped(warning, critical);
-    monitor.set_threshold(name, Some(threshold), context.time_left() / 2).await?;
-    Ok(name.row(Some(threshold)))
+    let key = ThresholdKey::new(name, actor_type.as_deref())?;
+    let values = capped(warning, critical);
+    Monitor::of(&context)?.change_threshold(&key, Some(values), context.time_left() / 2).await
 }
 
 /// The dry run of [`set`].
 async fn rehearse(
     context: NodeContext,
     name: ThresholdName,
+    actor_type: Option<String>,
     warning: u64,
     critical: u64,
 ) -> Result<Vec<NodeName>, OperationError> {
-    name.check(capped(warning, critical))?;
+    let key = ThresholdKey::new(name, actor_type.as_deref())?;
+    Monitor::of(&context)?.thresholds().check(&key, capped(warning, critical))?;
     Ok(vec![context.node().clone()])
 }
 

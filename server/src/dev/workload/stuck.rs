@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use arsenal_cluster::prelude::*;
+use arsenal_cluster::{ActorLimits, declare_limits, prelude::*};
 use ractor::{Actor, ActorProcessingErr, ActorRef, RpcReplyPort};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -18,6 +18,8 @@ fn stuck(
     #[param(range(min = 1, max = 3_600_000))]
     hang_ms: Option<u32>,
 ) -> Child {
+    // Its hang is a timer, which could be healthy work if there were no limit.
+    declare_limits::<Stuck>(ActorLimits::new().handling(Duration::from_millis(10)));
     Child::actor(Stuck, hang_ms)
 }
 

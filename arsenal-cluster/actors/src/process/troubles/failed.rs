@@ -7,8 +7,8 @@ use arsenal_core::lean::SharedSort as _;
 
 use super::{FailedProcesses, GROUPS_MAX, PROCESSES_NAMED_MAX};
 use crate::{
-    process::{HealthStatus, ProcessTable, Threshold, observing::millis},
-    recording::{End, FailedLately, clock, short_type},
+    process::{HealthStatus, Judged, ProcessTable, Threshold, observing::millis},
+    recording::{End, FailedLately, TypeRecord, clock, short_type},
 };
 
 /// The time for which a failure is reported.
@@ -22,21 +22,33 @@ impl ProcessTable {
     /// Returns the recent failures that are worth reporting, by type and supervisor.
     pub(super) fn failed_lately(&self) -> Vec<FailedProcesses> {
         let now = clock::nanos();
-        let in_a_row = self.thresholds().failures_in_a_row;
         let lately = u64::try_from(LATELY.as_nanos()).unwrap_or(u64::MAX);
         let mut failed = self.history().failed_since(now.saturating_sub(lately), now);
         // If the supervisor has ended, the failures below it are over, or its own failure is
         // reported.
         let runs = |local| self.source.get(local).is_some();
-        failed.retain(|kind| kind.supervisor.is_none_or(runs) && is_worth_telling(kind, in_a_row));
+        failed.retain(|kind| {
+            kind.supervisor.is_none_or(runs) && is_worth_telling(kind, self.threshold_of(kind))
+        });
+        // A threshold for the type says how many failures are normal for it, as they are for connections.
+        let rules = self.rules();
+        failed.retain(|kind| {
+            let of_type = rules.of(TypeRecord::named(kind.actor)).threshold(Judged::FailuresInARow);
+            let failures = u64::from(kind.burst).max(kind.failures.len() as u64);
+            of_type.is_none_or(|threshold| failures >= threshold.warning)
+        });
         failed.shared_sort_by_key(|kind| Reverse((kind.burst, kind.failures.len())));
         failed.truncate(GROUPS_MAX);
         failed.into_iter().filter_map(|kind| self.describe_failures(&kind, now)).collect()
     }
 
+    fn threshold_of(&self, kind: &FailedLately) -> Threshold {
+        self.rules().of(TypeRecord::named(kind.actor)).failures_in_a_row()
+    }
+
     fn describe_failures(&self, kind: &FailedLately, now: u64) -> Option<FailedProcesses> {
         let last = kind.failures.first()?;
-        let loop_status = self.thresholds().failures_in_a_row.status(kind.burst.into());
+        let loop_status = self.threshold_of(kind).status(kind.burst.into());
         let first = first_of_row(kind, loop_status).unwrap_or(last);
         let (error, location) = match &last.end {
             End::Failed { error, location } => (error.clone(), location.clone()),

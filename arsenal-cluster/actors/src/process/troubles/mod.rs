@@ -3,6 +3,9 @@
 
 mod factories;
 mod failed;
+mod group;
+mod growing;
+pub(super) mod released;
 mod unhealthy;
 mod waiting;
 
@@ -12,17 +15,23 @@ use arsenal_core::error::OperationError;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::growing::{GrowingActors, Origin};
 pub use self::{factories::FactoryBacklog, waiting::WaitingProcess};
-use super::{HealthStatus, ProcessId, ProcessTable};
+use super::{HandlerVerdict, HealthStatus, ProcessId, ProcessTable};
+use crate::recording::records;
 
 /// Maximum number of groups of each kind that a node reports, the worst first.
 const GROUPS_MAX: usize = 50;
+
+/// Maximum number of characters of a name in a finding.
+const NAME_CHARS_MAX: usize = 60;
 
 #[doc(hidden)]
 pub use arsenal_core::health::PROCESSES_NAMED_MAX;
 
 /// The unhealthy and the failed processes of one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct ProcessTroubles {
     /// Number of processes that were checked.
     pub processes: usize,
@@ -45,10 +54,30 @@ pub struct ProcessTroubles {
     /// The reason for that, if the program has asked for waiting times.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub why_uncounted: Option<String>,
+    /// Types whose number of actors only rises.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(skip)]
+    pub(crate) growing: Vec<GrowingActors>,
+    /// The names of the first processes of the groups, as far as they have names.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(skip)]
+    pub(crate) names: Vec<KnownName>,
+    /// The local numbers of processes whose handlers can be judged once a profiler has found what they wait for.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(skip)]
+    pub unprobed: Vec<u64>,
+}
+
+/// The name of a process, short enough for a sentence.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct KnownName {
+    pub(crate) local: u64,
+    pub(crate) name: String,
 }
 
 /// Processes of one type with the same problem.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct UnhealthyProcesses {
     /// The Rust type of the actors, without its modules.
     #[serde(rename = "type")]
@@ -63,6 +92,23 @@ pub struct UnhealthyProcesses {
     pub since: Option<String>,
     /// The processes with the largest numbers, at most ten.
     pub worst: Vec<UnhealthyProcess>,
+    #[serde(default)]
+    #[schemars(skip)]
+    pub(crate) diagnosis: Diagnosis,
+}
+
+/// What is known about the cause of a problem. Earlier releases report none of it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Diagnosis {
+    /// The verdict on the longest of the handlers.
+    pub(crate) handler: Option<HandlerVerdict>,
+    /// The type of the actor for which the processes mostly wait, or its id if it runs on another node.
+    pub(crate) callee: Option<String>,
+    /// True if the backlog of the type keeps growing.
+    pub(crate) keeps_growing: bool,
+    /// True if the type has `#[observed]`, which is then the place for its limits.
+    pub(crate) has_attribute: bool,
 }
 
 /// A problem of running processes.
@@ -163,12 +209,37 @@ impl ProcessTable {
     /// # Errors
     ///
     /// `internal` if the node is shutting down.
-    pub async fn troubles(self: &Arc<Self>) -> Result<ProcessTroubles, OperationError> {
-        self.run_blocking(|table| {
-            let factories = table.backlogs_of_factories();
-            let others = table.unhealthy(&factories);
-            ProcessTroubles { failed: table.failed_lately(), factories, ..others }
-        })
-        .await
+    pub async fn troubles(self: &Arc<Self>) -> Result<released::ProcessTroubles, OperationError> {
+        self.run_blocking(Self::diagnose).await.map(Into::into)
+    }
+
+    /// Returns the problems with all that is known about them. With many processes, this takes long.
+    pub(crate) fn diagnose(&self) -> ProcessTroubles {
+        let factories = self.backlogs_of_factories();
+        let failed = self.failed_lately();
+        let running = self.unhealthy(&factories);
+
+        let worst = running.unhealthy.iter().filter_map(|group| Some(&group.worst.first()?.pid));
+        let last_failed = failed.iter().filter_map(|group| group.processes.first());
+        let named = |pid: &ProcessId| {
+            Some(KnownName { local: pid.local, name: self.short_name(pid.local)? })
+        };
+        let names = worst.chain(last_failed).filter_map(named).collect();
+        ProcessTroubles { failed, factories, names, growing: self.growing_actors(), ..running }
+    }
+
+    /// Returns the name of a process that runs or has just ended, fit to stand between backticks in one line.
+    fn short_name(&self, local: u64) -> Option<String> {
+        let name = match (self.names().of(local), records::get(local)) {
+            (Some(registered), _) => registered.to_string(),
+            (None, Some(record)) => record.name()?.to_owned(),
+            (None, None) => self.history().end_of(local)?.name?,
+        };
+        let mut letters = name
+            .chars()
+            .map(|letter| if letter.is_control() || letter == '`' { ' ' } else { letter });
+        let mut short: String = letters.by_ref().take(NAME_CHARS_MAX).collect();
+        short.extend(letters.next().map(|_| '…'));
+        Some(short)
     }
 }

@@ -3,110 +3,20 @@
 use std::{cmp::Reverse, collections::BTreeMap, time::Duration};
 
 use arsenal_core::lean::SharedSort as _;
-use tokio::time::Instant;
 
 use super::{
-    FactoryBacklog, GROUPS_MAX, PROCESSES_NAMED_MAX, ProcessTrouble, ProcessTroubles,
-    UnhealthyProcess, UnhealthyProcesses, waiting::Waiting,
+    Diagnosis, FactoryBacklog, GROUPS_MAX, ProcessTrouble, ProcessTroubles, UnhealthyProcess,
+    UnhealthyProcesses,
+    group::{Group, Kind},
+    waiting::Waiting,
 };
 use crate::{
-    process::{
-        HealthStatus, ProcessTable,
-        health::{Symptom, Uncounted, Vitals},
-        observing::{Checkup, millis},
-    },
-    recording::{Callback, Record, clock, records, short_type, stamps},
+    process::{HealthStatus, ProcessTable, observing::Checkup},
+    recording::{Awaited, Callback, Record, TypeRecord, clock, records, short_type, stamps},
 };
 
-/// The problem that stands for all symptoms of a process.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Kind {
-    /// The message that the handler processes, and true if the handler is waiting.
-    Stuck(Option<&'static str>, bool),
-    Behind,
-    Late,
-    NeverIdle,
-    Paused,
-}
-
-/// The totals of a group of processes.
-#[derive(Debug)]
-struct Group {
-    status: HealthStatus,
-    count: usize,
-    /// Number of waiting messages.
-    depth: u64,
-    /// Number of messages that wait for all processes of the type, including healthy ones: growth
-    /// is computed from these.
-    waiting: u64,
-    /// The longest duration of the problem, in ms.
-    longest_ms: u64,
-    /// The largest numbers, each with its local process number. Holds more than are reported, so
-    /// that sorting is rare.
-    worst: Vec<(u64, u64)>,
-}
-
-impl Kind {
-    /// Returns the cause among the symptoms: a process that is paused or stuck also falls behind.
-    /// Processes that are restarted again and again are reported by their failures.
-    fn of(record: &Record, vitals: Vitals, now: u64) -> Option<Self> {
-        let has = |wanted| vitals.symptoms().any(|(symptom, _)| symptom == wanted);
-        // A pause begins only after the running handler, and its end would not help.
-        if has(Symptom::HandlingTime) {
-            let handling = record.handling(now)?;
-            return Some(Self::Stuck(handling.message, handling.waits));
-        }
-        if has(Symptom::Paused) {
-            return Some(Self::Paused);
-        }
-        if has(Symptom::Late) {
-            return Some(Self::Late);
-        }
-        if has(Symptom::NeverIdle) {
-            return Some(Self::NeverIdle);
-        }
-        (has(Symptom::MailboxDepth) || has(Symptom::OldestMessage)).then_some(Self::Behind)
-    }
-
-    /// Returns the time that is reported of a process, in ms.
-    fn time_ms(self, record: &Record, vitals: Vitals) -> u64 {
-        match self {
-            Self::Stuck(..) => vitals.handling_ms,
-            Self::Behind => vitals.oldest_message_ms,
-            Self::Late => vitals.uncounted.waited_ms,
-            Self::NeverIdle => vitals.uncounted.never_idle_ms,
-            Self::Paused => {
-                let rest = |until: Instant| until.saturating_duration_since(Instant::now());
-                record.paused_until().map_or(0, |until| millis(rest(until)))
-            }
-        }
-    }
-}
-
-impl Group {
-    pub(crate) const fn new() -> Self {
-        let worst = Vec::new();
-        Self { status: HealthStatus::Ok, count: 0, depth: 0, waiting: 0, longest_ms: 0, worst }
-    }
-
-    fn add(&mut self, local: u64, vitals: Vitals, time_ms: u64) {
-        self.status = self.status.max(vitals.status());
-        self.count += 1;
-        self.depth = self.depth.saturating_add(vitals.mailbox_depth);
-        self.longest_ms = self.longest_ms.max(time_ms);
-        let Uncounted { waited_ms, never_idle_ms } = vitals.uncounted;
-        let number = vitals.handling_ms.max(vitals.mailbox_depth).max(waited_ms).max(never_idle_ms);
-        self.worst.push((number, local));
-        if self.worst.len() >= 4 * PROCESSES_NAMED_MAX {
-            self.keep_worst();
-        }
-    }
-
-    fn keep_worst(&mut self) {
-        self.worst.shared_sort_by_key(|(number, local)| (Reverse(*number), *local));
-        self.worst.truncate(PROCESSES_NAMED_MAX);
-    }
-}
+/// Maximum number of new handlers, and of known ones, that one report asks a profiler to look at.
+const UNPROBED_MAX: usize = 24;
 
 impl ProcessTable {
     /// Returns everything but the failures and these factories, whose workers fall behind for the same cause.
@@ -118,6 +28,8 @@ impl ProcessTable {
         let checkup = self.checkup();
         let mut instrumented = 0;
         let mut uncounted = 0;
+        let mut unprobed = Vec::new();
+        let mut to_probe_again = Vec::new();
         let mut replies = Waiting::default();
         let mut groups: BTreeMap<(&'static str, Kind), Group> = BTreeMap::new();
         let mut waiting: BTreeMap<&'static str, u64> = BTreeMap::new();
@@ -132,10 +44,22 @@ impl ProcessTable {
             if vitals.mailbox_depth > 0 {
                 *waiting.entry(record.types.actor).or_default() += vitals.mailbox_depth;
             }
-            if let Some(kind) = Kind::of(record, vitals, checkup.now)
-                && !(matches!(kind, Kind::Late | Kind::NeverIdle) && is_explained(record))
-            {
+            if vitals.needs_stack {
+                let is_new = record.awaited() == Awaited::Unknown;
+                let list = if is_new { &mut unprobed } else { &mut to_probe_again };
+                if list.len() < UNPROBED_MAX {
+                    list.push(record.local);
+                }
+            }
+            if vitals.status() == HealthStatus::Ok {
+                return;
+            }
+            for (kind, status) in Kind::of(record, vitals, checkup.now).into_iter().flatten() {
+                if matches!(kind, Kind::Late | Kind::NeverIdle) && is_explained(record) {
+                    continue;
+                }
                 let group = groups.entry((record.types.actor, kind)).or_insert_with(Group::new);
+                group.status = group.status.max(status);
                 group.add(record.local, vitals, kind.time_ms(record, vitals));
             }
         });
@@ -149,7 +73,9 @@ impl ProcessTable {
             .into_iter()
             .map(|((actor, kind), group)| self.describe_group(actor, kind, group, &checkup));
         let unobserved = self.uninstrumented(instrumented);
+        unprobed.append(&mut to_probe_again);
         ProcessTroubles {
+            unprobed,
             processes: instrumented + unobserved,
             unhealthy: told.collect(),
             waiting: replies.longest(self),
@@ -168,10 +94,11 @@ impl ProcessTable {
         checkup: &Checkup,
     ) -> UnhealthyProcesses {
         group.keep_worst();
-        let Group { status, count, depth, waiting, longest_ms, worst } = group;
+        let Group { status, count, depth, waiting, longest_ms, handler, worst } = group;
+        let handler = handler.filter(|_| matches!(kind, Kind::Stuck { .. }));
         let busy_share = worst.first().map_or(0.0, |(_, local)| busy_share(*local, checkup.now));
         let trouble = match kind {
-            Kind::Stuck(message, waits) => {
+            Kind::Stuck { message, waits, .. } => {
                 ProcessTrouble::Stuck { message: message.map(str::to_owned), waits, longest_ms }
             }
             Kind::Behind => ProcessTrouble::Behind {
@@ -185,7 +112,9 @@ impl ProcessTable {
             Kind::Paused => ProcessTrouble::Paused { rest_ms: longest_ms },
         };
         let began = || {
-            let lasts = Duration::from_millis(longest_ms).as_nanos();
+            let lasts =
+                Duration::from_millis(handler.map_or(longest_ms, |verdict| verdict.problem_ms))
+                    .as_nanos();
             checkup.now.saturating_sub(u64::try_from(lasts).unwrap_or(u64::MAX))
         };
         let since = (kind != Kind::Paused).then(|| self.clock.at(clock::instant_of(began())));
@@ -197,6 +126,12 @@ impl ProcessTable {
             count,
             since,
             worst: worst.collect(),
+            diagnosis: Diagnosis {
+                handler,
+                callee: self.callees.usual_callee(actor, checkup.now),
+                keeps_growing: checkup.rules.growing_backlogs.contains(&actor),
+                has_attribute: TypeRecord::named(actor).has_attribute(),
+            },
         }
     }
 
@@ -204,7 +139,7 @@ impl ProcessTable {
         let cell = self.source.get(local);
         let is_free = cell.as_ref().is_some_and(|cell| !self.is_protected(&**cell));
         // Before 0.16, a kill waits for the start and the cleanup of an actor. Only the linked version is known.
-        let is_shielded = matches!(kind, Kind::Stuck(Some(name), _)
+        let is_shielded = matches!(kind, Kind::Stuck { message: Some(name), .. }
             if Callback::named(name).is_some_and(|callback| callback != Callback::HandleSupervisorEvt));
         UnhealthyProcess {
             pid: self.id(local),
@@ -220,22 +155,4 @@ fn busy_share(local: u64, now: u64) -> f64 {
     let busy = Duration::from_nanos(record.counts().busy_nanos).as_secs_f64();
     let life = Duration::from_nanos(now.saturating_sub(record.started_at)).as_secs_f64();
     ((busy / life.max(0.001)).min(1.0) * 100.0).round() / 100.0
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_worst_of_a_group_are_named_however_many_there_are() {
-        let mut group = Group::new();
-        for local in 0..1000 {
-            let vitals = Vitals { mailbox_depth: local * 7 % 1000, ..Vitals::default() };
-            group.add(local, vitals, local);
-        }
-        group.keep_worst();
-        assert_eq!((group.count, group.longest_ms, group.depth), (1000, 999, 499_500));
-        let numbers: Vec<u64> = group.worst.iter().map(|(number, _)| *number).collect();
-        assert_eq!(numbers, (990..1000).rev().collect::<Vec<_>>());
-    }
 }

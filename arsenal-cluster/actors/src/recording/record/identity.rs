@@ -4,11 +4,28 @@ use std::sync::atomic::Ordering::Relaxed;
 
 use super::{NOBODY, Record};
 use crate::recording::{
+    TypeRecord,
     control::Control,
     history::{End, History},
 };
 
 impl Record {
+    /// Returns the data that the actor shares with the others of its type.
+    pub(crate) fn of_type(&self) -> &'static TypeRecord {
+        self.own.of_type.expect("`Record::new` sets it")
+    }
+
+    /// Adds the messages since the last call to the total of the type.
+    pub(crate) fn add_to_type(&self) {
+        let handled = self.own.handled.load(Relaxed);
+        if self.home.is_simulated() || self.own.handled_in_type.load(Relaxed) == handled {
+            return;
+        }
+        // The end of the actor and a measurement may both be here.
+        let included = self.own.handled_in_type.fetch_max(handled, Relaxed);
+        self.of_type().handled.fetch_add(handled.saturating_sub(included), Relaxed);
+    }
+
     pub(crate) fn supervisor(&self) -> Option<u64> {
         Some(self.supervisor.load(Relaxed)).filter(|local| *local != NOBODY)
     }

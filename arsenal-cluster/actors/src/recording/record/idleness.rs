@@ -37,7 +37,7 @@ impl Record {
     pub(crate) fn not_idle(&self, now: u64) -> Option<Duration> {
         let own = &self.own;
         let is_handling = own.taken.load(Relaxed) != own.handled.load(Relaxed);
-        let has_just_ended = own.ended_at.load(Relaxed) == clock::tick();
+        let has_just_ended = own.ended_at.load(Relaxed) == clock::tick_without_waking();
         // A tick lasts until the next one is noticed, which may be one tick late.
         let since = clock::nanos_of(own.busy_since.load(Relaxed).saturating_add(2));
         if !is_handling && !has_just_ended {

@@ -8,6 +8,7 @@ mod callbacks;
 mod identity;
 mod idleness;
 mod probing;
+mod progress;
 mod reading;
 mod waited;
 
@@ -26,13 +27,15 @@ use std::{
 
 use arsenal_core::profiling::{Label, Waiter};
 
+pub(crate) use self::progress::Progress;
 pub use self::{
     callbacks::Callback,
+    progress::Awaited,
     reading::{Counts, Handling},
 };
 use super::{
-    all_handlers, clock, control::Control, histogram::Histogram, history::End,
-    node_scope::NodeScope, quota::ActorQuota, send_times::SendTimes, waiting,
+    TypeRecord, clock, control::Control, histogram::Histogram, history::End, node_scope::NodeScope,
+    quota::ActorQuota, send_times::SendTimes, waiting,
 };
 use crate::specs::{MessageSpec, StateSpec, message_spec, state_spec};
 
@@ -157,6 +160,11 @@ struct Own {
     gap_at: AtomicU32,
     /// The ticks for which the last measured message had waited, plus one; zero if it had no stamp.
     waited: AtomicU32,
+    /// The record of the actor's type. It is optional only so that this struct has a default.
+    of_type: Option<&'static TypeRecord>,
+    /// Part of `handled` that the record of the type includes. The measurement of the node writes it, too.
+    handled_in_type: AtomicU64,
+    wake_ups: progress::WakeUps,
 }
 
 /// Counters that senders write.
@@ -232,8 +240,11 @@ impl fmt::Debug for Record {
 impl Record {
     pub(crate) fn new(local: u64, types: Types) -> Self {
         let home = NodeScope::current();
-        let label = if local == NOBODY { Label::NONE } else { types.label().with_instance(local) };
-        let own = Own { label: label.simulated(home.is_simulated()), ..Own::default() };
+        let of_type = TypeRecord::named(types.actor);
+        of_type.types.get_or_init(|| types);
+        let label = if local == NOBODY { Label::NONE } else { of_type.label.with_instance(local) };
+        let label = label.simulated(home.is_simulated());
+        let own = Own { label, of_type: Some(of_type), ..Own::default() };
         own.measured_at.store(NEVER, Relaxed);
         own.ended_at.store(NEVER, Relaxed);
         Self {
@@ -345,6 +356,7 @@ impl Record {
         let now = clock::nanos();
         own.polled_since.store(now.saturating_sub(took), Relaxed);
         own.polled_nanos.store(took, Relaxed);
+        self.begin_progress();
         own.waits_since.store(now.max(1), Relaxed);
     }
 
@@ -381,7 +393,7 @@ impl Record {
 
     fn count_durations(&self, took: u64, times: u64) {
         if !self.home.is_simulated() {
-            all_handlers::add(took, times);
+            self.of_type().count_durations(took, times);
         }
         let times = u32::try_from(times).unwrap_or(u32::MAX);
         self.own.durations.get_or_init(Box::default).add(took, times);

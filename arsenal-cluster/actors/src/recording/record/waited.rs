@@ -29,8 +29,8 @@ impl Record {
             return (stamps::SETUP.get() == Some(&Ok(()))).then_some(Duration::ZERO);
         }
         let ticks = own.waited.load(Relaxed).checked_sub(1)?;
-        let is_idle =
-            taken == handled && clock::tick().saturating_sub(own.ended_at.load(Relaxed)) > 1;
+        let is_idle = taken == handled
+            && clock::tick_without_waking().saturating_sub(own.ended_at.load(Relaxed)) > 1;
         Some(Duration::from_nanos(if is_idle { 0 } else { clock::nanos_of(ticks) }))
     }
 }

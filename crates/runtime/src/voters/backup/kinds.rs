@@ -10,7 +10,7 @@ use arsenal_core::{
 };
 use arsenal_node::{
     alerts::{SILENCE, Silence},
-    health::{THRESHOLD, ThresholdName},
+    health::{THRESHOLD, ThresholdKey, ThresholdName},
 };
 use serde_json::{Map, Value};
 
@@ -82,7 +82,7 @@ impl RecordKind for Thresholds {
     fn check(&self, name: &str, value: &str, object: &Map<String, Value>, mistakes: &mut Mistakes) {
         mistakes.unknown("", object, &self.fields);
         match (threshold_name(name), mistakes.read(value)) {
-            (Err(unknown), _) => mistakes.add("/name", unknown.message),
+            (Err(unknown), _) => mistakes.add("/name", unknown),
             (Ok(name), Some(threshold)) => mistakes.refused(name.check(threshold)),
             (Ok(_), None) => {}
         }
@@ -90,8 +90,12 @@ impl RecordKind for Thresholds {
 }
 
 /// Parses the name of a threshold as a request would, so that the error lists the valid names.
-fn threshold_name(name: &str) -> Result<ThresholdName, Misread> {
-    read_value(Value::from(name).to_string().as_bytes())
+fn threshold_name(record: &str) -> Result<ThresholdName, String> {
+    if record.contains(':') {
+        return record.parse().map(|key: ThresholdKey| key.name);
+    }
+    read_value(Value::from(record).to_string().as_bytes())
+        .map_err(|unknown: Misread| unknown.message)
 }
 
 /// The rules for named tokens.

@@ -1,0 +1,86 @@
+//! Writes the line of code with which a program declares that a symptom is normal for a type.
+
+use crate::recording::Callback;
+
+/// The limits that are offered, in minutes.
+const ROUND_MINUTES: [u64; 6] = [1, 5, 15, 60, 360, 1_440];
+
+/// The type that a declaration is for.
+#[derive(Clone, Copy)]
+pub(super) struct Declaration<'a> {
+    pub(super) actor_type: &'a str,
+    /// True if the type has `#[observed]`. The limits of any other type are declared by a call.
+    pub(super) has_attribute: bool,
+}
+
+impl Declaration<'_> {
+    /// Declares a time, for one message if it is named. `seen_ms` is the time so far; `None` declares that there is no end.
+    pub(super) fn time(self, key: &str, message: Option<&str>, seen_ms: Option<u64>) -> String {
+        let minutes = seen_ms
+            .and_then(|ms| ROUND_MINUTES.into_iter().find(|minutes| minutes * 60_000 >= 2 * ms));
+        if !self.has_attribute {
+            let limit = match minutes {
+                Some(minutes) => format!("Duration::from_secs({})", minutes * 60),
+                None => String::from("TimeLimit::Endless"),
+            };
+            return self.call(&match message {
+                Some(message) => format!("{key}_of({message:?}, {limit})"),
+                None => format!("{key}({limit})"),
+            });
+        }
+        let limit = match minutes {
+            Some(minutes @ 60..) => format!("{}h", minutes / 60),
+            Some(minutes) => format!("{minutes}m"),
+            None => String::from("endless"),
+        };
+        attribute(&match message {
+            Some(message) => format!("{key}({} = {limit:?})", as_in_source(message)),
+            None => format!("{key} = {limit:?}"),
+        })
+    }
+
+    /// Declares a number of actors.
+    pub(super) fn actors(self, count: u64) -> String {
+        if self.has_attribute {
+            attribute(&format!("actors = {count}"))
+        } else {
+            self.call(&format!("actors({count})"))
+        }
+    }
+
+    fn call(self, method: &str) -> String {
+        format!("`declare_limits::<{}>(ActorLimits::new().{method})`", self.actor_type)
+    }
+}
+
+fn attribute(key: &str) -> String {
+    format!("`#[arsenal::observed({key})]`")
+}
+
+/// Returns the name of a callback, or that of a variant in CamelCase.
+fn as_in_source(message: &str) -> String {
+    if Callback::named(message).is_some() || message.starts_with(char::is_uppercase) {
+        return message.to_owned();
+    }
+    message.split('_').map(arsenal_node::findings::wording::sentence).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_line_fits_the_way_in_which_the_type_is_observed() {
+        let observed = Declaration { actor_type: "Cook", has_attribute: true };
+        let line = observed.time("handling", Some("run_job"), Some(120_000));
+        assert_eq!(line, r#"`#[arsenal::observed(handling(RunJob = "5m"))]`"#);
+        let line = observed.time("handling", Some("post_start"), None);
+        assert_eq!(line, r#"`#[arsenal::observed(handling(post_start = "endless"))]`"#);
+        let line =
+            Declaration { has_attribute: false, ..observed }.time("backlog", None, Some(6_000));
+        assert_eq!(
+            line,
+            "`declare_limits::<Cook>(ActorLimits::new().backlog(Duration::from_secs(60)))`"
+        );
+    }
+}
