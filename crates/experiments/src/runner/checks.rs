@@ -62,7 +62,7 @@ impl Check {
     }
 
     /// Returns a check that has no reading yet.
-    fn new(name: &str, holds: CheckHolds, recovery_limit: Span) -> Self {
+    pub(super) fn new(name: &str, holds: CheckHolds, recovery_limit: Span) -> Self {
         let report = CheckReport {
             name: name.to_owned(),
             holds,

@@ -73,6 +73,7 @@ impl Runner {
         self.check_limits_with_down_nodes().map_err(problem)?;
         let targets = self.choose_targets(&fault).map_err(problem)?;
 
+        self.expect_actors_back(&fault);
         let started = StartedFault {
             fault,
             targets,
@@ -109,8 +110,7 @@ impl Runner {
             return Ok(named_nodes.into_iter().map(|node| (node, 0)).collect_inserting());
         };
         let all_nodes = 0..self.peers.len();
-        let existing = all_nodes.clone().map(|node| self.actor_count(node, pattern)).sum();
-        self.plan.check_actor_limit(fault, existing)?;
+        self.plan.check_actor_limit(fault, self.actors_on_all_nodes(pattern))?;
 
         let is_eligible = |node: &usize| {
             let is_meant = named_nodes.is_empty() || named_nodes.contains(node);
@@ -128,6 +128,11 @@ impl Runner {
             *targets.entry(*node).or_default() += 1;
         }
         Ok(targets)
+    }
+
+    /// Returns the number of actors that match a pattern, as the nodes have last reported it.
+    pub(super) fn actors_on_all_nodes(&self, pattern: &str) -> usize {
+        (0..self.peers.len()).map(|node| self.actor_count(node, pattern)).sum()
     }
 
     /// Returns the number of actors that match a pattern on a node, as the node has last reported it.

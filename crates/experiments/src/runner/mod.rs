@@ -15,6 +15,7 @@
 //! | `verdict`, `goals` | the end of the run |
 //! | `journal`, `replay` | the report |
 
+mod actors;
 mod calls;
 mod checks;
 mod faults;
@@ -42,8 +43,8 @@ use arsenal_core::duration::milliseconds;
 pub(crate) use self::findings::blocking_finding;
 pub use self::goals::Goal;
 use self::{
-    calls::PendingCall, checks::Check, faults::StartedFault, journal::Journal, loads::Load,
-    renewals::Peer, verdict::Conclusion,
+    actors::ActorRecovery, calls::PendingCall, checks::Check, faults::StartedFault,
+    journal::Journal, loads::Load, renewals::Peer, verdict::Conclusion,
 };
 use crate::{
     call::{CallOutcome, OperationCall},
@@ -158,6 +159,8 @@ pub struct Runner {
 
     /// The built-in checks, followed by the checks of the file.
     checks: Vec<Check>,
+    /// The state of the check `actors`, which is the last one if the run has it.
+    actor_recovery: Option<ActorRecovery>,
     /// The ids of the findings from before the faults. Those that are only warnings do not fail a check.
     preexisting_findings: BTreeSet<String>,
     journal: Journal,
@@ -183,6 +186,8 @@ impl Runner {
             started_at,
             duration_ms: 0,
         };
+        let mut checks = Check::all_of(experiment);
+        let actor_recovery = ActorRecovery::add_to(&mut checks, &plan);
         Self {
             summary,
             now: Duration::ZERO,
@@ -202,7 +207,8 @@ impl Runner {
             active_faults: Vec::new(),
             damage: Damage::default(),
             down_nodes: BTreeSet::new(),
-            checks: Check::all_of(experiment),
+            checks,
+            actor_recovery,
             preexisting_findings: BTreeSet::new(),
             journal: Journal::default(),
             conclusion: None,

@@ -129,6 +129,7 @@ impl Runner {
                 if let Some(peer) = self.peers.get_mut(node) {
                     peer.actor_counts = Some(counts);
                 }
+                self.on_actor_counts(origin);
             }
         }
     }

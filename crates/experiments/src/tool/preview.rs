@@ -170,8 +170,9 @@ fn real_stage(
     let allowing = surveys.iter().filter(|(_, survey)| survey.allows_faults).map(|(node, _)| node);
     let allowing_faults = stage.indexes_of(allowing);
     if allowing_faults.is_empty() {
-        return Err(OperationError::forbidden("no node allows faults")
-            .suggest("start the nodes with --allow-faults, or ARSENAL_ALLOW_FAULTS=true"));
+        return Err(OperationError::forbidden("no node allows faults").suggest(
+            "start the program with ARSENAL_ALLOW_FAULTS=true, or a node with --allow-faults",
+        ));
     }
     // The limits count the voters of the stage. With one missing, the plan would overrate what the cluster can lose.
     if let Some(voter) = view.quorum.expected.iter().find(|voter| !stage.nodes.contains(voter)) {
@@ -332,6 +333,9 @@ fn describe_blast_radius(plan: &Plan) -> String {
         return format!("without a fault, the experiment cannot pass: {NO_FAULT_ADVICE}");
     }
     let BlastRadius { lost_nodes, connected_voters } = plan.blast_radius();
+    if plan.stage.nodes.len() == 1 && plan.faults.iter().all(|fault| fault.actors.is_some()) {
+        return String::from("only actors are hit");
+    }
     if lost_nodes == 0 {
         return String::from("no node is lost");
     }
