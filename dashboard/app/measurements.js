@@ -35,12 +35,30 @@ export const TITLES = {
   restarts_per_s: "Restarts of actors",
   runtime_delay_ms: "Delay of tasks",
   runtime_queue: "Tasks that wait for a thread",
+  runtime_tasks: "Tasks",
   sent_bytes_per_s: "Sent by the machine",
   threads: "Threads",
 };
 
 /** The series that the page shows by default. */
 export const IMPORTANT = /** @type {Series[]} */ (Object.keys(TITLES).slice(0, 12));
+
+/** The same without a cluster, where most operations are those of the dashboard itself. @type {Series[]} */
+export const IMPORTANT_FOR_ACTORS = [
+  "actors",
+  "messages_per_s",
+  "handler_p99_ms",
+  "failures_per_s",
+  "cpu_percent",
+  "memory_bytes",
+  "runtime_tasks",
+  "open_files",
+  "runtime_busy_percent",
+  "runtime_delay_ms",
+  "threads",
+  "memory_percent",
+  "mailbox_messages",
+];
 
 const KNOWN = new Set(Object.keys(TITLES));
 /** The series in a text such as `load,threads`; unknown names are left out. @param {string | undefined} text */
@@ -192,12 +210,12 @@ export function timesOf(from, to, most) {
 }
 
 /** The unit of a threshold, as the last part of its name says it. @param {string} name */
-export const unitOf = (name) => ({ ms: "ms", s: "s", percent: "%" })[name.split("_").at(-1) ?? ""] ?? "";
+export const unitOf = (name) => ({ ms: "ms", s: "s", percent: "%", mb: "MB" })[name.split("_").at(-1) ?? ""] ?? "";
 
 /** @param {number} value @param {string} name */
 export function writtenOf(value, name) {
   const unit = unitOf(name);
-  if (unit === "%") return `${value} %`;
+  if (unit === "%" || unit === "MB") return `${count(value)} ${unit}`;
   return unit ? span(unit === "s" ? value * 1000 : value) : count(value);
 }
 
@@ -216,6 +234,6 @@ const THRESHOLDS = {
 export const titleOf = (name) =>
   THRESHOLDS[name] ??
   name
-    .replace(/_(ms|s|percent)$/, "")
+    .replace(/_(ms|s|percent|mb)$/, "")
     .replace(/^./, (letter) => letter.toUpperCase())
     .replaceAll("_", " ");

@@ -8,11 +8,14 @@ import { cell, each, html, untracked } from "./view.js";
 /** @typedef {import("./types.d.ts").ThresholdRow & { default_warning?: number, default_critical?: number }} ThresholdRow */
 
 /** Says if a threshold has been changed, with its defaults if the node reports them. @param {ThresholdRow} row */
-function stateOf({ name, is_changed, default_warning: warning, default_critical: critical }) {
-  if (!is_changed) return "default";
+function stateOf({ name, type, is_changed, default_warning: warning, default_critical: critical }) {
+  if (!is_changed) return type ? "from the settings" : "default";
   if (warning === undefined || critical === undefined) return "changed";
   return `changed, default ${writtenOf(warning, name)} and ${writtenOf(critical, name)}`;
 }
+
+/** Tells the values for a type from the general ones. @param {ThresholdRow} row */
+const keyOf = ({ name, type }) => (type ? `${name}:${type}` : name);
 
 export function thresholdsView() {
   /** @type {ReturnType<typeof poll<ThresholdRow[]>>} */
@@ -26,7 +29,7 @@ export function thresholdsView() {
         <thead><tr><th>Threshold</th><th class="number">Warning</th><th class="number">Critical</th><th></th></tr></thead>
         ${each(
           () => (thresholds.data.value ?? []).filter(({ name }) => hasCluster || name !== "clock_skew_ms"),
-          ({ name }) => name,
+          keyOf,
           (row) => thresholdRow(row, edited, thresholds.again),
         )}
       </table>
@@ -35,19 +38,21 @@ export function thresholdsView() {
 
 /** @param {import("./view.js").Cell<ThresholdRow>} row @param {import("./view.js").Cell<string>} edited @param {() => void} again */
 function thresholdRow(row, edited, again) {
-  const { name, description } = row.peek();
-  const isOpen = () => edited.value === name;
+  const { name, type, description } = row.peek();
+  const key = keyOf(row.peek());
+  const title = type ? `${titleOf(name)}: ${type}` : titleOf(name);
+  const isOpen = () => edited.value === key;
   const done = () => {
     again();
     edited.value = "";
   };
   return html`
-    <tbody data-threshold=${name}>
+    <tbody data-threshold=${key}>
       <tr>
-        <th scope="row"><b>${titleOf(name)}</b><span>${description.replace(/, in (ms|seconds)/, "")}</span></th>
+        <th scope="row"><b>${title}</b><span>${description.replace(/, in (ms|seconds|MB)/, "")}</span></th>
         <td class="number">${() => writtenOf(row.value.warning, name)}</td>
         <td class="number">${() => writtenOf(row.value.critical, name)}</td>
-        <td class="does"><span class="faint">${() => stateOf(row.value)}</span><button data-row aria-label=${`Change ${titleOf(name)}`} aria-expanded=${() => String(isOpen())} @click=${() => (edited.value = isOpen() ? "" : name)}>Change</button></td>
+        <td class="does"><span class="faint">${() => stateOf(row.value)}</span><button data-row aria-label=${`Change ${title}`} aria-expanded=${() => String(isOpen())} @click=${() => (edited.value = isOpen() ? "" : key)}>Change</button></td>
       </tr>
       ${() => (isOpen() ? untracked(() => editor(row, done)) : null)}
     </tbody>`;
@@ -55,11 +60,11 @@ function thresholdRow(row, edited, again) {
 
 /** @param {import("./view.js").Cell<ThresholdRow>} row @param {() => void} done */
 function editor(row, done) {
-  const { name, warning, critical } = row.peek();
+  const { name, type, warning, critical } = row.peek();
   const values = { warning: cell(warning), critical: cell(critical) };
   const field = (/** @type {"warning" | "critical"} */ level, /** @type {string} */ title) =>
     html`<label>${title} <input type="number" min="0" step="1" required .value=${String(values[level].peek())} ref=${(/** @type {HTMLElement} */ input) => level === "warning" && queueMicrotask(() => input.focus())} @input=${(/** @type {any} */ { target }) => (values[level].value = target.valueAsNumber)}> ${unitOf(name)}</label>`;
-  const path = `/api/v1/health/thresholds/${name}`;
+  const path = `/api/v1/health/thresholds/${name}${type ? `?${new URLSearchParams({ type })}` : ""}`;
   return html`
     <tr><td colspan="4"><div class="form">
       ${field("warning", "Warning from")}${field("critical", "Critical from")}

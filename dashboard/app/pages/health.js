@@ -5,7 +5,7 @@ import { COLOURS_MAX, chart, colourOf, sharedState } from "../chart.js";
 import { byName, clock, count, list, span } from "../format.js";
 import { watchHistory } from "../history.js";
 import { now, topology } from "../live.js";
-import { hasValues, IMPORTANT, RANGES, seriesIn, withoutEmptyStart } from "../measurements.js";
+import { hasValues, IMPORTANT, IMPORTANT_FOR_ACTORS, RANGES, seriesIn, withoutEmptyStart } from "../measurements.js";
 import { mark, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { hasRemedies } from "../remedy/attempt.js";
@@ -60,7 +60,8 @@ function measurements() {
   const size = computed(() => names.value.length);
   const history = watchHistory(() => {
     lookedAt();
-    const series = asked.value.length > 0 ? asked.value : IMPORTANT;
+    const important = hasCluster ? IMPORTANT : IMPORTANT_FOR_ACTORS;
+    const series = asked.value.length > 0 ? asked.value : important;
     const [node, ...others] = chosen.value;
     if (size.value === 0) return undefined;
     return {

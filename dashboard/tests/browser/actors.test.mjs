@@ -63,8 +63,15 @@ test("a program without a cluster has a dashboard without one", { timeout: 90_00
     await check(title);
   }
 
+  await links.getByText("Actors").click();
+  await page.getByRole("group", { name: "Actors by type" }).getByRole("button", { name: "Hanger 7" }).click();
+  await page.waitForURL(/type=Hanger/);
+  await links.getByText("Health").click();
+  await page.locator(".charts").getByText("Failures of actors").first().waitFor();
+  assert.equal(await page.locator(".charts").getByText("Failed operations").count(), 0);
+
   await links.getByText("Now").click();
-  const finding = page.getByRole("link", { name: "A Hand actor does not finish Daydream" });
+  const finding = page.getByRole("link", { name: /Hand .*does not finish Daydream/ });
   await finding.click();
   const drawer = page.locator(".drawer");
   await drawer.getByRole("button", { name: "Kill" }).waitFor();

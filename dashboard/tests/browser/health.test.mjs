@@ -85,7 +85,7 @@ scene("an alert is acknowledged and silenced", { isSignedIn: true, ms: 90_000 },
   await cluster.call("POST", "/api/v1/trouble");
   try {
     await page.goto("/#/health?view=alerts");
-    const alert = page.getByRole("listitem").filter({ hasText: "A Stuck actor does not finish" });
+    const alert = page.getByRole("listitem").filter({ hasText: /Stuck .*stuck.* does not finish/ });
     await alert.waitFor();
     await hasNoBarriers(page);
     await unlock(page);
