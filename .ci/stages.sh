@@ -154,13 +154,22 @@ build_troubled() {
         --target-dir "$target/programs" --features "${1:-companions}" -- "${@:2}"
 }
 
+# These programs have to be watched for minutes, and do next to nothing meanwhile.
+watch_shapes() {
+    ARSENAL_SHAPES_PROGRAM="$work/troubled" python3 -B tests/programs/test_shapes.py
+}
+
 stage_programs() {
     has_python || { skip "programs with each version of ractor" "Python 3.11"; return; }
-    build_troubled
+    by_apt promtool:prometheus prometheus-alertmanager:prometheus-alertmanager
+    build_troubled shapes
+    cp "$target/programs/debug/troubled" "$work/troubled"
     wait_for_background
+    start_beside watch_shapes
     # These programs leave a core idle, and have no quorum that a compiler could disturb.
     if is_wanted quick; then start_when_idle build_quick; fi
     tests/programs/test_programs.py EachRactor Waits AnyRactor Replacing
+    finish watch_shapes
 }
 
 # It compiles a whole node once more.

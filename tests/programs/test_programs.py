@@ -62,11 +62,11 @@ def cargo(command, features, *arguments):
     ).stdout
 
 
-def until(what, read, holds=bool):
-    deadline = time.monotonic() + WAIT_MAX
+def until(what, read, holds=bool, within=WAIT_MAX, every=0.1):
+    deadline = time.monotonic() + within
     while not holds(value := read()):
         assert time.monotonic() < deadline, f"{what}: {value}"
-        time.sleep(0.1)
+        time.sleep(every)
     return value
 
 
@@ -119,7 +119,7 @@ class Program:
 
 
 @contextlib.contextmanager
-def running(*arguments, http="127.0.0.1:0", data=None, file=TARGET / "debug/troubled"):
+def running(*arguments, http="127.0.0.1:0", data=None, file=TARGET / "debug/troubled", **variables):
     with tempfile.TemporaryDirectory() as home:
         environment = {
             "HOME": home,
@@ -128,6 +128,7 @@ def running(*arguments, http="127.0.0.1:0", data=None, file=TARGET / "debug/trou
             "ARSENAL_HTTP": http,
             "ARSENAL_ALLOW_FAULTS": "true",
         } | ({"ARSENAL_DATA_DIR": data} if data else {})
+        environment |= variables
         with (
             open(Path(home) / "log", "w") as log,
             subprocess.Popen(
@@ -253,6 +254,7 @@ class AnyRactor(unittest.TestCase):
         experiment = {
             "name": "actors",
             "duration": "4s",
+            "limits": {"recovery": "2s"},
             "ignore": [it.split(":")[0] for it in TROUBLES] + ["process_unwell"],
             "faults": [
                 {"kind": "pause_actors", "actors": "slow", "at": "0s", "for": "3s"},
@@ -271,23 +273,28 @@ class AnyRactor(unittest.TestCase):
                 lambda: program.ask("GET", "/cluster/experiments")["data"],
                 lambda runs: runs and runs[0]["verdict"] != "running",
             )
-            self.assertEqual(run["verdict"], "passed", run)
+            # Nothing starts the actor again.
+            self.assertEqual(run["verdict"], "failed", run)
+            self.assertIn("0 of 1 actors that match `slow` run", run["problem"])
+            report = program.fetch("GET", f"/api/v1/cluster/experiments/{run['id']}")
+            self.assertIn('"name":"paused","holds":"sometimes","state":"held"', report)
             self.assertIn("killed", program.ask("GET", "/processes/slow")["detail"])
 
     def test_it_is_quiet_keeps_nothing_and_says_why_it_sees_no_actor(self):
         with running("idle") as program:
             (none,) = program.ask("GET", "/cluster/findings")["looked_at"]["not_judged"]
             self.assertIn("#[arsenal::observed]", none["advice"])
-            refused = program.ask(
-                "PUT", "/health/thresholds/handling_ms", {"warning": 1, "critical": 2}
-            )
+            limits = {"warning": 1234, "critical": 5678}
+            program.ask("PUT", "/health/thresholds/handling_ms", limits)
+            self.assertIn("1234", program.fetch("GET", "/api/v1/health/thresholds"))
+            refused = program.ask("PATCH", "/health/remedies/stuck-handler", {"mode": "act"})
             self.assertIn("ARSENAL_DATA_DIR", refused["suggestion"])
             self.assertEqual(
                 [it.name for it in (program.home / "arsenal/troubled").iterdir()], ["token"]
             )
-            # The program logs all levels. The refused change is its only line.
+            # The program logs all levels. The two changes are its only lines.
             log = program.log().splitlines()
-            self.assertEqual([line for line in log if "threshold" not in line], [])
+            self.assertEqual([line for line in log if not re.search("threshold|remedy", line)], [])
 
     @unittest.skipUnless(sys.platform == "linux", "it reads the limit of another process")
     def test_the_limit_of_open_files_stays_that_of_the_program(self):

@@ -24,6 +24,8 @@ mod healing;
 mod places;
 #[cfg(feature = "replacing")]
 mod replacing;
+#[cfg(feature = "shapes")]
+mod shapes;
 #[cfg(feature = "tls")]
 mod tls;
 mod waits;
@@ -66,6 +68,8 @@ async fn main() -> Outcome {
     if has("tls") {
         tls::connect()?;
     }
+    #[cfg(feature = "shapes")]
+    shapes::start(has).await?;
     if has("blocked") {
         hangs::block().await?;
     } else if has("waits") {
