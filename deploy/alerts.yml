@@ -1,4 +1,5 @@
-# Prometheus rules for alerts about a cluster. Test them with `promtool test rules alerts.test.yml`.
+# Prometheus rules for alerts about a cluster, or a program with observed actors.
+# Test them with `promtool test rules alerts.test.yml`.
 
 groups:
   - name: arsenal
@@ -8,8 +9,8 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Node {{ $labels.instance }} does not answer.
-          help: The page Now of any other node shows since when, and a remedy.
+          summary: "{{ $labels.instance }} does not answer."
+          help: See if the process runs. If it has peers, their page Now shows since when, and a remedy.
 
       - alert: ArsenalTwoAuthorities
         expr: arsenal_cluster_verdict{verdict="split_brain"} == 1
@@ -30,8 +31,8 @@ groups:
         expr: max by (code, level) (arsenal_alerts) > 0
         labels: {severity: "{{ $labels.level }}"}
         annotations:
-          summary: "The cluster reports {{ $labels.code }}: {{ $value }} alerts."
-          help: The page Health of any node shows them, with remedies.
+          summary: "Arsenal reports {{ $labels.code }}: {{ $value }} alerts."
+          help: The page Health shows them, with remedies. The metric arsenal_alert_firing has their instances and types.
 
       - alert: ArsenalVoterMissing
         expr: |
@@ -48,7 +49,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.type }} on {{ $labels.instance }} failed {{ $value | humanize }} times in five minutes."
-          help: cluster/failures lists the errors.
+          help: The page Now shows the errors.
 
       - alert: ArsenalMailboxesGrow
         expr: arsenal_mailbox_messages > 1000 and deriv(arsenal_mailbox_messages[10m]) > 0
@@ -74,7 +75,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} HTTP connections; above the limit, only health checks are answered."
-          help: "--http-connections raises the limit."
+          help: "--http-connections or ARSENAL_HTTP_CONNECTIONS raises the limit."
 
       - alert: ArsenalFilesShort
         expr: process_open_fds{job="arsenal"} > 0.8 * process_max_fds{job="arsenal"}
@@ -89,7 +90,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The certificate of --{{ $labels.flag }} on {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
-          help: Replace the file; nodes read it again within an hour, or immediately on SIGHUP.
+          help: Replace the file; nodes read it again within an hour, or immediately on SIGHUP. An observed program needs a restart.
 
       - alert: ArsenalAuditIncomplete
         expr: arsenal_audit_failing == 1 or increase(arsenal_audit_changes_unwritten_total[10m]) > 0
