@@ -28,7 +28,6 @@ mod notices;
 mod operations_tests;
 mod outages;
 mod program;
-mod providers;
 mod routes;
 mod run;
 #[cfg(feature = "sandboxes")]

@@ -53,7 +53,6 @@ use crate::{
     notices::{
         tell_addresses, tell_chosen_voters, tell_packages, warn_of_exposure, warn_of_second_secret,
     },
-    providers::warn_of_two_providers,
     routes::{Switched, answered_by, readiness, readiness_of, routes, switched},
 };
 
@@ -240,7 +239,9 @@ pub(crate) async fn start(
     let credentials = Credentials::of(config, &data_dir, now())?;
     warn_of_exposure(config);
     warn_of_second_secret(config);
-    warn_of_two_providers();
+    if let Some(warning) = arsenal_http::providers::warning_of_two_providers() {
+        tracing::warn!("{warning}");
+    }
 
     let registry = Registry::from_linked().map_err(anyhow::Error::new)?;
     tell_packages(&registry);

@@ -103,7 +103,7 @@ impl Observer {
         Self { program: self.program.document(head), ..self }
     }
 
-    /// Starts Arsenal on a port of its own. Prints nothing but the settings that it does not use. With `ARSENAL_DISABLED`,
+    /// Starts Arsenal on a port of its own. Prints only warnings, such as of unused settings. With `ARSENAL_DISABLED`,
     /// it starts nothing, and [succeeds](Observing::is_disabled).
     ///
     /// # Errors
@@ -142,10 +142,14 @@ impl Observer {
         self,
         served_by: ServedBy,
         open: fn(&mut Guest) -> Result<T, StartError>,
-        on_unused_settings: &mut dyn FnMut(String),
+        on_note: &mut dyn FnMut(String),
     ) -> Result<T, StartError> {
         let config = Config::load(&self.flags, served_by)?;
-        config.unused.iter().cloned().for_each(on_unused_settings);
+        config.unused.iter().cloned().for_each(&mut *on_note);
+        #[cfg(feature = "tls")]
+        if let Some(warning) = arsenal_http::providers::warning_of_two_providers() {
+            on_note(warning.to_owned());
+        }
         let program_runtime = Handle::try_current().ok();
         let (outcome_sender, outcome_receiver) = mpsc::channel();
         let life_of_thread = move || match self.start_on_this_thread(config, program_runtime, open)

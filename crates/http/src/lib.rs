@@ -6,6 +6,8 @@
 pub mod connections;
 pub mod middleware;
 pub mod probes;
+#[cfg(feature = "tls")]
+pub mod providers;
 pub mod sessions;
 pub mod thread_apart;
 

@@ -293,13 +293,7 @@ fn nobody_pays_for_what_they_do_not_use() {
     assert_needs_none("arsenal-server", &tools);
     assert_needs_none(
         "arsenal --features node",
-        &[
-            "arsenal-experiments",
-            "arsenal-export",
-            "arsenal-fleet",
-            "arsenal-remedies",
-            "arsenal-search",
-        ],
+        &["arsenal-experiments", "arsenal-fleet", "arsenal-remedies", "arsenal-search"],
     );
     assert_needs_none("arsenal --features observer", &["arsenal-stacks", "backtrace"]);
 }

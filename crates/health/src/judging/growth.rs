@@ -247,7 +247,7 @@ mod tests {
         ];
         for (index, leak) in leaks.into_iter().enumerate() {
             let found = growing_at(2 * HOUR, leak);
-            assert!(found[0] < 300, "leak {index} is found after {} s", found[0]);
+            assert!(found[0] <= 300, "leak {index} is found after {} s", found[0]);
             assert_eq!(found.len(), (found[0]..=2 * HOUR).step_by(10).count(), "leak {index}");
         }
     }

@@ -16,7 +16,7 @@ pub const LOG_FILTER: &str = "ractor=off,ractor_cluster=error,openraft=off,rmcp=
 
 /// Pairs of a module's path in earlier releases and the path that its code has now. With them, a filter that names
 /// the earlier path still works.
-const MOVED_MODULES: [(&str, &str); 21] = [
+const MOVED_MODULES: [(&str, &str); 22] = [
     ("arsenal_cluster::alerts", "arsenal_node::alerts"),
     ("arsenal_cluster::component", "arsenal_node::component"),
     ("arsenal_cluster::findings", "arsenal_node::findings"),
@@ -33,6 +33,7 @@ const MOVED_MODULES: [(&str, &str); 21] = [
     ("arsenal_server::credentials::expiry", "arsenal_service::expiry"),
     ("arsenal_server::credentials", "arsenal_access"),
     ("arsenal_server::logs", "arsenal_service::logs"),
+    ("arsenal_server::notify", "arsenal_export::notify"),
     ("arsenal_server::reload", "arsenal_service::reload"),
     ("arsenal_server::run", "arsenal_service"),
     ("arsenal_server::shutdown", "arsenal_service::signals"),

@@ -67,7 +67,7 @@ impl Layer {
                 let variable = variable(key);
                 return Err(ConfigError::new(format!(
                     "{variable} is not allowed: use --insecure-bind, or `insecure-bind = true` in \
-                     the file",
+                     the file that ARSENAL_CONFIG names",
                 )));
             }
             values.insert(key, vec![text]);

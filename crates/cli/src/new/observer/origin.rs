@@ -14,6 +14,10 @@ use crate::new::{
     source::{Source, quoted},
 };
 
+/// Cargo moves locked versions for a new dependency from a registry or a folder, but not for one from Git.
+const OLD_LOCK_FILE: &str = "If cargo fails to select a version, let it move those that are too old: \
+    `cargo add inventory && cargo remove inventory`, in the folder of any crate.";
+
 /// A copy of Arsenal's repository.
 pub(super) struct Origin {
     source: Source,
@@ -54,9 +58,11 @@ impl Origin {
         Ok([self.source.keys(package, folder)].into_iter().chain(self.revision.clone()).collect())
     }
 
-    /// Returns a warning if a checkout of the workspace's repository lacks the copy.
+    /// Returns a warning if a checkout of the workspace's repository lacks the copy, or cargo may refuse to lock it.
     pub(super) fn warning(&self, workspace: &Path) -> Option<String> {
-        let Source::Folder(copy) = &self.source else { return None };
+        let Source::Folder(copy) = &self.source else {
+            return workspace.join("Cargo.lock").exists().then(|| String::from(OLD_LOCK_FILE));
+        };
         let repository = workspace.ancestors().find(|folder| folder.join(".git").exists());
         let is_inside = copy.starts_with(repository.unwrap_or(workspace));
         (!is_inside).then(|| format!(

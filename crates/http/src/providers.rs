@@ -1,7 +1,7 @@
-//! Warns a program whose own TLS code would panic because of a node.
+//! Warns a program whose own TLS code would panic because of Arsenal.
 //!
-//! rustls chooses a provider of cryptography by itself only if exactly one is compiled in. `ractor_cluster` always adds
-//! `aws-lc-rs`. A node names its provider wherever it needs one, and leaves the default to the program.
+//! rustls chooses a provider of cryptography by itself only if exactly one is compiled in. The feature `tls` and a node add
+//! `aws-lc-rs`. Arsenal names its provider wherever it needs one, and leaves the default to the program.
 
 use tokio_rustls::rustls::crypto::CryptoProvider;
 
@@ -30,13 +30,11 @@ mod ring_stand_in {
     pub(super) static DEFAULT_CIPHER_SUITES: &[()] = &[];
 }
 
-/// Logs a warning with the remedy if rustls has two providers, and the program has not chosen a default.
-pub(crate) fn warn_of_two_providers() {
-    if has_ring() && CryptoProvider::get_default().is_none() {
-        tracing::warn!(
-            "rustls has two providers, `ring` and the `aws-lc-rs` of the node, so `ClientConfig::builder()` and \
-             `ServerConfig::builder()` will panic; begin `main` with \
-             `rustls::crypto::aws_lc_rs::default_provider().install_default()`, or the same with `ring`"
-        );
-    }
+/// Returns a warning with the remedy if rustls has two providers, and the program has not chosen a default.
+pub fn warning_of_two_providers() -> Option<&'static str> {
+    (has_ring() && CryptoProvider::get_default().is_none()).then_some(
+        "rustls has two providers, `ring` and the `aws-lc-rs` of Arsenal, so `ClientConfig::builder()` and \
+         `ServerConfig::builder()` will panic; begin `main` with \
+         `rustls::crypto::aws_lc_rs::default_provider().install_default()`, or the same with `ring`",
+    )
 }
