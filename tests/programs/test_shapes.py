@@ -176,6 +176,22 @@ class Judging(unittest.TestCase):
             self.assertEqual(findings(program), {})
             program.ask("DELETE", path)
             self.assertEqual(list(findings(program)), [name])
+            program.ask("PUT", path.replace("Importer", "Improter"), {"warning": 1, "critical": 1})
+            not_judged = program.ask("GET", "/cluster/findings")["looked_at"]["not_judged"]
+            self.assertEqual(
+                not_judged[-1]["summary"], "Not applied: the thresholds for `Improter`"
+            )
+
+    def test_loops_that_accept_and_read_are_no_finding_and_have_true_durations(self):
+        def time_of_reader():
+            # Until its stack is known, the listener is a long handler like any other.
+            self.assertLessEqual(set(findings(program)), {"stuck_handler:Listener"})
+            series = 'arsenal_actor_handler_duration_seconds_sum{type="FrameReader"} '
+            return float((program.fetch("GET", "/metrics").partition(series)[2] or "0").split()[0])
+
+        with shapes("loops") as program:
+            until("the sum of its long handlers", time_of_reader, lambda seen: seen > 15, every=1)
+            until("no finding", lambda: findings(program), lambda seen: not seen, every=1)
 
     def test_the_end_of_a_handler_that_may_be_healthy_has_not_helped(self):
         quick = {"ARSENAL_THRESHOLDS": "alert_after_s:Connection=0/0"}

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use serde::{Deserialize, Serialize};
+
 /// What is normal for the actors of one type. These are the keys of `#[observed]` as a value, for
 /// [`declare_limits`](crate::declare_limits).
 ///
@@ -36,6 +38,20 @@ pub enum TimeLimit {
     AtMost(Duration),
     /// As long as the actor lives.
     Endless,
+}
+
+/// The place in which the program would declare the limits of a type.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum LimitsPlace {
+    /// `#[arsenal::observed]`.
+    Attribute,
+    /// `#[arsenal_actors::observed]`, as a library writes it.
+    LibraryAttribute,
+    /// A call of `declare_limits`.
+    #[default]
+    #[serde(other)]
+    Call,
 }
 
 /// The time for one message or callback.

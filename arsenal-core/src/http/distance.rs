@@ -150,7 +150,9 @@ fn words(wanted: &[u8], candidate: &[u8]) -> usize {
     } else {
         candidate.split(|byte| *byte == b'-').filter_map(|part| slip(wanted, part)).min()
     };
-    part.map_or(letters, |slip| letters.min(slip + PART_LETTERS)) * LETTER
+    // At the same number of letters, a whole word is nearer: `process` means `processes`, not `process-types`.
+    let as_part = part.map_or(usize::MAX, |slip| (slip + PART_LETTERS) * LETTER + COMMON_STEP);
+    as_part.min(letters * LETTER)
 }
 
 /// Returns the number of mistyped letters; `None` if the words are unrelated.

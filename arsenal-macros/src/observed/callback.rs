@@ -129,7 +129,7 @@ fn ensure_named(input: &mut FnArg, position: usize, patterns: &mut TokenStream) 
 
 /// Returns the inner block if the body is `Box::pin(async move { … })`, so that the body is not boxed a second
 /// time.
-fn boxed_async_block(function: &ImplItemFn, form: Form) -> Option<&Block> {
+pub(super) fn boxed_async_block(function: &ImplItemFn, form: Form) -> Option<&Block> {
     let [Stmt::Expr(Expr::Call(call), None)] = function.block.stmts.as_slice() else { return None };
     match (form, call.args.first()) {
         (Form::Boxed, Some(Expr::Async(inner))) => Some(&inner.block),

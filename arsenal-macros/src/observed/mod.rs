@@ -9,6 +9,7 @@
 mod callback;
 mod defaults;
 mod limits;
+mod own_loop;
 mod variants;
 
 use proc_macro2::TokenStream;
@@ -106,6 +107,8 @@ fn expand_trait_impl(
         errors.at(item.span(), message);
     }
     let supervises = block.items.iter().any(handles_child_exits);
+    let is_own_loop =
+        actor_trait == ActorTrait::Actor && block.items.iter().any(own_loop::is_own_loop);
     defaults::add(&mut block, actor_trait, &crate_paths.ractor);
     for item in &mut block.items {
         if let ImplItem::Fn(function) = item {
@@ -114,6 +117,7 @@ fn expand_trait_impl(
     }
     let limits = limits.constant();
     let CratePaths { arsenal, ractor } = crate_paths;
+    let is_in_library = arsenal.to_string().ends_with("arsenal_actors");
     let factory =
         (actor_trait == ActorTrait::Worker).then(|| quote!(use #ractor::factory as __factory;));
     let actor = &block.self_ty;
@@ -125,6 +129,8 @@ fn expand_trait_impl(
             __arsenal::ractor_library!(__Ractor, #ractor);
             impl #generics __arsenal::Observed for #actor #bounds {
                 const SUPERVISES: bool = #supervises;
+                const IS_OWN_LOOP: bool = #is_own_loop;
+                const IS_IN_LIBRARY: bool = #is_in_library;
                 #limits
             }
             #block

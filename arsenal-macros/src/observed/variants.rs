@@ -33,7 +33,7 @@ pub(super) fn namer(body: &Block, argument: Argument<'_>, limited: &[&Ident]) ->
     let mut search = Search { argument, imports: Vec::new() };
     let mut arms = Vec::new();
     let mut unmatched = limited.to_vec();
-    for Arm { attributes, pattern } in search.in_block(body).unwrap_or_default() {
+    for Arm { attributes, pattern, .. } in search.in_block(body).unwrap_or_default() {
         for VariantPattern { path, fields } in variants(pattern) {
             let Some(name) = variant_name(&path) else { continue };
             unmatched.retain(|variant| variant.unraw() != name);
@@ -68,10 +68,18 @@ pub(super) fn namer(body: &Block, argument: Argument<'_>, limited: &[&Ident]) ->
     }
 }
 
+/// Returns the bodies of the arms with which a handler matches its message.
+pub(super) fn arm_bodies<'a>(body: &'a Block, message: &'a Ident) -> Vec<&'a Expr> {
+    let mut search = Search { argument: Argument::Message(message), imports: Vec::new() };
+    search.in_block(body).unwrap_or_default().iter().filter_map(|arm| arm.body).collect()
+}
+
 /// A pattern with which the handler takes its message apart.
 struct Arm<'a> {
     attributes: &'a [Attribute],
     pattern: &'a Pat,
+    /// `None` for the pattern of a `let`.
+    body: Option<&'a Expr>,
 }
 
 /// A pattern that matches one variant, whatever its fields hold.
@@ -108,7 +116,7 @@ impl<'a> Search<'a> {
                 Stmt::Expr(value, _) => Some(value),
                 Stmt::Local(local) if local.attrs.iter().any(is_cfg) => None,
                 Stmt::Local(local) if self.takes_apart(local) => {
-                    return Some(vec![Arm { attributes: &[], pattern: &local.pat }]);
+                    return Some(vec![Arm { attributes: &[], pattern: &local.pat, body: None }]);
                 }
                 Stmt::Local(local) => local.init.as_ref().map(|init| &*init.expr),
                 Stmt::Item(_) | Stmt::Macro(_) => None,
@@ -132,7 +140,14 @@ impl<'a> Search<'a> {
                     return None;
                 }
                 let arms = matching.arms.iter();
-                Some(arms.map(|arm| Arm { attributes: &arm.attrs, pattern: &arm.pat }).collect())
+                Some(
+                    arms.map(|arm| Arm {
+                        attributes: &arm.attrs,
+                        pattern: &arm.pat,
+                        body: Some(&arm.body),
+                    })
+                    .collect(),
+                )
             }
             Expr::Block(inner) if inner.attrs.is_empty() => self.in_block(&inner.block),
             Expr::Async(inner) => self.in_block(&inner.block),
@@ -182,7 +197,7 @@ fn is_variable(value: &Expr, name: &Ident) -> bool {
 }
 
 /// Returns true if `name` occurs among the tokens, at any depth.
-fn mentions(tokens: TokenStream, name: &Ident) -> bool {
+pub(super) fn mentions(tokens: TokenStream, name: &Ident) -> bool {
     tokens.into_iter().any(|token| match token {
         TokenTree::Ident(ident) => ident == *name,
         TokenTree::Group(group) => mentions(group.stream(), name),

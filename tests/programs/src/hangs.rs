@@ -138,7 +138,9 @@ impl Actor for Spinner {
 
     async fn handle(&self, myself: ActorRef<()>, (): (), (): &mut ()) -> Outcome {
         sleep(Duration::from_millis(50)).await;
-        Ok(myself.cast(())?)
+        // Under another name, the attribute does not see that the actor sends to itself.
+        let receiver = myself;
+        Ok(receiver.cast(())?)
     }
 }
 

@@ -270,6 +270,7 @@ fn every_answer_has_its_type() {
             process_find(name),
             process_inspect(name),
             process_list(&Default::default()),
+            process_types(),
             process_state(name, &Default::default()),
             registry_list(&Default::default()),
             registry_list_members(),

@@ -1,6 +1,6 @@
 //! Writes the line of code with which a program declares that a symptom is normal for a type.
 
-use crate::recording::Callback;
+use crate::{limits::LimitsPlace, recording::Callback};
 
 /// The limits that are offered, in minutes.
 const ROUND_MINUTES: [u64; 6] = [1, 5, 15, 60, 360, 1_440];
@@ -9,8 +9,7 @@ const ROUND_MINUTES: [u64; 6] = [1, 5, 15, 60, 360, 1_440];
 #[derive(Clone, Copy)]
 pub(super) struct Declaration<'a> {
     pub(super) actor_type: &'a str,
-    /// True if the type has `#[observed]`. The limits of any other type are declared by a call.
-    pub(super) has_attribute: bool,
+    pub(super) place: LimitsPlace,
 }
 
 impl Declaration<'_> {
@@ -18,7 +17,7 @@ impl Declaration<'_> {
     pub(super) fn time(self, key: &str, message: Option<&str>, seen_ms: Option<u64>) -> String {
         let minutes = seen_ms
             .and_then(|ms| ROUND_MINUTES.into_iter().find(|minutes| minutes * 60_000 >= 2 * ms));
-        if !self.has_attribute {
+        if self.place == LimitsPlace::Call {
             let limit = match minutes {
                 Some(minutes) => format!("Duration::from_secs({})", minutes * 60),
                 None => String::from("TimeLimit::Endless"),
@@ -33,7 +32,7 @@ impl Declaration<'_> {
             Some(minutes) => format!("{minutes}m"),
             None => String::from("endless"),
         };
-        attribute(&match message {
+        self.attribute(&match message {
             Some(message) => format!("{key}({} = {limit:?})", as_in_source(message)),
             None => format!("{key} = {limit:?}"),
         })
@@ -41,20 +40,22 @@ impl Declaration<'_> {
 
     /// Declares a number of actors.
     pub(super) fn actors(self, count: u64) -> String {
-        if self.has_attribute {
-            attribute(&format!("actors = {count}"))
-        } else {
+        if self.place == LimitsPlace::Call {
             self.call(&format!("actors({count})"))
+        } else {
+            self.attribute(&format!("actors = {count}"))
         }
+    }
+
+    fn attribute(self, key: &str) -> String {
+        let package =
+            if self.place == LimitsPlace::LibraryAttribute { "arsenal_actors" } else { "arsenal" };
+        format!("`#[{package}::observed({key})]`")
     }
 
     fn call(self, method: &str) -> String {
         format!("`declare_limits::<{}>(ActorLimits::new().{method})`", self.actor_type)
     }
-}
-
-fn attribute(key: &str) -> String {
-    format!("`#[arsenal::observed({key})]`")
 }
 
 /// Returns the name of a callback, or that of a variant in CamelCase.
@@ -71,13 +72,15 @@ mod tests {
 
     #[test]
     fn the_line_fits_the_way_in_which_the_type_is_observed() {
-        let observed = Declaration { actor_type: "Cook", has_attribute: true };
+        let observed = Declaration { actor_type: "Cook", place: LimitsPlace::Attribute };
         let line = observed.time("handling", Some("run_job"), Some(120_000));
         assert_eq!(line, r#"`#[arsenal::observed(handling(RunJob = "5m"))]`"#);
         let line = observed.time("handling", Some("post_start"), None);
         assert_eq!(line, r#"`#[arsenal::observed(handling(post_start = "endless"))]`"#);
+        let in_library = Declaration { place: LimitsPlace::LibraryAttribute, ..observed };
+        assert_eq!(in_library.actors(100), "`#[arsenal_actors::observed(actors = 100)]`");
         let line =
-            Declaration { has_attribute: false, ..observed }.time("backlog", None, Some(6_000));
+            Declaration { place: LimitsPlace::Call, ..observed }.time("backlog", None, Some(6_000));
         assert_eq!(
             line,
             "`declare_limits::<Cook>(ActorLimits::new().backlog(Duration::from_secs(60)))`"

@@ -44,7 +44,8 @@ fn crash_loop(
         many(last.handled, "message"),
         told(last)
     );
-    found.meaning = String::from("Each is restarted and fails again, so its work is not done.");
+    found.meaning =
+        String::from("One after the other starts and fails, so their work is not done.");
     found.advice = advice(last, "a restart does not remove the cause");
     found.number("in_a_row", times);
     found

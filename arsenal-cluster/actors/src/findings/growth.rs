@@ -48,7 +48,7 @@ fn describe(subject: &str, group: &[(&NodeName, &GrowingActors)]) -> Option<Find
 }
 
 fn add_origin(finding: &mut Finding, origin: &Origin, running: u64) {
-    let Origin { actor_type, has_attribute, .. } = origin;
+    let Origin { actor_type, limits_place, .. } = origin;
     let ended = match origin.ended {
         Some(0) => String::from(" None has ever ended."),
         Some(ended) => format!(" Ended so far: {}.", count(ended)),
@@ -65,7 +65,7 @@ fn add_origin(finding: &mut Finding, origin: &Origin, running: u64) {
     finding.evidence = format!("{}.{ended} The newest, {newest}, {place}", finding.evidence);
 
     let round_number = 10_u64.pow((2 * running).checked_ilog10().unwrap_or_default() + 1);
-    let line = Declaration { actor_type, has_attribute: *has_attribute }.actors(round_number);
+    let line = Declaration { actor_type, place: *limits_place }.actors(round_number);
     finding.advice = format!(
         "An actor runs until it or its supervisor is stopped; dropping its references does not end it. If so many are \
          normal, declare a limit, such as {line}."

@@ -109,10 +109,15 @@ fn add_diagnosis(finding: &mut Finding, actor_type: &str, backlog: &Backlog, gro
     });
     let declaration = Declaration {
         actor_type,
-        has_attribute: diagnoses().any(|diagnosis| diagnosis.has_attribute),
+        place: diagnoses().next().map(|diagnosis| diagnosis.limits_place).unwrap_or_default(),
     };
     let line = declaration.time("backlog", None, is_measured.then_some(waited_ms));
-    finding.advice = format!("{} If this is normal, declare {line}.", finding.advice);
+    let caveat = if is_measured {
+        ""
+    } else {
+        "; an overload is then found only with `arsenal::with_waiting_times`"
+    };
+    finding.advice = format!("{} If this is normal, declare {line}{caveat}.", finding.advice);
 }
 
 impl Backlog {

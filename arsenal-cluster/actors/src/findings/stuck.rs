@@ -94,8 +94,7 @@ fn describe(facts: &Facts, actor_type: &str, group: &Group<'_>) -> Option<Findin
         finding.number("blocked_threads", blocked_threads);
     }
     if let Some(verdict) = verdict {
-        let declaration =
-            Declaration { actor_type, has_attribute: gravest.diagnosis.has_attribute };
+        let declaration = Declaration { actor_type, place: gravest.diagnosis.limits_place };
         add_verdict(&mut finding, verdict, &how_to_declare(handler, verdict, declaration));
     }
 
@@ -159,7 +158,7 @@ fn evidence(handler: StuckHandler<'_>, verdict: Option<HandlerVerdict>) -> Strin
         HandlerCase::Timed => format!("{silent}, but a timer will wake it"),
         HandlerCase::AwaitsActor => format!("{silent}, because another actor has not replied"),
         HandlerCase::LockInUse => format!("{silent}, but an older handler may hold its lock"),
-        HandlerCase::Locked => format!("{silent}: no handler that gets on can hold its lock"),
+        HandlerCase::Locked => format!("{silent}, and no running handler seems to hold its lock"),
         HandlerCase::Unwakeable => format!("{silent}, and nothing can wake it"),
         HandlerCase::FellSilent => {
             format!(
@@ -187,17 +186,30 @@ fn how_to_declare(
 ) -> String {
     let handling = |seen_ms| declaration.time("handling", handler.message, seen_ms);
     let limited = handling(Some(handler.duration_ms));
-    if verdict.case == HandlerCase::AboveThreshold {
+    let any_silence = declaration.time("silence", None, None);
+    if verdict.case == HandlerCase::AboveThreshold || (verdict.is_endless && !handler.waits) {
         String::from("If that time is normal, raise the threshold `handling_ms` of its type.")
+    } else if verdict.case == HandlerCase::Unwakeable {
+        format!(
+            "If it waits for ever on purpose, declare {}.",
+            if verdict.is_endless { any_silence } else { handling(None) }
+        )
+    } else if verdict.case == HandlerCase::Silent
+        || (verdict.case == HandlerCase::FellSilent && !verdict.is_endless)
+    {
+        format!(
+            "If it may wait for any time, as on a quiet connection, declare {}; else its limit, such as {limited}.",
+            handling(None)
+        )
     } else if verdict.case == HandlerCase::Progressing {
         format!(
             "If it is meant never to end, declare {}; else its limit, such as {limited}.",
             handling(None)
         )
-    } else if verdict.case == HandlerCase::SilentTooLong || (verdict.is_endless && handler.waits) {
+    } else if verdict.case == HandlerCase::SilentTooLong || verdict.is_endless {
+        let pause = declaration.time("silence", None, Some(verdict.silent_ms));
         format!(
-            "If such pauses are normal, add {}.",
-            declaration.time("silence", None, Some(verdict.silent_ms))
+            "If such pauses are normal, add {pause}, or for pauses of any length {any_silence}."
         )
     } else {
         format!("If that time is normal, declare its limit, such as {limited}.")

@@ -11,8 +11,8 @@ const ADVICE_TO_OBSERVE: &str = "Put `#[arsenal::observed]` on the `impl Actor` 
 const ADVICE_TO_MEASURE: &str = "For waiting times, wrap the `tracing` subscriber in `arsenal::with_waiting_times`, or call \
                        `arsenal::waiting_times()` if there is none.";
 
-/// Returns an entry for each blind spot: no actors at all, actors without a record, and mailboxes that are not
-/// measured.
+/// Returns an entry for each blind spot: no actors at all, actors without a record, mailboxes that are not
+/// measured, and thresholds for unknown types.
 pub(super) fn list(facts: &Facts) -> Vec<NotJudged> {
     let sum = |count_of: fn(&ProcessTroubles) -> usize| -> usize {
         facts.shares.values().map(|share| count_of(&share.processes)).sum()
@@ -43,10 +43,24 @@ pub(super) fn list(facts: &Facts) -> Vec<NotJudged> {
         let obstacle =
             facts.shares.values().find_map(|share| share.processes.why_uncounted.as_deref());
         let advice = format!(
-            "An actor that is never idle is still reported. {}",
+            "An actor that is never idle is still reported, unless that is normal for its type. {}",
             obstacle.unwrap_or(ADVICE_TO_MEASURE)
         );
         list.push(entry("mailboxes", mailboxes, summary, &advice));
     }
+    let unknown = unknown_types(facts);
+    if !unknown.is_empty() {
+        let summary = format!("Not applied: the thresholds for `{}`", unknown.join("`, `"));
+        let advice =
+            "No actor of such a type has run yet. `arsenal process types` lists the names.";
+        list.push(entry("thresholds", unknown.len(), summary, advice));
+    }
     list
+}
+
+/// Returns the types of thresholds that no node knows.
+fn unknown_types(facts: &Facts) -> Vec<&str> {
+    let lists = || facts.shares.values().map(|share| &share.processes.unknown_types);
+    let of_first = lists().next().into_iter().flatten();
+    of_first.filter(|name| lists().all(|list| list.contains(name))).map(String::as_str).collect()
 }

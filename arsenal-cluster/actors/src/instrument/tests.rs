@@ -338,6 +338,11 @@ async fn a_handler_is_judged_from_the_end_of_the_limit_of_its_message() {
     {
         sleep(Duration::from_secs(seconds)).await;
         let listed = table.rank(ProcessQuery { limit: 1, ..Default::default() }).await.unwrap();
-        assert_eq!(listed.items[0].row.health.status, expected, "{:?}", listed.items);
+        assert_eq!(
+            listed.items[0].row.health.as_ref().unwrap().status,
+            expected,
+            "{:?}",
+            listed.items
+        );
     }
 }

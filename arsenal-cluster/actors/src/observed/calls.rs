@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use super::{Observed, declare_limits_of, ending::EndWatcher, workers::StartingWorker};
+use super::{Observed, declare_limits_of, ending::EndWatcher, types_of, workers::StartingWorker};
 use crate::{
     callbacks::{self, Failure, watched},
     library::{Library, any_actor, remember},
@@ -37,8 +37,7 @@ impl Call {
             return Self::of(None, Callback::PreStart);
         }
         declare_limits_of::<A>();
-        let types = Types { ends_with_child: !A::SUPERVISES, ..Types::of_attribute::<A, M, S>() };
-        Self::starting::<L>(cell, types)
+        Self::starting::<L>(cell, types_of::<A, M, S>())
     }
 
     /// Does the work of [`Self::pre_start`], and is compiled once for each version of ractor instead of each actor

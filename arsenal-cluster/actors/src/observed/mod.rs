@@ -29,6 +29,10 @@ pub use crate::{
     ractor_library,
     recording::{Callback, JobEvent},
 };
+use crate::{
+    limits::LimitsPlace,
+    recording::{TypeRecord, Types},
+};
 
 /// Marks an actor type whose callbacks `#[observed]` has wrapped.
 ///
@@ -43,14 +47,34 @@ pub trait Observed {
     /// True if the actor handles the end of a child itself.
     const SUPERVISES: bool;
 
+    /// True if the handler sends the actor its next message.
+    const IS_OWN_LOOP: bool;
+
+    /// True if the attribute is that of `arsenal_actors`.
+    const IS_IN_LIBRARY: bool;
+
     /// Returns the limits that the keys of the attribute declare, if it has such keys.
     const LIMITS: Option<fn() -> ActorLimits> = None;
+}
+
+/// Returns the types of an actor, with what the attribute has seen in its source.
+fn types_of<A: Observed, M: 'static, S>() -> Types {
+    Types {
+        ends_with_child: !A::SUPERVISES,
+        is_own_loop: A::IS_OWN_LOOP,
+        limits_place: if A::IS_IN_LIBRARY {
+            LimitsPlace::LibraryAttribute
+        } else {
+            LimitsPlace::Attribute
+        },
+        ..Types::of_attribute::<A, M, S>()
+    }
 }
 
 /// Gives a type the limits of its attribute.
 fn declare_limits_of<A: Observed>() {
     if let Some(limits) = A::LIMITS {
-        crate::recording::TypeRecord::named(std::any::type_name::<A>()).declare_once(limits);
+        TypeRecord::named(std::any::type_name::<A>()).declare_once(limits);
     }
 }
 

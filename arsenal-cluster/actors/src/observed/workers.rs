@@ -21,7 +21,9 @@ use arsenal_core::locks::IgnorePoison as _;
 use dashmap::DashMap;
 use futures_util::future::BoxFuture;
 
-use super::{Call, Observed, Receipt, calls::PendingStart, declare_limits_of, ending::EndWatcher};
+use super::{
+    Call, Observed, Receipt, calls::PendingStart, declare_limits_of, ending::EndWatcher, types_of,
+};
 use crate::{
     callbacks,
     library::{
@@ -74,12 +76,7 @@ impl<L: Library> Worker<'_, L> {
     pub fn pre_start<W: Observed, M: 'static, S>(self, message_type: TypeId) -> Call {
         declare_limits_of::<W>();
         // The factory gets the jobs, so a description of their type says nothing about this mailbox.
-        let types = Types {
-            message_spec: None,
-            is_worker: true,
-            ends_with_child: !W::SUPERVISES,
-            ..Types::of_attribute::<W, M, S>()
-        };
+        let types = Types { message_spec: None, is_worker: true, ..types_of::<W, M, S>() };
         let Some(slot) = self.slot() else { return Call::of(None, Callback::PreStart) };
         let factory = any_actor::<L>(self.factory.clone());
         // This is the last moment at which the previous worker is the youngest child.

@@ -65,7 +65,11 @@ impl ProcessTable {
             // Such a handler does no work itself.
             let is_passive = matches!(
                 awaited,
-                Awaited::Nothing | Awaited::Lock | Awaited::LockInUse | Awaited::Actor
+                Awaited::Nothing
+                    | Awaited::Lock
+                    | Awaited::LockInUse
+                    | Awaited::Actor
+                    | Awaited::Connection
             );
             if is_passive && handling.waits {
                 return;

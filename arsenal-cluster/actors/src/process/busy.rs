@@ -50,7 +50,11 @@ impl ProcessTable {
                 let status = vitals.status();
                 sums.add(record, &vitals, now);
                 sums.busy += busy_time(record, now, over);
-                if status != HealthStatus::Ok && sums.troubled.len() < SAMPLED_PER_TYPE {
+                // A loop of its own is a victim, too, if it turns out to wait for another actor.
+                let may_be_victim = record.types.is_own_loop && vitals.uncounted.never_idle_ms > 0;
+                if (status != HealthStatus::Ok || may_be_victim)
+                    && sums.troubled.len() < SAMPLED_PER_TYPE
+                {
                     sums.troubled.push(record.local);
                 }
                 sums.unhealthy += u64::from(status != HealthStatus::Ok);
@@ -82,6 +86,7 @@ impl ProcessTable {
         }
         let counts = self.counts_of(total, types.iter().map(|(name, sums)| (*name, sums.count)));
         self.note_trends(&types, now);
+        self.note_calls(&types, now);
         counts
     }
 
@@ -104,6 +109,22 @@ impl ProcessTable {
         let growing = growing.collect();
         drop(trends);
         self.change_rules(|rules| rules.growing_backlogs = growing);
+    }
+
+    /// Tells the rules which types mostly wait for a busy one, or are waited for.
+    fn note_calls(&self, types: &BTreeMap<&'static str, OfType>, now: u64) {
+        let mut in_calls = Vec::new();
+        for caller in types.keys() {
+            let Some(callee) = self.callees.usual_callee(caller, now) else { continue };
+            let is_busy_callee =
+                |name, sums: &OfType| !sums.troubled.is_empty() && short_type(name) == callee;
+            if let Some((callee, _)) =
+                types.iter().find(|(name, sums)| is_busy_callee(**name, sums))
+            {
+                in_calls.extend([*caller, *callee]);
+            }
+        }
+        self.change_rules(|rules| rules.in_calls = in_calls);
     }
 
     /// Returns the shares of the last measurement: the total, and that of each type that was busy.

@@ -9,7 +9,7 @@ use arsenal_core::lean::SharedSort as _;
 use tokio::time::Instant;
 
 use super::{AnyActor, Pattern, ProcessTable, Signal};
-use crate::recording::{Disturbance, clock, records, short_type};
+use crate::recording::{Callback, Disturbance, clock, records, short_type};
 
 /// A fault of an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,6 +104,14 @@ impl ProcessTable {
             }
         }
         targets
+    }
+
+    /// Counts the [targets](Self::fault_targets) that are past `pre_start`. A replacement that hangs there has not come back.
+    #[doc(hidden)]
+    pub fn count_started_targets(&self, wanted: &str) -> usize {
+        let targets = self.fault_targets(wanted);
+        let records = targets.iter().filter_map(|actor| records::get(actor.key().pid));
+        records.filter(|record| !matches!(record.callback(), Some((Callback::PreStart, _)))).count()
     }
 
     /// Returns true if an actor, or any actor below it, is protected. Ending the actor would end those, too.

@@ -10,7 +10,7 @@ use arsenal_core::{
 use litemap::LiteMap;
 
 use super::{ProcessTable, observing::as_f64};
-use crate::recording::{TypeRecord, clock, handler_durations, running_factories};
+use crate::recording::{TypeRecord, clock, running_factories};
 
 /// Maximum number of types with series of their own, those that the program has used first.
 const TYPES_MAX: usize = 200;
@@ -136,13 +136,12 @@ fn write_handlers(counts: &ProcessCounts, types: &ByType, text: &mut Exposition)
     let help = "Duration of the message handlers, by actor type.";
     let mut family = text.family("arsenal_actor_handler_duration_seconds", Kind::Histogram, help);
     for (name, metrics) in types {
-        let mut durations = TypeRecord::durations_of(&metrics.records);
-        write_histogram(&mut family, &[("type", name)], &mut durations, BOUNDS_OF_TYPE);
+        write_histogram(&mut family, &[("type", name)], &metrics.records, BOUNDS_OF_TYPE);
     }
 
     let help = "Duration of the message handlers of all actors.";
     let mut family = text.family("arsenal_handler_duration_seconds", Kind::Histogram, help);
-    write_histogram(&mut family, &[], &mut handler_durations(), BOUNDS_OF_ALL);
+    write_histogram(&mut family, &[], &TypeRecord::all(), BOUNDS_OF_ALL);
 }
 
 fn write_each(family: &mut Family<'_>, types: &ByType, value_of: fn(&TypeMetrics) -> Option<f64>) {
@@ -153,21 +152,21 @@ fn write_each(family: &mut Family<'_>, types: &ByType, value_of: fn(&TypeMetrics
     }
 }
 
-/// Writes counters for each power of two, as [`handler_durations`] returns them, with fewer buckets.
+/// Writes the durations of some types, with fewer buckets than they have counters.
 fn write_histogram(
     family: &mut Family<'_>,
     labels: &[(&str, &str)],
-    durations: &mut dyn Iterator<Item = (u64, u64)>,
+    records: &[&TypeRecord],
     bounds: &[u32],
 ) {
     let mut total = 0;
-    let mut sum = 0.0;
+    let sum = records
+        .iter()
+        .fold(0.0, |sum, record| sum + as_f64(record.handling_micros.load(Relaxed)) / 1e6);
     let mut buckets = Vec::new();
-    for (from_nanos, count) in durations {
+    for (from_nanos, count) in TypeRecord::durations_of(records) {
         total += count;
         let from = Duration::from_nanos(from_nanos).as_secs_f64();
-        // On average, a duration lies in the middle of its power of two.
-        sum += 1.5 * from * as_f64(count);
         if bounds.contains(&(from_nanos.ilog2() + 1)) {
             buckets.push((2.0 * from, total));
         }

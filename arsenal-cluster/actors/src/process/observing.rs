@@ -72,8 +72,11 @@ fn read_vitals(record: &Record, burst_below: u32, rules: &Rules, now: u64) -> Vi
     if vitals.is_at_rest() {
         return vitals;
     }
+    let is_lone_loop = record.types.is_own_loop && !rules.in_calls.contains(&record.types.actor);
     let rules = rules.of(record.of_type());
-    vitals.backlog = rules.backlog();
+    let message = handling.and_then(|handling| handling.message);
+    vitals.backlog = rules.backlog_of_actor(message, record.longest().map_or(0, millis));
+    vitals.backlog.is_busy_by_design |= is_lone_loop;
     vitals.failures_in_a_row = Some(rules.failures_in_a_row());
     if let Some(handling) = handling {
         let rule = rules.handler(handling.message);

@@ -6,7 +6,7 @@ use super::health::Vitals;
 use crate::recording::Record;
 
 /// The time within which messages count as one burst, in ms.
-const BURST_MS: u64 = 5_000;
+const BURST_MS: u64 = 30_000;
 
 /// The sums over all processes of one type.
 #[derive(Clone, Debug, Default)]

@@ -69,6 +69,7 @@ pub(crate) fn begin(local: u64, types: Types) -> Arc<Record> {
 pub(crate) fn end(local: u64) {
     if let Some((_, record)) = RECORDS.remove(&local) {
         number_of(record.home).fetch_sub(1, Ordering::Relaxed);
+        record.count_last_durations();
     }
 }
 

@@ -20,7 +20,7 @@ use dashmap::DashMap;
 use litemap::LiteMap;
 
 use super::{Types, short_type, usual_times::UsualTime};
-use crate::limits::ActorLimits;
+use crate::limits::{ActorLimits, LimitsPlace};
 
 /// One counter for each power of two of nanoseconds.
 const POWERS: usize = 64;
@@ -53,6 +53,8 @@ pub(crate) struct TypeRecord {
     pub(crate) handled: AtomicU64,
     /// Number of handlers by their durations.
     durations: [AtomicU64; POWERS],
+    /// The sum of these durations. In nanoseconds, that of many waiting handlers would overflow within days.
+    pub(crate) handling_micros: AtomicU64,
 }
 
 /// The times that a message or a callback has often needed.
@@ -106,6 +108,7 @@ impl TypeRecord {
             ended: AtomicU64::new(0),
             handled: AtomicU64::new(0),
             durations: [const { AtomicU64::new(0) }; POWERS],
+            handling_micros: AtomicU64::new(0),
         }
     }
 
@@ -126,9 +129,8 @@ impl TypeRecord {
         }
     }
 
-    /// Returns true if `#[observed]` records the actors, and so is the place for their limits.
-    pub(crate) fn has_attribute(&self) -> bool {
-        self.types.get().is_some_and(|types| types.is_of_attribute)
+    pub(crate) fn limits_place(&self) -> LimitsPlace {
+        self.types.get().map(|types| types.limits_place).unwrap_or_default()
     }
 
     pub(super) fn habit(&self, detail: u16) -> Habit {
@@ -144,6 +146,8 @@ impl TypeRecord {
         if let Some(count) = self.durations.get(nanos.checked_ilog2().unwrap_or(0) as usize) {
             count.fetch_add(times, Relaxed);
         }
+        self.handling_micros
+            .fetch_add(nanos.saturating_mul(times).saturating_add(500) / 1_000, Relaxed);
     }
 
     /// Returns what [`handler_durations`] does, for some types.

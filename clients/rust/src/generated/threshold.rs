@@ -29,7 +29,7 @@ impl Client {
 
     /// Sets the values from which on something is a problem, in general or for one type.
     ///
-    /// They hold on all nodes, and outlive restarts. A program without a data directory keeps them
+    /// They hold from then on, and outlive restarts. A program without a data directory keeps them
     /// until it ends.
     ///
     /// [`Call::query`] sets `type`.

@@ -125,7 +125,7 @@ async fn probe_actors(participant: &Participant, context: &NodeContext) -> Obser
 pub(crate) fn count_actors(processes: &ProcessTable, patterns: BTreeSet<String>) -> ActorCounts {
     let mut counts = ActorCounts::new();
     for pattern in patterns {
-        let count = processes.fault_targets(&pattern).len();
+        let count = processes.count_started_targets(&pattern);
         counts.insert(pattern, count);
     }
     counts

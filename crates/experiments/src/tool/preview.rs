@@ -170,7 +170,7 @@ fn real_stage(
     let allowing = surveys.iter().filter(|(_, survey)| survey.allows_faults).map(|(node, _)| node);
     let allowing_faults = stage.indexes_of(allowing);
     if allowing_faults.is_empty() {
-        return Err(OperationError::forbidden("no node allows faults").suggest(
+        return Err(OperationError::forbidden("faults are not allowed").suggest(
             "start the program with ARSENAL_ALLOW_FAULTS=true, or a node with --allow-faults",
         ));
     }

@@ -105,11 +105,19 @@ impl GrowthDetector {
         let Some(interval) = self.scales.first().map(|finest| finest.interval) else { return };
         // After a suspension, catching up with more than some windows would only take time.
         self.due_at = self.due_at.max(at.saturating_sub(interval * 1_000));
+        // A program with many actors counts them less often. Spread over more than a step, a jump would look like growth.
+        let gap = at.saturating_sub(self.due_at) + interval;
+        let is_interpolated = gap <= interval * (STEP_VALUES + 1);
         while self.due_at <= at {
+            let share_to_come = at.saturating_sub(self.due_at).div_duration_f64(gap);
             self.due_at += interval;
-            // Intervals without a measurement repeat the earlier value: an interpolated jump would look like growth.
-            let is_missed = self.due_at <= at;
-            self.append(if is_missed { self.last_value } else { value });
+            if self.due_at > at {
+                self.append(value);
+            } else if is_interpolated {
+                self.append(value - share_to_come * (value - self.last_value));
+            } else {
+                self.append(self.last_value);
+            }
         }
         self.last_value = value;
     }
@@ -249,6 +257,18 @@ mod tests {
             let found = growing_at(2 * HOUR, leak);
             assert!(found[0] <= 300, "leak {index} is found after {} s", found[0]);
             assert_eq!(found.len(), (found[0]..=2 * HOUR).step_by(10).count(), "leak {index}");
+        }
+    }
+
+    #[test]
+    fn rare_measurements_show_a_leak_as_soon() {
+        for every in [20, 25, 37, 50] {
+            let mut detector =
+                GrowthDetector::new(Duration::from_secs(10), 10.0, Duration::ZERO, 0.0);
+            for second in (0..=300_u32).step_by(every) {
+                detector.push(Duration::from_secs(second.into()), 5.0 * f64::from(second));
+            }
+            assert!(detector.rise().is_some(), "every {every} s");
         }
     }
 

@@ -50,6 +50,8 @@ pub(crate) fn awaited(calls: &[&Call]) -> Awaited {
     } else if kind == WaitKind::Lock && (mentions("mutex") || mentions("rwlock")) {
         // A bare semaphore also serves as a pool or a limit of a rate, for which long waits are normal.
         Awaited::Lock
+    } else if kind == WaitKind::Socket && mentions("::listener") {
+        Awaited::Connection
     } else {
         Awaited::Other
     }

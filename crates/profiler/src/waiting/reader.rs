@@ -187,7 +187,13 @@ impl TakenStacks {
                 work.callee(processes).filter(|_| !stacks.is_empty()).map(|_| Awaited::Actor),
             );
             // Any of several waits can end the silence, so the most hopeful one counts.
-            let by_hope = [Awaited::Actor, Awaited::Timer, Awaited::Other, Awaited::Lock];
+            let by_hope = [
+                Awaited::Connection,
+                Awaited::Actor,
+                Awaited::Timer,
+                Awaited::Other,
+                Awaited::Lock,
+            ];
             handlers.push((
                 record,
                 by_hope.into_iter().find(|kind| waits.contains(kind)).unwrap_or(Awaited::Nothing),

@@ -10,7 +10,7 @@ const VALUE_MAX: u64 = i64::MAX.unsigned_abs();
 
 /// Sets the values from which on something is a problem, in general or for one type.
 ///
-/// They hold on all nodes, and outlive restarts. A program without a data directory keeps them until it ends.
+/// They hold from then on, and outlive restarts. A program without a data directory keeps them until it ends.
 #[operation(
     put,
     "/api/v1/health/thresholds/{name}",

@@ -2,6 +2,7 @@
 
 mod growth;
 mod healthy;
+mod loops;
 mod victims;
 
 use std::{
@@ -71,6 +72,9 @@ pub async fn start(has: impl Fn(&str) -> bool) -> Outcome {
     }
     if has("cache") {
         growth::fill_cache();
+    }
+    if has("loops") {
+        loops::start().await?;
     }
     if has("victims") {
         victims::start().await?;

@@ -15,8 +15,8 @@ pub(crate) struct BacklogRule {
     pub(crate) declared: Option<TimeLimit>,
     /// The longest time that a handler of the type may take, in ms. A message can wait behind that handler.
     pub(crate) handling_ms: u64,
-    /// True if handlers of the type are known to be long, so that it says nothing if an actor is never idle.
-    pub(crate) has_long_handlers: bool,
+    /// True if the handlers are known to be long or to send the next message, so that it says nothing if an actor is never idle.
+    pub(crate) is_busy_by_design: bool,
     pub(crate) keeps_growing: bool,
 }
 
@@ -39,7 +39,7 @@ impl Default for BacklogRule {
             waiting_ms: BacklogThreshold::Default(defaults.oldest_message_ms),
             declared: None,
             handling_ms: 0,
-            has_long_handlers: false,
+            is_busy_by_design: false,
             keeps_growing: false,
         }
     }
@@ -70,7 +70,9 @@ impl BacklogRule {
 
     /// Judges the time without a break. That is never critical: an actor that sends to itself is never idle either.
     pub(crate) fn of_busy_time(&self, not_idle_ms: u64) -> Option<HealthStatus> {
-        let status = self.of_waiting(not_idle_ms).filter(|_| !self.has_long_handlers)?;
+        let is_judged =
+            !self.is_busy_by_design || matches!(self.waiting_ms, BacklogThreshold::OfType(_));
+        let status = self.of_waiting(not_idle_ms).filter(|_| is_judged)?;
         Some(status.min(HealthStatus::Warning))
     }
 

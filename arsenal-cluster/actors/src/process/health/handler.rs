@@ -44,7 +44,7 @@ pub(crate) enum HandlerCase {
     SilentTooLong,
     /// It has run for longer than declared.
     Overdue,
-    /// It waits for a lock without a time limit, and no handler that could hold the lock gets on.
+    /// It waits for a lock without a time limit, and no running handler seems to hold the lock.
     Locked,
     /// Nothing can wake it.
     Unwakeable,
@@ -102,10 +102,11 @@ struct Excess {
 impl HandlerVerdict {
     /// Returns true unless the handler is known to hang or to do harm.
     pub(crate) fn may_be_healthy(self) -> bool {
-        use HandlerCase::{Blocking, Overdue, SilentTooLong, Unwakeable};
-
-        let is_proven = matches!(self.case, Overdue | SilentTooLong | Unwakeable | Blocking);
-        !is_proven && self.status != HealthStatus::Critical
+        use HandlerCase::{Blocking, Locked, Overdue, SilentTooLong, Unwakeable};
+        let is_proven = matches!(self.case, Overdue | SilentTooLong | Blocking)
+            || (self.case == Unwakeable && !self.is_endless);
+        // The holder of a lock cannot be seen. It may be a task, or the state of an actor.
+        !is_proven && (self.status != HealthStatus::Critical || self.case == Locked)
     }
 
     /// Returns a key by which graver verdicts are greater.
@@ -181,6 +182,7 @@ impl HandlerRule {
             _ if was_woken_lately && handler.wake_ups > SPURIOUS_WAKE_UPS_MAX => {
                 HandlerCase::Progressing
             }
+            Awaited::Connection => return None,
             Awaited::Timer => HandlerCase::Timed,
             Awaited::Actor => HandlerCase::AwaitsActor,
             Awaited::LockInUse => HandlerCase::LockInUse,
@@ -207,8 +209,17 @@ impl HandlerRule {
             return None;
         }
         let is_usual = handler.silence <= handler.usual_silence * USUAL_MARGIN;
+        let warning =
+            |case| at_once(case).map(|excess| Excess { status: HealthStatus::Warning, ..excess });
+        // Without these, an endless handler could hang unnoticed. Any other one is reported for its duration.
+        let is_unusual_in_endless = !is_usual && self.is_endless();
         match handler.awaited {
+            Awaited::Connection => None,
+            // It may have parked itself on purpose.
+            Awaited::Nothing if self.is_endless() => warning(HandlerCase::Unwakeable),
             Awaited::Nothing => at_once(HandlerCase::Unwakeable),
+            Awaited::LockInUse if is_unusual_in_endless => warning(HandlerCase::LockInUse),
+            Awaited::Actor if is_unusual_in_endless => warning(HandlerCase::AwaitsActor),
             Awaited::Lock if !is_usual => at_once(HandlerCase::Locked),
             _ if !is_usual && self.has_lost_rhythm(handler) => Some(Excess {
                 case: HandlerCase::FellSilent,

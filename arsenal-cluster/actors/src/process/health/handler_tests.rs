@@ -57,10 +57,9 @@ fn time_alone_is_never_critical() {
 }
 
 #[test]
-fn a_wait_that_cannot_end_is_critical_also_in_an_endless_handler() {
+fn a_lock_without_a_holder_and_a_blocked_thread_are_critical_also_in_an_endless_handler() {
     for rule in [UNDECLARED, ENDLESS] {
-        assert_eq!(verdict(rule, waiting(4, Awaited::Nothing)), None);
-        assert_eq!(verdict(rule, waiting(30, Awaited::Nothing)), Some((Unwakeable, Critical)));
+        assert!(rule.judge(&reader(9_000, Awaited::Lock)).unwrap().may_be_healthy());
         assert_eq!(verdict(rule, reader(29, Awaited::Lock)), Some((Locked, Warning)));
         assert_eq!(verdict(rule, reader(30, Awaited::Lock)), Some((Locked, Critical)));
         let blocking = Progress { blocks: true, ..reader(30, Awaited::Unknown) };
@@ -109,4 +108,28 @@ fn an_endless_handler_may_be_silent_unless_it_had_a_rhythm_or_has_a_limit() {
     assert_eq!(verdict(limited, after_a_burst), Some((SilentTooLong, Critical)));
     let unlimited = HandlerRule { silence: Some(TimeLimit::Endless), ..ENDLESS };
     assert_eq!(verdict(unlimited, reader(9_000, Awaited::Nothing)), None);
+}
+
+#[test]
+fn a_handler_that_nothing_can_wake_hangs_unless_it_is_endless() {
+    let judged = |rule: HandlerRule, for_s| {
+        rule.judge(&waiting(for_s, Awaited::Nothing))
+            .map(|verdict| (verdict.status, verdict.may_be_healthy()))
+    };
+    assert_eq!(judged(UNDECLARED, 4), None);
+    assert_eq!(judged(UNDECLARED, 30), Some((Critical, false)));
+    assert_eq!(judged(ENDLESS, 9_000), Some((Warning, true)));
+}
+
+#[test]
+fn an_endless_handler_that_waits_within_the_program_is_reported() {
+    assert_eq!(verdict(ENDLESS, waiting(900, Awaited::Actor)), Some((AwaitsActor, Warning)));
+    assert_eq!(verdict(ENDLESS, waiting(900, Awaited::LockInUse)), Some((LockInUse, Warning)));
+}
+
+#[test]
+fn a_listener_without_clients_is_no_finding() {
+    for rule in [UNDECLARED, ENDLESS] {
+        assert_eq!(verdict(rule, reader(9_000, Awaited::Connection)), None);
+    }
 }

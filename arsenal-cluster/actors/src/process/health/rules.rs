@@ -3,7 +3,7 @@
 //! The more specific statement wins: a message over its type, and a type over all types. For the same thing, a threshold wins
 //! over a declaration, because it can be changed without a new build.
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
 use super::{
     ProcessThresholds, Threshold,
@@ -47,6 +47,8 @@ pub(crate) struct Rules {
     pub(crate) of_types: Vec<TypeThreshold>,
     /// The full names of the types whose backlogs keep growing.
     pub(crate) growing_backlogs: Vec<&'static str>,
+    /// The full names of the types that mostly wait for an actor of another type, and of those other types.
+    pub(crate) in_calls: Vec<&'static str>,
 }
 
 /// The rules for one type.
@@ -105,6 +107,31 @@ impl TypeRules<'_> {
 
     /// Returns the rule for waiting messages.
     pub(crate) fn backlog(&self) -> BacklogRule {
+        let of_thresholds =
+            self.thresholds(Judged::Handling).map(|threshold| limit_of(threshold.values));
+        self.backlog_behind(&mut self.limits().handling_times().chain(of_thresholds))
+    }
+
+    /// Returns the same for one actor. The limit of another message than the current one excuses nothing, unless the actor
+    /// has had a long handler.
+    pub(crate) fn backlog_of_actor(
+        &self,
+        message: Option<&str>,
+        longest_handler_ms: u64,
+    ) -> BacklogRule {
+        if longest_handler_ms >= self.all.general.oldest_message_ms.warning {
+            return self.backlog();
+        }
+        let limit = match self.handler(message).duration {
+            Expectation::None => None,
+            Expectation::Declared(limit) => Some(limit),
+            Expectation::Threshold(threshold) => Some(limit_of(threshold)),
+        };
+        self.backlog_behind(&mut limit.into_iter())
+    }
+
+    /// Returns the rule for messages that may wait behind handlers with these limits.
+    fn backlog_behind(&self, limits: &mut dyn Iterator<Item = TimeLimit>) -> BacklogRule {
         let general = self.all.general;
         let defaults = ProcessThresholds::default();
         let choose = |judged, general, default| match self.threshold(judged) {
@@ -112,13 +139,14 @@ impl TypeRules<'_> {
             None if general == default => BacklogThreshold::Default(general),
             None => BacklogThreshold::General(general),
         };
-        let declared_ms = self.limits().handling_times().filter_map(|limit| match limit {
-            TimeLimit::AtMost(time) => Some(millis(time)),
-            TimeLimit::Endless => None,
-        });
-        let set_ms = self.thresholds(Judged::Handling).map(|threshold| threshold.values.warning);
-        let handling_ms = declared_ms.chain(set_ms).max().unwrap_or_default();
-        let is_endless = self.limits().handling_times().any(|limit| limit == TimeLimit::Endless);
+        let mut handling_ms = 0;
+        let mut is_endless = false;
+        for limit in limits {
+            match limit {
+                TimeLimit::AtMost(time) => handling_ms = handling_ms.max(millis(time)),
+                TimeLimit::Endless => is_endless = true,
+            }
+        }
         BacklogRule {
             depth: choose(Judged::MailboxDepth, general.mailbox_depth, defaults.mailbox_depth),
             waiting_ms: choose(
@@ -128,7 +156,7 @@ impl TypeRules<'_> {
             ),
             declared: self.limits().backlog,
             handling_ms,
-            has_long_handlers: is_endless || handling_ms > general.oldest_message_ms.warning,
+            is_busy_by_design: is_endless || handling_ms > general.oldest_message_ms.warning,
             keeps_growing: self.backlog_grows,
         }
     }
@@ -167,9 +195,14 @@ impl TypeRules<'_> {
     }
 }
 
+/// Returns the time that a threshold for handlers allows.
+const fn limit_of(threshold: Threshold) -> TimeLimit {
+    TimeLimit::AtMost(Duration::from_millis(threshold.warning))
+}
+
 #[cfg(test)]
 mod tests {
-    use std::{any::type_name, time::Duration};
+    use std::any::type_name;
 
     use super::*;
 

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::GROUPS_MAX;
 use crate::{
+    limits::LimitsPlace,
     process::{HealthStatus, ProcessId, ProcessTable, trends::Followed},
     recording::{TypeRecord, records},
 };
@@ -24,7 +25,7 @@ pub(crate) struct GrowingActors {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Origin {
     pub(crate) actor_type: String,
-    pub(crate) has_attribute: bool,
+    pub(crate) limits_place: LimitsPlace,
     /// Number of actors of the type that have ended since the start; `None` on a simulated node.
     pub(crate) ended: Option<u64>,
     /// The actor that has started last.
@@ -65,7 +66,7 @@ impl ProcessTable {
         });
         let origin = Origin {
             actor_type: of_type.short_name.to_string(),
-            has_attribute: of_type.has_attribute(),
+            limits_place: of_type.limits_place(),
             ended: (!self.home.is_simulated()).then(|| of_type.ended.load(Relaxed)),
             newest: self.id(newest.local),
             newest_name: self.short_name(newest.local),

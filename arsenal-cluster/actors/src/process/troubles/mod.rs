@@ -18,7 +18,10 @@ use serde::{Deserialize, Serialize};
 pub(crate) use self::growing::{GrowingActors, Origin};
 pub use self::{factories::FactoryBacklog, waiting::WaitingProcess};
 use super::{HandlerVerdict, HealthStatus, ProcessId, ProcessTable};
-use crate::recording::records;
+use crate::{
+    limits::LimitsPlace,
+    recording::{TypeRecord, clock, records, running_factories},
+};
 
 /// Maximum number of groups of each kind that a node reports, the worst first.
 const GROUPS_MAX: usize = 50;
@@ -54,6 +57,10 @@ pub struct ProcessTroubles {
     /// The reason for that, if the program has asked for waiting times.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub why_uncounted: Option<String>,
+    /// The types that have thresholds, although no such actor has run in this program.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(skip)]
+    pub(crate) unknown_types: Vec<String>,
     /// Types whose number of actors only rises.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(skip)]
@@ -107,8 +114,7 @@ pub(crate) struct Diagnosis {
     pub(crate) callee: Option<String>,
     /// True if the backlog of the type keeps growing.
     pub(crate) keeps_growing: bool,
-    /// True if the type has `#[observed]`, which is then the place for its limits.
-    pub(crate) has_attribute: bool,
+    pub(crate) limits_place: LimitsPlace,
 }
 
 /// A problem of running processes.
@@ -225,7 +231,41 @@ impl ProcessTable {
             Some(KnownName { local: pid.local, name: self.short_name(pid.local)? })
         };
         let names = worst.chain(last_failed).filter_map(named).collect();
-        ProcessTroubles { failed, factories, names, growing: self.growing_actors(), ..running }
+        let unknown_types = self.unknown_types();
+        ProcessTroubles {
+            failed,
+            factories,
+            names,
+            unknown_types,
+            growing: self.growing_actors(),
+            ..running
+        }
+    }
+
+    /// Returns the names in thresholds that are neither a type nor a factory, and so may be misspelled.
+    fn unknown_types(&self) -> Vec<String> {
+        let rules = self.rules();
+        // The records of types belong to the OS process, and would make a simulation depend on earlier ones.
+        if rules.of_types.is_empty() || self.home.is_simulated() {
+            return Vec::new();
+        }
+        let types = TypeRecord::all();
+        let factories = running_factories(self.home, clock::nanos());
+        let mut unknown = Vec::new();
+        for name in rules.of_types.iter().map(|threshold| &threshold.actor_type) {
+            let is_named = |record: &&TypeRecord| {
+                record
+                    .short_name
+                    .strip_prefix(name)
+                    .is_some_and(|rest| rest.is_empty() || rest.starts_with('<'))
+            };
+            let is_known =
+                types.iter().any(is_named) || factories.iter().any(|(factory, _)| factory == name);
+            if !is_known && !unknown.contains(name) {
+                unknown.push(name.clone());
+            }
+        }
+        unknown
     }
 
     /// Returns the name of a process that runs or has just ended, fit to stand between backticks in one line.

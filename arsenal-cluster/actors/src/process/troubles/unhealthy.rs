@@ -130,7 +130,7 @@ impl ProcessTable {
                 handler,
                 callee: self.callees.usual_callee(actor, checkup.now),
                 keeps_growing: checkup.rules.growing_backlogs.contains(&actor),
-                has_attribute: TypeRecord::named(actor).has_attribute(),
+                limits_place: TypeRecord::named(actor).limits_place(),
             },
         }
     }

@@ -61,7 +61,7 @@ impl Record {
     }
 
     /// Returns the running callback, and the tick in which it began.
-    pub(super) fn callback(&self) -> Option<(Callback, u32)> {
+    pub(crate) fn callback(&self) -> Option<(Callback, u32)> {
         let running = self.own.callback.load(Acquire);
         let callback = Callback::ALL.into_iter().find(|callback| *callback as u8 == running)?;
         Some((callback, self.own.callback_since.load(Relaxed)))

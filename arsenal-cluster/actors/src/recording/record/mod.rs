@@ -37,7 +37,10 @@ use super::{
     TypeRecord, clock, control::Control, histogram::Histogram, history::End, node_scope::NodeScope,
     quota::ActorQuota, send_times::SendTimes, waiting,
 };
-use crate::specs::{MessageSpec, StateSpec, message_spec, state_spec};
+use crate::{
+    limits::LimitsPlace,
+    specs::{MessageSpec, StateSpec, message_spec, state_spec},
+};
 
 /// One of this many messages within a tick is measured.
 const MEASURED_ONE_IN: u64 = 64;
@@ -80,6 +83,7 @@ pub struct Record {
 
 /// The types of an actor.
 #[derive(Clone, Copy, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 #[doc(hidden)]
 pub struct Types {
     /// The type of its handler, with its modules.
@@ -97,6 +101,9 @@ pub struct Types {
     pub is_of_attribute: bool,
     /// True if the actor implements `Worker`. The type of its messages is then that of its jobs.
     pub(crate) is_worker: bool,
+    /// True if its handler sends the actor its next message.
+    pub(crate) is_own_loop: bool,
+    pub(crate) limits_place: LimitsPlace,
     /// True if the actor is known to have ractor's default supervision, which stops the actor when a child ends.
     pub(crate) ends_with_child: bool,
 }
@@ -226,6 +233,8 @@ impl Types {
             state_spec: None,
             is_of_attribute: true,
             is_worker: false,
+            is_own_loop: false,
+            limits_place: LimitsPlace::Call,
             ends_with_child: false,
         }
     }
@@ -364,14 +373,50 @@ impl Record {
     /// its last poll, if it is measured.
     #[inline]
     pub fn ended(&self, is_measured: bool, has_waited: bool, took: Option<Duration>) {
+        let tick = clock::tick();
         if is_measured {
             self.measured(has_waited, took);
+        } else if tick != self.own.measured_at.load(Relaxed) {
+            self.outlasted_its_tick(has_waited, tick);
         }
         if has_waited {
             self.own.waits_since.store(0, Relaxed);
         }
-        self.own.ended_at.store(clock::tick(), Relaxed);
+        self.own.ended_at.store(tick, Relaxed);
         bump(&self.own.handled);
+    }
+
+    /// Counts a handler that was no sample with its own duration, if that is known to be long. Where a long message always
+    /// follows a short one, as in a reader of frames, the samples are all short.
+    #[cold]
+    fn outlasted_its_tick(&self, has_waited: bool, tick: u32) {
+        let own = &self.own;
+        let ticks = tick.saturating_sub(own.measured_at.load(Relaxed));
+        let (took, busy) = if has_waited {
+            (
+                clock::nanos().saturating_sub(own.polled_since.load(Relaxed)),
+                own.last_busy_nanos.load(Relaxed),
+            )
+        } else if ticks > 1 {
+            (clock::nanos_of(ticks), clock::nanos_of(ticks))
+        } else {
+            return;
+        };
+        // The last sample now stands for one message less.
+        bump(&own.measured_through);
+        add(&own.busy_nanos, busy);
+        own.longest_nanos.fetch_max(took, Relaxed);
+        self.count_durations(took, 1);
+    }
+
+    /// Gives the type the durations of the messages since the last sample. An actor that has ended takes no further one.
+    pub(crate) fn count_last_durations(&self) {
+        let own = &self.own;
+        let uncounted =
+            own.handled.load(Relaxed).saturating_sub(own.measured_through.load(Relaxed));
+        if uncounted > 0 && !self.home.is_simulated() {
+            self.of_type().count_durations(own.last_nanos.load(Relaxed), uncounted);
+        }
     }
 
     fn measured(&self, has_waited: bool, took: Option<Duration>) {

@@ -44,6 +44,8 @@ pub enum Awaited {
     Actor,
     /// A timer, perhaps as the time limit of something else.
     Timer,
+    /// The next connection of a listener.
+    Connection,
     /// Something that may be quiet for any time, such as a socket or a channel.
     Other,
 }
@@ -124,10 +126,10 @@ impl Record {
     }
 
     pub(crate) fn awaited(&self) -> Awaited {
-        use Awaited::{Actor, Lock, LockInUse, Nothing, Other, Timer};
+        use Awaited::{Actor, Connection, Lock, LockInUse, Nothing, Other, Timer};
 
         let stored = self.own.wake_ups.awaited.load(Relaxed);
-        let mut known = [Nothing, Lock, LockInUse, Actor, Timer, Other].into_iter();
+        let mut known = [Nothing, Lock, LockInUse, Actor, Timer, Connection, Other].into_iter();
         known.find(|awaited| *awaited as u8 == stored).unwrap_or_default()
     }
 
