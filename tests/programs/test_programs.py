@@ -380,7 +380,7 @@ class AnyRactor(unittest.TestCase):
                 self.assertIn("another copy", copy.ask("GET", "/health/remedies")["blocked"])
 
     def test_all_surfaces_are_in_the_router_of_the_program(self):
-        with running("router") as program:
+        with running("router", http="") as program:
             program.findings(TROUBLES)
             self.assertIn("<!doctype html>", program.fetch("GET", "/").lower())
             self.assertEqual(program.ask("GET", "/dish"), "soup")

@@ -82,9 +82,10 @@ async fn for_channel() {
 
 async fn for_socket() -> io::Result<()> {
     let listener = TcpListener::bind("127.0.0.1:0").await?;
-    let address = listener.local_addr()?;
-    later(move || drop(std::net::TcpStream::connect(address)));
-    listener.accept().await.map(drop) // socket
+    let client = std::net::TcpStream::connect(listener.local_addr()?)?;
+    let (connection, _) = listener.accept().await?;
+    later(move || drop(client));
+    connection.readable().await // socket
 }
 
 async fn for_timer() {
