@@ -302,25 +302,31 @@ impl Actor for Idle {
     }
 }
 
+#[derive(crate::prelude::ArsenalMessage)]
+enum Import {
+    AllPrices,
+}
+
 /// An actor whose limits no other test shares.
 struct Importer;
 
 impl Actor for Importer {
-    type Msg = Order;
-    type State = u64;
+    type Msg = Import;
+    type State = ();
     type Arguments = ();
 
-    async fn pre_start(&self, _: ActorRef<Order>, (): ()) -> Result<u64, ActorProcessingErr> {
-        Ok(0)
+    async fn pre_start(&self, _: ActorRef<Import>, (): ()) -> Result<(), ActorProcessingErr> {
+        Ok(())
     }
 
     async fn handle(
         &self,
-        myself: ActorRef<Order>,
-        order: Order,
-        count: &mut u64,
+        _: ActorRef<Import>,
+        _: Import,
+        (): &mut (),
     ) -> Result<(), ActorProcessingErr> {
-        Actor::handle(&Worker, myself, order, count).await
+        sleep(Duration::from_secs(1_000)).await;
+        Ok(())
     }
 }
 
@@ -329,10 +335,10 @@ async fn a_handler_is_judged_from_the_end_of_the_limit_of_its_message() {
     let _at_home = NodeScope::simulated().enter();
     let clock = WallClock::set(UNIX_EPOCH);
     let table = Arc::new(ProcessTable::new("a".parse().unwrap(), 1, true, clock));
-    let limits = ActorLimits::new().handling_of("Wait", Duration::from_secs(300));
+    let limits = ActorLimits::new().handling_of("AllPrices", Duration::from_secs(300));
     let (importer, _) =
         Actor::spawn(None, Instrumented::new(Importer).limits(limits), ()).await.unwrap();
-    importer.cast(Order::Wait(Duration::from_secs(1_000))).unwrap();
+    importer.cast(Import::AllPrices).unwrap();
     for (seconds, expected) in
         [(290, HealthStatus::Ok), (20, HealthStatus::Warning), (30, HealthStatus::Critical)]
     {
