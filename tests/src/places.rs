@@ -85,7 +85,7 @@ async fn for_socket() -> io::Result<()> {
     let client = std::net::TcpStream::connect(listener.local_addr()?)?;
     let (connection, _) = listener.accept().await?;
     later(move || drop(client));
-    connection.readable().await // socket
+    connection.peek(&mut [0]).await.map(drop) // socket
 }
 
 async fn for_timer() {
