@@ -194,7 +194,7 @@ mod tests {
     fn another_word_is_not_near_and_a_part_of_a_word_is() {
         assert_eq!(distance("/api/v1/groups", "/api/v1/cluster/mode"), None);
         let part = distance("/api/v1/trees", "/api/v1/supervision-trees");
-        assert_eq!(part, Some(PART_LETTERS * LETTER));
+        assert_eq!(part, Some(PART_LETTERS * LETTER + COMMON_STEP));
         let stray = distance("/api/v1/nodes/a/terminate", "/api/v1/nodes/{node}");
         assert_eq!(stray, Some(STRAY_LETTERS * LETTER));
     }
