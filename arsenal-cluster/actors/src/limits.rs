@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-/// What is normal for the actors of one type. These are the keys of `#[observed]` as a value, for
+/// The normal times and numbers of one type of actor. These are the keys of `#[observed]` as a value, for
 /// [`declare_limits`](crate::declare_limits).
 ///
 /// The general thresholds count from the end of a limit: by default, there is a warning 5 s later, which is critical after 30 s.

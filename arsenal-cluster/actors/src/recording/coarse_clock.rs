@@ -14,7 +14,7 @@ pub(super) struct CoarseClock(AtomicU64);
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Reading {
     pub(super) tick: u32,
-    /// Whether the reader must wake the thread that advances the clock.
+    /// True if the reader must wake the thread that advances the clock.
     pub(super) ends_rest: bool,
 }
 

@@ -21,7 +21,7 @@ pub(crate) struct GrowingActors {
     pub(crate) origin: Option<Origin>,
 }
 
-/// What is known about the actors of a growing type.
+/// The known facts about the actors of a growing type.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Origin {
     pub(crate) actor_type: String,

@@ -104,7 +104,7 @@ pub struct UnhealthyProcesses {
     pub(crate) diagnosis: Diagnosis,
 }
 
-/// What is known about the cause of a problem. Earlier releases report none of it.
+/// The evidence for the cause of a problem. Earlier releases report none of it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Diagnosis {

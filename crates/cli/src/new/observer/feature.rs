@@ -12,7 +12,7 @@ use crate::new::{
 /// The feature in one crate.
 pub(super) struct Feature<'a> {
     pub(super) member: &'a Member,
-    /// What the feature turns on.
+    /// The dependencies and features that the feature turns on.
     pub(super) entries: Vec<String>,
 }
 

@@ -62,7 +62,7 @@ struct Plan<'a> {
     folder: &'a Path,
     usages: Vec<Usage<'a>>,
     changes: Changes,
-    /// What the user should know, or has to do by hand.
+    /// Warnings for the user, and the steps that are left to do by hand.
     notes: Vec<String>,
 }
 
