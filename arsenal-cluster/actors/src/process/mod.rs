@@ -6,6 +6,7 @@ mod awaited;
 mod backlogs;
 mod blocking;
 mod busy;
+mod by_type;
 mod callees;
 mod child_specs;
 mod cluster_names;
@@ -45,7 +46,6 @@ mod trees;
 mod trends;
 pub(crate) mod troubles;
 mod type_sums;
-mod types;
 mod unlinked;
 mod whole_tree;
 
@@ -54,6 +54,7 @@ pub use arsenal_core::process::{
     InvalidProcessAddress, InvalidProcessId, InvalidProcessName, Pattern, ProcessAddress,
     ProcessId, ProcessName,
 };
+pub use by_type::{ProcessType, merge_types};
 pub use child_specs::{ChildSpec, Claim};
 #[doc(hidden)]
 pub use cluster_names::ClusterNames;
@@ -90,7 +91,6 @@ pub use troubles::{
     WaitingProcess,
     released::{ProcessTroubles, UnhealthyProcesses},
 };
-pub use types::{ProcessType, merge_types};
 pub use whole_tree::{Rest, WholeTree};
 
 use crate::library as handle;

@@ -1,5 +1,5 @@
 //! `/api/v1/cluster/processes`
 
+mod by_type;
 pub mod find;
 pub mod list;
-mod types;
