@@ -76,19 +76,21 @@ impl<M: Debug> ByDebug for Variant<'_, M> {
         let mut first_word = FirstWord(String::new());
         // `FirstWord` stops the formatting with an error, on which a `Debug` of the program may panic.
         let _stopped = catch_unwind(AssertUnwindSafe(|| write!(first_word, "{:?}", self.0)));
-        first_word.0.starts_with(char::is_uppercase).then_some(first_word.0)
+        // A `Debug` by hand may write `Order::Place`, or `Place: content`.
+        let name = first_word.0.rsplit("::").next()?.split(':').next()?;
+        name.starts_with(char::is_uppercase).then(|| name.to_owned())
     }
 }
 
-/// A writer that keeps the first word and then fails, so that the content of the message is never formatted.
+/// A writer that keeps the first word or path and then fails, so that the content of the message is never formatted.
 struct FirstWord(String);
 
 impl Write for FirstWord {
     fn write_str(&mut self, text: &str) -> fmt::Result {
         if self.0.is_empty() {
-            let word = text
-                .chars()
-                .take_while(|character| character.is_alphanumeric() || *character == '_');
+            let word = text.chars().take_while(|character| {
+                character.is_alphanumeric() || matches!(character, '_' | ':')
+            });
             self.0.extend(word.take(NAME_CHARS_MAX));
         }
         Err(fmt::Error)
@@ -115,6 +117,24 @@ mod tests {
         assert_eq!((discriminant_of(&Order::Cancel), discriminant_of(&place)), (0, 1));
         assert_eq!(Variant(&place).name().as_deref(), Some("Place"));
         assert_eq!(Variant(&Order::Cancel).name().as_deref(), Some("Cancel"));
+    }
+
+    #[test]
+    fn a_debug_by_hand_gives_the_variant_and_not_the_type() {
+        enum Frame {
+            Read(&'static str),
+            Write(&'static str),
+        }
+        impl Debug for Frame {
+            fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+                match self {
+                    Self::Read(content) => write!(formatter, "Frame::Read({content})"),
+                    Self::Write(content) => write!(formatter, "Write:{content}"),
+                }
+            }
+        }
+        assert_eq!(Variant(&Frame::Read("Sesame")).name().as_deref(), Some("Read"));
+        assert_eq!(Variant(&Frame::Write("Sesame")).name().as_deref(), Some("Write"));
     }
 
     #[test]
