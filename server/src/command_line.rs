@@ -18,7 +18,7 @@ use crate::{
     run,
 };
 
-/// Monitors and controls a cluster of ractor actors over HTTP.
+/// Monitors and controls ractor actors over HTTP.
 #[derive(Debug, Parser)]
 pub(crate) struct CommandLine {
     #[command(subcommand)]

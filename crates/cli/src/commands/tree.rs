@@ -28,12 +28,19 @@ pub(crate) fn groups(catalogue: &Catalogue, wanted: Option<&str>) -> Vec<Command
             .get()
             .filter(|_| tag == "experiment" && !verbs.iter().any(|verb| verb == "search"));
         verbs.extend(search.map(|_| String::from("search")));
+        let missing_verbs: Vec<String> = operations
+            .iter()
+            .filter(|operation| operation.is_missing_there)
+            .map(|operation| kebab(operation.verb()))
+            .collect();
+        let mut served_verbs = verbs.clone();
+        served_verbs.retain(|verb| !missing_verbs.contains(verb));
         let commands = operations.iter().map(|operation| {
             let command = with_names(operation, &verbs, catalogue);
             if is_wanted { with_flags(command, &operation.details()) } else { command }
         });
         named(Command::new(kebab(tag)), tag)
-            .about(verbs.join(", "))
+            .about(served_verbs.join(", "))
             .hide(operations.iter().all(|operation| operation.is_missing_there))
             .subcommand_required(true)
             .arg_required_else_help(true)

@@ -27,8 +27,8 @@ pub(super) struct Row {
     pub is_process: bool,
 }
 
-/// Returns the rows of all nodes.
-pub(super) fn rows(trees: &Trees, turned: &BTreeMap<String, bool>) -> Vec<Row> {
+/// Returns the rows of all nodes, or of the one program that runs alone.
+pub(super) fn rows(trees: &Trees, turned: &BTreeMap<String, bool>, is_alone: bool) -> Vec<Row> {
     let mut rows = Vec::new();
     for (node, tree) in trees {
         let roots: Vec<_> = tree.roots.iter().flat_map(visible).collect();
@@ -37,7 +37,7 @@ pub(super) fn rows(trees: &Trees, turned: &BTreeMap<String, bool>) -> Vec<Row> {
         let is_open = *turned.get(node).unwrap_or(&(is_failing || below <= MANY));
         rows.push(Row {
             id: node.clone(),
-            title: format!("node {node}"),
+            title: if is_alone { node.clone() } else { format!("node {node}") },
             level: if is_failing { Level::Warning } else { Level::Ok },
             is_open: (!roots.is_empty()).then_some(is_open),
             below,

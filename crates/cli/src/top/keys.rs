@@ -163,7 +163,7 @@ fn turn(model: &mut Model, to: Option<bool>) {
         // The row stays selected, whatever appears above it.
         select(model, |row| row);
         model.turned.insert(id, to.unwrap_or(!is_open));
-        model.tree = forest::rows(&model.data.trees.data, &model.turned);
+        model.tree = forest::rows(&model.data.trees.data, &model.turned, model.is_alone);
     }
 }
 

@@ -148,7 +148,7 @@ fn take(model: &mut Model, topic: Topic, body: &[u8]) -> Result<(), serde_json::
         }
         Topic::Trees => {
             data.trees = read(body)?;
-            model.tree = forest::rows(&data.trees.data, &model.turned);
+            model.tree = forest::rows(&data.trees.data, &model.turned, model.is_alone);
         }
         Topic::Actor => {
             let mut process: Process = read(body)?;

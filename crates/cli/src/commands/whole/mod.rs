@@ -178,6 +178,16 @@ mod tests {
     }
 
     #[test]
+    fn the_first_page_of_the_help_lists_only_what_the_server_has() {
+        let served =
+            Operation::served("cluster.findings".into(), String::new(), Details::default());
+        let catalogue = Catalogue::built_in().overlaid(vec![served]);
+        let command = whole(&Command::new("shop"), &catalogue, &[String::from("--help")]);
+        let help = command.try_get_matches_from(["shop", "--help"]).unwrap_err().to_string();
+        assert!(help.contains("  findings\n") && !help.contains("topology"), "{help}");
+    }
+
+    #[test]
     fn a_later_command_gives_way_to_a_group_of_the_program() {
         let groups = ["login", "man"].map(String::from);
         assert!(gives_way("login", &groups));
