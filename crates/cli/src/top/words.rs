@@ -9,8 +9,7 @@ pub(super) use crate::output::units::{bytes, span, time_of};
 /// Stands for an unknown value.
 pub(super) const UNKNOWN: &str = "–";
 
-/// From this duration on, a handler of an unwell process counts as stuck. The findings use the same
-/// one, unless an operator has changed it.
+/// From this duration on, a handler of a critical process counts as stuck. With a mere warning, it may be a healthy job.
 const STUCK_MS: u64 = 5_000;
 
 /// The severity of a state. It decides the colour and the sign.
@@ -121,7 +120,7 @@ pub(super) fn doing(process: &Process) -> (Level, String) {
     };
     match (paused_for_ms, handling) {
         (Some(ms), _) => (Level::Warning, format!("Paused {}", span(*ms))),
-        (None, Some(now)) if now.for_ms >= STUCK_MS && is_unwell => {
+        (None, Some(now)) if now.for_ms >= STUCK_MS && level == Level::Critical => {
             (level, format!("Stuck {}", span(now.for_ms)))
         }
         (None, Some(now)) => (plain, format!("Busy {}", span(now.for_ms))),
@@ -247,5 +246,22 @@ pub(super) fn tell(change: &Value) -> (Level, String) {
             (Level::Plain, format!("Sandbox {} was {end}{often}", first(&["name", "id"])))
         }
         other => (Level::Plain, other.replace('_', " ")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_long_handler_is_stuck_only_if_it_is_critical() {
+        for (status, expected) in [("warning", "Busy 6.2 s"), ("critical", "Stuck 6.2 s")] {
+            let process = json!({
+                "health": { "status": status }, "counts": { "handling": { "for_ms": 6_200 } },
+            });
+            assert_eq!(doing(&serde_json::from_value(process).unwrap()).1, expected);
+        }
     }
 }
