@@ -268,6 +268,7 @@ class Production(unittest.TestCase):
             self.assertEqual(
                 (labels["alertname"], labels["program"]), ("ArsenalCrashLoop", "troubled")
             )
+            self.assertIn("<title>", get(posted[0]["annotations"]["dashboard_url"]))
 
             metrics = get(f"http://{probes}/metrics")
             subprocess.run(["promtool", "check", "metrics"], input=metrics, text=True, check=True)

@@ -67,14 +67,14 @@ impl Ledger {
                     labels,
                     alert,
                     alert.ended_at_ms.map_or(now_ms + ENDS_AFTER_MS, |ended| ended.min(now_ms)),
-                    proposal::link(alert, dashboard),
+                    links(alert, dashboard),
                 ));
             }
         }
         for (labels, alert) in &self.alerts {
             if alert.is_firing && !alerts.contains_key(labels) {
                 is_due = true;
-                list.push(posted(labels, alert, now_ms, None));
+                list.push(posted(labels, alert, now_ms, Annotations::new()));
             }
         }
         is_due |= self.posted_at.is_none_or(|posted_at| now >= posted_at + REPEAT_EVERY);
@@ -158,7 +158,24 @@ fn labels(alert: &Alert, common: &Labels) -> Labels {
         .collect_inserting()
 }
 
-fn posted(labels: &Labels, alert: &Alert, ends_at_ms: i64, proposal: Option<String>) -> Value {
+/// The texts of an alert that do not identify it, by their names.
+type Annotations = BTreeMap<&'static str, String>;
+
+/// Returns the links of an alert. `dashboard` is empty if its address is unknown.
+///
+/// None is the `generatorURL`: Alertmanager refuses all alerts of a request if it cannot parse that.
+fn links(alert: &Alert, dashboard: &str) -> Annotations {
+    let mut links = Annotations::new();
+    if !dashboard.is_empty() {
+        links.insert("dashboard_url", format!("{dashboard}/#/now"));
+    }
+    if let Some(link) = proposal::link(alert, dashboard) {
+        links.insert("proposal_url", link);
+    }
+    links
+}
+
+fn posted(labels: &Labels, alert: &Alert, ends_at_ms: i64, links: Annotations) -> Value {
     let finding = &alert.finding;
     let time = |ms: i64| time_of(u32::try_from(ms / 1000).unwrap_or_default());
     let mut annotations = BTreeMap::from([
@@ -168,7 +185,7 @@ fn posted(labels: &Labels, alert: &Alert, ends_at_ms: i64, proposal: Option<Stri
         ("nodes", NodeName::listed(&finding.nodes)),
     ]);
     annotations.extend(finding.actor_type.clone().map(|name| (ACTOR_TYPE, name)));
-    annotations.extend(proposal.map(|link| ("proposal_url", link)));
+    annotations.extend(links);
     json!({
         "labels": labels,
         "annotations": annotations,

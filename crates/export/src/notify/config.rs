@@ -55,7 +55,7 @@ impl AlertConfig {
         Setting::one(
             "alert-link-url",
             "URL",
-            "Address at which people reach the dashboard, for the links to proposals in notifications; by \
+            "Address at which people reach the dashboard, for the links in notifications; by \
              default the HTTP address of the node",
         ),
     ];

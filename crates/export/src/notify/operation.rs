@@ -41,7 +41,8 @@ pub(crate) async fn test_alerts(context: NodeContext) -> Result<Vec<Delivery>, O
         let id = format!("test-{}", context.request_id());
         let post = match target.kind {
             TargetKind::Webhook => {
-                let text = format!("Test: node {} can notify you of alerts.", context.node());
+                let kind = if context.registry().is_standalone() { "program" } else { "node" };
+                let text = format!("Test: {kind} {} can notify you of alerts.", context.node());
                 let body = webhook::addressed(json!({ "type": "test" }), &text, &labels);
                 Post::signed(target, id, body, notifier.targets.key.as_ref())
             }
