@@ -9,13 +9,20 @@ use std::{
     fs,
     io::{self, ErrorKind},
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, MutexGuard},
+    sync::{
+        Arc, Mutex, MutexGuard,
+        mpsc::{self, RecvTimeoutError},
+    },
+    thread,
     time::{Duration, SystemTime},
 };
 
 use arsenal_core::{error::OperationError, lean::spawn_blocking, locks::IgnorePoison as _};
 use futures_util::future::BoxFuture;
-use tokio::time::{Instant, sleep};
+use tokio::{
+    sync::Notify,
+    time::{Instant, sleep},
+};
 
 use super::{Change, Settings, StoreFuture};
 use crate::files::{self, private_options};
@@ -36,6 +43,8 @@ pub(super) type Records = BTreeMap<String, BTreeMap<String, String>>;
 #[derive(Debug)]
 pub struct FileSettings {
     file: Arc<SettingsFile>,
+    /// The thread that polls the file ends when this sender is dropped. `None` until somebody waits for a change.
+    poller: Mutex<Option<mpsc::Sender<()>>>,
 }
 
 /// The file of the settings, with a copy of its records in memory.
@@ -44,6 +53,8 @@ struct SettingsFile {
     path: PathBuf,
     /// The records that reads use. This lock is never held during I/O, so reads do not wait for the disk.
     cache: Mutex<Cache>,
+    /// Wakes the tasks that wait for the next revision of the cache.
+    published: Notify,
     /// The stamp of the file when it was last polled; `None` if there was no file. This lock is held
     /// during all I/O, so that a poll cannot put older records into the cache than a write has.
     polled_stamp: Mutex<Option<FileStamp>>,
@@ -80,12 +91,32 @@ impl FileSettings {
         let file = SettingsFile {
             path: data_dir.join(FILE_NAME),
             cache: Mutex::default(),
+            published: Notify::new(),
             polled_stamp: Mutex::default(),
         };
         if let Err(error) = file.poll() {
             return Err(io::Error::other(format!("cannot read {}: {error}", file.path.display())));
         }
-        Ok(Self { file: Arc::new(file) })
+        Ok(Self { file: Arc::new(file), poller: Mutex::default() })
+    }
+
+    /// Starts the thread that polls the file, unless it runs. A timer and a blocking task would take four wake-ups for
+    /// each poll instead of one.
+    fn start_poller(&self) -> io::Result<()> {
+        let mut poller = self.poller.lock().ignore_poison();
+        if poller.is_some() {
+            return Ok(());
+        }
+        let (sender, receiver) = mpsc::channel();
+        let file = Arc::clone(&self.file);
+        thread::Builder::new().name(String::from("settings")).spawn(move || {
+            while receiver.recv_timeout(POLL_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+                // If the file cannot be read, the cache stays in use. The next change reports the error.
+                drop(file.poll());
+            }
+        })?;
+        *poller = Some(sender);
+        Ok(())
     }
 
     /// Runs I/O on the file, on a blocking thread.
@@ -147,6 +178,8 @@ impl SettingsFile {
         let mut cache = self.cache();
         cache.revision += 1;
         cache.records = records;
+        drop(cache);
+        self.published.notify_waiters();
     }
 
     fn cache(&self) -> MutexGuard<'_, Cache> {
@@ -204,10 +237,14 @@ impl Settings for FileSettings {
 
     fn wait_for_change(&self, revision: u64) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            while self.file.cache().revision == revision {
+            while let Err(error) = self.start_poller() {
+                tracing::warn!(%error, "cannot start the thread that follows the settings");
                 sleep(POLL_INTERVAL).await;
-                // If the file cannot be read, the cache stays in use. The next change reports the error.
-                drop(self.with_file(SettingsFile::poll).await);
+            }
+            // Created before the comparison, so that no revision passes unnoticed in between.
+            let published = self.file.published.notified();
+            if self.file.cache().revision == revision {
+                published.await;
             }
         })
     }
