@@ -185,7 +185,8 @@ class Judging(unittest.TestCase):
     def test_loops_that_accept_and_read_are_no_finding_and_have_true_durations(self):
         def time_of_reader():
             # Until its stack is known, the listener is a long handler like any other.
-            self.assertLessEqual(set(findings(program)), {"stuck_handler:Listener"})
+            for name, found in findings(program).items():
+                self.assertEqual((name, found.get("stack")), ("stuck_handler:Listener", None))
             series = 'arsenal_actor_handler_duration_seconds_sum{type="FrameReader"} '
             return float((program.fetch("GET", "/metrics").partition(series)[2] or "0").split()[0])
 

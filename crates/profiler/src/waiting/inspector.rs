@@ -10,8 +10,8 @@ use std::{
 };
 
 use arsenal_actors::{
-    process::{PROCESSES_NAMED_MAX, ProcessTrouble, open::ProcessTroubles},
-    recording::records,
+    process::{PROCESSES_NAMED_MAX, ProcessTable, ProcessTrouble, open::ProcessTroubles},
+    recording::{Awaited, records},
 };
 use arsenal_core::{
     context::NodeParts, error::OperationError, lean::CollectInserting as _,
@@ -147,6 +147,11 @@ impl Inspector for WaitInspector {
         if let Some(snapshot) = &*self.snapshot.lock().ignore_poison() {
             report.set("stacks", &snapshot.still_valid_waits(&work_ids));
         }
+        // The processes were judged before their stacks were known. A listener would be a finding after each connection.
+        if stuck.iter().copied().any(is_listening) {
+            let judged_again = self.reader.processes.run_blocking(ProcessTable::diagnose).await?;
+            report.set("processes", &judged_again);
+        }
         // Stacks only add to the problems of other inspectors, so they never ask for more frequent measurements.
         Ok(false)
     }
@@ -183,6 +188,10 @@ fn stuck_handlers(troubles: &ProcessTroubles) -> Vec<u64> {
     let worst_first = (0..PROCESSES_NAMED_MAX)
         .flat_map(|rank| stuck_groups().filter_map(move |group| group.worst.get(rank)));
     worst_first.map(|process| process.pid.local).take(HANDLERS_MAX).collect()
+}
+
+fn is_listening(local: u64) -> bool {
+    records::get(local).is_some_and(|record| record.awaited() == Awaited::Connection)
 }
 
 fn handlers_of(locals: &[u64]) -> Vec<PendingWork> {

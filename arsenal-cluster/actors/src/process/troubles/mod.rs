@@ -220,7 +220,8 @@ impl ProcessTable {
     }
 
     /// Returns the problems with all that is known about them. With many processes, this takes long.
-    pub(crate) fn diagnose(&self) -> ProcessTroubles {
+    #[doc(hidden)]
+    pub fn diagnose(&self) -> ProcessTroubles {
         let factories = self.backlogs_of_factories();
         let failed = self.failed_lately();
         let running = self.unhealthy(&factories);

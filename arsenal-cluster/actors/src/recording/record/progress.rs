@@ -125,7 +125,9 @@ impl Record {
         self.own.wake_ups.awaited.store(awaited as u8, Relaxed);
     }
 
-    pub(crate) fn awaited(&self) -> Awaited {
+    /// Returns what a profiler has found the handler to wait for.
+    #[doc(hidden)]
+    pub fn awaited(&self) -> Awaited {
         use Awaited::{Actor, Connection, Lock, LockInUse, Nothing, Other, Timer};
 
         let stored = self.own.wake_ups.awaited.load(Relaxed);
