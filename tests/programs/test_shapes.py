@@ -284,6 +284,11 @@ class Production(unittest.TestCase):
             self.assertTrue(get(f"http://{probes}/readyz"))
             self.assertEqual(get(f"http://{probes}/api/v1/cluster/findings"), "")
 
+    def test_a_short_resource_is_that_of_a_program_and_not_of_a_node(self):
+        with shapes(ARSENAL_THRESHOLDS="open_files_percent=0/100") as program:
+            found = until("files", lambda: findings(program).get("files_short:troubled"), every=1)
+            self.assertEqual(found["summary"], "Program troubled runs out of open files")
+
     def test_settings_without_an_effect_are_named(self):
         with shapes(ARSENAL_LOG_FILE="x", ARSENAL_JOIN="y") as program:
             self.assertRegex(program.process.stderr.readline(), "log belongs.*: ARSENAL_LOG_FILE")

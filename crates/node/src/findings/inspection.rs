@@ -173,6 +173,7 @@ impl Inspection {
             }
         };
         facts.set("shares", &reports.data);
+        facts.set("is_standalone", &context.registry().is_standalone());
         let detectors = self.inspectors.iter().map(|inspector| inspector.detector());
         let mut findings = detect(&facts, detectors)?;
         for annotate in self.inspectors.iter().filter_map(|inspector| inspector.annotator()) {

@@ -9,7 +9,7 @@ use litemap::LiteMap;
 use super::{
     Facts, Finding, FindingCode, FindingLevel, next,
     time::before,
-    wording::{list, many, span},
+    wording::{list, many, sentence, span},
 };
 use crate::health::{OperationTrouble, Resource, SeriesDeviation, ShortResource, Unit};
 
@@ -63,30 +63,30 @@ fn resource(
             FindingCode::MemoryShort,
             "memory",
             "Without free memory, the operating system ends a process.",
-            "Find the actors with the most waiting messages, or give the node more memory.",
+            "Find the actors with the most waiting messages, or provide more memory.",
             "memory_percent",
         ),
         Resource::OpenFiles => (
             FindingCode::FilesShort,
             "open files",
-            "At the limit, the node accepts no more connections.",
+            "At the limit, it accepts no more connections.",
             "Find out who opens so many connections, or raise the limit (LimitNOFILE, ulimit -n).",
             "open_files_percent",
         ),
         Resource::Disk => (
             FindingCode::DiskShort,
             "disk space",
-            "Without free space, the node cannot store what the cluster decides.",
+            "Without free space, it cannot store changes.",
             "Delete files from the disk of the data directory, or enlarge it.",
             "disk_percent",
         ),
     };
     let nodes: Vec<NodeName> = group.iter().map(|(node, _)| (*node).clone()).collect();
-    let (noun, verb) = match (nodes.len(), is_short) {
-        (1, true) => ("Node", "runs"),
-        (1, false) => ("Node", "will run"),
-        (_, true) => ("Nodes", "run"),
-        (_, false) => ("Nodes", "will run"),
+    let noun = sentence(if nodes.len() == 1 { facts.node_noun() } else { "nodes" });
+    let verb = match (nodes.len(), is_short) {
+        (1, true) => "runs",
+        (_, true) => "run",
+        (_, false) => "will run",
     };
     let trend =
         full_in_s.map(|time| format!("; full in {} if it goes on like this", span(time * 1000)));
@@ -133,7 +133,7 @@ fn operation(
             format!("Operation {name} fails on {}", list(&nodes)),
             format!("{faults} of {runs_text} in the last minute"),
             "Its callers get errors that they cannot mend.",
-            "The log of the node has the reason of each failure.",
+            "The log has the reason of each failure.",
         )
     } else {
         (
@@ -171,9 +171,10 @@ fn operation(
 fn deviation(facts: &Facts, node: &NodeName, deviation: &SeriesDeviation) -> Finding {
     let SeriesDeviation { series, expected, seen, confidence, for_s } = deviation;
     let name = series.as_str();
+    let noun = facts.node_noun();
     let value = |value: f64| amount(value, series.unit());
     let mut found = Finding {
-        summary: format!("{} of node {node} is unusually high", series.title()),
+        summary: format!("{} of {noun} {node} is unusually high", series.title()),
         nodes: vec![node.clone()],
         since: Some(before(&facts.at, for_s * 1000)),
         evidence: format!(
@@ -183,7 +184,7 @@ fn deviation(facts: &Facts, node: &NodeName, deviation: &SeriesDeviation) -> Fin
             confidence * 100.0
         ),
         measure: Some(name.to_owned()),
-        meaning: String::from("Something on the node has changed."),
+        meaning: format!("Something in the {noun} has changed."),
         advice: String::from("Look what began at that time: a release, a new client, or a job."),
         next: vec![next::show_history(name, Some(node)), next::list_processes_by("busy")],
         ..Finding::new(FindingCode::Anomaly, FindingLevel::of(None), &format!("{node}.{name}"))

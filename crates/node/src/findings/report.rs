@@ -25,6 +25,16 @@ pub(super) struct Facts {
     pub(super) at: String,
     /// The report of each node that answered.
     pub(super) shares: BTreeMap<NodeName, Report>,
+    /// True in a program without a cluster.
+    #[serde(default)]
+    is_standalone: bool,
+}
+
+impl Facts {
+    /// Returns the word by which its owner knows a node.
+    pub(super) const fn node_noun(&self) -> &'static str {
+        if self.is_standalone { "program" } else { "node" }
+    }
 }
 
 /// The members that this crate adds to the report of a node.
