@@ -39,7 +39,7 @@ function typeButton(row, chosen, choose) {
   const isChosen = () => chosen() === type;
   return html`
     <button aria-pressed=${() => String(isChosen())} @click=${() => choose(isChosen() ? undefined : type)}>
-      <bdi>${type}</bdi> <b>${() => count(row.value.running)}</b>
+      <bdi title=${type}>${type}</bdi> <b>${() => count(row.value.running)}</b>
       ${() => (row.value.unhealthy > 0 ? mark("warning", `${count(row.value.unhealthy)} unhealthy`) : null)}
       ${() => (row.value.failed > 0 ? html`<span class="faint">${count(row.value.failed)} failed</span>` : null)}
     </button>`;
