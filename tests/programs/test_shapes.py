@@ -10,6 +10,7 @@ import http.server
 import json
 import os
 import queue
+import resource
 import shutil
 import socket
 import subprocess
@@ -285,8 +286,13 @@ class Production(unittest.TestCase):
             self.assertEqual(get(f"http://{probes}/api/v1/cluster/findings"), "")
 
     def test_a_short_resource_is_that_of_a_program_and_not_of_a_node(self):
-        with shapes(ARSENAL_THRESHOLDS="open_files_percent=0/100") as program:
-            found = until("files", lambda: findings(program).get("files_short:troubled"), every=1)
+        def finding_with_low_limit():
+            # Each time, because a measurement restores the limit that it began with.
+            resource.prlimit(program.process.pid, resource.RLIMIT_NOFILE, (300, 300))
+            return findings(program).get("files_short:troubled")
+
+        with shapes(ARSENAL_THRESHOLDS="open_files_percent=1/100") as program:
+            found = until("files", finding_with_low_limit, every=1)
             self.assertEqual(found["summary"], "Program troubled runs out of open files")
 
     def test_settings_without_an_effect_are_named(self):
