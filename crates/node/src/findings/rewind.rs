@@ -1,7 +1,12 @@
 //! The last minutes of a node's view of the cluster, to see what it was at a moment.
 
-use std::{collections::VecDeque, io::Write as _};
+use std::{
+    collections::VecDeque,
+    io::Write as _,
+    sync::{LazyLock, Mutex},
+};
 
+use arsenal_core::locks::IgnorePoison as _;
 use flate2::{Compression, read::DeflateDecoder, write::DeflateEncoder};
 
 use super::Evidence;
@@ -15,6 +20,11 @@ const STANDS_FOR_MS: i64 = 60_000;
 
 /// Maximum size of all moments. In a cluster of many nodes, they reach back less far.
 const BYTES_MAX: usize = 4 << 20;
+
+/// The tables of an encoder take a third of a megabyte. A new one for each moment would leave several such holes in the
+/// allocator's arena of each blocking thread.
+static ENCODER: LazyLock<Mutex<DeflateEncoder<Vec<u8>>>> =
+    LazyLock::new(|| Mutex::new(DeflateEncoder::new(Vec::new(), Compression::fast())));
 
 /// The moments, the oldest first, each with its time in ms since 1970.
 #[derive(Debug, Default)]
@@ -51,9 +61,10 @@ impl Rewind {
 pub(super) fn pack(moment: &Evidence) -> Vec<u8> {
     // The encoder has a high cost for each write, and serde writes each token by itself.
     let text = serde_json::to_vec(moment).expect("it has only text keys");
-    let mut packed = DeflateEncoder::new(Vec::new(), Compression::fast());
-    packed.write_all(&text).expect("memory takes everything");
-    packed.finish().expect("memory takes everything")
+    let mut encoder = ENCODER.lock().ignore_poison();
+    encoder.write_all(&text).expect("memory takes everything");
+    // This finishes the stream, and begins the next one.
+    encoder.reset(Vec::new()).expect("memory takes everything")
 }
 
 pub(super) fn unpack(packed: &[u8]) -> Option<Evidence> {
@@ -80,5 +91,14 @@ mod tests {
             rewind.at(2_000_000 + 2 * STANDS_FOR_MS).is_none(),
             "it does not stand for that time"
         );
+    }
+
+    #[test]
+    fn each_moment_is_unpacked_without_the_earlier_ones() {
+        for text in ["calm ".repeat(20_000), String::from("calm calm"), String::new()] {
+            let mut moment = Evidence::default();
+            moment.set("text", &text);
+            assert_eq!(unpack(&pack(&moment)).unwrap().get("text"), Some(text));
+        }
     }
 }
