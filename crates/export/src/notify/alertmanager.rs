@@ -162,8 +162,6 @@ fn labels(alert: &Alert, common: &Labels) -> Labels {
 type Annotations = BTreeMap<&'static str, String>;
 
 /// Returns the links of an alert. `dashboard` is empty if its address is unknown.
-///
-/// None is the `generatorURL`: Alertmanager refuses all alerts of a request if it cannot parse that.
 fn links(alert: &Alert, dashboard: &str) -> Annotations {
     let mut links = Annotations::new();
     if !dashboard.is_empty() {
