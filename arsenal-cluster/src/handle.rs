@@ -27,5 +27,5 @@
 pub use arsenal_core::membership::Ran;
 #[doc(inline)]
 pub use arsenal_runtime::node::handle::{
-    Handle, HandleError, HandleErrorCause, Recipient, Unreached, Watch, Watched,
+    EntityRefusal, Handle, HandleError, HandleErrorCause, Recipient, Unreached, Watch, Watched,
 };

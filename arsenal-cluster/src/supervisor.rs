@@ -27,8 +27,9 @@ pub use arsenal_runtime::voters::{Backup, BackupRecord, RESTORED_RECORD_BYTES_MA
 #[doc(inline)]
 pub use arsenal_supervisor::{
     Candidate, Candidates, ChildClass, ChildGroup, ChildReport, ChildRow, ChildState, ChildTrouble,
-    DesiredChild, GROUP_CHILDREN_MAX, GROUPS_MAX, GroupRow, MAX_RESTARTS_DEFAULT,
-    MAX_SECONDS_DEFAULT, MOVES_MAX, MOVES_OF_LEAVING_MAX, NewChild, Place, Placement, PlannedMove,
-    Redistribution, RestartPolicy, RestartStrategy, SHUTDOWN_MS_DEFAULT, Strategy, SupervisorState,
+    Declaration, DesiredChild, Entities, EntitiesOfNode, EntityId, GROUP_CHILDREN_MAX, GROUPS_MAX,
+    GroupRow, Handles, MAX_RESTARTS_DEFAULT, MAX_SECONDS_DEFAULT, MOVES_MAX, MOVES_OF_LEAVING_MAX,
+    NewChild, POOL_SIZE_MAX, Place, Placement, PlannedMove, Pool, PoolHandle, Redistribution,
+    RestartPolicy, RestartStrategy, SHUTDOWN_MS_DEFAULT, Singleton, Strategy, SupervisorState,
     TroubledChild, UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX, check_child_size, new_child_name,
 };

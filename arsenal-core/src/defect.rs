@@ -42,6 +42,8 @@ pub enum Defect {
     EarlierListDisputed,
     /// A group of voters stays joint if its leader fails while voters are added.
     JointKept,
+    /// An entity that is replaced ends with its waiting messages.
+    MailboxDropped,
 }
 
 impl Defect {
@@ -62,6 +64,10 @@ impl Defect {
         Self::OldCopyIgnored,
     ];
 
+    /// The defects that entities suffer from.
+    pub const OF_ENTITIES: [Self; 3] =
+        [Self::IgnoredLease, Self::RepeatedMessage, Self::MailboxDropped];
+
     /// The defects of remedies.
     pub const OF_REMEDIES: [Self; 2] = [Self::NoClaim, Self::NoBudget];
 
@@ -79,6 +85,7 @@ impl Defect {
             .into_iter()
             .chain(Self::OF_DIRECTORY)
             .chain(Self::OF_DURABILITY)
+            .chain(Self::OF_ENTITIES)
             .chain(Self::OF_REMEDIES)
             .chain(Self::OF_CHANGES);
         all.find(|defect| defect.as_str() == name)
@@ -105,6 +112,7 @@ impl Defect {
             Self::ReturnedRecordsMerged => "returned_records_merged",
             Self::EarlierListDisputed => "earlier_list_disputed",
             Self::JointKept => "joint_kept",
+            Self::MailboxDropped => "mailbox_dropped",
         }
     }
 

@@ -29,6 +29,7 @@ use crate::{
     ownership::{rehearse_at_owner, run_at_owner},
     pages::{PageRequest, page},
     partition::{admit_here, is_stale},
+    principal::Role,
     rehearsal::rehearse_itself,
     spec::{OperationSpec, Require, Target},
     streams::{MergedPlaces, merged, open_peer},
@@ -56,6 +57,7 @@ pub fn dispatch(
 ) -> Dispatching {
     let view = context.membership();
     let is_stale = is_stale(&view.quorum);
+    let shows_cluster = context.principal().role() != Role::Nobody;
     let running = match (admit(spec, &context, &view), spec.target) {
         (Ok(()), Target::Owner { parameter }) => {
             start_at_owner(spec, context, parameter, arguments)
@@ -63,7 +65,7 @@ pub fn dispatch(
         (Ok(()), _) => start_at_target(spec, context, &view, arguments),
         (Err(error), _) => refused(spec, &context, error),
     };
-    Dispatching { running, view, is_stale }
+    Dispatching { running, view, is_stale, shows_cluster }
 }
 
 /// Runs an operation on a given member, although the operation itself names no node.
@@ -74,11 +76,12 @@ pub(crate) fn dispatch_to(
     arguments: Arguments<'_>,
 ) -> Dispatching {
     let view = context.membership();
+    let shows_cluster = context.principal().role() != Role::Nobody;
     let running = match admit(spec, &context, &view) {
         Ok(()) => start_on_peer(spec, context, member, arguments),
         Err(error) => refused(spec, &context, error),
     };
-    Dispatching { running, is_stale: is_stale(&view.quorum), view }
+    Dispatching { running, is_stale: is_stale(&view.quorum), view, shows_cluster }
 }
 
 /// Checks that the caller may run the operation, and that this side of a partition may run it.
@@ -147,6 +150,8 @@ pub struct Dispatching {
     running: Running,
     view: Arc<MembershipView>,
     is_stale: bool,
+    /// False for the public, whose errors do not name the voters.
+    shows_cluster: bool,
 }
 
 /// The state of a dispatched invocation. `Here` is not boxed again, because most invocations run on
@@ -187,7 +192,8 @@ impl Future for Dispatching {
         let is_stale = self.is_stale;
         Poll::Ready(match outcome {
             Ok((reply, is_partial)) => Ok(Answered { reply, is_partial, is_stale }),
-            Err(error) => Err(error.in_cluster(&self.view.quorum)),
+            Err(error) if self.shows_cluster => Err(error.in_cluster(&self.view.quorum)),
+            Err(error) => Err(error),
         })
     }
 }

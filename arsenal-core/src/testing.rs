@@ -36,7 +36,7 @@
 #[path = "testing_tests.rs"]
 mod tests;
 
-use std::{sync::Arc, time::Duration};
+use std::{cell::RefCell, sync::Arc, time::Duration};
 
 use bytes::{BufMut as _, Bytes, BytesMut};
 use futures_util::{
@@ -68,7 +68,29 @@ use crate::{
 /// The answer of an operation, or its error.
 pub type Outcome<T> = BoxFuture<'static, Result<T, OperationError>>;
 
-/// Runs the operation with this permanent name on a node without services: see [`TestNode::call`].
+thread_local! {
+    /// The running node of the test on this thread.
+    static RUNNING: RefCell<Option<Arc<NodeParts>>> = const { RefCell::new(None) };
+}
+
+/// Lets [`call`] and [`node`] use a running node during `work`.
+#[doc(hidden)]
+pub fn on_node<T>(node: &Arc<NodeParts>, work: impl FnOnce() -> T) -> T {
+    /// Also lets go of the node if the test fails.
+    struct Reset;
+
+    impl Drop for Reset {
+        fn drop(&mut self) {
+            RUNNING.set(None);
+        }
+    }
+
+    RUNNING.set(Some(Arc::clone(node)));
+    let _reset = Reset;
+    work()
+}
+
+/// Runs the operation with this permanent name on the [`node`] of the test: see [`TestNode::call`].
 ///
 /// # Panics
 /// In the same cases as [`TestNode::call`].
@@ -78,12 +100,15 @@ pub fn call<T: DeserializeOwned + 'static>(operation: &str, input: impl Serializ
 }
 
 /// Returns a node called `alone`, with every operation that is linked into the test and without
-/// services.
+/// services. In the body of `Program::test`, it is the running node instead, with the states of the program.
 ///
 /// # Panics
 /// If the operations cannot be served together: see [`Registry::from_linked`].
 #[track_caller]
 pub fn node() -> TestNode {
+    if let Some(running) = RUNNING.with_borrow(Clone::clone) {
+        return TestNode { running: Some(running), ..TestNode::new(Registry::default()) };
+    }
     TestNode::new(Registry::from_linked().unwrap_or_else(|error| misused(error.to_string())))
 }
 
@@ -93,18 +118,29 @@ pub struct TestNode {
     registry: Registry,
     services: Services,
     caller: Principal,
+    /// A running node, whose operations and services replace those above.
+    running: Option<Arc<NodeParts>>,
 }
 
 impl TestNode {
     /// Creates a node with these operations.
     pub fn new(registry: Registry) -> Self {
         let caller = Principal::new("test", Role::Admin);
-        Self { registry, services: Services::default(), caller }
+        Self { registry, services: Services::default(), caller, running: None }
     }
 
     /// Adds a value: a `#[state]` of operations, or a service that they take from the context.
+    ///
+    /// # Panics
+    /// In the body of `Program::test`.
     #[must_use]
+    #[track_caller]
     pub fn with<T: Send + Sync + 'static>(mut self, value: T) -> Self {
+        if self.running.is_some() {
+            misused(String::from(
+                "the node of this test runs already: add the value with `Program::state`",
+            ));
+        }
         self.services = self.services.with(value);
         self
     }
@@ -230,12 +266,14 @@ impl TestNode {
         operation: &str,
         input: &impl Serialize,
     ) -> (&'static OperationSpec, NodeContext, Vec<u8>) {
-        let Some(spec) = self.registry.get(operation) else {
-            let near = self.registry.nearest(operation);
+        let registry = self.running.as_ref().map_or(&self.registry, |node| &node.registry);
+        let services = self.running.as_ref().map_or(&self.services, |node| &node.services);
+        let Some(spec) = registry.get(operation) else {
+            let near = registry.nearest(operation);
             misused(format!("no operation `{operation}` is linked; similar: {near:?}"));
         };
         let mut states = spec.states.iter();
-        if let Some(state) = states.find(|state| !(state.is_present)(&self.services)) {
+        if let Some(state) = states.find(|state| !(state.is_present)(services)) {
             let missing = (state.type_name)();
             misused(format!("`{operation}` needs a `{missing}`: add it with `.with(…)`"));
         }
@@ -245,13 +283,15 @@ impl TestNode {
     }
 
     fn into_context(self, timeout: Duration) -> NodeContext {
-        let name: NodeName = "alone".parse().expect("a valid name");
-        let cluster = Arc::new(Alone::new(name.clone()));
-        let registry = Arc::new(self.registry);
-        let node = NodeParts::new(name, cluster, registry, self.services, Mode::Cluster);
+        let node = self.running.unwrap_or_else(|| {
+            let name: NodeName = "alone".parse().expect("a valid name");
+            let cluster = Arc::new(Alone::new(name.clone()));
+            let registry = Arc::new(self.registry);
+            Arc::new(NodeParts::new(name, cluster, registry, self.services, Mode::Cluster))
+        });
         let deadline = Instant::now() + timeout;
         let invocation = Invocation::new(self.caller, RequestId::new(), deadline);
-        NodeContext::new(Arc::new(node), invocation)
+        NodeContext::new(node, invocation)
     }
 }
 

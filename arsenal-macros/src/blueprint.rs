@@ -16,12 +16,13 @@ use crate::{
     signature::{self, Argument, Kind, Signature, Subject},
 };
 
-const KEYS: &[&str] = &["name", "crate"];
+const KEYS: &[&str] = &["name", "actor", "crate"];
 
 /// The keys of the attribute.
 #[derive(Default)]
 struct Attribute {
     name: Option<LitStr>,
+    actor: Option<Type>,
     cluster: Option<Path>,
 }
 
@@ -29,11 +30,26 @@ struct Attribute {
 struct Blueprint {
     function: Ident,
     name: String,
+    actor: Option<Type>,
     cluster: Option<Path>,
     summary: String,
     description: String,
     parameters: Vec<Parameter>,
+    states: Vec<State>,
     output: Type,
+}
+
+/// An argument with `#[state]`.
+struct State {
+    /// Its position among all arguments.
+    position: usize,
+    ty: Type,
+}
+
+impl State {
+    fn marker(&self) -> Ident {
+        own(&format!("__State{}", self.position))
+    }
 }
 
 /// Returns the user's function, and either the blueprint's constant or all errors.
@@ -74,6 +90,7 @@ impl Attribute {
         let parser = |input: ParseStream<'_>| {
             keys::each(input, errors, |key, input, _| match key.to_string().as_str() {
                 "name" => keys::set(&mut attribute.name, key, name(input)?),
+                "actor" => keys::set(&mut attribute.actor, key, keys::value(input)?),
                 "crate" => keys::set(&mut attribute.cluster, key, keys::value(input)?),
                 _ => Err(expected::unknown("key", key, KEYS)),
             });
@@ -107,6 +124,11 @@ fn check(
     if let Some(keyword) = &function.asyncness {
         errors.at(keyword.span(), "a blueprint cannot be `async`: it only describes a child");
     }
+    let arguments = signature.arguments.iter().enumerate();
+    let states = arguments
+        .filter(|(_, argument)| matches!(argument.kind, Kind::State))
+        .map(|(position, argument)| State { position, ty: argument.ty.clone() })
+        .collect();
     let parameters = signature.arguments.into_iter().filter_map(parameter).collect::<Vec<_>>();
     parameter::check_names(&parameters, errors);
     parameter::check_rules(&parameters, errors);
@@ -122,10 +144,12 @@ fn check(
     Some(Blueprint {
         function: function.ident.clone(),
         name: attribute.name.map_or_else(own_name, |name| name.value()),
+        actor: attribute.actor,
         cluster: attribute.cluster,
         summary: signature.summary,
         description: signature.description,
         parameters,
+        states,
         output,
     })
 }
@@ -143,12 +167,14 @@ impl Blueprint {
         let markers = self.parameters.iter().map(marker_items);
         let table = table(&self.parameters);
         let types = self.types();
+        let of_actor = self.actor.as_ref().map(|actor| self.of_actor(actor));
         quote! {
             const _: () = {
                 use #cluster::__private as __arsenal;
                 #(#markers)*
                 #types
                 #table
+                #of_actor
                 static __SPEC: __arsenal::BlueprintSpec = __arsenal::BlueprintSpec {
                     name: #name,
                     summary: #summary,
@@ -173,7 +199,18 @@ impl Blueprint {
         let names: Vec<Ident> =
             (0..self.parameters.len()).map(|index| own(&format!("__value_{index}"))).collect();
         let values = nested(names.iter().map(ToTokens::to_token_stream));
+        let mut arguments: Vec<TokenStream> = names.iter().map(ToTokens::to_token_stream).collect();
+        let mut state_markers = TokenStream::new();
+        for state @ State { position, ty } in &self.states {
+            let marker = state.marker();
+            arguments.insert(*position, quote!(__arsenal::blueprint_state::<#marker>()?));
+            state_markers.extend(quote! {
+                enum #marker {}
+                impl __arsenal::StateOf for #marker { type Value = #ty; }
+            });
+        }
         quote! {
+            #state_markers
             enum __Blueprint {}
             impl __arsenal::Blueprint for __Blueprint {
                 type Input = #input;
@@ -183,8 +220,32 @@ impl Blueprint {
                 }
                 fn call(
                     #values: <Self::Input as __arsenal::Typed>::Values,
-                ) -> Self::Output {
-                    #function(#(#names),*)
+                ) -> ::core::result::Result<Self::Output, __arsenal::OperationError> {
+                    ::core::result::Result::Ok(#function(#(#arguments),*))
+                }
+            }
+        }
+    }
+
+    /// Generates the link from the type of the actor to its blueprint.
+    fn of_actor(&self, actor: &Type) -> TokenStream {
+        let types = self.parameters.iter().map(|parameter| &parameter.ty);
+        let parameters =
+            if self.parameters.len() == 1 { quote!(#(#types)*) } else { quote!((#(#types),*)) };
+        let markers = self.states.iter().map(State::marker);
+        quote! {
+            impl __arsenal::HasBlueprint for #actor {
+                type Parameters = #parameters;
+
+                const STATES: &'static [__arsenal::StateRequirement] = &[#(
+                    __arsenal::StateRequirement {
+                        type_name: __arsenal::state_name::<#markers>,
+                        is_present: __arsenal::has_state::<#markers>,
+                    }
+                ),*];
+
+                fn blueprint() -> &'static __arsenal::BlueprintSpec {
+                    &__SPEC
                 }
             }
         }

@@ -178,7 +178,10 @@ pub fn front_answer(item: TokenStream) -> TokenStream {
 ///
 /// `#[blueprint]` or `#[blueprint(name = "…", crate = path)]`: by default, the name is that of the
 /// function. The arguments follow the rules of [`macro@operation`], as fields of one JSON object.
-/// Places (`path`, `query`, `header`, `body`) and `#[state]` are not available.
+/// Places (`path`, `query`, `header`, `body`) are not available. An argument with `#[state]` comes from the node.
+///
+/// `#[blueprint(actor = Cart)]` names the type of the actor, by which a program declares entities, a singleton or a
+/// pool, and gets their handles.
 #[proc_macro_attribute]
 pub fn blueprint(attribute: TokenStream, item: TokenStream) -> TokenStream {
     blueprint::expand(attribute.into(), &item.into(), RuntimeCrate::Cluster).into()
@@ -259,7 +262,7 @@ pub fn operation_error(item: TokenStream) -> TokenStream {
 ///   `schemars::JsonSchema`, replies `serde::Serialize` and `JsonSchema`; doc comments are the
 ///   descriptions. Not for types with generic parameters.
 /// * `cluster`: the message can be sent to other nodes, in the format of `RactorClusterMessage`.
-///   Fields and replies implement `ractor::BytesConvertable`.
+///   Fields and replies implement `serde::Serialize` and `Deserialize`, or else `ractor::BytesConvertable`.
 /// * `show`: traces may show the content of the message, formatted with `Debug`.
 /// * `crate = path`: the path of `arsenal` or `arsenal_cluster`, if it is renamed.
 ///

@@ -126,9 +126,7 @@ fn kind(
         return Kind::Provided(Box::new(provided));
     }
     if let Some(state) = state {
-        if !is_operation {
-            errors.at(state.span(), "a blueprint takes no `#[state]`: it only describes a child");
-        } else if state.meta.require_path_only().is_err() {
+        if state.meta.require_path_only().is_err() {
             errors.at(
                 state.meta.span(),
                 "`#[state]` takes no arguments: the node finds the value by its type",

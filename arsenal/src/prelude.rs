@@ -1,5 +1,8 @@
 //! The names that most files with operations, blueprints or actors need.
 
+#[cfg(feature = "supervisor")]
+#[doc(no_inline)]
+pub use crate::actors::Handles as _;
 #[cfg(feature = "node")]
 #[doc(no_inline)]
 pub use crate::actors::{

@@ -34,6 +34,8 @@ mod run;
 mod sandboxes;
 #[cfg(feature = "search")]
 mod search;
+#[cfg(all(feature = "simulation", feature = "supervisor"))]
+mod testing;
 
 /// The messages of the demo workload, for operations that use its actors.
 #[cfg(feature = "demo")]
@@ -51,6 +53,8 @@ pub use arsenal_search::repeatable;
 pub use arsenal_service::logs::LOG_FILTER;
 pub use embedding::{Embedded, Embedding, EmbeddingError};
 pub use program::Program;
+#[cfg(all(feature = "simulation", feature = "supervisor"))]
+pub use testing::TestCluster;
 
 arsenal_core::own_crate!(built_ins);
 

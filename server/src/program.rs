@@ -176,6 +176,38 @@ impl Program {
         Self { equipment: Arc::new(move |builder| equip(earlier(builder))), ..self }
     }
 
+    /// Declares `Entities`, a `Singleton` or a `Pool`. With a mistake in a declaration, the node does not start.
+    #[cfg(feature = "supervisor")]
+    pub fn declare(self, declaration: impl Into<arsenal_cluster::supervisor::Declaration>) -> Self {
+        let declaration = declaration.into();
+        self.node(move |node| node.declare(declaration.clone()))
+    }
+
+    /// In a `#[test]`: runs its body on a node of this program, as [`test_cluster`](Self::test_cluster) does.
+    #[cfg(all(feature = "simulation", feature = "supervisor"))]
+    #[track_caller]
+    pub fn test<T>(self, body: impl AsyncFnOnce(crate::TestCluster) -> T) -> T {
+        self.test_cluster(1, body)
+    }
+
+    /// In a `#[test]`: runs its body in a simulated cluster of this program, whose nodes are called `a`, `b` and so on.
+    /// Handles and `testing::call` work there.
+    ///
+    /// The states are opened once, with a temporary data directory. No port is opened, and no background task runs.
+    ///
+    /// # Panics
+    ///
+    /// If a state, a node or a declared child does not start, or in `#[tokio::test]`.
+    #[cfg(all(feature = "simulation", feature = "supervisor"))]
+    #[track_caller]
+    pub fn test_cluster<T>(
+        self,
+        nodes: usize,
+        body: impl AsyncFnOnce(crate::TestCluster) -> T,
+    ) -> T {
+        crate::testing::run(self.service.into_planned(), self.equipment, nodes, body)
+    }
+
     /// In a test: runs an experiment with so many seeds, like `experiment search`, and panics unless it passes.
     ///
     /// Each seed runs the test again in a new process, up to this call. Results go to the folder `experiments` beside

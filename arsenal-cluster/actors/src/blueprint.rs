@@ -1,37 +1,85 @@
 //! Blueprints: functions that describe a child, so that any node can start it from plain JSON.
 
-use std::{any::type_name, borrow::Cow, fmt};
+use std::{any::type_name, borrow::Cow, fmt, panic::AssertUnwindSafe};
 
 use arsenal_core::{
     __private::{Arguments, Subject, Typed, UnknownNames, decode_for},
     error::{InvalidInput, OperationError},
-    spec::{Parameter, Source},
+    execution::panic_text,
+    spec::{Parameter, Source, StateRequirement},
 };
-use futures_util::future::BoxFuture;
+use futures_util::{FutureExt as _, future::BoxFuture};
 use ractor::{Actor, ActorCell, SpawnErr};
 
-use crate::{instrument::SpawnInstrumented as _, recording::short_type};
+use crate::{
+    child_start::ChildStart,
+    instrument::{Durable, Instrumented, Saving},
+    message::announcing::announced_if,
+    recording::short_type,
+};
 
 /// An actor that is described, but not started.
 pub struct Child {
     type_name: Cow<'static, str>,
-    start: Box<dyn FnOnce(ActorCell) -> Starting + Send>,
+    start: Box<dyn FnOnce(Spawn) -> Starting + Send>,
+    is_announced: bool,
 }
 
 type Starting = BoxFuture<'static, Result<ActorCell, SpawnErr>>;
 
+/// The way in which the actor of a [`Child`] is spawned.
+struct Spawn {
+    supervisor: ActorCell,
+    is_announced: bool,
+}
+
+impl Spawn {
+    async fn of<A: Actor>(
+        self,
+        handler: A,
+        arguments: A::Arguments,
+    ) -> Result<ActorCell, SpawnErr> {
+        // No name: ractor's names are global in the process, not in the node.
+        let spawning = A::spawn_linked(None, handler, arguments, self.supervisor);
+        let (actor, _task) = announced_if(self.is_announced, spawning).await?;
+        Ok(actor.get_cell())
+    }
+}
+
 impl Child {
     /// Describes the actor with this handler and these arguments.
     pub fn actor<A: Actor>(handler: A, arguments: A::Arguments) -> Self {
-        let start = |supervisor| -> Starting {
+        Self::new::<A>(Box::new(|spawn| {
+            let handler = Instrumented::new(handler).below(&spawn.supervisor);
+            Box::pin(spawn.of(handler, arguments))
+        }))
+    }
+
+    /// Describes an actor that loads its arguments from a database, and saves its state there.
+    pub fn durable<A: Durable>(handler: A) -> Self {
+        let epoch = ChildStart::current().epoch.unwrap_or_default();
+        Self::new::<A>(Box::new(move |spawn| {
             Box::pin(async move {
-                // No name: ractor's names are global in the process, not in the node.
-                let spawned = A::spawn_linked_instrumented(None, handler, arguments, supervisor);
-                let (actor, _) = spawned.await?;
-                Ok(actor.get_cell())
+                let loading = AssertUnwindSafe(handler.load(epoch)).catch_unwind();
+                let loaded = loading.await.unwrap_or_else(|panic| Err(panic_text(&*panic).into()));
+                let arguments = loaded.map_err(|error| {
+                    SpawnErr::StartupFailed(format!("its state was not loaded: {error}").into())
+                })?;
+                let handler = Instrumented::new(handler).below(&spawn.supervisor);
+                spawn.of(Saving::new(handler, epoch), arguments).await
             })
-        };
-        Self { type_name: short_type(type_name::<A>()), start: Box::new(start) }
+        }))
+    }
+
+    fn new<A>(start: Box<dyn FnOnce(Spawn) -> Starting + Send>) -> Self {
+        Self { type_name: short_type(type_name::<A>()), start, is_announced: true }
+    }
+
+    /// Sets whether other nodes get a proxy of the actor, by which their process groups reach it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn announced(self, is_announced: bool) -> Self {
+        Self { is_announced, ..self }
     }
 
     /// Returns the type of the handler without its modules, such as `Worker<Job>`.
@@ -41,7 +89,7 @@ impl Child {
 
     /// Starts the actor under a supervisor, which is notified of the actor's end.
     pub async fn spawn(self, supervisor: ActorCell) -> Result<ActorCell, SpawnErr> {
-        (self.start)(supervisor).await
+        (self.start)(Spawn { supervisor, is_announced: self.is_announced }).await
     }
 }
 
@@ -70,6 +118,25 @@ pub struct BlueprintSpec {
     pub source: Source,
 }
 
+/// An actor that a blueprint names, as in `#[blueprint(actor = Cart)]`. A program declares its entities, singletons and
+/// pools by such types, and gets handles from them. Implemented by that attribute, never by hand.
+#[diagnostic::on_unimplemented(
+    message = "no blueprint names the actor `{Self}`",
+    label = "has no blueprint",
+    note = "put `#[blueprint(actor = {Self})]` on the function that describes it"
+)]
+pub trait HasBlueprint: Actor {
+    /// The parameters of the function, without those with `#[state]`: `()`, the only one, or a tuple of several.
+    type Parameters;
+
+    /// The values that the function takes from its node.
+    #[doc(hidden)]
+    const STATES: &'static [StateRequirement];
+
+    /// Returns the blueprint.
+    fn blueprint() -> &'static BlueprintSpec;
+}
+
 /// An entry that `inventory` collects.
 #[doc(hidden)]
 #[derive(Debug)]
@@ -86,8 +153,8 @@ pub trait Blueprint {
     type Output: Built;
     /// Returns the descriptions of the parameters.
     fn parameters() -> &'static [Parameter];
-    /// Calls the function.
-    fn call(values: <Self::Input as Typed>::Values) -> Self::Output;
+    /// Calls the function, unless the node lacks one of its states.
+    fn call(values: <Self::Input as Typed>::Values) -> Result<Self::Output, OperationError>;
 }
 
 /// A return type that a blueprint's function can have.
@@ -123,7 +190,7 @@ pub fn check<B: Blueprint>(object: &[u8]) -> Result<(), InvalidInput> {
 /// Implements [`BlueprintSpec::build`].
 #[doc(hidden)]
 pub fn build<B: Blueprint>(object: &[u8]) -> Result<Child, OperationError> {
-    B::call(values::<B>(object)?).built()
+    B::call(values::<B>(object)?)?.built()
 }
 
 fn values<B: Blueprint>(object: &[u8]) -> Result<<B::Input as Typed>::Values, InvalidInput> {

@@ -32,6 +32,14 @@ struct Part {
     type_name: String,
 }
 
+/// The way in which a field or a reply becomes bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Encoding {
+    /// By ractor's `BytesConvertable`.
+    Bytes,
+    Serde,
+}
+
 /// The name of the part that stands for the reply. It has a space, so no field can have this name.
 pub(crate) const REPLY: &str = "the reply";
 
@@ -87,10 +95,15 @@ impl Signature {
 }
 
 /// Adds a field or a reply of type `T` to the signature that is being recorded, if there is one.
-pub(crate) fn note<T>(name: &str) {
+pub(crate) fn note<T>(name: &str, encoding: Encoding) {
     RECORDED.with_borrow_mut(|recorded| {
         if let Some(parts) = recorded {
-            parts.push(Part::of::<T>(name));
+            let mut part = Part::of::<T>(name);
+            // A type that loses its `BytesConvertable` keeps its name, but not its bytes.
+            if encoding == Encoding::Serde {
+                part.type_name.push_str(" by serde");
+            }
+            parts.push(part);
         }
     });
 }

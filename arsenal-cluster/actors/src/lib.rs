@@ -25,6 +25,9 @@ pub mod __private;
 pub mod blueprint;
 #[cfg(feature = "ractor")]
 pub mod blueprint_catalogue;
+#[cfg(feature = "ractor")]
+#[doc(hidden)]
+pub mod blueprint_states;
 mod callbacks;
 #[cfg(feature = "ractor")]
 pub mod child_start;

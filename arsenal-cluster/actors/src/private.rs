@@ -9,15 +9,17 @@ pub use crate::observed;
 #[cfg(feature = "ractor")]
 pub use crate::{
     blueprint::{
-        Blueprint, BlueprintRegistration, BlueprintSpec, Built, Child, build as build_blueprint,
-        check as check_blueprint,
+        Blueprint, BlueprintRegistration, BlueprintSpec, Built, Child, HasBlueprint,
+        build as build_blueprint, check as check_blueprint,
     },
+    blueprint_states::blueprint_state,
     instrument::{box_message, from_boxed},
     message::{
-        ArsenalMessage, JsonMessage, MessageError, MessageJson, MessageRegistration, MessageSpec,
-        Payload, Replies, StateRegistration, StateSpec, VariantJson, VariantSpec, WireReader,
-        WireRegistration, WireWriter, call as call_message, check as check_message, encode_state,
-        schema_alone, schema_within, send as send_message, split as split_message,
+        ArsenalMessage, ByBytes, BySerde, CodecOf, JsonMessage, MessageError, MessageJson,
+        MessageRegistration, MessageSpec, Payload, Replies, StateRegistration, StateSpec,
+        VariantJson, VariantSpec, WireReader, WireRegistration, WireWriter, call as call_message,
+        check as check_message, encode_state, is_serializable, schema_alone, schema_within,
+        send as send_message, split as split_message,
     },
     secrets::Hidden,
 };

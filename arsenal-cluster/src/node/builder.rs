@@ -17,7 +17,7 @@ use arsenal_sandbox::SandboxLauncher;
 #[cfg(feature = "simulation")]
 use arsenal_simulation::live::MakeBuilder;
 #[cfg(feature = "supervisor")]
-use arsenal_supervisor::Strategies;
+use arsenal_supervisor::{Declaration, Strategies};
 use tokio::runtime::Handle;
 
 use super::{
@@ -45,6 +45,8 @@ pub struct NodeBuilder {
 struct ToolSettings {
     #[cfg(feature = "supervisor")]
     placement: Strategies,
+    #[cfg(feature = "supervisor")]
+    declarations: Vec<Declaration>,
     #[cfg(feature = "sandboxes")]
     sandbox_launcher: Option<Arc<dyn SandboxLauncher>>,
     #[cfg(feature = "simulation")]
@@ -62,7 +64,9 @@ impl ToolSettings {
     fn into_tools(self) -> Vec<AddTool> {
         vec![
             #[cfg(feature = "supervisor")]
-            Box::new(|assembly| arsenal_supervisor::install(assembly, self.placement)),
+            Box::new(|assembly| {
+                arsenal_supervisor::install(assembly, self.placement, self.declarations);
+            }),
             #[cfg(feature = "sandboxes")]
             Box::new(|assembly| arsenal_sandbox::install(assembly, self.sandbox_launcher)),
             #[cfg(feature = "simulation")]
@@ -232,6 +236,15 @@ impl NodeBuilder {
         self
     }
 
+    /// Declares [`Entities`](crate::supervisor::Entities), a [`Singleton`](crate::supervisor::Singleton) or a
+    /// [`Pool`](crate::supervisor::Pool). With a mistake in a declaration, the node does not start.
+    #[cfg(feature = "supervisor")]
+    #[must_use]
+    pub fn declare(mut self, declaration: impl Into<Declaration>) -> Self {
+        self.tools.declarations.push(declaration.into());
+        self
+    }
+
     /// Sets the maximum number of actors that are started through the node, with the instrumented actors that these
     /// start. By default, there is one for each [`ACTOR_BYTES`](super::ACTOR_BYTES) of the memory that the process may
     /// use. Actors that the program spawns by itself do not count, and are never refused.
@@ -284,9 +297,17 @@ impl NodeBuilder {
 
     /// Sets the function that configures simulated nodes beside this one. Without it, there can be
     /// none.
+    ///
+    /// They leave out the declarations whose blueprints take a `#[state]`, which may be the real database.
     #[cfg(feature = "simulation")]
     #[must_use]
     pub fn simulated_nodes(mut self, make: MakeBuilder<Self>) -> Self {
+        #[cfg(feature = "supervisor")]
+        let make: MakeBuilder<Self> = Arc::new(move || {
+            let mut builder = make();
+            builder.tools.declarations.retain(|declaration| !declaration.takes_states());
+            builder
+        });
         self.tools.simulated_nodes = Some(make);
         self
     }

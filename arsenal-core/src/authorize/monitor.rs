@@ -57,6 +57,7 @@ const ALLOWED: &[&str] = &[
     "silence.list",
     "simulation.inspect",
     "supervisor.list",
+    "supervisor.list_entities",
     "supervisor.list_groups",
     "supervisor.show",
     "supervisor.trees",

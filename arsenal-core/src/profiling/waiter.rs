@@ -46,6 +46,11 @@ impl Waiter {
         self.0.lock().ignore_poison().task.is_some()
     }
 
+    /// Returns the task; `None` if the future does not wait.
+    pub fn task(&self) -> Option<Waker> {
+        self.0.lock().ignore_poison().task.clone()
+    }
+
     /// Forgets the task and the probe.
     pub fn clear(&self) {
         // Wakers and probes run foreign code when they are dropped, so that happens without the lock.

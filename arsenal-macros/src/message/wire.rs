@@ -2,7 +2,7 @@
 
 use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
-use syn::{Member, spanned::Spanned as _};
+use syn::{Member, Type, spanned::Spanned as _};
 
 use super::{Field, Message, Port, Variant};
 
@@ -15,8 +15,9 @@ pub(super) fn methods(message: &Message) -> TokenStream {
     let out = message.variants.iter().map(out_arm);
     let into = message.variants.iter().map(in_arm);
     quote! {
+        #[inline]
         fn serializable() -> bool {
-            true
+            __arsenal::is_serializable()
         }
         fn serialize(self) -> ::core::result::Result<
             __arsenal::ractor::message::SerializedMessage,
@@ -36,6 +37,17 @@ pub(super) fn methods(message: &Message) -> TokenStream {
     }
 }
 
+/// Generates the choice of the codec of a type, with the span of the type for the error if there is none.
+fn codec(ty: &Type) -> TokenStream {
+    let method = quote_spanned!(ty.span() => codec);
+    quote! {
+        &{
+            use __arsenal::{ByBytes as _, BySerde as _};
+            (&__arsenal::CodecOf::<#ty>::CHOICE).#method()
+        }
+    }
+}
+
 /// Returns the name of a field; the empty one in a tuple.
 fn name_of(member: &Member) -> String {
     match member {
@@ -50,15 +62,15 @@ fn out_arm(variant: &Variant) -> TokenStream {
     let fields_in = fields.iter().map(|Field { member, binding, .. }| quote!(#member: #binding));
     let port_in = port.iter().map(|Port { member, binding, .. }| quote!(#member: #binding));
     let written = fields.iter().map(|Field { member, binding, ty, .. }| {
-        let field = quote_spanned!(ty.span() => field);
+        let codec = codec(ty);
         let name = name_of(member);
-        quote!(.#field::<#ty>(#name, #binding))
+        quote!(.field(#name, #binding, #codec)?)
     });
     let sent = match port {
         None => quote!(cast(#name)),
         Some(Port { binding, reply, .. }) => {
-            let call = quote_spanned!(reply.span() => call);
-            quote!(#call::<#reply>(#name, #binding))
+            let codec = codec(reply);
+            quote!(call(#name, #binding, #codec))
         }
     };
     quote! {
@@ -75,14 +87,14 @@ fn in_arm(variant: &Variant) -> TokenStream {
     let name = ident.to_string();
     let is_call = port.is_some();
     let read = fields.iter().map(|Field { member, binding, ty, .. }| {
-        let field = quote_spanned!(ty.span() => field);
+        let codec = codec(ty);
         let name = name_of(member);
-        quote!(let #binding = __fields.#field::<#ty>(#name)?;)
+        quote!(let #binding = __fields.field(#name, #codec)?;)
     });
     let members = fields.iter().map(|Field { member, binding, .. }| quote!(#member: #binding));
     let port = port.iter().map(|Port { member, reply, .. }| {
-        let port = quote_spanned!(reply.span() => port);
-        quote!(#member: __fields.#port::<#reply>()?)
+        let codec = codec(reply);
+        quote!(#member: __fields.port(#codec)?)
     });
     quote! {
         (#name, #is_call) => {

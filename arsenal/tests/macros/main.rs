@@ -6,5 +6,7 @@ extern crate std as arsenal_core;
 
 #[cfg(all(test, feature = "node"))]
 mod actors;
+#[cfg(all(test, feature = "cluster"))]
+mod application;
 #[cfg(test)]
 mod operations;

@@ -35,6 +35,8 @@ pub struct World<T> {
     slots: Vec<Slot<T>>,
     /// Determines the order in which nodes get their turns.
     order: SmallRng,
+    /// Marks the nodes of this world, which are its neighbours.
+    home: NodeScope,
 }
 
 /// The slot of one node, with its name and address.
@@ -61,9 +63,9 @@ struct Running<T> {
 }
 
 impl<T> Running<T> {
-    fn block_on(&self, work: impl Future<Output = ()>) {
+    fn block_on<F: Future>(&self, work: F) -> F::Output {
         let _at_home = self.home.enter();
-        self.span.in_scope(|| counting_from(self.started, || self.runtime.block_on(work)));
+        self.span.in_scope(|| counting_from(self.started, || self.runtime.block_on(work)))
     }
 }
 
@@ -76,6 +78,7 @@ impl<T> World<T> {
             now: Duration::ZERO,
             slots: Vec::new(),
             order: SmallRng::seed_from_u64(!seed),
+            home: NodeScope::simulated(),
         }
     }
 
@@ -106,7 +109,7 @@ impl<T> World<T> {
         let id = PeerId { name: place.name.clone(), generation: place.generation };
         let runtime = runtime()?;
         let span = tracing::info_span!("simulated", node = %id);
-        let home = NodeScope::simulated();
+        let home = self.home.neighbour();
         let _at_home = home.enter();
         let address = place.address;
         let wires = &self.wires;
@@ -228,6 +231,13 @@ impl<T> World<T> {
                 });
             }
         }
+    }
+
+    /// Runs a function as code of a node, while no time passes. Returns `None` if the node is not running.
+    pub fn within<R>(&self, slot: usize, work: impl FnOnce(&T) -> R) -> Option<R> {
+        let running = self.running(slot)?;
+        let node = running.node.as_ref()?;
+        Some(running.block_on(async { work(node) }))
     }
 
     /// Returns the time since the world began.

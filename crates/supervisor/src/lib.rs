@@ -6,6 +6,8 @@
 //! claims are names in the scope `children`; their values are the [`ChildReport`]s, which every
 //! node can read.
 //!
+//! A program can declare children, and [`Entities`]: processes without a record, which start with their first message.
+//!
 //! Its items are public for the other crates of Arsenal. Programs may rely on those that `arsenal` and
 //! `arsenal-cluster` re-export.
 
@@ -21,13 +23,18 @@ pub use self::supervisor::*;
 
 arsenal_core::own_crate!(built_ins);
 
-/// Adds the supervisor to a node, with these placement rules.
-pub fn install(assembly: &mut ClusterAssembly, strategies: Strategies) {
+/// Adds the supervisor to a node, with these placement rules and what the program declares.
+pub fn install(
+    assembly: &mut ClusterAssembly,
+    strategies: Strategies,
+    declarations: Vec<Declaration>,
+) {
     let node = Arc::clone(&assembly.node);
-    let supervisor = Arc::new(Supervisor::new(node, strategies, &assembly.storage));
+    let supervisor = Arc::new(Supervisor::new(node, strategies, declarations, &assembly.storage));
     assembly.add_tool(&supervisor);
     assembly.set_supervision(&supervisor);
     assembly.record_kinds.extend(records::kinds(&supervisor));
     assembly.base.inspectors.push(Arc::clone(&supervisor) as _);
+    assembly.base.metrics.push(Arc::clone(&supervisor) as _);
     assembly.base.components.push(supervisor);
 }

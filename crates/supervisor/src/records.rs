@@ -10,16 +10,21 @@ use arsenal_runtime::voters::{Mistakes, RecordKind, SETTING, fields, reads};
 use serde_json::{Map, Value};
 
 use crate::supervisor::{
-    CHILD, ChildGroup, DesiredChild, GROUP, NewChild, Placement, REDISTRIBUTION, Redistribution,
-    Supervisor,
+    CHILD, ChildGroup, DECLARATION, DeclarationRecord, DesiredChild, GROUP, NewChild, Placement,
+    REDISTRIBUTION, Redistribution, Supervisor,
 };
 
 static CHILD_FIELDS: LazyLock<BTreeSet<String>> = LazyLock::new(fields::<DesiredChild>);
 static PLACEMENT_FIELDS: LazyLock<BTreeSet<String>> = LazyLock::new(fields::<Placement>);
 
-/// Returns the rules for the supervisor's kinds of records: children, groups and settings.
-pub(crate) fn kinds(supervisor: &Arc<Supervisor>) -> [Arc<dyn RecordKind>; 3] {
-    [Arc::new(Children(Arc::clone(supervisor))), Arc::new(Groups), Arc::new(Settings)]
+/// Returns the rules for the supervisor's kinds of records: children, groups, declarations and settings.
+pub(crate) fn kinds(supervisor: &Arc<Supervisor>) -> [Arc<dyn RecordKind>; 4] {
+    [
+        Arc::new(Children(Arc::clone(supervisor))),
+        Arc::new(Groups),
+        Arc::new(Declarations),
+        Arc::new(Settings),
+    ]
 }
 
 /// The rules for children.
@@ -105,6 +110,34 @@ impl RecordKind for Groups {
         if let Some(group) = mistakes.request::<ChildGroup>(object.clone()) {
             mistakes.extend(&group.violations());
         }
+    }
+}
+
+/// The rules for the singletons and pools that a program has declared.
+struct Declarations;
+
+impl RecordKind for Declarations {
+    fn kind(&self) -> &'static str {
+        DECLARATION
+    }
+
+    fn check_name(&self, name: &str) -> Result<(), String> {
+        name.parse::<ProcessName>().map(drop).map_err(|error| error.to_string())
+    }
+
+    fn check_readable(&self, _name: &str, value: &str) -> Result<(), String> {
+        reads::<DeclarationRecord>(value)
+    }
+
+    fn check(
+        &self,
+        _name: &str,
+        value: &str,
+        object: &Map<String, Value>,
+        mistakes: &mut Mistakes,
+    ) {
+        mistakes.unknown("", object, &fields::<DeclarationRecord>());
+        mistakes.read::<DeclarationRecord>(value);
     }
 }
 

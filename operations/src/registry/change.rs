@@ -10,6 +10,7 @@ use arsenal_cluster::{
     process::{AnyJson, ProcessName},
 };
 use arsenal_core::prelude::*;
+use arsenal_runtime::node::is_scope_of_supervisor;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -64,7 +65,7 @@ fn check_change(
     scope: &Scope,
     change: &NameChange,
 ) -> Result<(), OperationError> {
-    if entry.process.local == NO_PROCESS {
+    if entry.process.local == NO_PROCESS || is_scope_of_supervisor(scope) {
         let detail = format!("the names in the scope `{scope}` belong to the supervisor");
         return Err(OperationError::forbidden(detail));
     }

@@ -7,6 +7,8 @@ pub mod delete_record;
 #[cfg(feature = "supervisor")]
 pub mod drain;
 #[cfg(feature = "supervisor")]
+mod entities;
+#[cfg(feature = "supervisor")]
 pub mod groups;
 #[cfg(feature = "supervisor")]
 pub mod pause;

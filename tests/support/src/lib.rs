@@ -7,5 +7,5 @@ mod skip;
 
 pub use fuzz::fuzz;
 pub use ports::{Ports, reserved_port};
-pub use releases::{LAST_RELEASE, RELEASES, released_state};
+pub use releases::{LAST_RELEASE, RELEASES, released_program, released_state};
 pub use skip::skip;

@@ -19,7 +19,7 @@ use naming::assert_named_only;
 use workspace::{cargo, manifests, metadata, packages, root, sources};
 
 /// The crates of this workspace, each with its allowed dependencies in the workspace.
-const OURS: [(&str, &[&str]); 51] = [
+const OURS: [(&str, &[&str]); 52] = [
     ("arsenal-macros", &[]),
     ("arsenal-core", &["arsenal-macros"]),
     ("arsenal-actors", &["arsenal-core", "arsenal-health", "arsenal-macros", "arsenal-node"]),
@@ -149,6 +149,7 @@ const OURS: [(&str, &[&str]); 51] = [
             "arsenal-node",
             "arsenal-operations",
             "arsenal-service",
+            "arsenal-supervisor",
         ],
     ),
     (
@@ -203,6 +204,7 @@ const OURS: [(&str, &[&str]); 51] = [
         ],
     ),
     ("booking", &["arsenal"]),
+    ("shop", &["arsenal"]),
     ("custom-operation", &["arsenal"]),
     ("embed", &["arsenal"]),
     ("greeter", &["arsenal"]),

@@ -284,6 +284,7 @@ fn every_answer_has_its_type() {
             supervisor_inspect_child("kept"),
             supervisor_list(&Default::default()),
             supervisor_list_children(&Default::default()),
+            supervisor_list_entities(),
             supervisor_list_groups(),
             supervisor_salvage(),
             supervisor_show(),

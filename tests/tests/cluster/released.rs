@@ -7,7 +7,7 @@ use std::{
     process::Command,
 };
 
-use arsenal_test_support::{LAST_RELEASE, RELEASES, released_state};
+use arsenal_test_support::{LAST_RELEASE, RELEASES, released_program, released_state};
 use serde_json::json;
 
 use crate::harness::{
@@ -24,25 +24,8 @@ pub(crate) fn run(line: &str) {
     assert!(Command::new("sh").args(["-c", line]).status().unwrap().success(), "{line}");
 }
 
-/// Returns the program of a release. Unpacking takes seconds, so all tests share the result.
 fn unpacked(state: &Path) -> PathBuf {
-    let folder =
-        Path::new(env!("CARGO_TARGET_TMPDIR")).join("released").join(state.file_name().unwrap());
-    fs::create_dir_all(&folder).unwrap();
-    let lock = fs::File::create(folder.join("lock")).unwrap();
-    lock.lock().unwrap();
-    let program = folder.join("arsenal");
-    if !program.exists() {
-        let packed = state.join("arsenal.xz");
-        let part = folder.join("part");
-        run(&format!(
-            "xz -dc {} > {part} && chmod +x {part}",
-            packed.display(),
-            part = part.display()
-        ));
-        fs::rename(part, &program).unwrap();
-    }
-    program
+    released_program(state, env!("CARGO_TARGET_TMPDIR").as_ref())
 }
 
 /// Starts the released program as a node of the cluster.

@@ -208,6 +208,10 @@ impl<'a, P> Special<'a, P> {
         P: Future<Output = Option<Prepared<'a, F>>>,
     {
         if running.has_waited {
+            #[cfg(feature = "ractor")]
+            if running.record.is(Flag::Screened) && !running.record.may_resume() {
+                return Poll::Ready(false);
+            }
             running.record.resumes();
             if running.record.is(Flag::Probed) {
                 self.begin_probe(running.record, cx.waker());

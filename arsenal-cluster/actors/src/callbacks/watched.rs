@@ -116,7 +116,7 @@ impl Drop for RunningCallback<'_> {
 
 impl Record {
     /// Records that a callback or a handler has returned an error.
-    pub(super) fn failed(&self, error: &Failure) {
+    pub(crate) fn failed(&self, error: &Failure) {
         self.ends(End::Failed { error: shortened(&error.to_string()), location: None });
     }
 

@@ -21,6 +21,10 @@ impl Probe for ProcessTable {
         });
     }
 
+    fn are_entities_growing(&self) -> bool {
+        self.has_growing_entities()
+    }
+
     fn read(&self, values: &mut Values) -> Totals {
         let waiting: u64 = self.waiting_by_type().values().sum();
         values.write(Series::MailboxMessages, Some(as_f64(waiting)));

@@ -13,8 +13,8 @@ use crate::{
     callbacks::{self, Given, handled, watched},
     library::ListingGuard,
     limits::ActorLimits,
-    message::transit,
     message::transit::encode_again,
+    message::{announcing, transit},
     recording::{
         ActorQuota, Arrival, Callback, Flag, NotedTask, Record, Types, declare_limits, records,
     },
@@ -31,8 +31,8 @@ use crate::{
 /// The number of waiting messages and their send times are known only if the message type derives
 /// [`ArsenalMessage`](macro@crate::message::ArsenalMessage).
 pub struct Instrumented<A> {
-    actor: A,
-    counted: Counted,
+    pub(super) actor: A,
+    pub(super) counted: Counted,
 }
 
 /// The record of an instrumented actor, set once the actor has a pid, and the options for that
@@ -113,6 +113,7 @@ impl<A: Actor> Actor for Instrumented<A> {
         arguments: A::Arguments,
     ) -> Result<A::State, ActorProcessingErr> {
         let types = Types::of::<A, A::Msg, A::State>();
+        announcing::actor_created();
         transit::learn::<A::Msg>();
         let quota = self.counted.admit().await?;
         let record = self.counted.begin(&myself, types, quota);
@@ -135,6 +136,9 @@ impl<A: Actor> Actor for Instrumented<A> {
     ) -> Result<(), ActorProcessingErr> {
         let _listed = ListingGuard::new(myself.get_cell().into());
         let record = self.counted.record();
+        if record.is(Flag::Deposed) {
+            return Ok(());
+        }
         watched(Some(record), Callback::PostStop, self.actor.post_stop(myself, state)).await
     }
 

@@ -5,6 +5,7 @@
 //! `#[derive(ArsenalMessage)]` on the message type counts messages when they are sent, so that the
 //! number of waiting messages is known. Each of the two works without the other.
 
+mod durable;
 #[cfg(test)]
 mod edge_tests;
 mod factory;
@@ -19,9 +20,11 @@ mod spawning;
 pub(crate) mod tests;
 mod waking;
 
+pub(crate) use self::durable::Saving;
 #[doc(hidden)]
 pub use self::parcel::{box_message, from_boxed};
 pub use self::{
+    durable::Durable,
     factory::CountedFactory,
     instrumented::Instrumented,
     local::InstrumentedLocal,

@@ -7,9 +7,9 @@ use std::sync::Mutex;
 
 use arsenal_core::locks::IgnorePoison as _;
 use ractor::{ActorCell, ActorStatus, SupervisionEvent, pg::GroupChangeMessage};
-use tokio::sync::oneshot;
+use tokio::{sync::oneshot, time::Instant};
 
-use crate::recording::{Record, ShownState};
+use crate::recording::{Record, Saved, ShownState};
 
 /// The process group scope of the event that wakes an actor. No group of a program uses this name.
 const WAKING_SCOPE: &str = "__arsenal";
@@ -27,12 +27,29 @@ impl Record {
         via: &ActorCell,
     ) -> Option<oneshot::Receiver<ShownState>> {
         let answer = self.request_state()?;
+        self.wake_for_request(actor, via);
+        Some(answer)
+    }
+
+    /// Asks a durable actor to save its state, and to hold its messages back from then until this time.
+    #[doc(hidden)]
+    pub fn ask_to_save(
+        &self,
+        actor: &ActorCell,
+        via: &ActorCell,
+        halted_until: Instant,
+    ) -> oneshot::Receiver<Saved> {
+        let answer = self.request_save(halted_until);
+        self.wake_for_request(actor, via);
+        answer
+    }
+
+    fn wake_for_request(&self, actor: &ActorCell, via: &ActorCell) {
         if actor.get_status() >= ActorStatus::Stopping {
             // The task may have checked for requests for the last time.
             self.show_nothing();
         }
         wake(actor, via);
-        Some(answer)
     }
 }
 

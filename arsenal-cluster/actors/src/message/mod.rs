@@ -6,13 +6,19 @@
 //! looked up by their [`std::any::TypeId`], because ractor reports nothing else about an actor's
 //! messages.
 
+pub(crate) mod announcing;
+mod codec;
 mod incoming;
 mod json;
 mod replies;
 pub(crate) mod transit;
 mod wire;
 
+#[doc(hidden)]
+pub use announcing::is_serializable;
 pub use arsenal_macros::{ActorsMessage as ArsenalMessage, ActorsState as ArsenalState};
+#[doc(hidden)]
+pub use codec::{ByBytes, BySerde, Codec, CodecOf, SerdeField};
 #[doc(hidden)]
 pub use incoming::Payload;
 #[doc(hidden)]

@@ -3,18 +3,15 @@
 //! are therefore compatible in both directions with nodes whose messages derive
 //! `RactorClusterMessage`.
 
-use std::{
-    any::TypeId,
-    panic::{AssertUnwindSafe, catch_unwind},
-    sync::{Arc, LazyLock},
-};
+use std::sync::Arc;
 
 use ractor::{
-    BytesConvertable, RpcReplyPort,
+    RpcReplyPort,
     concurrency::{Duration, OneshotReceiver, oneshot, spawn, timeout},
     message::{BoxedDowncastErr, SerializedMessage},
 };
 
+use super::Codec;
 use crate::{encoded, trace::ReplyWatch};
 
 /// Size of the length prefix of each field, in bytes.
@@ -27,13 +24,17 @@ pub struct WireWriter(Vec<u8>);
 
 impl WireWriter {
     /// Adds a field. Its name is empty in a tuple.
-    #[must_use]
-    pub fn field<T: BytesConvertable>(mut self, name: &str, value: T) -> Self {
-        encoded::note::<T>(name);
-        let bytes = value.into_bytes();
+    pub fn field<T>(
+        mut self,
+        name: &str,
+        value: T,
+        codec: &Codec<T>,
+    ) -> Result<Self, BoxedDowncastErr> {
+        encoded::note::<T>(name, codec.encoding);
+        let bytes = (codec.encode)(value).ok_or(BoxedDowncastErr)?;
         self.0.extend((bytes.len() as u64).to_be_bytes());
         self.0.extend(bytes);
-        self
+        Ok(self)
     }
 
     /// Returns the message of a variant without a reply port.
@@ -42,13 +43,14 @@ impl WireWriter {
     }
 
     /// Returns the message of a variant with a reply port.
-    pub fn call<R: BytesConvertable + Send + 'static>(
+    pub fn call<R: Send + 'static>(
         self,
         variant: &str,
         port: RpcReplyPort<R>,
+        codec: &Codec<R>,
     ) -> SerializedMessage {
-        encoded::note::<R>(encoded::REPLY);
-        let reply = bridge(port, from_bytes::<R>, None);
+        encoded::note::<R>(encoded::REPLY, codec.encoding);
+        let reply = bridge(port, codec.decode, None);
         SerializedMessage::Call { variant: variant.to_owned(), args: self.0, reply, metadata: None }
     }
 }
@@ -84,15 +86,12 @@ impl WireReader {
     }
 
     /// Returns the next field.
-    pub fn field<T: BytesConvertable + 'static>(
-        &mut self,
-        name: &str,
-    ) -> Result<T, BoxedDowncastErr> {
-        encoded::note::<T>(name);
+    pub fn field<T>(&mut self, name: &str, codec: &Codec<T>) -> Result<T, BoxedDowncastErr> {
+        encoded::note::<T>(name, codec.encoding);
         let length = self.bytes(LENGTH_BYTES)?.first_chunk().ok_or(BoxedDowncastErr)?;
         let length = usize::try_from(u64::from_be_bytes(*length)).ok().ok_or(BoxedDowncastErr)?;
         let bytes = self.bytes(length)?.to_vec();
-        from_bytes(bytes).ok_or(BoxedDowncastErr)
+        (codec.decode)(bytes).ok_or(BoxedDowncastErr)
     }
 
     /// Checks that all fields were read.
@@ -101,12 +100,13 @@ impl WireReader {
     }
 
     /// Returns the reply port of a call.
-    pub fn port<R: BytesConvertable + Send + 'static>(
+    pub fn port<R: Send + 'static>(
         &mut self,
+        codec: &Codec<R>,
     ) -> Result<RpcReplyPort<R>, BoxedDowncastErr> {
-        encoded::note::<R>(encoded::REPLY);
+        encoded::note::<R>(encoded::REPLY, codec.encoding);
         let port = self.port.take().ok_or(BoxedDowncastErr)?;
-        Ok(bridge(port, into_bytes::<R>, ReplyWatch::of_port()))
+        Ok(bridge(port, codec.encode, ReplyWatch::of_port()))
     }
 
     fn bytes(&mut self, count: usize) -> Result<&[u8], BoxedDowncastErr> {
@@ -150,37 +150,4 @@ async fn within<R>(limit: Option<Duration>, reply: OneshotReceiver<R>) -> Option
         Some(limit) => timeout(limit, reply).await.ok()?.ok(),
         None => reply.await.ok(),
     }
-}
-
-/// Converts bytes to a value. ractor's conversions panic if the bytes are not of the type.
-fn from_bytes<T: BytesConvertable + 'static>(bytes: Vec<u8>) -> Option<T> {
-    if !has_length_of(TypeId::of::<T>(), bytes.len()) {
-        return None;
-    }
-    catch_unwind(AssertUnwindSafe(|| T::from_bytes(bytes))).ok()
-}
-
-/// Returns false if so many bytes cannot be a number or a list of numbers of this type. ractor would read the first ones,
-/// and so a `u64` as a `u32` of zero.
-fn has_length_of(type_id: TypeId, length: usize) -> bool {
-    macro_rules! check {
-        ($($number:ty),*) => {$(
-            if type_id == TypeId::of::<$number>() {
-                return length == size_of::<$number>() || !*HAS_PLAIN_NUMBERS;
-            }
-            if type_id == TypeId::of::<Vec<$number>>() {
-                return length.is_multiple_of(size_of::<$number>()) || !*HAS_PLAIN_NUMBERS;
-            }
-        )*};
-    }
-    check!(u8, u16, u32, u64, u128, i8, i16, i32, i64, i128, f32, f64, bool, char);
-    true
-}
-
-/// False if ractor has its feature `blanket_serde`, whose bytes describe themselves.
-static HAS_PLAIN_NUMBERS: LazyLock<bool> =
-    LazyLock::new(|| BytesConvertable::into_bytes(1_u16) == [0, 1]);
-
-fn into_bytes<T: BytesConvertable>(value: T) -> Option<Vec<u8>> {
-    catch_unwind(AssertUnwindSafe(|| value.into_bytes())).ok()
 }

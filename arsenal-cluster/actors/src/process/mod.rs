@@ -12,6 +12,7 @@ mod child_specs;
 mod cluster_names;
 mod counts;
 mod ends;
+mod entities;
 mod failures;
 mod faults;
 mod groups;
@@ -104,3 +105,5 @@ pub use crate::library::{
 pub mod open {
     pub use super::troubles::{ProcessTroubles, UnhealthyProcesses};
 }
+#[doc(hidden)]
+pub use entities::ENTITIES_LABEL;

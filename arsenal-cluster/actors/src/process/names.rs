@@ -1,7 +1,7 @@
 //! The names that a node has given to its processes.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, btree_map::Entry},
     fmt,
     sync::{Mutex, MutexGuard, OnceLock},
 };
@@ -59,6 +59,15 @@ impl Names {
         tables.by_process.insert(local, name.clone());
         tables.by_name.insert(name, local);
         Ok(())
+    }
+
+    /// Gives a process its name without telling the listener, unless another process has the name.
+    pub(super) fn register_here(&self, name: ProcessName, local: u64) {
+        let mut tables = self.tables();
+        if let Entry::Vacant(place) = tables.by_name.entry(name.clone()) {
+            place.insert(local);
+            tables.by_process.insert(local, name);
+        }
     }
 
     /// Forgets the name of a process that has ended.

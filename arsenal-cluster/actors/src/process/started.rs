@@ -29,6 +29,8 @@ pub(super) struct Started {
     below: BTreeSet<(u64, u64)>,
     supervisors: BTreeMap<u64, u64>,
     pub(super) sandboxes: SandboxShares,
+    /// The full names of the types of which the node has started entities.
+    pub(super) entity_types: Vec<&'static str>,
     pub(super) half_told: PendingEnds,
 }
 

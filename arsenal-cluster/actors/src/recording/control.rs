@@ -1,12 +1,12 @@
-//! Requests to a running instrumented actor: to pause, and to show its state.
+//! Requests to a running instrumented actor: to pause, and to show or save its state.
 //!
-//! The actor's own task handles both, because the state belongs to that task.
+//! The actor's own task handles them, because the state belongs to that task.
 
 use std::{
     any::Any,
     collections::VecDeque,
     panic::{AssertUnwindSafe, catch_unwind},
-    sync::{Mutex, MutexGuard},
+    sync::{Mutex, MutexGuard, atomic::Ordering::Relaxed},
     time::Duration,
 };
 
@@ -52,6 +52,17 @@ struct Asked {
     /// Hundredths of messages that are still to be dropped.
     dropped_parts: u32,
     states: VecDeque<oneshot::Sender<ShownState>>,
+    save: Option<SaveRequest>,
+}
+
+/// The outcome of saving the state of an actor; the error is its text.
+pub(crate) type Saved = Result<(), String>;
+
+/// A request to save the state, and to handle no further message.
+#[derive(Debug)]
+struct SaveRequest {
+    halted_until: Instant,
+    answer: oneshot::Sender<Saved>,
 }
 
 /// A fault in the messages that an actor takes from its mailbox, to test the program.
@@ -109,6 +120,7 @@ impl Record {
         let control = self.control();
         let mut asked = control.asked();
         asked.halted_until = until;
+        asked.save = None;
         self.set(Flag::Paused, asked.held_until().is_some());
         drop(asked);
         control.changed.notify_waiters();
@@ -223,10 +235,40 @@ impl Record {
         Some(answered)
     }
 
+    /// Records that the actor answers requests to save its state.
+    pub(crate) fn set_durable(&self) {
+        self.is_durable.store(true, Relaxed);
+    }
+
+    /// True if the actor answers requests to save its state.
+    #[doc(hidden)]
+    pub fn is_durable(&self) -> bool {
+        self.is_durable.load(Relaxed)
+    }
+
+    /// Adds the request to save the state. [`halt`](Self::halt) withdraws it.
+    pub(crate) fn request_save(&self, halted_until: Instant) -> oneshot::Receiver<Saved> {
+        let (answer, answered) = oneshot::channel();
+        self.control().asked().save = Some(SaveRequest { halted_until, answer });
+        answered
+    }
+
+    /// Takes the request to save the state, and halts the actor. The actor's task calls this between two messages. If it
+    /// were halted earlier, it might already hold a message back, and would not get to the request.
+    pub(crate) fn begin_save(&self) -> Option<oneshot::Sender<Saved>> {
+        let mut asked = self.control().asked();
+        let SaveRequest { halted_until, answer } = asked.save.take()?;
+        asked.halted_until = Some(halted_until);
+        self.set(Flag::Paused, true);
+        Some(answer)
+    }
+
     /// Drops all pending state requests, because the actor has ended. This notifies the callers.
     pub(crate) fn show_nothing(&self) {
         if let Some(control) = self.control_if_any() {
-            control.asked().states.clear();
+            let mut asked = control.asked();
+            asked.states.clear();
+            asked.save = None;
         }
     }
 

@@ -35,7 +35,7 @@ pub use self::{
     history::{End, Ended, FailedLately, FailureOrRestart, History},
     jobs::{FactoryCounters, JobEvent, factory_counters},
     labels::message_of,
-    node_scope::{InNodeScope, NodeScope},
+    node_scope::{InNodeScope, NodeScope, group_name},
     panics::shortened,
     quota::ActorQuota,
     record::{Arrival, Awaited, Callback, Counts, Flag, Handling, Record, Types},
@@ -54,7 +54,11 @@ pub(crate) use self::{
     waiting::WaitsFor,
 };
 #[cfg(feature = "ractor")]
-pub(crate) use self::{control::ShownState, drains::Drain, tasks::NotedTask};
+pub(crate) use self::{
+    control::{Saved, ShownState},
+    drains::Drain,
+    tasks::NotedTask,
+};
 
 /// Forgets the counters of a simulated node that has ended. Nothing reads them any more.
 pub fn forget(home: NodeScope) {

@@ -62,6 +62,11 @@ impl ActorQuota {
         Self { parent: Some(parent), ..self }
     }
 
+    /// Returns the maximum number of actors.
+    pub const fn actors_max(&self) -> usize {
+        self.actors_max
+    }
+
     /// Runs a spawn so that the new actor counts in this quota, and so do all actors that the new actor starts.
     pub fn spawning<F: Future>(self: Arc<Self>, spawn: F) -> impl Future<Output = F::Output> {
         SPAWNING.scope(self, spawn)

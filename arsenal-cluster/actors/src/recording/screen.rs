@@ -10,6 +10,11 @@ pub trait Screen: Send + Sync + 'static {
     /// True if the actor may handle its next message.
     fn may_handle(&self) -> bool;
 
+    /// True if a handler that has waited may go on. Otherwise the handler is dropped, as by a kill.
+    fn may_resume(&self) -> bool {
+        true
+    }
+
     /// Lets the actor handle nothing more.
     fn close(&self);
 
@@ -35,6 +40,21 @@ impl Record {
         if let Some(screen) = self.screen.get() {
             screen.close();
         }
+    }
+
+    /// Lets an actor with a screen run no further callback, because another process has replaced it. Unlike a kill,
+    /// this leaves its messages to the screen.
+    #[doc(hidden)]
+    pub fn depose(&self) {
+        self.close_screen();
+        self.set(Flag::Deposed, true);
+        self.wake_handler();
+    }
+
+    /// True unless the screen of the actor forbids its waiting handler to go on.
+    #[cold]
+    pub(crate) fn may_resume(&self) -> bool {
+        self.screen.get().is_none_or(|screen| screen.may_resume())
     }
 
     /// Sets the epoch with which the actor owns its name, if it has a screen.

@@ -37,7 +37,7 @@ pub use self::{
     event::NameEvent,
     receiving::{NamesReply, NamesUpdate},
     row::{NameClass, NameEntry, Row, VALUE_BYTES_MAX},
-    table::{Digest, LostName, NO_PROCESS},
+    table::{Digest, Holder, LostName, NO_PROCESS},
 };
 use self::{changes::RecentChanges, receiving::Partial, table::Table};
 use crate::Scope;
@@ -249,6 +249,12 @@ impl Names {
     /// Returns the node that has a name but does not answer.
     pub fn hidden_holder(&self, scope: &Scope, name: &ProcessName) -> Option<NodeName> {
         self.read().hidden_holder(scope, name)
+    }
+
+    /// Returns all nodes that have a name, also those that do not answer, in no particular order.
+    #[doc(hidden)]
+    pub fn holders(&self, scope: &Scope, name: &str) -> Vec<Holder> {
+        self.read().holders(scope, name)
     }
 
     /// Returns a part of the names of a scope for which the predicate holds, in order.

@@ -145,6 +145,8 @@ finding_codes! {
         subject: RunningProcesses,
         raises: &[Series::MailboxMessages],
     };
+    /// Entities do not start, or cannot save their state.
+    EntitiesFailing = "entities_failing" { looks_back: true };
     /// Processes of a sandbox ended with their node.
     SandboxLost = "sandbox_lost";
     /// Processes of a sandbox do not run, and do not start by themselves.

@@ -272,6 +272,9 @@ impl Monitor {
     pub(crate) async fn growing_resources(&self) -> Vec<GrowingResource> {
         let thresholds = self.thresholds();
         let mut growing = self.state().growth.current(&thresholds);
+        if self.probe.are_entities_growing() {
+            growing.retain(|resource| resource.series == Series::OpenFiles);
+        }
         for resource in &mut growing {
             if resource.series == Series::OpenFiles {
                 resource.source = self.node.run_blocking(open_files::describe).await.ok().flatten();

@@ -24,6 +24,11 @@ pub trait Probe: Send + Sync + 'static {
     /// Writes the series that the probe measures to `values`, and returns the probe's counters.
     fn read(&self, values: &mut Values) -> Totals;
 
+    /// Returns true if the number of entities keeps rising, which explains a rise of the tasks and of the memory.
+    fn are_entities_growing(&self) -> bool {
+        false
+    }
+
     /// Returns the runtime of the actors, if it is known.
     fn runtime(&self) -> Option<Handle> {
         Some(Handle::current())

@@ -190,7 +190,7 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
 }
 
 /// Decodes a request or an answer, and the value that follows it, if one does.
-pub(crate) fn decode_both<T: DeserializeOwned, Following: DeserializeOwned>(
+pub fn decode_both<T: DeserializeOwned, Following: DeserializeOwned>(
     bytes: &[u8],
 ) -> Option<(T, Option<Following>)> {
     let (first, rest) = postcard::take_from_bytes(bytes.strip_prefix(&[TAG])?).ok()?;

@@ -43,5 +43,8 @@ pub use self::{
     registering::NameRequest,
     runtime::ClusterNode,
     spawning::SpawnError,
-    tool::{Successor, Supervision, Tool, children_scope},
+    tool::{
+        Successor, Supervision, Tool, children_scope, declarations_scope, entities_scope,
+        hosts_scope, is_scope_of_supervisor,
+    },
 };

@@ -24,7 +24,7 @@ use tokio::{
 };
 
 use super::ClusterNode;
-use crate::node::{children_scope, handle::Fence};
+use crate::node::{handle::Fence, is_scope_of_supervisor};
 
 /// The interval at which the owned names are compared with what the voters agreed on.
 const COMPARE_EVERY: Duration = Duration::from_secs(1);
@@ -128,7 +128,7 @@ impl ClusterNode {
         let NameRequest { scope, name, class, value } = request;
         let own = (scope == Scope::default()).then(|| self.scope_here()).flatten();
         let scope = own.unwrap_or(scope);
-        if scope == children_scope() {
+        if is_scope_of_supervisor(&scope) {
             let detail = format!("the names in the scope `{scope}` belong to the supervisor");
             return Err(OperationError::forbidden(detail));
         }

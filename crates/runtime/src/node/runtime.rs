@@ -92,6 +92,8 @@ pub struct ClusterNode {
     /// The sessions that trace messages on this node.
     pub(crate) traces: Arc<Sessions>,
     pub(crate) tools: OnceLock<Tools>,
+    /// The operations and states of the node. The reference is weak, because they own this node.
+    pub(crate) parts: OnceLock<Weak<NodeParts>>,
     /// The object through which the program uses this node.
     pub(crate) facade: OnceLock<Weak<dyn Any + Send + Sync>>,
 }
@@ -105,6 +107,11 @@ impl ClusterNode {
     /// Returns the node that runs a component.
     pub(crate) fn with(parts: &NodeParts) -> &Arc<Self> {
         parts.services.get().expect("the start of a node has added it")
+    }
+
+    /// Returns the operations and states of this node; `None` before it has started and after it has ended.
+    pub fn parts(&self) -> Option<Arc<NodeParts>> {
+        self.parts.get()?.upgrade()
     }
 
     /// Returns the constant facts that this node publishes.

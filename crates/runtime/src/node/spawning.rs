@@ -3,7 +3,8 @@
 use std::{fmt, sync::Arc};
 
 use arsenal_actors::{
-    blueprint::Child,
+    blueprint::{BlueprintSpec, Child},
+    blueprint_states::with_states_of,
     process::{ChildEnded, NameTaken, Supervisor},
 };
 use arsenal_core::{
@@ -52,6 +53,15 @@ fn cause(error: &str) -> &str {
 }
 
 impl ClusterNode {
+    /// Runs the function of a blueprint with these arguments, which are JSON, and with the states of this node.
+    pub fn describe(
+        &self,
+        blueprint: &BlueprintSpec,
+        arguments: &[u8],
+    ) -> Result<Child, OperationError> {
+        with_states_of(self.parts(), || (blueprint.build)(arguments))
+    }
+
     /// Starts a process under the root of this node.
     pub async fn spawn(
         self: &Arc<Self>,

@@ -1,7 +1,7 @@
 //! The traits through which a node calls the tools above it.
 
 use std::{
-    sync::{Arc, Weak},
+    sync::{Arc, LazyLock, Weak},
     time::Duration,
 };
 
@@ -18,7 +18,10 @@ use bytes::Bytes;
 use ractor::ActorCell;
 use tokio::time::Instant;
 
-use super::{ClusterNode, Drained};
+use super::{
+    ClusterNode, Drained,
+    handle::{EntityRefusal, EntityRoute},
+};
 
 /// A tool that takes part in the life of its node.
 #[async_trait]
@@ -67,6 +70,12 @@ pub trait Supervision: Send + Sync + 'static {
         patience: Duration,
     ) -> Result<Option<Successor>, OperationError>;
 
+    /// Returns the way of a message to an entity, and starts the entity if it belongs on this node.
+    fn route_to_entity(&self, name: &ProcessName) -> Result<EntityRoute, EntityRefusal>;
+
+    /// Ends the process of an entity whose name a process on another node keeps.
+    fn entity_lost_name(&self, name: &ProcessName);
+
     /// Answers a direct request from the same tool on another node; `None` if the request cannot be
     /// read.
     async fn answer(&self, request: &[u8], time_left: Duration) -> Option<Bytes>;
@@ -86,6 +95,32 @@ pub struct Successor {
 /// Returns the scope of the claims to children.
 pub fn children_scope() -> Scope {
     "children".parse().expect("it is a scope")
+}
+
+/// Returns the scope of the names of entities.
+pub fn entities_scope() -> &'static Scope {
+    static SCOPE: LazyLock<Scope> =
+        LazyLock::new(|| "arsenal/entities".parse().expect("it is a scope"));
+    &SCOPE
+}
+
+/// Returns the scope in which each node names the blueprints whose entities it takes.
+pub fn hosts_scope() -> &'static Scope {
+    static SCOPE: LazyLock<Scope> =
+        LazyLock::new(|| "arsenal/hosts".parse().expect("it is a scope"));
+    &SCOPE
+}
+
+/// Returns the scope in which each node names the singletons and pools that its program declares.
+pub fn declarations_scope() -> &'static Scope {
+    static SCOPE: LazyLock<Scope> =
+        LazyLock::new(|| "arsenal/declarations".parse().expect("it is a scope"));
+    &SCOPE
+}
+
+/// Returns true if only the supervisor may change the names of a scope.
+pub fn is_scope_of_supervisor(scope: &Scope) -> bool {
+    [&children_scope(), entities_scope(), hosts_scope(), declarations_scope()].contains(&scope)
 }
 
 /// The tools of a node. The references are weak, because each tool owns the node.

@@ -121,7 +121,7 @@ pub(crate) async fn start_under(
     name: Option<ProcessName>,
     recipe: ChildSpec,
 ) -> Result<ProcessStart, OperationError> {
-    let child = (recipe.blueprint.build)(&recipe.arguments)?;
+    let child = runtime.describe(recipe.blueprint, &recipe.arguments)?;
     let blueprint = recipe.blueprint.name.to_owned();
     let pid = runtime.spawn_under(supervisor, name.clone(), child).await?;
     runtime.processes().set_recipe(pid.local, recipe);

@@ -53,6 +53,7 @@ impl Config {
         let parts = if is_simulated { parts.with_wall_clock(now) } else { parts };
         let parts = Arc::new(parts.with_hooks(&self.hooks).map_err(StartError::Hooks)?);
 
+        let _only_once = node.parts.set(Arc::downgrade(&parts));
         let root = start_root(&node).await?;
         let agent = Arc::new(Agent { parts: Arc::clone(&parts), runtime: Arc::clone(&node) });
         // Heartbeats must not wait behind requests, so the two can have runtimes of their own.

@@ -97,6 +97,7 @@ impl Config {
             root: OnceLock::new(),
             endpoint: OnceLock::new(),
             tools: OnceLock::new(),
+            parts: OnceLock::new(),
             facade: OnceLock::new(),
             me,
             cluster_name,

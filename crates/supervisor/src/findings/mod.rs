@@ -1,6 +1,7 @@
 //! The supervisor as a source of findings.
 
 mod detect;
+mod entities;
 mod next;
 
 use std::collections::BTreeMap;
@@ -13,7 +14,7 @@ use arsenal_node::{
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 
-use crate::supervisor::{ChildRow, Supervisor, TroubledChild};
+use crate::supervisor::{ChildRow, FailingEntities, Supervisor, TroubledChild};
 
 /// The evidence, as the detector reads it.
 #[derive(Deserialize)]
@@ -32,12 +33,15 @@ struct Facts {
 struct Report {
     #[serde(default, deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]
     children: Vec<TroubledChild>,
+    #[serde(default, deserialize_with = "readable", skip_serializing_if = "Vec::is_empty")]
+    entities: Vec<FailingEntities>,
 }
 
 #[async_trait]
 impl Inspector for Supervisor {
     async fn report(&self, report: &mut Evidence) -> Result<bool, OperationError> {
-        report.add(&Report { children: self.troubled_children() });
+        report
+            .add(&Report { children: self.troubled_children(), entities: self.failing_entities() });
         Ok(false)
     }
 
@@ -50,8 +54,10 @@ impl Inspector for Supervisor {
     }
 }
 
-/// Adds the findings about children.
+/// Adds the findings about children and entities.
 pub fn detect(evidence: &Evidence, findings: &mut Findings) -> Result<(), OperationError> {
-    findings.findings.extend(detect::findings(&evidence.read()?));
+    let facts = evidence.read()?;
+    findings.findings.extend(detect::findings(&facts));
+    findings.findings.extend(entities::findings(&facts));
     Ok(())
 }

@@ -35,6 +35,8 @@ impl Run {
         if !self.is_ready() {
             return;
         }
+        self.supervisor.entities.follow_nodes(&self.nodes);
+        self.follow_declarations();
         let wanted =
             self.wanted.keys().filter(|name| !self.is_leaving || self.own.contains_key(*name));
         let former = self.own.keys().chain(self.spent.keys());

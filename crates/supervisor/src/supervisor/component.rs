@@ -18,8 +18,8 @@ use futures_util::future::join;
 use tokio::sync::{Mutex, mpsc};
 
 use super::{
-    Strategies, TroubledChild, health::Missing, requests::Request, run::Run,
-    unconfirmed::Unconfirmed, watchers::Watchers,
+    Declaration, Strategies, TroubledChild, declared::Declared, entities::EntityHost,
+    health::Missing, requests::Request, run::Run, unconfirmed::Unconfirmed, watchers::Watchers,
 };
 
 /// Maximum number of requests that wait for the supervisor of a node.
@@ -31,6 +31,9 @@ pub struct Supervisor {
     pub(crate) node: Arc<ClusterNode>,
     /// The placement rules that this program knows.
     pub(super) strategies: Strategies,
+    /// The declarations of the program.
+    pub(super) declared: Declared,
+    pub(super) entities: Arc<EntityHost>,
     /// The queue of requests for the supervisor's loop.
     pub(super) requests: mpsc::Sender<Request>,
     /// The receiving end of `requests`. The loop holds the lock while it runs, so the queue
@@ -47,9 +50,18 @@ pub struct Supervisor {
 }
 
 impl Supervisor {
-    pub(crate) fn new(node: Arc<ClusterNode>, strategies: Strategies, storage: &Storage) -> Self {
+    pub(crate) fn new(
+        node: Arc<ClusterNode>,
+        strategies: Strategies,
+        declarations: Vec<Declaration>,
+        storage: &Storage,
+    ) -> Self {
         let (requests, incoming) = mpsc::channel(REQUESTS_MAX);
+        let declared = Declared::new(&node, declarations);
+        let entities = Arc::new(EntityHost::new(&node, &strategies, &declared));
         Self {
+            declared,
+            entities,
             node,
             strategies,
             requests,
@@ -87,7 +99,8 @@ impl Component for Supervisor {
         &["directory"]
     }
 
-    async fn start(&self, _parts: &Arc<NodeParts>) -> Result<(), ComponentError> {
+    async fn start(&self, parts: &Arc<NodeParts>) -> Result<(), ComponentError> {
+        self.declared.check(&self.strategies, &parts.services)?;
         Ok(self.unconfirmed.load().await?)
     }
 

@@ -32,11 +32,12 @@ impl Launch {
         let blueprint = supervisor.node.blueprints().get(&child.blueprint);
         let blueprint =
             blueprint.ok_or_else(|| supervisor.node.blueprints().unknown(&child.blueprint))?;
-        let arguments = serde_json::to_vec(&child.arguments).map_err(|error| error.to_string())?;
+        let arguments = supervisor.declared.arguments_of(&name, &child);
+        let arguments = serde_json::to_vec(arguments).map_err(|error| error.to_string())?;
         let epoch = start.epoch;
         let shown = epoch.map(|began_at| supervisor.node.directory().agreement().epoch(began_at));
         let start = ChildStart { epoch: shown, ..start };
-        let described = start.during(|| (blueprint.build)(&arguments));
+        let described = start.during(|| supervisor.node.describe(blueprint, &arguments));
         let described = described.map_err(|error| error.to_string())?;
         let parent = parent.get(&supervisor).await.map_err(|error| error.to_string())?;
         let pid = supervisor.node.spawn_under(parent, Some(name.clone()), described).await;

@@ -4,8 +4,10 @@ mod budget;
 mod checks;
 mod compare;
 mod component;
+mod declared;
 mod departure;
 mod duty;
+mod entities;
 mod groups;
 mod health;
 mod launch;
@@ -35,7 +37,11 @@ pub use self::{
     budget::Budget,
     checks::{PlannedMove, check_child_size, new_child_name},
     component::Supervisor,
+    declared::{
+        Declaration, Entities, EntityId, Handles, POOL_SIZE_MAX, Pool, PoolHandle, Singleton,
+    },
     departure::Departure,
+    entities::EntitiesOfNode,
     groups::{ChildGroup, GROUP_CHILDREN_MAX, GROUPS_MAX, GroupRow},
     listing::{ChildRow, SupervisorState},
     model::{
@@ -49,6 +55,10 @@ pub use self::{
     strategy::RestartStrategy,
     troubles::{ChildTrouble, TroubledChild},
     unconfirmed::{UNCONFIRMED_BYTES_MAX, UNCONFIRMED_MAX},
+};
+pub(crate) use self::{
+    declared::{DECLARATION, DeclarationRecord},
+    entities::FailingEntities,
 };
 
 /// The kind of the records of children.

@@ -1,4 +1,4 @@
-//! Moves a running child to another node, with its state and without losing a message.
+//! Moves a running child or entity to another node, with its state and without losing a message.
 //!
 //! The source pauses the process between two messages and reads its state. The target takes the child: that is
 //! the only point of no return. Then the source passes on every message that still waits, and ends its copy. If
@@ -12,13 +12,18 @@ use arsenal_core::{
     name::NodeName,
     process::ProcessName,
 };
-use arsenal_directory::agreement::{Answer, Command, Revision};
+use arsenal_directory::{
+    Scope,
+    agreement::{Answer, Command, Revision},
+};
 use arsenal_network::PeerId;
+use arsenal_runtime::node::ClusterNode;
 use ractor::ActorCell;
 use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
 use tokio::time::{Instant, sleep};
 
-use super::{ChildClass, Departure, DesiredChild, Supervisor, scope};
+use super::{ChildClass, Departure, DesiredChild};
 
 /// Maximum time for the target to take a child.
 const TAKEN_WITHIN: Duration = Duration::from_secs(5);
@@ -27,7 +32,7 @@ const TAKEN_WITHIN: Duration = Duration::from_secs(5);
 const LOOK_EVERY: Duration = Duration::from_millis(250);
 
 /// A request to the supervisor of another node. Its variants are the first two of all direct requests between nodes, so
-/// there can be no more.
+/// there can be no more. The scope of the claim may follow a request; without it, the request is about a child.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) enum DirectRequest {
     /// To run a child from now on.
@@ -88,9 +93,11 @@ impl Moved {
     }
 }
 
-/// A child that runs here and is to run somewhere else.
+/// A child or an entity that runs here and is to run somewhere else.
 pub(super) struct Leaving {
-    pub(super) supervisor: Arc<Supervisor>,
+    pub(super) node: Arc<ClusterNode>,
+    /// The scope of its claim.
+    pub(super) scope: Scope,
     pub(super) name: ProcessName,
     pub(super) child: Arc<DesiredChild>,
     pub(super) cell: ActorCell,
@@ -102,9 +109,18 @@ pub(super) struct Leaving {
 impl Leaving {
     /// Moves the child. The future must run to its end, even if the request for the move is gone.
     pub(super) async fn go(self) -> Moved {
-        let departure =
-            Departure::begin(&self.supervisor.node, self.name.clone(), self.cell.clone());
-        let moved = match departure.state().await {
+        let departure = Departure::begin(&self.node, self.name.clone(), self.cell.clone());
+        let state = departure.state().await;
+        self.go_with(departure, state).await
+    }
+
+    /// Moves a process that is paused, unless its state could not be read.
+    pub(super) async fn go_with(
+        self,
+        departure: Departure,
+        state: Result<Option<Box<RawValue>>, String>,
+    ) -> Moved {
+        let moved = match state {
             Ok(state) => self.give(state.map(|state| state.get().to_owned())).await,
             Err(why) => Moved::stayed(why),
         };
@@ -124,12 +140,12 @@ impl Leaving {
         let request = DirectRequest::TakeChild(TakeChild {
             name: self.name.clone(),
             child: serde_json::to_string(&*self.child).expect("it has only text keys"),
-            known_at: self.supervisor.node.directory().agreement().revision(),
-            from: Some(self.supervisor.node.me().id.name.clone()),
+            known_at: self.node.directory().agreement().revision(),
+            from: Some(self.node.me().id.name.clone()),
             moves: Some(Moves { stamp: self.stamp, state }),
         });
         let asked_at = Instant::now();
-        match self.supervisor.node.ask_directly(&peer, &request, TAKEN_WITHIN).await {
+        match self.node.ask_directly(&peer, &(request, &self.scope), TAKEN_WITHIN).await {
             Ok(DirectAnswer::Taken(Ok(()))) => Moved::Gone(self.to.clone()),
             // The target may have asked the voters, and not know their answer.
             Ok(DirectAnswer::Taken(Err(why))) if self.child.class == ChildClass::Strict => {
@@ -153,15 +169,15 @@ impl Leaving {
             let why = || format!("node `{}` did not take it", self.to);
             if self.child.class == ChildClass::Strict {
                 // The child gets a new epoch here. From then on, nobody can move it by its old one.
-                let agreement = self.supervisor.node.directory().agreement();
+                let agreement = self.node.directory().agreement();
                 let Some(session) = agreement.session() else {
                     sleep(LOOK_EVERY).await;
                     continue;
                 };
-                let scope = scope();
+                let scope = self.scope.clone();
                 let name = self.name.clone();
                 let renew = Command::Move { scope, name, epoch: self.stamp, to: session };
-                match self.supervisor.node.decide(renew, TAKEN_WITHIN).await {
+                match self.node.decide(renew, TAKEN_WITHIN).await {
                     Ok(Answer::Done(epoch)) => {
                         if let Some(record) = records::get(self.cell.get_id().pid()) {
                             record.renew_screen(epoch);
@@ -177,7 +193,7 @@ impl Leaving {
             }
             sleep(LOOK_EVERY).await;
             let request = DirectRequest::HasChild(self.name.to_string());
-            match self.supervisor.node.ask_directly(peer, &request, LOOK_EVERY).await {
+            match self.node.ask_directly(peer, &(request, &self.scope), LOOK_EVERY).await {
                 Ok(DirectAnswer::Has(true)) => return Moved::Gone(self.to.clone()),
                 // Until then, its copy may still be starting.
                 Ok(_) if asked_at.elapsed() > TAKEN_WITHIN + LOOK_EVERY => {
@@ -191,13 +207,13 @@ impl Leaving {
     }
 
     fn target(&self) -> Option<PeerId> {
-        let members = self.supervisor.node.members();
+        let members = self.node.members();
         let state = members.others().get(&self.to).filter(|state| state.path.is_some())?;
         Some(PeerId { name: self.to.clone(), generation: state.generation })
     }
 
     fn is_target_gone(&self, peer: &PeerId) -> bool {
-        let members = self.supervisor.node.members();
+        let members = self.node.members();
         members.others().get(&self.to).is_none_or(|state| {
             state.generation != peer.generation
                 || matches!(state.status, NodeStatus::Down | NodeStatus::Left)

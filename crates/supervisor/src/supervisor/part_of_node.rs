@@ -3,10 +3,14 @@
 use std::{sync::Arc, time::Duration};
 
 use arsenal_core::{context::NodeParts, error::OperationError, process::ProcessName};
-use arsenal_directory::agreement::RecordKey;
-use arsenal_runtime::node::{Drained, Successor, Supervision, Tool, direct};
+use arsenal_directory::{Scope, agreement::RecordKey};
+use arsenal_runtime::node::{
+    Drained, Successor, Supervision, Tool, direct, entities_scope,
+    handle::{EntityRefusal, EntityRoute},
+};
 use async_trait::async_trait;
 use bytes::Bytes;
+use futures_util::future::join;
 use tokio::time::Instant;
 
 use super::{
@@ -17,13 +21,18 @@ use super::{
 
 #[async_trait]
 impl Tool for Supervisor {
-    /// Moves the children of this node to other nodes, before any process ends.
+    /// Moves the children and entities of this node to other nodes, before any process ends.
     async fn leave(&self, _parts: &Arc<NodeParts>, until: Instant, _drained: &mut Drained) {
         // The other half of the time is for the remaining tools and processes.
         let time = until.saturating_duration_since(Instant::now()) / 2;
-        for name in self.leave_children(time).await {
+        let (remaining, ()) = join(self.leave_children(time), self.entities.leave(time)).await;
+        for name in remaining {
             tracing::warn!(%name, "a child of the cluster ends here: it fits no other node, or did not move");
         }
+    }
+
+    fn close(&self) {
+        self.entities.close();
     }
 }
 
@@ -35,6 +44,7 @@ impl Supervision for Supervisor {
         // A child that was accepted without the voters has a claim, but no record yet.
         directory.agreement().look(|agreed| agreed.record(&key).is_some())
             || directory.names().first(&scope(), name).is_some()
+            || self.declared.has_child(name)
     }
 
     fn missing(&self, name: &ProcessName) -> Option<OperationError> {
@@ -64,8 +74,24 @@ impl Supervision for Supervisor {
         Ok(Some(Successor { pid, name, blueprint: row.desired.blueprint }))
     }
 
+    fn route_to_entity(&self, name: &ProcessName) -> Result<EntityRoute, EntityRefusal> {
+        self.entities.route(name)
+    }
+
+    fn entity_lost_name(&self, name: &ProcessName) {
+        self.entities.nudge(name);
+    }
+
     async fn answer(&self, request: &[u8], time_left: Duration) -> Option<Bytes> {
-        let answer = match direct::decode(request)? {
+        let (request, scope) = direct::decode_both::<_, Scope>(request)?;
+        let is_entity = scope.as_ref() == Some(entities_scope());
+        let answer = match request {
+            DirectRequest::TakeChild(entity) if is_entity => {
+                DirectAnswer::Taken(self.entities.take(entity, time_left).await)
+            }
+            DirectRequest::HasChild(name) if is_entity => {
+                DirectAnswer::Has(self.entities.has(&name))
+            }
             DirectRequest::TakeChild(child) => {
                 DirectAnswer::Taken(self.take_child(child, time_left).await)
             }

@@ -85,9 +85,19 @@ impl Strategies {
             return Some(preferred.clone());
         }
         let Strategy(strategy) = &child.placement.strategy;
+        self.choose_by(strategy, name, &fitting)
+    }
+
+    /// Returns the candidate that a rule prefers.
+    pub(super) fn choose_by(
+        &self,
+        rule: &str,
+        name: &ProcessName,
+        nodes: &Candidates<'_>,
+    ) -> Option<NodeName> {
         // A rule of another release: the child runs nevertheless.
-        let strategy = self.0.get(strategy).map_or(&Uniform as &dyn Place, |known| &**known);
-        strategy.choose(name, &fitting).filter(|chosen| fitting.contains_key(chosen))
+        let strategy = self.0.get(rule).map_or(&Uniform as &dyn Place, |known| &**known);
+        strategy.choose(name, nodes).filter(|chosen| nodes.contains_key(chosen))
     }
 }
 

@@ -166,7 +166,8 @@ impl Supervisor {
     ///
     /// # Errors
     ///
-    /// `not_found`; `cluster_unstable` if the voters do not decide, and `distributed_timeout` if they may have.
+    /// `not_found`; `conflict` if the program declares the child;
+    /// `cluster_unstable` if the voters do not decide, and `distributed_timeout` if they may have.
     pub async fn terminate_child(
         self: &Arc<Self>,
         name: &ProcessName,
@@ -175,6 +176,7 @@ impl Supervisor {
         let key = RecordKey::new(CHILD, name.as_str());
         let until = Instant::now() + time;
         self.confirmed(name, until).await?;
+        self.check_not_declared(name)?;
         if self.node.directory().agreement().look(|agreed| agreed.record(&key).is_none()) {
             return Err(no_child(name));
         }

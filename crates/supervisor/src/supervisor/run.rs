@@ -121,6 +121,8 @@ pub(super) struct Run {
     pub(super) siblings: Siblings,
     /// The children that are to be on the node that their placement prefers.
     pub(super) rebalanced: BTreeSet<ProcessName>,
+    /// The time at which the record of a declaration last changed.
+    pub(super) declared_at: Instant,
     pub(super) next_number: u64,
     /// Number of children that are on their way to other nodes.
     pub(super) moving: usize,
@@ -159,6 +161,7 @@ impl Run {
             redistribution: Redistribution::default(),
             siblings: Siblings::default(),
             rebalanced: BTreeSet::new(),
+            declared_at: Instant::now(),
             next_number: 1,
             moving: 0,
             leaving: None,
@@ -180,26 +183,30 @@ impl Run {
         loop {
             // Biased, so that a simulated world repeats.
             tokio::select! {
-                biased;
-                Some((local, exit)) = self.ends.recv() => self.ended(local, exit),
-                Some(Ok(end)) = self.tasks.join_next(), if !self.tasks.is_empty() => {
-                    self.task_ended(end);
-                }
-                Some(request) = requests.recv() => self.requested(request),
-                _ = sessions.changed() => self.compare_all(),
-                event = events.next() => self.named(event),
-                _ = decisions.changed() => self.decided(),
-                _ = members.changed() => {
-                    if self.see_nodes() {
-                        self.compare_all();
-                    }
-                }
-                () = sleep_until(compared_at + COMPARE_EVERY) => {}
+                           biased;
+                           Some((local, exit)) = self.ends.recv() => self.ended(local, exit),
+                           Some(Ok(end)) = self.tasks.join_next(), if !self.tasks.is_empty() => {
+                               self.task_ended(end);
+                           }
+                           Some(request) = requests.recv() => self.requested(request),
+                           _ = sessions.changed() => {
+            supervisor.entities.lease_changed();
+            self.compare_all();
             }
+                           event = events.next() => self.named(event),
+                           _ = decisions.changed() => self.decided(),
+                           _ = members.changed() => {
+                               if self.see_nodes() {
+                                   self.compare_all();
+                               }
+                           }
+                           () = sleep_until(compared_at + COMPARE_EVERY) => {}
+                       }
             if compared_at.elapsed() >= COMPARE_EVERY {
                 self.see_nodes();
                 self.check();
                 self.look_for_troubles();
+                supervisor.entities.tidy_up();
                 self.compare_all();
                 compared_at = Instant::now();
             }

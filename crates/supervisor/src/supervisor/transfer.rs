@@ -6,7 +6,11 @@ use arsenal_actors::child_start::{ChildStart, StartReason};
 use arsenal_core::{
     defect::Defect, lean::from_json, membership::Ran, name::NodeName, process::ProcessName,
 };
-use arsenal_directory::agreement::{Answer, Command, Revision};
+use arsenal_directory::{
+    Scope,
+    agreement::{Answer, Command, Revision},
+};
+use arsenal_runtime::node::ClusterNode;
 use futures_util::FutureExt as _;
 use serde_json::value::RawValue;
 use tokio::{
@@ -15,7 +19,7 @@ use tokio::{
 };
 
 use super::{
-    ChildClass, DesiredChild, Supervisor,
+    ChildClass, DesiredChild,
     moving::{Leaving, TakeAnswer, TakeChild},
     own::{OwnChild, Phase},
     run::{Outcome, Run, TaskEnd},
@@ -43,7 +47,8 @@ impl Run {
         own.phase = Phase::Leaving(cell.clone());
         self.on_the_way.insert(name.clone(), to.clone());
         let leaving = Leaving {
-            supervisor: Arc::clone(&self.supervisor),
+            node: Arc::clone(&self.supervisor.node),
+            scope: scope(),
             name: name.clone(),
             child: Arc::clone(&own.child),
             cell,
@@ -141,7 +146,7 @@ impl Run {
         let number = self.adopt(&name, own);
         self.tasks.spawn(
             async move {
-                let epoch = take_name(&supervisor, &name, epoch).await;
+                let epoch = take_name(&supervisor.node, &scope(), &name, epoch).await;
                 TaskEnd { name, number, outcome: Outcome::Owned(epoch) }
             }
             .boxed(),
@@ -179,13 +184,14 @@ impl Run {
     }
 }
 
-/// Lets the voters move the name of a strict child to this node. Returns the epoch with which the node may act now.
-async fn take_name(
-    supervisor: &Arc<Supervisor>,
+/// Lets the voters move the name of a strict child or entity to this node. Returns the epoch with which the node may act now.
+pub(super) async fn take_name(
+    node: &Arc<ClusterNode>,
+    scope: &Scope,
     name: &ProcessName,
     mut epoch: Revision,
 ) -> Option<Revision> {
-    let agreement = supervisor.node.directory().agreement();
+    let agreement = node.directory().agreement();
     let until = Instant::now() + DECIDED_WITHIN;
     // Once the voters may have decided, this node has the only copy of the state.
     let mut may_own = false;
@@ -197,11 +203,10 @@ async fn take_name(
             sleep(LOOK_EVERY).await;
             continue;
         };
-        let command = Command::Move { scope: scope(), name: name.clone(), epoch, to };
-        match supervisor.node.decide(command, ASKED_WITHIN).await {
+        let command = Command::Move { scope: scope.clone(), name: name.clone(), epoch, to };
+        match node.decide(command, ASKED_WITHIN).await {
             Ok(Answer::Done(new)) => {
-                if agreement.may_act(&scope(), name) == Some(new)
-                    || Defect::ArrivalEnded.is_present()
+                if agreement.may_act(scope, name) == Some(new) || Defect::ArrivalEnded.is_present()
                 {
                     return Some(new);
                 }

@@ -9,7 +9,7 @@ use arsenal_core::{
 use arsenal_directory::agreement::{Command, RecordKey, Revision};
 use tokio::time::Instant;
 
-use super::{CHILD, DesiredChild, GROUP, own::Phase, run::Run, siblings::Siblings};
+use super::{CHILD, DECLARATION, DesiredChild, GROUP, own::Phase, run::Run, siblings::Siblings};
 
 /// A child that should run.
 #[derive(Clone, Debug)]
@@ -50,6 +50,10 @@ impl Run {
                 }
                 Command::Put { key, .. } | Command::Remove { key, .. } if *key.kind == *GROUP => {
                     (are_groups_new, is_all) = (true, true);
+                }
+                Command::Put { key, .. } if *key.kind == *DECLARATION => {
+                    self.declared_at = Instant::now();
+                    is_all = true;
                 }
                 Command::Put { .. } | Command::Remove { .. } => self.read_settings(),
                 Command::Claim { scope, name, .. }
@@ -130,12 +134,13 @@ impl Run {
         let Some(own) = self.own.get_mut(name) else { return };
         let before = std::mem::replace(&mut own.child, child);
         let child = &own.child;
+        let declared = &self.supervisor.declared;
         if matches!(own.phase, Phase::Done) && before.created_at != child.created_at {
             // The name has a new child, which must not be removed in place of the one that is done.
             self.stop(name, "it is done");
         } else if before.restart_requests < child.restart_requests
             || before.blueprint != child.blueprint
-            || before.arguments != child.arguments
+            || declared.arguments_of(name, &before) != declared.arguments_of(name, child)
         {
             self.restart(name);
         }

@@ -2,6 +2,7 @@
 
 use arsenal_cluster::{node::RuntimeExt as _, process::ProcessName, supervisor::ChildRow};
 use arsenal_core::prelude::*;
+use arsenal_supervisor::Supervisor;
 use serde_json::{from_value, json};
 
 /// Removes a child from the cluster.
@@ -15,7 +16,7 @@ use serde_json::{from_value, json};
     tag = "supervisor",
     timeout = "10s",
     idempotent,
-    rehearse = super::rehearse_on_child
+    rehearse = rehearse
 )]
 pub async fn terminate_child(
     context: NodeContext,
@@ -28,6 +29,15 @@ pub async fn terminate_child(
     runtime.terminate_child(&name, context.time_left() / 2).await?;
     runtime.ended_child(&name, context.time_left() / 2).await;
     Ok(child.unwrap_or_else(|| unreadable(&name)))
+}
+
+/// The dry run of [`terminate_child`].
+async fn rehearse(
+    context: NodeContext,
+    name: ProcessName,
+) -> Result<Vec<NodeName>, OperationError> {
+    Supervisor::of(&context)?.check_not_declared(&name)?;
+    super::rehearse_on_child(context, name).await
 }
 
 /// Returns the row of a child whose record was removed, and could not be read.

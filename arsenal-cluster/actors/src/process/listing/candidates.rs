@@ -49,7 +49,7 @@ impl ProcessTable {
         self.leave_out_internal(query, &mut cells);
         // If the records are not needed, looking up each of them would take longer than all the
         // rest.
-        let candidate = if counts_others || query.looks_at_records() {
+        let candidate = if counts_others || query.looks_at_records() || self.has_entities() {
             Candidate::of
         } else {
             Candidate::unrecorded

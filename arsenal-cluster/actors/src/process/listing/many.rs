@@ -103,7 +103,7 @@ impl ProcessTable {
         after: Option<After>,
         now: u64,
     ) -> Listed {
-        let is_in_order = query.sort.is_none();
+        let is_in_order = query.sort.is_none() && !self.has_entities();
         if is_in_order && query.shows_all_records() && query.instrumented.is_none() {
             let checkup = self.checkup();
             let totals = query.counts_totals.then(|| self.totals_of_all(query, &checkup));

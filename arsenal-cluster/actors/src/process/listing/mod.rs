@@ -21,6 +21,7 @@ use tokio::time::sleep;
 use super::{
     HealthTotals, NodeRanking, Position, Process, ProcessQuery, ProcessTable, Rank, SortKey,
     Standing,
+    entities::value_at,
     observing::Earlier,
     position::{After, first},
 };
@@ -83,7 +84,7 @@ impl ProcessTable {
         let show = |(value, local): (i64, u64)| {
             let cell = self.source.get(local)?;
             let earlier = before.and_then(|before| before.get(&local)?.1);
-            let row = Process { rank: rank(value), ..self.row_since(&*cell, earlier) };
+            let row = Process { rank: rank(value_at(value)), ..self.row_since(&*cell, earlier) };
             // A process that is just ending has lost the type for which it was selected.
             (query.actor_type.is_none() || row.actor_type.is_some())
                 .then_some(Standing { value, row })
@@ -131,7 +132,7 @@ impl ProcessTable {
         {
             let mut totals = query.counts_totals.then(HealthTotals::default);
             // Counted in the same walk, because most of its time is spent on reaching each record.
-            let mut rows = self.of_records(key, now, |record| {
+            let mut rows = self.of_records(query, key, now, |record| {
                 if let Some(totals) = &mut totals {
                     totals.count(Some(checkup.health_of(record)));
                 }
@@ -161,6 +162,7 @@ impl ProcessTable {
                 None => self.standing(query.sort, &candidate, now),
             };
             let Some(value) = value else { continue };
+            let value = query.place(value, candidate.record.as_deref());
             if is_after(value, candidate.local)
                 && (counted.is_some() || self.is_asked_for(query, &mut candidate, &checkup))
             {
@@ -172,7 +174,13 @@ impl ProcessTable {
 
     /// Returns the numbers of all records, read during the walk: holding the records in the
     /// meantime would touch half as much memory again.
-    fn of_records(&self, key: SortKey, now: u64, mut look: impl FnMut(&Record)) -> Vec<(i64, u64)> {
+    fn of_records(
+        &self,
+        query: &ProcessQuery,
+        key: SortKey,
+        now: u64,
+        mut look: impl FnMut(&Record),
+    ) -> Vec<(i64, u64)> {
         let mut rows = Vec::new();
         records::each(|record| {
             if record.home != self.home {
@@ -180,7 +188,7 @@ impl ProcessTable {
             }
             look(record);
             if let Some(value) = self.standing_of(key, record, now) {
-                rows.push((value, record.local));
+                rows.push((query.place(value, Some(record)), record.local));
             }
         });
         rows

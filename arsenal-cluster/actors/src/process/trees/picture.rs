@@ -4,7 +4,10 @@ use super::{
     Omission, OmittedBy, SupervisedProcess, SupervisionTrees,
     forest::{Forest, Node},
 };
-use crate::frame_budget::{FirstRow, FrameBudget};
+use crate::{
+    frame_budget::{FirstRow, FrameBudget},
+    process::{ENTITIES_LABEL, ProcessKind},
+};
 
 /// The limits of the part that is shown.
 #[derive(Clone, Copy, Debug)]
@@ -46,9 +49,22 @@ pub(super) fn picture<T>(
     let fitting = FrameBudget::new(FirstRow::IfItFits);
     let mut picture = Picture { forest, bounds, show, shown: Vec::new(), fitting };
     let omitted = picture.add(&forest.roots, None, 1);
+    // Entities get the room that the other processes leave.
+    let mut above_entities = Vec::new();
     let mut next = 0;
-    while picture.add_below(next).is_some() {
-        next += 1;
+    while next < picture.shown.len() || !above_entities.is_empty() {
+        if let Some(SelectedProcess { row, .. }) = picture.shown.get(next) {
+            if row.kind == ProcessKind::Internal
+                && row.actor_type.as_deref() == Some(ENTITIES_LABEL)
+            {
+                above_entities.push(next);
+            } else {
+                picture.add_below(next);
+            }
+            next += 1;
+        } else {
+            picture.add_below(above_entities.remove(0));
+        }
     }
     let processes = forest.asked(&forest.roots).map(|(_, root)| root.asked).sum();
     let shown = picture.shown.len();

@@ -49,6 +49,9 @@ impl ProcessTable {
     }
 
     fn describe_growth(&self, of_type: Option<&TypeRecord>, rise: Rise) -> Option<GrowingActors> {
+        if of_type.is_some_and(|of_type| self.is_entity_type(of_type.name)) {
+            return None;
+        }
         let rules = self.rules();
         let threshold =
             of_type.map_or(rules.growing_actors, |of_type| rules.of(of_type).growing_actors());

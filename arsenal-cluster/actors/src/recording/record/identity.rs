@@ -43,6 +43,14 @@ impl Record {
         self.is_protected.load(Relaxed)
     }
 
+    pub(crate) fn is_entity(&self) -> bool {
+        self.is_entity.load(Relaxed)
+    }
+
+    pub(crate) fn set_entity(&self) {
+        self.is_entity.store(true, Relaxed);
+    }
+
     pub(crate) fn protect(&self) {
         self.is_protected.store(true, Relaxed);
     }

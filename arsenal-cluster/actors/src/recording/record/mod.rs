@@ -61,6 +61,9 @@ pub struct Record {
     /// [`super::history`].
     restarts: AtomicU32,
     is_protected: AtomicBool,
+    is_entity: AtomicBool,
+    /// Set if the actor answers requests to save its state.
+    pub(super) is_durable: AtomicBool,
     /// Part of the busy time that the last measurement of the node included, in nanoseconds.
     busy_measured: AtomicU64,
     name: OnceLock<Box<str>>,
@@ -200,6 +203,8 @@ pub enum Flag {
     Probed = 32,
     /// The record knows the task of the actor.
     HasTask = 64,
+    /// Another process has replaced the actor, which only passes on its messages, and ends without `post_stop`.
+    Deposed = 128,
 }
 
 impl Arrival {
@@ -259,6 +264,8 @@ impl Record {
             supervisor: AtomicU64::new(NOBODY),
             restarts: AtomicU32::new(0),
             is_protected: AtomicBool::new(false),
+            is_entity: AtomicBool::new(false),
+            is_durable: AtomicBool::new(false),
             busy_measured: AtomicU64::new(0),
             name: OnceLock::new(),
             end: OnceLock::new(),

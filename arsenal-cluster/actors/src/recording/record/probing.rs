@@ -51,6 +51,13 @@ impl Record {
         }
     }
 
+    /// Has the waiting handler polled again, if there is one.
+    pub(crate) fn wake_handler(&self) {
+        if let Some(task) = self.waiter.get().and_then(|waiter| waiter.task()) {
+            task.wake();
+        }
+    }
+
     /// Takes back a probe that was not answered, so that no later handler answers the probe.
     pub fn withdraw(&self) {
         if let Some(waiter) = self.waiter.get() {

@@ -68,6 +68,13 @@ impl Record {
         counts.sent.map(|sent| sent.saturating_sub(counts.taken))
     }
 
+    /// Returns true if no handler runs, and no message is known to wait.
+    #[doc(hidden)]
+    pub fn is_at_rest(&self) -> bool {
+        let Counts { sent, taken, handled, .. } = self.counts();
+        handled >= taken.max(sent.unwrap_or_default())
+    }
+
     /// Returns the minimum time for which the oldest message has waited; `None` if no message
     /// waits.
     pub(crate) fn oldest(&self, now: u64) -> Option<Duration> {

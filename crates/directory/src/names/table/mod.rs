@@ -72,6 +72,18 @@ pub struct LostName {
     pub kept: NameEntry,
 }
 
+/// A node that has a name.
+#[derive(Clone, Debug)]
+#[doc(hidden)]
+pub struct Holder {
+    /// The node.
+    pub node: NodeName,
+    /// True if the node answers this one.
+    pub answers: bool,
+    /// The value of the name there, as JSON text.
+    pub value: Option<Box<str>>,
+}
+
 /// All known names.
 #[derive(Debug)]
 pub(super) struct Table {
@@ -247,6 +259,20 @@ impl Table {
         let claims = self.claims(scope, name)?.as_slice();
         let hidden = claims.iter().find(|claim| !self.is_shown(claim.node))?;
         Some(self.source(hidden.node)?.id.name.clone())
+    }
+
+    /// Returns all claims to a name, also those of nodes that do not answer, in no particular order.
+    pub(super) fn holders(&self, scope: &Scope, name: &str) -> Vec<Holder> {
+        let claims = self.scopes.get(scope).and_then(|names| names.get(name));
+        let holder = |claim: &Claim| {
+            let source = self.source(claim.node)?;
+            Some(Holder {
+                node: source.id.name.clone(),
+                answers: !source.is_hidden,
+                value: claim.value.clone(),
+            })
+        };
+        claims.map(Claims::as_slice).unwrap_or_default().iter().filter_map(holder).collect()
     }
 
     /// Calls `each` for the names of a scope from a place on, in order, until it returns false. Names

@@ -8,7 +8,11 @@
 use std::{sync::Arc, time::Duration};
 
 use arsenal_actors::message::{Encoded, NotEnqueued, Signature, enqueue};
-use arsenal_core::{process::ProcessAddress, request_id::RequestId, telemetry::span_of_message};
+use arsenal_core::{
+    process::{ProcessAddress, ProcessName},
+    request_id::RequestId,
+    telemetry::span_of_message,
+};
 use arsenal_network::endpoint::BODY_BYTES_MAX;
 use bytes::Bytes;
 use futures_util::{
@@ -17,9 +21,9 @@ use futures_util::{
 };
 use ractor::{ActorCell, concurrency::oneshot, message::SerializedMessage};
 use serde::{Deserialize, Serialize};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
-use super::Recipient;
+use super::{EntityRefusal, EntityRoute, Recipient, tickets::Ticket};
 use crate::node::{
     ClusterNode,
     direct::{DirectAnswer, decode_both, encode},
@@ -51,6 +55,8 @@ pub(crate) struct Attached {
     pub(super) metadata: Option<Vec<u8>>,
     /// The request on whose behalf the message was sent.
     pub(super) request: Option<RequestId>,
+    /// Set for a message to an entity that is forwarded, and that no sender waits for.
+    pub(super) ticket: Option<Ticket>,
 }
 
 /// The answer of the receiving node to a [`Delivery`].
@@ -75,6 +81,8 @@ pub(super) enum Failure {
     Unreadable(String),
     /// The reply has this number of bytes, which is more than [`REPLY_BYTES_MAX`].
     ReplyTooLarge(usize),
+    /// The recipient is an entity that was not started.
+    NotStarted(EntityRefusal),
 }
 
 /// Both values of an answer together.
@@ -112,17 +120,61 @@ impl ClusterNode {
         self.deliver(delivery, attached, time_left).map(answer).boxed()
     }
 
-    /// Puts a message into the mailbox of a process of this node before this function returns. The
+    /// Puts a message into the mailbox of a running process of this node before this function returns. The
     /// future waits for the reply, if the message is a call.
     pub(super) fn deliver(
         self: &Arc<Self>,
-        Delivery { to, variant, arguments: args, is_call }: Delivery,
-        Attached { signature, metadata, request }: Attached,
+        delivery: Delivery,
+        attached: Attached,
         time_left: Duration,
     ) -> BoxFuture<'static, Outcome> {
-        let Some(cell) = self.recipient_here(&to) else {
-            return Box::pin(ready(Ok(Delivered::NotHere)));
-        };
+        if let Some(name) = delivery.to.entity().cloned() {
+            return self.deliver_to_entity(name, delivery, attached, time_left);
+        }
+        match self.recipient_here(&delivery.to) {
+            Some(cell) => self.put_into_mailbox(&cell, delivery, attached, time_left),
+            None => Box::pin(ready(Ok(Delivered::NotHere))),
+        }
+    }
+
+    /// Delivers a message to an entity of this node, which may have to start first.
+    fn deliver_to_entity(
+        self: &Arc<Self>,
+        name: ProcessName,
+        delivery: Delivery,
+        attached: Attached,
+        time_left: Duration,
+    ) -> BoxFuture<'static, Outcome> {
+        // The entity may have gone on to another node since it got the message.
+        if attached.ticket.as_ref().is_some_and(|ticket| self.used_tickets().contains(ticket)) {
+            return Box::pin(ready(Ok(Delivered::Accepted)));
+        }
+        let route = self.route_to_entity(&name);
+        if let Ok(EntityRoute::Here(cell)) = &route {
+            return self.put_into_mailbox(cell, delivery, attached, time_left);
+        }
+        let node = Arc::clone(self);
+        let deadline = Instant::now() + time_left;
+        Box::pin(async move {
+            let found = node.until_entity_runs(&name, route, time_left).await;
+            let time_left = deadline.saturating_duration_since(Instant::now());
+            match found.map_err(Failure::NotStarted)? {
+                // A node that was frozen meanwhile must not deliver what its sender has given up.
+                Some(cell) if !time_left.is_zero() => {
+                    node.put_into_mailbox(&cell, delivery, attached, time_left).await
+                }
+                Some(_) | None => Ok(Delivered::NotHere),
+            }
+        })
+    }
+
+    fn put_into_mailbox(
+        &self,
+        cell: &ActorCell,
+        Delivery { to, variant, arguments: args, is_call }: Delivery,
+        Attached { signature, metadata, request, ticket }: Attached,
+        time_left: Duration,
+    ) -> BoxFuture<'static, Outcome> {
         let (message, reply) = if is_call {
             let (port, reply) = oneshot::<Vec<u8>>();
             let port = (port, time_left).into();
@@ -131,7 +183,12 @@ impl ClusterNode {
             (SerializedMessage::Cast { variant, args, metadata }, None)
         };
         let _in_request = request.map(|request| span_of_message(&request).entered());
-        let outcome = match (enqueue(&cell, Encoded { message, signature }), reply) {
+        let encoded = Encoded { message, signature };
+        let enqueued = match ticket {
+            Some(ticket) => self.enqueue_once(cell, encoded, ticket),
+            None => enqueue(cell, encoded),
+        };
+        let outcome = match (enqueued, reply) {
             (Ok(()), Some(reply)) => {
                 return Box::pin(async move {
                     let reply = timeout(time_left, reply).await.ok().and_then(Result::ok);
@@ -146,6 +203,26 @@ impl ClusterNode {
             }
         };
         Box::pin(ready(outcome))
+    }
+
+    /// Puts a forwarded message into a mailbox, unless this node has done so before.
+    fn enqueue_once(
+        &self,
+        cell: &ActorCell,
+        encoded: Encoded,
+        ticket: Ticket,
+    ) -> Result<(), NotEnqueued> {
+        let mut used = self.used_tickets();
+        let now = Instant::now();
+        if used.contains(&ticket) {
+            return Ok(());
+        }
+        if !used.make_room(now) {
+            return Err(NotEnqueued::Closed);
+        }
+        enqueue(cell, encoded)?;
+        used.add(ticket, now);
+        Ok(())
     }
 
     /// Returns the actor of a recipient, if it runs on this node.

@@ -1,9 +1,12 @@
 //! Forwards the messages that a process had not handled when it moved to another node.
 
-use std::sync::Arc;
+use std::sync::{
+    Arc, MutexGuard,
+    atomic::{AtomicU64, Ordering},
+};
 
 use arsenal_actors::message::Encoded;
-use arsenal_core::{context::NodeParts, telemetry::current_request};
+use arsenal_core::{context::NodeParts, locks::IgnorePoison as _, telemetry::current_request};
 use arsenal_node::component::{Component, ComponentError};
 use async_trait::async_trait;
 use futures_util::{
@@ -11,7 +14,11 @@ use futures_util::{
 };
 use tokio::sync::{Mutex, mpsc, watch};
 
-use super::{Recipient, transmit::Outgoing};
+use super::{
+    Recipient,
+    tickets::{Ticket, UsedTickets},
+    transmit::Outgoing,
+};
 use crate::node::ClusterNode;
 
 /// A message for a process that has moved.
@@ -31,13 +38,21 @@ pub(crate) struct Forwarding {
     /// Each message holds a receiver of this channel until it has arrived or was given up, so the
     /// channel is closed exactly when no message is under way.
     under_way: watch::Sender<()>,
+    tickets_issued: AtomicU64,
+    used_tickets: std::sync::Mutex<UsedTickets>,
 }
 
 impl Forwarding {
     #[expect(clippy::disallowed_methods, reason = "holds what was in the mailboxes of processes")]
     pub(crate) fn new() -> Self {
         let (sender, receiver) = mpsc::unbounded_channel();
-        Self { sender, receiver: Mutex::new(receiver), under_way: watch::Sender::new(()) }
+        Self {
+            sender,
+            receiver: Mutex::new(receiver),
+            under_way: watch::Sender::new(()),
+            tickets_issued: AtomicU64::new(0),
+            used_tickets: std::sync::Mutex::default(),
+        }
     }
 
     /// Sends the queued messages in their order, for as long as the node runs.
@@ -93,6 +108,17 @@ impl ClusterNode {
         let message = LateMessage { outgoing, under_way: forwarding.under_way.subscribe() };
         // Sending fails only while the node is ending.
         let _gone = forwarding.sender.send(message);
+    }
+
+    /// Returns the ticket for the next message that this node forwards.
+    pub(super) fn issue_ticket(&self) -> Ticket {
+        let number = self.forwarding.tickets_issued.fetch_add(1, Ordering::Relaxed);
+        Ticket { number, node: self.me().id.name.clone(), generation: self.me().id.generation }
+    }
+
+    /// Locks the tickets of the messages that were forwarded to this node.
+    pub(super) fn used_tickets(&self) -> MutexGuard<'_, UsedTickets> {
+        self.forwarding.used_tickets.lock().ignore_poison()
     }
 
     /// Sends one message. A failure is only logged, because the sender cannot be reached any more.

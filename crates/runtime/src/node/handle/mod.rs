@@ -7,9 +7,11 @@
 //! A message is handled at most once: it is sent again only after an answer which shows that it was not delivered.
 
 mod delivery;
+mod entities;
 mod error;
 mod forwarding;
 mod screens;
+mod tickets;
 mod transmit;
 mod watch;
 
@@ -29,10 +31,12 @@ pub(crate) use self::{
     forwarding::Forwarding,
 };
 pub use self::{
-    error::{HandleError, HandleErrorCause, Unreached},
+    entities::EntityRoute,
+    error::{EntityRefusal, HandleError, HandleErrorCause, Unreached},
     screens::{Fence, MovedAway},
     watch::{Watch, Watched},
 };
+use super::entities_scope;
 
 /// The time by which a limit can end earlier on another node: frames carry whole milliseconds.
 const TIMERS_DIFFER_BY: Duration = Duration::from_millis(3);
@@ -156,6 +160,14 @@ impl<M: Message> Handle<M> {
 }
 
 impl Recipient {
+    /// Returns the name of the recipient if it is an entity.
+    fn entity(&self) -> Option<&ProcessName> {
+        match self {
+            Self::Name(scope, name) if scope == entities_scope() => Some(name),
+            Self::Name(..) | Self::Process(_) => None,
+        }
+    }
+
     /// Returns the recipient as findings read it. Names contain no line breaks.
     fn line(&self) -> String {
         match self {
@@ -168,7 +180,9 @@ impl Recipient {
 impl fmt::Display for Recipient {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Name(scope, name) if *scope == Scope::default() => name.fmt(formatter),
+            Self::Name(scope, name) if *scope == Scope::default() || scope == entities_scope() => {
+                name.fmt(formatter)
+            }
             Self::Name(scope, name) => write!(formatter, "{scope}:{name}"),
             Self::Process(id) => id.fmt(formatter),
         }

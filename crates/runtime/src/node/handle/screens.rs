@@ -10,13 +10,15 @@ use arsenal_core::process::ProcessName;
 use arsenal_directory::{Scope, agreement::Revision};
 
 use super::Recipient;
-use crate::node::{ClusterNode, children_scope};
+use crate::node::{ClusterNode, children_scope, entities_scope};
 
 /// The screen of a process that has moved: it handles nothing more.
 #[derive(Debug)]
 pub struct MovedAway {
     /// The node that it was on.
     pub runtime: Weak<ClusterNode>,
+    /// The scope of its name.
+    pub scope: Scope,
     /// The name of the process.
     pub name: ProcessName,
 }
@@ -29,7 +31,7 @@ impl Screen for MovedAway {
     fn close(&self) {}
 
     fn redirect(&self, message: Encoded) {
-        redirect(&self.runtime, Scope::default(), &self.name, message);
+        redirect(&self.runtime, self.scope.clone(), &self.name, message);
     }
 }
 
@@ -41,7 +43,7 @@ pub struct Fence {
     local: u64,
     /// The name by which others find the process.
     found_as: (Scope, ProcessName),
-    /// For a strict child of the cluster, the epoch with which the node owns it; zero for other processes.
+    /// For a strict child or entity, the epoch with which the node owns it; zero for other processes.
     epoch_of_child: AtomicU64,
     is_over: AtomicBool,
 }
@@ -69,6 +71,22 @@ impl Fence {
         fence.renew(epoch);
         fence
     }
+
+    /// Returns the fence of a strict entity.
+    pub fn of_entity(
+        runtime: Weak<ClusterNode>,
+        local: u64,
+        name: ProcessName,
+        epoch: Revision,
+    ) -> Self {
+        let fence = Self::of_names(runtime, local, (entities_scope().clone(), name));
+        fence.renew(epoch);
+        fence
+    }
+
+    fn is_of_entity(&self) -> bool {
+        self.found_as.0 == *entities_scope()
+    }
 }
 
 impl Screen for Fence {
@@ -78,10 +96,22 @@ impl Screen for Fence {
             runtime.directory().agreement().may_act(scope, name) == Some(epoch)
         };
         let epoch = self.epoch_of_child.load(Ordering::Relaxed);
-        // If a late renewal brings the same epoch back, no other process has had the name meanwhile.
-        !self.is_over.load(Ordering::Relaxed)
-            && (epoch == 0 || may_act(&children_scope(), &self.found_as.1, epoch))
-            && runtime.owns_strict_names_of(self.local)
+        let (scope, name) = &self.found_as;
+        let scope_of_claim = || if self.is_of_entity() { scope.clone() } else { children_scope() };
+        let may_handle = !self.is_over.load(Ordering::Relaxed)
+            && (epoch == 0 || may_act(&scope_of_claim(), name, epoch))
+            && runtime.owns_strict_names_of(self.local);
+        // If a late renewal brings the same epoch back, no other process has had the name meanwhile. But the handler of
+        // an entity may have been dropped halfway.
+        if !may_handle && self.is_of_entity() {
+            self.close();
+        }
+        may_handle
+    }
+
+    /// Other processes are killed when their lease ends. An entity is not, so that its messages can be forwarded.
+    fn may_resume(&self) -> bool {
+        !self.is_of_entity() || self.may_handle()
     }
 
     fn close(&self) {

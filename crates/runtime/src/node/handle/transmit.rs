@@ -13,18 +13,20 @@ use arsenal_actors::{
 use arsenal_core::{
     defect::Defect,
     membership::CallError,
-    process::{ProcessAddress, ProcessId},
+    name::NodeName,
+    process::{ProcessAddress, ProcessId, ProcessName},
     request_id::RequestId,
     telemetry::current_request,
 };
 use arsenal_directory::Scope;
-use arsenal_network::endpoint::BODY_BYTES_MAX;
+use arsenal_network::{PeerId, endpoint::BODY_BYTES_MAX};
 use bytes::Bytes;
-use ractor::{Message, MessagingErr, message::SerializedMessage};
+use ractor::{ActorCell, Message, MessagingErr, message::SerializedMessage};
 use tokio::time::{Instant, sleep};
 
 use super::{
-    Attached, Delivered, Delivery, HandleErrorCause as Cause, Recipient,
+    Attached, Delivered, Delivery, EntityRefusal, EntityRoute, HandleErrorCause as Cause,
+    Recipient,
     delivery::{Failure, Outcome, REPLY_BYTES_MAX, read_outcome},
 };
 use crate::node::{
@@ -36,10 +38,10 @@ use crate::node::{
 const LOOKED_FOR: Duration = Duration::from_secs(2);
 
 /// The delay between two attempts to find or reach a process.
-const LOOK_AGAIN: Duration = Duration::from_millis(20);
+pub(super) const LOOK_AGAIN: Duration = Duration::from_millis(20);
 
 /// The time that another node has to accept a message, if the sender names no time limit.
-const ACCEPTED_WITHIN: Duration = Duration::from_secs(5);
+pub(super) const ACCEPTED_WITHIN: Duration = Duration::from_secs(5);
 
 /// The progress that a message has made when sending returns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,7 +85,7 @@ impl Origin {
 
 /// A message in two forms: encoded for another node, and as values in case the process has moved to
 /// this node meanwhile.
-struct Packed {
+pub(super) struct Packed {
     request: DirectRequest,
     attached: Attached,
     /// The encoding of `request` and `attached`.
@@ -93,36 +95,76 @@ struct Packed {
 /// Sends a message to a process on any node.
 pub(super) async fn send<M: Message>(
     recipient: &Recipient,
-    message: M,
-    reply_within: Option<Duration>,
+    mut message: M,
+    mut reply_within: Option<Duration>,
 ) -> Result<Sent, Cause> {
     let runtime = ClusterNode::current().ok_or(Cause::NoNode)?;
     let in_sandbox = runtime.in_sandbox(recipient);
     let recipient = in_sandbox.as_ref().unwrap_or(recipient);
-    let process = runtime.locate(recipient, Origin::Sender).await?;
-    if process.node != runtime.me().id.name {
-        let encoded = encode_for_node(message).ok_or_else(|| {
-            Cause::WrongMessage(format!("`{}` cannot be sent to other nodes", type_name::<M>()))
-        })?;
-        let outgoing = Outgoing {
-            to: recipient.clone(),
-            encoded,
-            request: current_request(),
-            is_passed_on: false,
-        };
-        return runtime.transmit(outgoing, reply_within).await;
-    }
-    let cell = runtime.processes().find(&ProcessAddress::Id(process));
-    match cell.map_err(|_gone| Cause::NoProcess)?.send_message(message) {
-        Ok(()) => Ok(Sent::Enqueued),
-        Err(MessagingErr::InvalidActorType) => {
-            Err(Cause::WrongMessage(format!("it takes no `{}`", type_name::<M>())))
+    let here = match recipient.entity() {
+        Some(name) => {
+            runtime.entity_here(name, reply_within.get_or_insert(ACCEPTED_WITHIN)).await?
         }
-        Err(MessagingErr::ChannelClosed | MessagingErr::SendErr(_)) => Err(Cause::NoProcess),
+        None => runtime.process_here(recipient).await?,
+    };
+    if let Some(cell) = here {
+        message = match cell.send_message(message) {
+            Ok(()) => return Ok(Sent::Enqueued),
+            Err(MessagingErr::InvalidActorType) => {
+                return Err(Cause::WrongMessage(format!("it takes no `{}`", type_name::<M>())));
+            }
+            // The entity has just begun to stop, so the message is for its next process.
+            Err(MessagingErr::SendErr(message)) if recipient.entity().is_some() => message,
+            Err(MessagingErr::ChannelClosed | MessagingErr::SendErr(_)) => {
+                return Err(Cause::NoProcess);
+            }
+        };
     }
+    let encoded = encode_for_node(message).ok_or_else(|| {
+        Cause::WrongMessage(format!("`{}` cannot be sent to other nodes", type_name::<M>()))
+    })?;
+    let outgoing = Outgoing {
+        to: recipient.clone(),
+        encoded,
+        request: current_request(),
+        is_passed_on: false,
+    };
+    runtime.transmit(outgoing, reply_within).await
 }
 
 impl ClusterNode {
+    /// Returns the actor of a recipient; `None` if it runs on another node.
+    async fn process_here(&self, recipient: &Recipient) -> Result<Option<ActorCell>, Cause> {
+        let process = self.locate(recipient, Origin::Sender).await?;
+        if process.node != self.me().id.name {
+            return Ok(None);
+        }
+        self.processes()
+            .find(&ProcessAddress::Id(process))
+            .map(Some)
+            .map_err(|_gone| Cause::NoProcess)
+    }
+
+    /// Returns the actor of an entity; `None` if it does not run on this node, or not yet. The time of a start is taken
+    /// from `time_left`.
+    async fn entity_here(
+        &self,
+        name: &ProcessName,
+        time_left: &mut Duration,
+    ) -> Result<Option<ActorCell>, Cause> {
+        let route = match self.route_to_entity(name) {
+            Ok(EntityRoute::Here(cell)) => return Ok(Some(cell)),
+            route => route,
+        };
+        let began_at = Instant::now();
+        let found = self.until_entity_runs(name, route, *time_left).await;
+        *time_left = time_left.saturating_sub(began_at.elapsed());
+        match found {
+            Err(EntityRefusal::Unavailable(_)) => Ok(None),
+            found => Ok(found?),
+        }
+    }
+
     /// Resolves a name for an actor that runs in a sandbox, where the sandbox's own names hide the
     /// names of the cluster. Returns `None` if the recipient needs no such translation.
     pub(super) fn in_sandbox(&self, recipient: &Recipient) -> Option<Recipient> {
@@ -182,29 +224,57 @@ impl ClusterNode {
             SerializedMessage::CallReply(..) => return Ok(Sent::Enqueued),
         };
         let delivery = Delivery { to: to.clone(), variant, arguments, is_call: port.is_some() };
-        let packed = pack(delivery, Attached { signature: encoded.signature, metadata, request })?;
+        let needs_ticket = is_passed_on && port.is_none() && to.entity().is_some();
+        let ticket = needs_ticket.then(|| self.issue_ticket());
+        let packed =
+            pack(delivery, Attached { signature: encoded.signature, metadata, request, ticket })?;
         let within = reply_within.or_else(|| port.as_ref()?.get_timeout());
         let within = within.unwrap_or(ACCEPTED_WITHIN);
         let origin = if is_passed_on { Origin::Forwarded } else { Origin::Sender };
+
+        let delivered = match to.entity() {
+            // Boxed, so that other messages do not pay for the size of this future.
+            Some(name) if needs_ticket => Box::pin(self.forward_to_entity(name, &packed)).await,
+            Some(name) => self.reach_entity(name, &packed, within).await,
+            None => self.reach_process(&to, origin, &packed, within).await,
+        };
+        match delivered {
+            Ok(Delivered::Accepted) => Ok(Sent::Enqueued),
+            Ok(Delivered::Reply(reply)) => {
+                // The caller may have given up.
+                let _gone = port.map(|port| port.send(reply));
+                Ok(Sent::Replied)
+            }
+            Ok(Delivered::NoReply) => Err(Cause::NoReply),
+            Ok(Delivered::NotHere) => Err(Cause::NoProcess),
+            Err(Cause::TimedOut(_)) => Err(Cause::TimedOut(within)),
+            Err(cause) => Err(cause),
+        }
+    }
+
+    /// Delivers a message to a process that is no entity.
+    async fn reach_process(
+        self: &Arc<Self>,
+        to: &Recipient,
+        origin: Origin,
+        packed: &Packed,
+        within: Duration,
+    ) -> Result<Delivered, Cause> {
         let began_at = Instant::now();
         loop {
-            let process = self.locate(&to, origin).await?;
+            let process = self.locate(to, origin).await?;
             let time_left = within.saturating_sub(began_at.elapsed());
-            let undelivered = match self.deliver_to(&process, &packed, time_left).await {
-                Ok(Delivered::Accepted) => return Ok(Sent::Enqueued),
-                Ok(Delivered::Reply(reply)) => {
-                    // The caller may have given up.
-                    let _gone = port.map(|port| port.send(reply));
-                    return Ok(Sent::Replied);
-                }
-                Ok(Delivered::NoReply) => return Err(Cause::NoReply),
+            let outcome = match self.peer_or_self(&process.node) {
+                Ok(peer) => self.deliver_to(&peer, packed, time_left).await,
+                Err(cause) => Err(cause),
+            };
+            let undelivered = match outcome {
                 // The name has not arrived on that node yet, or the process has just ended.
                 Ok(Delivered::NotHere) => Cause::NoProcess,
                 // The node is busy, or it is about to count as down, and the process will then run
                 // elsewhere.
                 Err(Cause::NodeUnavailable) => Cause::NodeUnavailable,
-                Err(Cause::TimedOut(_)) => return Err(Cause::TimedOut(within)),
-                Err(cause) => return Err(cause),
+                settled => return settled,
             };
             if began_at.elapsed() >= within {
                 return Err(Cause::TimedOut(within));
@@ -216,24 +286,31 @@ impl ClusterNode {
         }
     }
 
+    /// Returns the id of this node, or of another one that answers.
+    pub(super) fn peer_or_self(self: &Arc<Self>, node: &NodeName) -> Result<PeerId, Cause> {
+        if *node == self.me().id.name {
+            return Ok(self.me().id.clone());
+        }
+        self.directory_host().peer(node).ok_or(Cause::NodeUnavailable)
+    }
+
     /// Makes one attempt to deliver a message to a process on this or another node.
-    async fn deliver_to(
+    pub(super) async fn deliver_to(
         self: &Arc<Self>,
-        process: &ProcessId,
+        peer: &PeerId,
         Packed { request, attached, body }: &Packed,
         within: Duration,
     ) -> Result<Delivered, Cause> {
-        if process.node == self.me().id.name
+        if *peer == self.me().id
             && let DirectRequest::Deliver(delivery) = request
         {
             return delivered(self.deliver(delivery.clone(), attached.clone(), within).await);
         }
-        let peer = self.directory_host().peer(&process.node).ok_or(Cause::NodeUnavailable)?;
-        let mut answer = self.send_message_to(&peer, body.clone(), within).await;
+        let mut answer = self.send_message_to(peer, body.clone(), within).await;
         // Only tests plant this defect, to show that they notice a message that is handled twice.
         while answer.is_err() && Defect::RepeatedMessage.is_present() {
             sleep(LOOK_AGAIN).await;
-            answer = self.send_message_to(&peer, body.clone(), within).await;
+            answer = self.send_message_to(peer, body.clone(), within).await;
         }
         let answer = answer.map_err(|error| match error {
             CallError::Unavailable
@@ -268,6 +345,7 @@ fn pack(delivery: Delivery, attached: Attached) -> Result<Packed, Cause> {
 /// Turns the failure in an outcome into the error that the sender sees.
 fn delivered(outcome: Outcome) -> Result<Delivered, Cause> {
     outcome.map_err(|failure| match failure {
+        Failure::NotStarted(refusal) => Cause::NotStarted(refusal),
         Failure::Unreadable(why) => Cause::WrongMessage(why),
         Failure::ReplyTooLarge(bytes) => {
             Cause::ReplyTooLarge { bytes: Some(bytes), limit: REPLY_BYTES_MAX }

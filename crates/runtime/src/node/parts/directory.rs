@@ -32,7 +32,9 @@ use bytes::Bytes;
 use futures_util::future::{BoxFuture, join};
 use tokio::sync::{mpsc, watch};
 
-use crate::node::{ClusterNode, direct::DirectRoom, nameless::Nameless, registering::StrictNames};
+use crate::node::{
+    ClusterNode, direct::DirectRoom, entities_scope, nameless::Nameless, registering::StrictNames,
+};
 
 /// The directory of a node.
 pub(crate) struct DirectoryPart {
@@ -269,6 +271,11 @@ impl ClusterNode {
         if lost.process.local == NO_PROCESS {
             // Whoever claimed it sees the event.
             return;
+        }
+        if lost.scope == *entities_scope()
+            && let Some(supervision) = self.supervision()
+        {
+            return supervision.entity_lost_name(&lost.name);
         }
         tracing::info!(
             name = %lost.name, process = %lost.process, kept_by = %kept.process,

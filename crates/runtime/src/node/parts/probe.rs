@@ -9,6 +9,10 @@ impl Probe for ClusterNode {
         self.processes.use_thresholds(thresholds);
     }
 
+    fn are_entities_growing(&self) -> bool {
+        self.processes.are_entities_growing()
+    }
+
     fn read(&self, values: &mut Values) -> Totals {
         values.write(Series::Actors, Some(as_f64(self.last_counts().total as u64)));
         let peers = self.endpoint().map(|endpoint| endpoint.peers()).unwrap_or_default();

@@ -175,8 +175,8 @@ impl Starter<'_> {
             node: self.sandboxes.node.me().id.name.clone(),
             nodes: self.wanted.rules().nodes.clone(),
         };
-        let build =
-            || start.during(|| inside.during(|| (recipe.blueprint.build)(&recipe.arguments)));
+        let describe = || self.sandboxes.node.describe(recipe.blueprint, &recipe.arguments);
+        let build = || start.during(|| inside.during(describe));
         let child = catch_unwind(AssertUnwindSafe(build)).unwrap_or_else(|panic| {
             let blueprint = recipe.blueprint.name;
             let why = panic_text(&*panic);

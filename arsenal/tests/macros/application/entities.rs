@@ -1,0 +1,134 @@
+//! The rules of single entities. The seeds in `tests/tests/splits/entities` have their faults.
+
+use arsenal::{
+    actors::{Entities, EntityRefusal, HandleError, HandleErrorCause, Ran, Singleton},
+    prelude::*,
+    testing::{self, call},
+};
+use serde_json::{Value, json};
+
+use super::{Account, AccountMessage, SECOND, Store, column, count, messages::Mirror, read};
+
+async fn count_of(id: &str) -> Result<u32, HandleError> {
+    count(Account::entity(id)?).await
+}
+
+async fn refusal_of(id: &str) -> OperationError {
+    let error = OperationError::from(count_of(id).await.unwrap_err());
+    assert_eq!(error.field("ran"), Some(Ran::No));
+    error
+}
+
+async fn running() -> Value {
+    read("supervisor.list_entities").await[0]["running"].take()
+}
+
+#[test]
+fn an_idle_entity_saves_and_stops_in_spite_of_its_timer() {
+    let store = Store::default();
+    store.program().declare(Entities::of::<Account>().strict().idle_after(SECOND)).test(
+        async |cluster| {
+            assert_eq!(count_of("a/ü @b").await, Ok(1));
+            assert_eq!(running().await, 1);
+            cluster.advance(3 * SECOND).await;
+            assert_eq!(running().await, 0);
+            assert_eq!(count_of("a/ü @b").await, Ok(2));
+            cluster.restart("a").await;
+            assert_eq!(count_of("a/ü @b").await, Ok(3));
+        },
+    );
+    let epochs = &store.lock().epochs;
+    assert!(
+        epochs.len() == 3 && epochs.is_sorted_by(|earlier, later| earlier < later),
+        "{epochs:?}"
+    );
+}
+
+#[test]
+fn without_its_database_an_entity_neither_starts_nor_loses_its_state() {
+    let store = Store::default();
+    store.program().declare(Entities::of::<Account>().idle_after(SECOND)).test(async |cluster| {
+        assert_eq!(count_of("ada").await, Ok(1));
+        store.lock().is_down = true;
+        cluster.advance(3 * SECOND).await;
+        assert_eq!(count_of("ada").await, Ok(2));
+
+        let refusal = refusal_of("bob").await;
+        assert_eq!(refusal.status(), 503);
+        assert!(!refusal.detail().contains("the store is down"));
+        let findings = read("cluster.findings").await["findings"].take();
+        assert_eq!(column(&findings, "id"), ["entities_failing:account"]);
+        assert!(column(&findings, "evidence")[0].contains("the store is down"));
+
+        store.lock().is_down = false;
+        cluster.advance(3 * SECOND).await;
+        assert_eq!(store.lock().counts["ada"], 2);
+        assert_eq!(count_of("bob").await, Ok(1));
+    });
+}
+
+#[test]
+fn each_refusal_has_its_reason_and_status() {
+    Store::default().program().declare(Entities::of::<Account>().max_per_node(1)).test(
+        async |_| {
+            for id in ["too long a key", "a\nb", &"x".repeat(300)] {
+                assert_eq!(refusal_of(id).await.status(), 422);
+            }
+            assert_eq!(count_of("ada").await, Ok(1));
+            let full = refusal_of("bob").await;
+            assert_eq!(full.code().as_str(), "overloaded");
+            assert!(full.detail().contains("max_per_node"));
+
+            let failed = Account::entity("ada").unwrap().ask(AccountMessage::Fail, SECOND).await;
+            let failed = OperationError::from(failed.unwrap_err());
+            assert_eq!((failed.status(), failed.field("ran")), (504, Some(Ran::Unknown)));
+            assert_eq!(count_of("ada").await, Ok(1));
+        },
+    );
+}
+
+#[test]
+fn entities_need_a_declaration_and_a_node_that_fits() {
+    let undeclared = Store::default().program().test(async |_| count_of("ada").await);
+    assert_eq!(
+        undeclared.unwrap_err().cause,
+        HandleErrorCause::NotStarted(EntityRefusal::Undeclared)
+    );
+
+    Store::default().program().declare(Entities::of::<Account>().label("disk", "ssd")).test(
+        async |_| {
+            let error = Account::entity("ada")
+                .unwrap()
+                .ask(AccountMessage::Count, SECOND / 5)
+                .await
+                .unwrap_err();
+            assert_eq!(error.ran(), Ran::No);
+            assert!(error.to_string().contains("lacks their labels"), "{error}");
+        },
+    );
+}
+
+#[test]
+fn lists_have_entities_after_the_other_processes() {
+    let program = Store::default().program().declare(Entities::of::<Account>());
+    program.declare(Singleton::of::<Mirror>(())).test(async |_| {
+        count_of("ada").await.unwrap();
+        count_of("bob").await.unwrap();
+        call::<Value>("supervisor.restart_child", json!({ "name": "mirror" })).await.unwrap();
+        for mut query in [json!({}), json!({ "order": "asc" }), json!({ "sort": "restarts" })] {
+            let list = async |query: &Value| {
+                testing::node().request::<Value>("process.list", query).await.unwrap()["data"]
+                    .take()
+            };
+            query["limit"] = 2.into();
+            let first = list(&query).await;
+            assert_eq!(column(&first["items"], "name"), ["mirror", "account/ada"]);
+            query["cursor"] = first["next_cursor"].clone();
+            let second = list(&query).await;
+            assert_eq!(column(&second["items"], "name"), ["account/bob"]);
+            assert_eq!(second["items"][0]["rank"]["value"].as_i64().unwrap_or_default(), 0);
+        }
+        let shown: Value = call("process.inspect", json!({ "pid": "account/ada" })).await.unwrap();
+        assert_eq!(shown["supports_remoting"], false, "{shown}");
+    });
+}
