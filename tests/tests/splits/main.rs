@@ -1,6 +1,6 @@
 //! Runs clusters with children on virtual time, and judges what ran: through network partitions ([`story`]), and through
 //! faults of nodes, disks and clocks ([`ledger`]). [`remedies`] does the same for rules that act, and
-//! [`changes`] for each step of a change of the voters.
+//! [`changes`] for each step of a change of the voters. [`entities`] has processes that start with their messages.
 //!
 //! A seed determines the kind of cluster and of its children, the faults and all randomness. The checks in
 //! [`judge`] see only what the processes themselves reported.
@@ -24,6 +24,8 @@ mod changes;
 mod chosen;
 #[cfg(test)]
 mod counter;
+#[cfg(test)]
+mod entities;
 #[cfg(test)]
 #[path = "../seeds/jobs.rs"]
 mod jobs;
@@ -90,16 +92,17 @@ mod tests {
         Seeds::of(remedies::run).assert_detected(SEEDS_FOR_DEFECTS, &Defect::OF_REMEDIES);
     }
 
+    /// Prints the log of the nodes, with the time of their world.
+    pub(crate) fn print_log() {
+        let filter = env::var("RUST_LOG").unwrap_or_else(|_| String::from("info,openraft=off"));
+        let time: fn(&mut Writer<'_>) -> fmt::Result =
+            |line| write!(line, "{:>9.3}", counter::time().as_secs_f64());
+        tracing_subscriber::fmt().with_env_filter(filter).with_timer(time).with_ansi(false).init();
+    }
+
     pub(crate) fn report(run: fn(u64) -> Outcome, seed: u64, prints_log: bool) -> Report {
         if prints_log {
-            let filter = env::var("RUST_LOG").unwrap_or_else(|_| String::from("info,openraft=off"));
-            let time: fn(&mut Writer<'_>) -> fmt::Result =
-                |line| write!(line, "{:>9.3}", counter::time().as_secs_f64());
-            tracing_subscriber::fmt()
-                .with_env_filter(filter)
-                .with_timer(time)
-                .with_ansi(false)
-                .init();
+            print_log();
         }
         let outcome = run(seed);
         let (plot, log) = (&outcome.plot, &outcome.log);
