@@ -56,11 +56,14 @@ export function clientOf(url, token) {
 
 /**
  * Starts `arsenal dev`. It listens on the given ports and the next ones.
- * @param {{ http?: number, listen?: number, args?: string[], program?: string }} options
+ * @param {{ http?: number, listen?: number, args?: string[], program?: string, env?: NodeJS.ProcessEnv }} options
  */
-export async function startCluster({ http = 4510, listen = 7510, args = [], program: file = program } = {}) {
+export async function startCluster({ http = 4510, listen = 7510, args = [], program: file = program, env } = {}) {
   const ports = ["--http-base", String(http), "--listen-base", String(listen)];
-  const dev = spawn(file, ["dev", "--ephemeral", ...ports, ...args], { stdio: ["ignore", "pipe", "pipe"] });
+  const dev = spawn(file, ["dev", "--ephemeral", ...ports, ...args], {
+    env: { ...process.env, ...env },
+    stdio: ["ignore", "pipe", "pipe"],
+  });
   /** Restarted nodes. @type {import("node:child_process").ChildProcess[]} */
   const again = [];
   let said = "";
