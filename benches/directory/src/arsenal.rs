@@ -14,7 +14,7 @@ use arsenal_cluster::{
     },
     node::{NameRequest, Node, NodeBuilder, NodeRuntime},
     prelude::*,
-    supervisor::{ChildState, DesiredChild},
+    supervisor::{ChildState, DesiredChild, Entities, Handles as _},
 };
 use arsenal_core::{
     membership::{Cluster as _, Verdict},
@@ -68,6 +68,31 @@ fn echo() -> Child {
     Child::actor(Echo, ())
 }
 
+/// An entity that answers.
+#[blueprint(actor = Echo)]
+fn visitor(#[expect(unused_variables, reason = "it has no state")] id: u64) -> Child {
+    Child::actor(Echo, ())
+}
+
+/// The time after which an entity stops.
+pub const IDLE_AFTER: Duration = Duration::from_secs(5);
+
+/// Spawns actors of ractor alone, in a process without a node.
+pub fn run_bare() -> Result<()> {
+    let runtime = Runtime::new()?;
+    serve(|words| {
+        let ["spawn", count, at_once] = words else { return Err("unknown command".into()) };
+        asks_per_second(&runtime, count.parse()?, at_once.parse()?, |_| async {
+            Actor::spawn(None, Echo, ()).await.is_ok()
+        })
+    });
+    Ok(())
+}
+
+async fn echoes(echo: &Handle<Ask>, number: u64) -> bool {
+    echo.ask(|reply| Ask::Number(number, reply), PATIENCE).await == Ok(number)
+}
+
 struct Served {
     runtime: Runtime,
     node: Arc<NodeRuntime>,
@@ -89,6 +114,7 @@ pub fn run(name: &str, listen: &str, seed: &str, folder: &str) -> Result<()> {
         let voters =
             NAMES.iter().map(|name| name.parse()).collect::<std::result::Result<Vec<_>, _>>()?;
         let builder = NodeBuilder::new(Registry::default())
+            .declare(Entities::of::<Echo>().idle_after(IDLE_AFTER))
             .voters(voters)
             .join([seed.parse()?])
             .storage(Storage::Folder(folder.into()));
@@ -166,6 +192,36 @@ impl Served {
                     }
                 })
             }
+            // Asks so many entities in turn, from the first id on.
+            ["visit", first, ids, count, at_once] => {
+                let (first, ids) = (first.parse::<u64>()?, ids.parse::<u64>()?);
+                asks_per_second(
+                    &self.runtime,
+                    count.parse()?,
+                    at_once.parse()?,
+                    move |number| async move {
+                        echoes(&Echo::entity(&(first + number % ids)).expect("an id"), number).await
+                    },
+                )
+            }
+            // The same for children.
+            ["call", ids, count, at_once] => {
+                let ids = ids.parse::<u64>()?;
+                asks_per_second(
+                    &self.runtime,
+                    count.parse()?,
+                    at_once.parse()?,
+                    move |number| async move {
+                        let name = format!("eventual-{}", number % ids).parse().expect("a name");
+                        echoes(&Handle::named(name), number).await
+                    },
+                )
+            }
+            ["hosts"] => {
+                let hosts = "arsenal/hosts".parse()?;
+                Ok(until(|| names.count_by_node(&hosts).len() == NAMES.len())?.to_string())
+            }
+            ["entities"] => Ok(names.count(&"arsenal/entities".parse()?).to_string()),
             ["children", class, count] => {
                 for number in 0..count.parse::<u64>()? {
                     let child = format!(r#"{{"blueprint": "echo", "class": "{class}"}}"#);

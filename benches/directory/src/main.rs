@@ -4,6 +4,7 @@
 //! two products take turns.
 
 mod arsenal;
+mod entities;
 mod nodes;
 mod report;
 mod tellus;
@@ -19,15 +20,20 @@ fn main() -> Result<()> {
     let arguments: Vec<String> = env::args().skip(1).collect();
     match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["arsenal", name, listen, seed, folder] => arsenal::run(name, listen, seed, folder),
+        ["bare"] => arsenal::run_bare(),
         ["tellus", _, listen, seed, _] => tellus::run(listen, seed),
+        ["entities"] => entities::costs(ROUNDS),
+        ["churn"] => entities::churn(),
         ["million"] => report::million(),
         ["children"] => report::children(ROUNDS),
         ["names"] => report::names(ROUNDS),
         [] => {
             report::names(ROUNDS)?;
             report::children(ROUNDS)?;
+            entities::costs(ROUNDS)?;
+            entities::churn()?;
             report::million()
         }
-        _ => Err("usage: directory-bench [names | children | million]".into()),
+        _ => Err("usage: directory-bench [names | children | entities | churn | million]".into()),
     }
 }

@@ -32,6 +32,18 @@ pub struct Node {
 }
 
 impl Node {
+    /// Starts this program with these arguments.
+    pub fn start(arguments: &[&str]) -> Result<Self> {
+        let mut process = Command::new(env::current_exe()?)
+            .args(arguments)
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()?;
+        let input = process.stdin.take().ok_or("no input")?;
+        let output = BufReader::new(process.stdout.take().ok_or("no output")?).lines();
+        Ok(Self { process, input, output })
+    }
+
     /// Sends a command, and waits for the answer.
     pub fn ask(&mut self, command: &str) -> Result<String> {
         self.tell(command)?;
@@ -94,15 +106,13 @@ impl Cluster {
         let sort = if product == Product::Arsenal { "arsenal" } else { "tellus" };
         let start = |(name, listen): (&&str, _)| -> Result<Node> {
             let path = folder.path().join(name);
-            let mut process = Command::new(env::current_exe()?)
-                .args([sort, name, &format!("{listen}"), &addresses[0].to_string()])
-                .arg(path)
-                .stdin(Stdio::piped())
-                .stdout(Stdio::piped())
-                .spawn()?;
-            let input = process.stdin.take().ok_or("no input")?;
-            let output = BufReader::new(process.stdout.take().ok_or("no output")?).lines();
-            Ok(Node { process, input, output })
+            Node::start(&[
+                sort,
+                name,
+                &format!("{listen}"),
+                &addresses[0].to_string(),
+                &path.to_string_lossy(),
+            ])
         };
         let mut nodes = NAMES.iter().zip(&addresses).map(start).collect::<Result<Vec<_>>>()?;
         for node in &mut nodes {
