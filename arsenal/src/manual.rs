@@ -24,6 +24,7 @@ pages! {
     GuidePublicApi: "docs/guide/public-api.md",
     Actors: "docs/actors.md",
     Answers: "docs/answers.md",
+    Applications: "docs/applications.md",
     Callers: "docs/callers.md",
     CommandLine: "docs/command-line.md",
     Embedding: "docs/embedding.md",
