@@ -4,6 +4,8 @@ use std::time::Duration;
 
 use arsenal::{actors::Durable, prelude::*};
 use ractor::{Actor, ActorProcessingErr, ActorRef, RpcReplyPort};
+use schemars::JsonSchema;
+use serde::Serialize;
 
 use crate::{
     database::Database,
@@ -38,6 +40,8 @@ pub(crate) struct Cart {
     database: Database,
 }
 
+/// `process state cart/ID` shows this.
+#[derive(ArsenalState, Serialize, JsonSchema)]
 pub(crate) struct Contents {
     items: Items,
     is_saved: bool,
@@ -72,7 +76,7 @@ impl Actor for Cart {
         myself: ActorRef<CartMessage>,
         items: Items,
     ) -> Result<Contents, ActorProcessingErr> {
-        // A timer ends with its actor, so each start sets it, also after a move.
+        // A timer does not move with its actor, so each start sets it.
         myself.send_interval(SAVE_EVERY, || CartMessage::SaveTimer);
         Ok(Contents { items, is_saved: true })
     }

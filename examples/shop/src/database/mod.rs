@@ -1,14 +1,11 @@
 //! All SQL of the shop. The nodes share one SQLite file, so they run on one machine. For several machines, this module
 //! gets a pool of connections to a database server, and the actors stay as they are.
 
-use std::{
-    error::Error,
-    path::Path,
-    sync::{Arc, Mutex, PoisonError},
-};
+use std::{error::Error, path::Path, sync::Arc};
 
 use rusqlite::{Connection, OptionalExtension as _, TransactionBehavior};
 use serde_json::{from_str, to_string};
+use tokio::{sync::Mutex, task::spawn_blocking};
 
 use crate::model::{Items, Order, OrderId, Product, Refusal, Shelves};
 
@@ -33,7 +30,7 @@ impl Database {
     }
 
     pub(crate) async fn cart(&self, id: String) -> Result<Items> {
-        self.transact(move |sql| {
+        self.connect(move |sql| {
             let row = sql.query_row("SELECT items FROM carts WHERE id = ?", [id], |row| row.get(0));
             let json: Option<String> = row.optional()?;
             Ok(from_str(json.as_deref().unwrap_or("{}"))?)
@@ -52,7 +49,7 @@ impl Database {
 
     /// Returns an order that exists already, or its refusal if it was cancelled.
     pub(crate) async fn order(&self, id: OrderId) -> Result<Option<Result<Order, Refusal>>> {
-        self.transact(move |sql| {
+        self.connect(move |sql| {
             let query =
                 "SELECT contents, status = 'cancelled' FROM orders WHERE cart = ? AND number = ?";
             let row =
@@ -151,20 +148,27 @@ impl Database {
         .await
     }
 
-    /// Runs a transaction on a thread that may block.
+    /// Runs a transaction that writes.
     async fn transact<T: Send + 'static>(
         &self,
         work: impl FnOnce(&Connection) -> Result<T> + Send + 'static,
     ) -> Result<T> {
-        let connection = Arc::clone(&self.0);
-        let run = move || {
-            let mut connection = connection.lock().unwrap_or_else(PoisonError::into_inner);
+        self.connect(|connection| {
             let transaction = connection.transaction()?;
             let result = work(&transaction)?;
             transaction.commit()?;
             Ok(result)
-        };
-        tokio::task::spawn_blocking(run).await?
+        })
+        .await
+    }
+
+    /// Waits for the connection, and then uses it on a thread that may block.
+    async fn connect<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&mut Connection) -> Result<T> + Send + 'static,
+    ) -> Result<T> {
+        let mut connection = Arc::clone(&self.0).lock_owned().await;
+        spawn_blocking(move || work(&mut connection)).await?
     }
 }
 

@@ -83,11 +83,7 @@ impl Customers {
 }
 
 /// Buys tea, and returns its price; `None` if a killed node has lost the contents of the cart.
-pub(crate) fn buy<'a>(
-    urls: &mut impl Iterator<Item = &'a String>,
-    cart: &str,
-    number: u32,
-) -> Option<u32> {
+pub(crate) fn buy(urls: &mut dyn Iterator<Item = &String>, cart: &str, number: u32) -> Option<u32> {
     let count = number % 3 + 1;
     let items = put(urls, &format!("/carts/{cart}/items/tea"), Some(&json!({ "count": count })));
     assert_eq!(items, json!({ "tea": count }));
@@ -96,7 +92,7 @@ pub(crate) fn buy<'a>(
         .then(|| serde_json::from_value(order["cents"].clone()).unwrap())
 }
 
-fn put<'a>(urls: &mut impl Iterator<Item = &'a String>, path: &str, body: Option<&Value>) -> Value {
+fn put(urls: &mut dyn Iterator<Item = &String>, path: &str, body: Option<&Value>) -> Value {
     let mut definite = None;
     until("a request has a definite answer", || {
         let request = client().put(format!("{}{path}", urls.next().unwrap()));

@@ -130,7 +130,7 @@ impl Drop for Nodes {
 
 pub(crate) fn client() -> Agent {
     let config = Agent::config_builder().http_status_as_error(false).proxy(None);
-    config.timeout_global(Some(Duration::from_secs(60))).build().into()
+    config.timeout_global(Some(Duration::from_mins(1))).build().into()
 }
 
 #[expect(clippy::disallowed_methods, reason = "it waits for real programs")]
