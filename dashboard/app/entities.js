@@ -29,7 +29,10 @@ export function entityLines(filterByName) {
   /** @type {ReturnType<typeof poll<{ data: EntitiesOfNode[] }>>} */
   const list = poll(() => (hasBuiltIn("supervisor.list_entities") ? "/api/v1/supervisor/entities" : undefined), 3000);
   const blueprints = computed(() =>
-    [...Map.groupBy(list.data.value?.data ?? [], ({ blueprint }) => blueprint)].map(([name, nodes]) => ({ name, nodes })),
+    [...Map.groupBy(list.data.value?.data ?? [], ({ blueprint }) => blueprint)].map(([name, nodes]) => ({
+      name,
+      nodes,
+    })),
   );
   return html`<div role="group" aria-label="Entities" hidden=${() => blueprints.value.length === 0}>${each(
     () => blueprints.value,

@@ -1,6 +1,6 @@
 //! How a supervised child starts, for its blueprint.
 
-use std::cell::RefCell;
+use std::{any::type_name, cell::RefCell, sync::Once};
 
 use arsenal_core::{lean::from_json, name::NodeName};
 use serde::de::DeserializeOwned;
@@ -37,16 +37,20 @@ pub enum StartReason {
 /// # struct Counter;
 /// # impl Actor for Counter {
 /// #     type Msg = String;
-/// #     type State = u64;
-/// #     type Arguments = u64;
-/// #     async fn pre_start(&self, _: ActorRef<String>, count: u64) -> Result<u64, ActorProcessingErr> {
+/// #     type State = Count;
+/// #     type Arguments = Count;
+/// #     async fn pre_start(&self, _: ActorRef<String>, count: Count) -> Result<Count, ActorProcessingErr> {
 /// #         Ok(count)
 /// #     }
 /// # }
+/// /// Only a state with these derives moves.
+/// #[derive(Default, ArsenalState, serde::Serialize, serde::Deserialize, schemars::JsonSchema)]
+/// struct Count(u64);
+///
 /// /// Counts, and goes on counting after it was moved to another node.
 /// #[blueprint(crate = arsenal_actors)]
 /// fn counter() -> Result<Child, OperationError> {
-///     let count = ChildStart::current().state::<u64>()?.unwrap_or_default();
+///     let count = ChildStart::current().state::<Count>()?.unwrap_or_default();
 ///     Ok(Child::actor(Counter, count))
 /// }
 /// ```
@@ -71,6 +75,12 @@ fn without_value(error: serde_json::Error) -> serde_json::Error {
     }
 }
 
+/// Warns only once, because thousands of entities may move.
+fn warn_of_missing_state(state: &str) {
+    static WARNED: Once = Once::new();
+    WARNED.call_once(|| tracing::warn!(state, "an actor has moved here without its state: only a type that derives `ArsenalState` moves"));
+}
+
 thread_local! {
     static CURRENT: RefCell<ChildStart> = RefCell::default();
 }
@@ -89,6 +99,9 @@ impl ChildStart {
     ///
     /// The state does not have this type.
     pub fn state<T: DeserializeOwned>(&self) -> Result<Option<T>, InvalidState> {
+        if self.moved_state.is_none() && matches!(self.reason, StartReason::Moved { .. }) {
+            warn_of_missing_state(type_name::<T>());
+        }
         let read = |state: &RawValue| from_json(state.get()).map_err(without_value);
         self.moved_state.as_deref().map(read).transpose().map_err(InvalidState)
     }

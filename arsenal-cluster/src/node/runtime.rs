@@ -86,6 +86,11 @@ impl NodeRuntime {
         ClusterNode::current()?.facade()
     }
 
+    /// Returns the name of this node.
+    pub fn name(&self) -> &NodeName {
+        &self.node.me().id.name
+    }
+
     /// Runs long work on a separate thread, so that no actor waits for it. Long work on processes counts towards the
     /// same limit; beyond it, the work waits for its turn.
     ///

@@ -6,7 +6,8 @@ extern crate std as arsenal_core;
 
 #[cfg(all(test, feature = "node"))]
 mod actors;
-#[cfg(all(test, feature = "cluster"))]
+#[cfg(test)]
+#[cfg(feature = "cluster")]
 mod application;
 #[cfg(test)]
 mod operations;

@@ -1,11 +1,14 @@
 //! Actors whose state is in a database of the program, and the wrapper that has them save it in time.
 
-use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::{
+    pin::pin,
+    sync::atomic::{AtomicU64, Ordering::Relaxed},
+};
 
 use ractor::{Actor, ActorProcessingErr, ActorRef, SupervisionEvent};
 
 use super::{Instrumented, waking::is_wake};
-use crate::{callbacks::watched, recording::Callback};
+use crate::{callbacks::watched, library::ListingGuard, recording::Callback};
 
 /// An actor that keeps its state in a database. A blueprint describes it with
 /// `Child::durable`.
@@ -36,6 +39,8 @@ pub trait Durable: Actor {
 /// A number of handled messages that no actor reaches.
 const NEVER: u64 = u64::MAX;
 
+const MAY_NOT_ACT: &str = "it may no longer act";
+
 /// An instrumented actor that saves its state on request, and when it stops.
 pub(crate) struct Saving<A> {
     instrumented: Instrumented<A>,
@@ -58,11 +63,11 @@ impl<A: Durable> Saving<A> {
         if self.saved_after.load(Relaxed) == handled {
             return Ok(());
         }
-        let saving = self.instrumented.actor.save(state, self.epoch);
+        let saving = pin!(self.instrumented.actor.save(state, self.epoch));
         // An error of the watched future would count as the end of the actor.
         let mut outcome = Ok(());
         let work = async {
-            outcome = saving.await;
+            outcome = record.while_allowed(saving).await.unwrap_or_else(|| Err(MAY_NOT_ACT.into()));
             Ok(())
         };
         watched(Some(record), Callback::HandleSupervisorEvt, work).await?;
@@ -100,12 +105,14 @@ impl<A: Durable> Actor for Saving<A> {
         state: &mut A::State,
     ) -> Result<(), ActorProcessingErr> {
         let record = self.instrumented.counted.record();
+        let listed = ListingGuard::new(myself.get_cell().into());
         // Behind a screen, the state belongs to a successor.
         let saved = if record.is_screened_off() { Ok(()) } else { self.save(state).await };
         let saved = saved.map_err(|error| format!("its state was not saved: {error}").into());
         if let Err(error) = &saved {
             record.failed(error);
         }
+        drop(listed);
         let stopped = self.instrumented.post_stop(myself, state).await;
         saved.and(stopped)
     }
@@ -131,7 +138,7 @@ impl<A: Durable> Actor for Saving<A> {
             self.saved_after.store(NEVER, Relaxed);
         } else if let Some(answer) = record.begin_save() {
             let saved = if record.is_screened_off() {
-                Err(String::from("it may no longer act"))
+                Err(String::from(MAY_NOT_ACT))
             } else {
                 self.save(state).await.map_err(|error| error.to_string())
             };

@@ -1,6 +1,9 @@
 //! The wrapper that instruments an actor.
 
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
+use std::{
+    pin::pin,
+    sync::{Arc, Mutex, MutexGuard, OnceLock},
+};
 
 use arsenal_core::locks::IgnorePoison as _;
 use ractor::{
@@ -126,7 +129,9 @@ impl<A: Actor> Actor for Instrumented<A> {
         state: &mut A::State,
     ) -> Result<(), ActorProcessingErr> {
         let record = self.counted.started(&myself);
-        watched(Some(record), Callback::PostStart, self.actor.post_start(myself, state)).await
+        let work = self.actor.post_start(myself, state);
+        let work = pin!(watched(Some(record), Callback::PostStart, work));
+        record.while_allowed(work).await.unwrap_or(Ok(()))
     }
 
     async fn post_stop(
@@ -203,9 +208,23 @@ impl<A: Actor> Actor for Instrumented<A> {
             record.show_state(state);
             return Ok(());
         }
+        // Boxed, so that other actors do not pay for the size of a timer.
+        if record.is_entity() && !Box::pin(stays_here(record, state)).await {
+            return Ok(());
+        }
         let work = self.actor.handle_supervisor_evt(myself, event, state);
-        watched(Some(record), Callback::HandleSupervisorEvt, work).await
+        let work = pin!(watched(Some(record), Callback::HandleSupervisorEvt, work));
+        record.while_allowed(work).await.unwrap_or(Ok(()))
     }
+}
+
+/// Waits for the outcome of a move, if one has begun. An entity that has left gets no supervision event: by default that
+/// would stop it before it has forwarded its messages.
+async fn stays_here<S: 'static>(record: &Record, state: &mut S) -> bool {
+    if record.is_halted() {
+        record.hold(move || record.show_state(state)).await;
+    }
+    !record.is_screened_off()
 }
 
 impl<M: Message, S: 'static> Given for (ActorRef<M>, M, &mut S) {

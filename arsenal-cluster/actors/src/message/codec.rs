@@ -12,11 +12,14 @@ use std::{
 };
 
 use ractor::BytesConvertable;
-use serde::{Serialize, de::DeserializeOwned};
+use serde::{
+    Serialize,
+    de::{DeserializeOwned, IgnoredAny},
+};
 
 use crate::encoded::Encoding;
 
-/// The deepest nesting of lists, maps and structs that is decoded, as in `serde_json`.
+/// The deepest nesting of lists, maps, structs and enums that is decoded, as in `serde_json`.
 const DEPTH_MAX: usize = 128;
 
 /// The conversions of a type to bytes and back. Each returns `None` if it fails.
@@ -96,6 +99,14 @@ fn to_message_pack<T: Serialize>(value: &T) -> Option<Vec<u8>> {
 
 /// Decodes a value. The error is dropped, because it may quote a secret.
 fn from_message_pack<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
+    // rmp-serde does not count the levels of enums, except where it skips them. Each level takes a byte.
+    if bytes.len() >= DEPTH_MAX {
+        decode_to_depth_max::<IgnoredAny>(bytes)?;
+    }
+    decode_to_depth_max(bytes)
+}
+
+fn decode_to_depth_max<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
     let mut deserializer = rmp_serde::Deserializer::from_read_ref(bytes).with_human_readable();
     deserializer.set_max_depth(DEPTH_MAX);
     T::deserialize(&mut deserializer).ok()
@@ -132,4 +143,23 @@ static HAS_PLAIN_NUMBERS: LazyLock<bool> =
 
 fn into_bytes<T: BytesConvertable>(value: T) -> Option<Vec<u8>> {
     catch_unwind(AssertUnwindSafe(|| value.into_bytes())).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[derive(Debug, PartialEq, Serialize, serde::Deserialize)]
+    enum Term {
+        Not(Box<Self>),
+        True,
+    }
+
+    #[test]
+    fn the_depth_of_enums_is_limited() {
+        let nested = |depth| (0..depth).fold(Term::True, |term, _| Term::Not(Box::new(term)));
+        let sent = |term| from_message_pack::<Term>(&to_message_pack(&term).unwrap());
+        assert_eq!(sent(nested(127)), Some(nested(127)));
+        assert_eq!(sent(nested(128)), None);
+    }
 }

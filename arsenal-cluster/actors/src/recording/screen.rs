@@ -1,5 +1,10 @@
 //! Decides before each message of an actor if the actor may still handle it.
 
+use std::{
+    pin::Pin,
+    task::{Context, Poll},
+};
+
 use super::record::{Flag, Record};
 use crate::encoded::Encoded;
 
@@ -57,6 +62,11 @@ impl Record {
         self.screen.get().is_none_or(|screen| screen.may_resume())
     }
 
+    /// Runs a callback for as long as the screen allows that. Returns `None` if the callback was given up.
+    pub(crate) const fn while_allowed<F>(&self, callback: F) -> WhileAllowed<'_, F> {
+        WhileAllowed { record: self, callback }
+    }
+
     /// Sets the epoch with which the actor owns its name, if it has a screen.
     #[doc(hidden)]
     pub fn renew_screen(&self, epoch: u64) {
@@ -74,5 +84,22 @@ impl Record {
     /// Returns the screen of the actor, if it lets the actor handle no message now.
     pub(crate) fn refusing_screen(&self) -> Option<&dyn Screen> {
         self.screen.get().map(Box::as_ref).filter(|screen| !screen.may_handle())
+    }
+}
+
+/// The future of [`Record::while_allowed`]. As an `impl Future`, it would not be known to be `Send` under `async-trait`.
+pub(crate) struct WhileAllowed<'a, F> {
+    record: &'a Record,
+    callback: F,
+}
+
+impl<F: Future + Unpin> Future for WhileAllowed<'_, F> {
+    type Output = Option<F::Output>;
+
+    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        if self.record.is(Flag::Screened) && !self.record.may_resume() {
+            return Poll::Ready(None);
+        }
+        Pin::new(&mut self.callback).poll(context).map(Some)
     }
 }

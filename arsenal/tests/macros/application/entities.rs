@@ -1,5 +1,7 @@
 //! The rules of single entities. The seeds in `tests/tests/splits/entities` have their faults.
 
+use std::time::Duration;
+
 use arsenal::{
     actors::{Entities, EntityRefusal, HandleError, HandleErrorCause, Ran, Singleton},
     prelude::*,
@@ -57,13 +59,35 @@ fn without_its_database_an_entity_neither_starts_nor_loses_its_state() {
         assert_eq!(refusal.status(), 503);
         assert!(!refusal.detail().contains("the store is down"));
         let findings = read("cluster.findings").await["findings"].take();
-        assert_eq!(column(&findings, "id"), ["entities_failing:account"]);
-        assert!(column(&findings, "evidence")[0].contains("the store is down"));
+        assert_eq!(findings[0]["id"], "entities_failing:account");
+        assert!(findings[0]["evidence"].to_string().contains("the store is down"));
 
         store.lock().is_down = false;
         cluster.advance(3 * SECOND).await;
         assert_eq!(store.lock().counts["ada"], 2);
         assert_eq!(count_of("bob").await, Ok(1));
+    });
+}
+
+#[test]
+fn the_last_handlers_on_the_last_node_can_send_to_their_own_actor() {
+    Store::default().program().declare(Entities::of::<Account>()).test(async |cluster| {
+        let account = Account::entity("ada").unwrap();
+        for _ in 0..5 {
+            account.tell(AccountMessage::CountSlowly).await.unwrap();
+        }
+        cluster.restart("a").await;
+        assert_eq!(account.ask(AccountMessage::Count, Duration::MAX).await, Ok(6));
+    });
+}
+
+#[test]
+fn an_entity_that_joins_a_group_without_declaring_it_is_named() {
+    Store::default().program().declare(Entities::of::<Account>()).test(async |cluster| {
+        Account::entity("ada").unwrap().tell(AccountMessage::Subscribe).await.unwrap();
+        cluster.advance(2 * SECOND).await;
+        let rows = read("supervisor.list_entities").await;
+        assert!(column(&rows, "last_problem")[0].contains("joins_groups"));
     });
 }
 

@@ -12,7 +12,7 @@ use std::{
 
 use arsenal::{
     Program,
-    actors::{Durable, Handle, HandleError},
+    actors::{Durable, Handle, HandleError, group_name},
     prelude::*,
     testing::call,
 };
@@ -54,6 +54,9 @@ enum AccountMessage {
     Count(RpcReplyPort<u32>),
     Key(RpcReplyPort<String>),
     Fail(RpcReplyPort<()>),
+    /// Adds one after a while, and sends itself a message.
+    CountSlowly,
+    Subscribe,
     Tick,
 }
 
@@ -100,7 +103,7 @@ impl Actor for Account {
 
     async fn handle(
         &self,
-        _: ActorRef<AccountMessage>,
+        myself: ActorRef<AccountMessage>,
         message: AccountMessage,
         count: &mut u32,
     ) -> Result<(), ActorProcessingErr> {
@@ -111,6 +114,15 @@ impl Actor for Account {
             }
             AccountMessage::Key(reply) => Ok(reply.send(self.key.clone())?),
             AccountMessage::Fail(_reply) => Err("it was told to fail".into()),
+            AccountMessage::CountSlowly => {
+                ractor::concurrency::sleep(SECOND / 10).await;
+                *count += 1;
+                Ok(myself.cast(AccountMessage::Tick)?)
+            }
+            AccountMessage::Subscribe => {
+                ractor::pg::join(group_name("accounts"), vec![myself.get_cell()]);
+                Ok(())
+            }
             AccountMessage::Tick => Ok(()),
         }
     }

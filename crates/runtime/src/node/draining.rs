@@ -24,7 +24,7 @@ use futures_util::{
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep, timeout_at};
 
 use super::{ClusterNode, operations::departures::call_hear_departure};
 
@@ -115,6 +115,7 @@ impl ClusterNode {
         // Nodes that leave together do not pass their children to each other.
         self.directory().begin_to_leave();
         self.exchange().await;
+        let heard_by = Instant::now() + ROUND * ROUNDS_MIN;
         // Before the others forget this node, so that the clients of runs see their end.
         let _in_time = tokio::time::timeout(left() / 2, parts.cancel_runs()).await;
         let mut drained = Drained { node: self.me.id.name.clone(), sandboxes: 0, cut_off: 0 };
@@ -132,11 +133,28 @@ impl ClusterNode {
             tracing::warn!(processes = cut_off.len(), "processes did not end in time");
         }
         let host = self.directory_host();
+        let had_lease = self.directory().agreement().session().is_some();
         self.directory().agreement().leave(&**host, GOODBYE_MAX).await;
+        if had_lease && self.directory().agreement().card().is_some() {
+            let _in_time = timeout_at(until, self.vote_for_other_leavers(heard_by)).await;
+        }
         // Both run at the same time, because the operating system may kill a process that ends late.
         join(self.components().stop_own(left().max(COMPONENTS_MIN)), self.tell_leaving(parts))
             .await;
         Drained { cut_off: cut_off.len(), ..drained }
+    }
+
+    /// Keeps this voter in the cluster while nodes that shut down with it save their strict actors, which they may do only
+    /// with a lease. Gossip has named these nodes by `heard_by`.
+    async fn vote_for_other_leavers(&self, heard_by: Instant) {
+        let Some(supervision) = self.supervision() else { return };
+        while let Some(leaving) = supervision.leaving_with_strict_actors() {
+            let is_needed = !leaving.is_empty() || Instant::now() < heard_by;
+            if !is_needed || self.directory().agreement().is_stuck() {
+                return;
+            }
+            sleep(ROUND / 10).await;
+        }
     }
 
     /// Announces to the other nodes that this node leaves. If one of them cannot be reached, waits

@@ -9,6 +9,7 @@ use arsenal_actors::instrument::ActorQuota;
 use arsenal_core::{
     context::NodeParts,
     error::OperationError,
+    name::NodeName,
     process::{ProcessId, ProcessName},
 };
 use arsenal_directory::Scope;
@@ -53,6 +54,10 @@ pub trait Tool: Send + Sync + 'static {
 /// node, when it ends. The tool's claims to children are names in the [`children_scope`].
 #[async_trait]
 pub trait Supervision: Send + Sync + 'static {
+    /// Returns the other nodes that shut down, and still need the voters to end their strict actors in order; `None` if the
+    /// program declares no such actors.
+    fn leaving_with_strict_actors(&self) -> Option<Vec<NodeName>>;
+
     /// Returns true if a child has this name, so that the name will soon have a process again.
     fn is_expected(&self, name: &ProcessName) -> bool;
 

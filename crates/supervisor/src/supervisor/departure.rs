@@ -96,18 +96,25 @@ impl Departure {
         }
     }
 
+    /// Lets the process handle no further message, and forward each to the process that has the name now.
+    pub(super) fn forward(&self) {
+        let Some(record) = &self.record else { return };
+        // The screen takes each message before the handler does. A strict child already has a screen.
+        record.screen(MovedAway {
+            runtime: Arc::downgrade(&self.node),
+            scope: self.scope.clone(),
+            name: self.name.clone(),
+        });
+        record.close_screen();
+        record.halt(None);
+        record.resume();
+    }
+
     /// Forwards all waiting messages to the process that has the name now, and ends this process.
     /// The process is killed if it has not stopped within `patience`.
     pub async fn finish(self, patience: Duration) {
-        let Self { node, scope, name, cell, record } = self;
-        if let Some(record) = record {
-            // The screen takes each message before the handler does, and forwards it. A strict
-            // child already has a screen.
-            record.screen(MovedAway { runtime: Arc::downgrade(&node), scope, name });
-            record.close_screen();
-            record.halt(None);
-            record.resume();
-        }
+        self.forward();
+        let Self { node, cell, .. } = self;
         let local = cell.get_id().pid();
         // From now on, the name refers to the process on the other node.
         node.processes().names().forget(local);

@@ -107,7 +107,10 @@ impl Run {
         }
         match outcome {
             Outcome::Launched(Ok(cell)) => self.launched(&name, cell),
-            Outcome::Launched(Err(error)) => self.failed(&name, error),
+            Outcome::Launched(Err(error)) => {
+                tracing::warn!(%name, error, "a child did not start");
+                self.failed(&name, error);
+            }
             Outcome::Due => {
                 let is_waiting = |own: &OwnChild| matches!(own.phase, Phase::Waiting);
                 if self.own.get(&name).is_some_and(is_waiting) {

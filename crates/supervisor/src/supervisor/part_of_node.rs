@@ -2,7 +2,9 @@
 
 use std::{sync::Arc, time::Duration};
 
-use arsenal_core::{context::NodeParts, error::OperationError, process::ProcessName};
+use arsenal_core::{
+    context::NodeParts, error::OperationError, name::NodeName, process::ProcessName,
+};
 use arsenal_directory::{Scope, agreement::RecordKey};
 use arsenal_runtime::node::{
     Drained, Successor, Supervision, Tool, direct, entities_scope,
@@ -17,6 +19,7 @@ use super::{
     CHILD, Supervisor,
     moving::{DirectAnswer, DirectRequest},
     scope,
+    surroundings::is_about_to_leave,
 };
 
 #[async_trait]
@@ -38,6 +41,26 @@ impl Tool for Supervisor {
 
 #[async_trait]
 impl Supervision for Supervisor {
+    fn leaving_with_strict_actors(&self) -> Option<Vec<NodeName>> {
+        if !self.declared.has_strict() {
+            return None;
+        }
+        let mut owners: Vec<NodeName> = self.node.directory().agreement().look(|agreed| {
+            let sessions = agreed.sessions().iter();
+            let owning =
+                sessions.filter(|(session, _)| agreed.owned_by(**session).next().is_some());
+            owning.map(|(_, owner)| owner.node.clone()).collect()
+        });
+        let members = self.node.members();
+        owners.retain(|node| {
+            members
+                .others()
+                .get(node)
+                .is_some_and(|state| state.status.is_callable() && is_about_to_leave(state))
+        });
+        Some(owners)
+    }
+
     fn is_expected(&self, name: &ProcessName) -> bool {
         let directory = self.node.directory();
         let key = RecordKey::new(CHILD, name.as_str());

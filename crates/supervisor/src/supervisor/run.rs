@@ -183,25 +183,25 @@ impl Run {
         loop {
             // Biased, so that a simulated world repeats.
             tokio::select! {
-                           biased;
-                           Some((local, exit)) = self.ends.recv() => self.ended(local, exit),
-                           Some(Ok(end)) = self.tasks.join_next(), if !self.tasks.is_empty() => {
-                               self.task_ended(end);
-                           }
-                           Some(request) = requests.recv() => self.requested(request),
-                           _ = sessions.changed() => {
-            supervisor.entities.lease_changed();
-            self.compare_all();
+                biased;
+                Some((local, exit)) = self.ends.recv() => self.ended(local, exit),
+                Some(Ok(end)) = self.tasks.join_next(), if !self.tasks.is_empty() => {
+                    self.task_ended(end);
+                }
+                Some(request) = requests.recv() => self.requested(request),
+                _ = sessions.changed() => {
+                    supervisor.entities.lease_changed();
+                    self.compare_all();
+                }
+                event = events.next() => self.named(event),
+                _ = decisions.changed() => self.decided(),
+                _ = members.changed() => {
+                    if self.see_nodes() {
+                        self.compare_all();
+                    }
+                }
+                () = sleep_until(compared_at + COMPARE_EVERY) => {}
             }
-                           event = events.next() => self.named(event),
-                           _ = decisions.changed() => self.decided(),
-                           _ = members.changed() => {
-                               if self.see_nodes() {
-                                   self.compare_all();
-                               }
-                           }
-                           () = sleep_until(compared_at + COMPARE_EVERY) => {}
-                       }
             if compared_at.elapsed() >= COMPARE_EVERY {
                 self.see_nodes();
                 self.check();

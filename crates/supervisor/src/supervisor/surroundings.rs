@@ -80,7 +80,7 @@ impl Supervisor {
 }
 
 /// True for a node that still runs, but takes no more children.
-fn is_about_to_leave(state: &MemberState) -> bool {
+pub(super) fn is_about_to_leave(state: &MemberState) -> bool {
     let told = state.facts.as_ref().and_then(|(facts, _)| facts.directory.as_deref());
     told.and_then(Told::read).is_some_and(|told| told.is_leaving)
 }

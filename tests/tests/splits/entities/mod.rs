@@ -13,7 +13,7 @@ use std::{
 
 use arsenal_cluster::{
     network::sim::LinkConditions,
-    node::NodeBuilder,
+    node::{Node, NodeBuilder},
     simulation::{Place, SimulatedCluster},
 };
 use arsenal_core::{defect::Defect, registry::Registry};
@@ -50,6 +50,28 @@ fn entities_handle_each_acknowledged_message_once() {
 #[test]
 fn every_defect_of_entities_turns_a_seed_red() {
     Seeds::of(run).assert_detected(0..120, &Defect::OF_ENTITIES);
+}
+
+#[test]
+fn a_strict_entity_handles_its_backlog_when_all_nodes_shut_down() {
+    let mut run = Run::new(0);
+    run.settle();
+    run.go_on(SECOND);
+    // Far more than a lease lasts.
+    for _ in 0..20 {
+        run.send(Entity { is_strict: true, is_stored: true, id: 0 }, SECOND / 4);
+    }
+    run.go_on(SECOND / 4);
+    let mut leaving: Vec<_> =
+        (0..3).map(|slot| (slot, run.cluster.begin(slot, Node::leave).unwrap())).collect();
+    while !leaving.is_empty() {
+        run.go_on(TICK);
+        for (slot, _) in leaving.extract_if(.., |(_, left)| left.is_finished()) {
+            run.cluster.world_mut().kill(slot);
+        }
+    }
+    let mut journal = run.journal.lock();
+    assert_eq!(journal.load(0), 20);
 }
 
 fn run(seed: u64, prints_log: bool) -> Report {

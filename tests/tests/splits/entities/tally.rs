@@ -112,7 +112,7 @@ impl<const IS_STRICT: bool, const IS_STORED: bool> Actor for Tally<IS_STRICT, IS
             sleep(work.takes).await;
             self.journal.lock().acts(self.process);
         }
-        drop(reply.map(|reply| reply.send(())));
+        let _gone = reply.map(|reply| reply.send(()));
         Ok(())
     }
 }

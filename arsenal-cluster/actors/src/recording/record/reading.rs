@@ -68,6 +68,13 @@ impl Record {
         counts.sent.map(|sent| sent.saturating_sub(counts.taken))
     }
 
+    /// Returns true if the handler of a message has begun and not ended.
+    #[doc(hidden)]
+    pub fn has_running_handler(&self) -> bool {
+        let Counts { taken, handled, .. } = self.counts();
+        handled < taken
+    }
+
     /// Returns true if no handler runs, and no message is known to wait.
     #[doc(hidden)]
     pub fn is_at_rest(&self) -> bool {

@@ -154,10 +154,10 @@ impl ClusterNode {
             return self.put_into_mailbox(cell, delivery, attached, time_left);
         }
         let node = Arc::clone(self);
-        let deadline = Instant::now() + time_left;
+        let began_at = Instant::now();
         Box::pin(async move {
             let found = node.until_entity_runs(&name, route, time_left).await;
-            let time_left = deadline.saturating_duration_since(Instant::now());
+            let time_left = time_left.saturating_sub(began_at.elapsed());
             match found.map_err(Failure::NotStarted)? {
                 // A node that was frozen meanwhile must not deliver what its sender has given up.
                 Some(cell) if !time_left.is_zero() => {

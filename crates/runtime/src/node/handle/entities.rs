@@ -115,12 +115,17 @@ impl ClusterNode {
         // A node that may have the message. No other node may get it until this one has answered.
         let mut in_doubt: Option<PeerId> = None;
         loop {
+            let turn = self.forwarding.attempts.acquire().await;
+            if began_at.elapsed() >= FORWARDED_WITHIN {
+                return Err(Cause::TimedOut(FORWARDED_WITHIN));
+            }
             let peer = in_doubt.clone().map_or_else(|| self.node_of_entity(name), Ok);
             let attempt_ends_at = Instant::now() + ACCEPTED_WITHIN;
             let outcome = match &peer {
                 Ok(peer) => self.deliver_to(peer, packed, ACCEPTED_WITHIN).await,
                 Err(cause) => Err(cause.clone()),
             };
+            drop(turn);
             match outcome {
                 Ok(Delivered::NotHere) | Err(Cause::NotStarted(_)) => in_doubt = None,
                 Err(Cause::NodeUnavailable) => {}
@@ -135,9 +140,6 @@ impl ClusterNode {
                 return Err(Cause::NoAnswer);
             }
             sleep(pause_after(began_at.elapsed())).await;
-            if began_at.elapsed() >= FORWARDED_WITHIN {
-                return outcome.and(Err(Cause::NoProcess));
-            }
         }
     }
 

@@ -12,7 +12,7 @@ use async_trait::async_trait;
 use futures_util::{
     FutureExt as _, StreamExt as _, future::poll_immediate, stream::FuturesUnordered,
 };
-use tokio::sync::{Mutex, mpsc, watch};
+use tokio::sync::{Mutex, Semaphore, mpsc, watch};
 
 use super::{
     Recipient,
@@ -20,6 +20,9 @@ use super::{
     transmit::Outgoing,
 };
 use crate::node::ClusterNode;
+
+/// Maximum number of messages to entities that are on the network at a time. Thousands would delay the heartbeats.
+const ATTEMPTS_MAX: usize = 64;
 
 /// A message for a process that has moved.
 #[derive(Debug)]
@@ -38,6 +41,7 @@ pub(crate) struct Forwarding {
     /// Each message holds a receiver of this channel until it has arrived or was given up, so the
     /// channel is closed exactly when no message is under way.
     under_way: watch::Sender<()>,
+    pub(super) attempts: Semaphore,
     tickets_issued: AtomicU64,
     used_tickets: std::sync::Mutex<UsedTickets>,
 }
@@ -50,6 +54,7 @@ impl Forwarding {
             sender,
             receiver: Mutex::new(receiver),
             under_way: watch::Sender::new(()),
+            attempts: Semaphore::new(ATTEMPTS_MAX),
             tickets_issued: AtomicU64::new(0),
             used_tickets: std::sync::Mutex::default(),
         }

@@ -154,6 +154,7 @@ impl ClusterNode {
     ) -> Result<Option<ActorCell>, Cause> {
         let route = match self.route_to_entity(name) {
             Ok(EntityRoute::Here(cell)) => return Ok(Some(cell)),
+            Ok(EntityRoute::Elsewhere(_)) => return Ok(None),
             route => route,
         };
         let began_at = Instant::now();

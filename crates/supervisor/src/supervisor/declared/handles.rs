@@ -57,7 +57,10 @@ fn entity_named(blueprint: &str, id: &dyn fmt::Display) -> Result<Recipient, Han
     format!("{blueprint}/{id}").parse().map(recipient).map_err(|error: InvalidProcessName| {
         HandleError::new(
             recipient(name_of(blueprint)),
-            EntityRefusal::InvalidId(error.to_string()).into(),
+            EntityRefusal::InvalidId(format!(
+                "its name would be `{blueprint}/` and the id, but {error}"
+            ))
+            .into(),
         )
     })
 }

@@ -28,7 +28,7 @@ pub use self::{
     builders::{Declaration, Entities, EntityId, POOL_SIZE_MAX, Pool, Singleton},
     handles::{Handles, PoolHandle},
 };
-use super::{DesiredChild, Strategies, Supervisor, check_child_size};
+use super::{ChildClass, DesiredChild, Strategies, Supervisor, check_child_size};
 
 /// The longest time for a process to stop, as for any child.
 const SHUTDOWN_MS_MAX: u32 = 60_000;
@@ -108,6 +108,10 @@ impl Declared {
             );
         }
         if mistakes.is_empty() { Ok(()) } else { Err(mistakes.join("; ")) }
+    }
+
+    pub(super) fn has_strict(&self) -> bool {
+        self.all.iter().any(|declaration| declaration.common.child.class == ChildClass::Strict)
     }
 
     /// Returns the declarations of entities.

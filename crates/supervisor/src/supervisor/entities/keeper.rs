@@ -13,7 +13,7 @@ use tokio::time::{Instant, sleep, sleep_until};
 use super::{
     EntityHost,
     kind::{Course, Kind},
-    resident::{Process, Resident},
+    resident::{LOOK_EVERY, Process, Resident},
     starting::{Arrival, Started},
     summary::Ending,
 };
@@ -31,8 +31,8 @@ const RETRY_AFTER: Duration = Duration::from_secs(1);
 /// The time for an entity to handle its waiting messages before a move. Those that are left follow it.
 const AT_REST_WITHIN: Duration = Duration::from_millis(500);
 
-/// The interval at which the mailbox is looked at meanwhile.
-const LOOK_EVERY: Duration = Duration::from_millis(5);
+/// The time for the last messages before a stop, and for the last handler before a move.
+const WINDS_DOWN_WITHIN: Duration = Duration::from_secs(2);
 
 /// The time for the last handler of a replaced process. Its waiting messages are lost if it is killed.
 const DEPOSED_WITHIN: Duration = Duration::from_mins(1);
@@ -155,13 +155,8 @@ impl Keeper {
         {
             return false;
         }
-        if !process.record.is_durable() {
-            return true;
-        }
         // It would also save while it stops, but then it could not go on after an error.
-        let departure = self.departure(process);
-        let saved = departure.state().await;
-        departure.cancel();
+        let saved = self.save(process).await;
         if let Err(why) = &saved {
             self.kind.tally().failure(&self.resident.name, &format!("it was not stopped: {why}"));
             self.resident.open(process);
@@ -169,10 +164,26 @@ impl Keeper {
         saved.is_ok()
     }
 
+    /// Has a durable entity save its state between two messages.
+    async fn save(&self, process: &Process) -> Result<(), String> {
+        if !process.record.is_durable() {
+            return Ok(());
+        }
+        let departure = self.departure(process);
+        let saved = departure.state().await;
+        departure.cancel();
+        saved.map(drop)
+    }
+
     /// Stops the process after its waiting messages. ractor gives a later message back to its sender.
-    async fn stop(&self, Process { cell, record }: &Process, ending: Ending) -> Ending {
+    async fn stop(&self, process: &Process, ending: Ending) -> Ending {
+        let Process { cell, record } = process;
         self.resident.close();
         record.resume();
+        // A draining actor cannot send to itself, so its handlers may fail, and then it saves nothing.
+        if !process.comes_to_rest(WINDS_DOWN_WITHIN).await {
+            let _is_tried_again = self.save(process).await;
+        }
         // An error means that the process is already ending.
         let _ends_already = cell.drain();
         let patience = Duration::from_millis(self.kind.child.shutdown_ms.into());
@@ -200,7 +211,11 @@ impl Keeper {
             process.cell.kill();
         }
         process.record.depose();
-        self.departure(process).finish(DEPOSED_WITHIN).await;
+        let departure = self.departure(process);
+        departure.forward();
+        // Before the drain, in which a handler that sends to its own actor would fail.
+        process.ends_handler(DEPOSED_WITHIN).await;
+        departure.finish(Duration::from_millis(self.kind.child.shutdown_ms.into())).await;
         Ending::Replaced
     }
 
@@ -211,17 +226,18 @@ impl Keeper {
     ) -> Option<Ending> {
         // With an empty mailbox nothing is forwarded, so the messages of each sender keep their order.
         self.resident.close();
-        let deadline = Instant::now() + AT_REST_WITHIN;
-        while !process.record.is_at_rest() && Instant::now() < deadline {
-            sleep(LOOK_EVERY).await;
-        }
-        if !process.record.is_at_rest() {
+        if !process.comes_to_rest(AT_REST_WITHIN).await {
             // Its handler may be waiting for somebody who waits at the gate.
             self.resident.open(process);
         }
         let departure = self.departure(process);
-        let state = departure.state().await;
+        let mut state = departure.state().await;
+        // An entity without a state to read has not been waited for.
+        if state.is_ok() && !process.ends_handler(WINDS_DOWN_WITHIN).await {
+            state = Err(String::from("its handler is busy"));
+        }
         self.resident.close();
+        let is_saved = state.is_ok() && process.record.is_durable();
         let leaving = Leaving {
             node: Arc::clone(&self.host.node),
             scope: entities_scope().clone(),
@@ -234,7 +250,10 @@ impl Keeper {
         let Moved::Stayed { why, epoch } = leaving.go_with(departure, state).await else {
             return Some(Ending::Moved);
         };
-        self.kind.tally().trouble(&self.resident.name, &format!("it was not moved: {why}"));
+        // When all nodes shut down at once, no move succeeds, and an entity that is saved loses nothing.
+        if !is_saved || self.kind.course() < Course::Leaving {
+            self.kind.tally().trouble(&self.resident.name, &format!("it was not moved: {why}"));
+        }
         self.epoch = epoch.or(self.epoch);
         // Others have to see a new epoch. And the target may have taken the name before it was lost.
         if self.give_name(process, Some(*stamp)).is_none() {

@@ -12,7 +12,7 @@ use arsenal_directory::{
     names::{NO_PROCESS, NameClass, NewName},
 };
 use arsenal_runtime::node::{ClusterNode, SpawnError, handle::EntityRefusal, hosts_scope};
-use ractor::ActorCell;
+use ractor::{ActorCell, pg};
 use serde_json::Value;
 use tokio::{sync::OnceCell, time::Instant};
 
@@ -105,8 +105,7 @@ impl Kind {
             return;
         }
         let names = node.directory().names();
-        let name: ProcessName =
-            self.blueprint.name.parse().expect("the start of the node has checked it");
+        let name = self.name();
         if course == Course::Hosting {
             let rule = &self.child.placement.strategy;
             let value = (*rule != Strategy::default())
@@ -225,6 +224,30 @@ impl Kind {
             })
         };
         self.parent.get_or_try_init(start).await
+    }
+
+    /// Warns if an entity is in a process group in which other nodes cannot see it. No test on simulated nodes shows that.
+    pub(super) fn warn_of_hidden_members(&self) {
+        let Some(parent) = self.parent.get().filter(|_| !self.rules.joins_groups) else { return };
+        // The search reads all groups, so it becomes ever rarer.
+        if !self.tally().have_starts_doubled() {
+            return;
+        }
+        let is_entity = |member: &ActorCell| member.try_get_supervisor().as_ref() == Some(parent);
+        let joined = pg::which_scopes_and_groups().into_iter().find(|key| {
+            pg::get_scoped_local_members(&key.get_scope(), &key.get_group()).iter().any(is_entity)
+        });
+        if let Some(key) = joined {
+            let problem = format!(
+                "other nodes do not see these entities in the group `{}`; declare them with `.joins_groups()`",
+                key.get_group()
+            );
+            self.tally().trouble(&self.name(), &problem);
+        }
+    }
+
+    fn name(&self) -> ProcessName {
+        self.blueprint.name.parse().expect("the start of the node has checked it")
     }
 
     pub(super) fn tally(&self) -> MutexGuard<'_, Tally> {

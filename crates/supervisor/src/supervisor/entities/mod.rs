@@ -28,7 +28,7 @@ use tokio::{
     runtime::Handle,
     sync::{Semaphore, oneshot},
     task::JoinSet,
-    time::{Instant, sleep, timeout},
+    time::{Instant, sleep, timeout, timeout_at},
 };
 
 pub use self::summary::EntitiesOfNode;
@@ -113,6 +113,9 @@ impl EntityHost {
         if let Some(keepers) = &mut *self.keepers.lock().ignore_poison() {
             while keepers.try_join_next().is_some() {}
         }
+        for kind in &self.kinds {
+            kind.warn_of_hidden_members();
+        }
         for name in self.strict_names_if_too_many() {
             if let Some(kind) = self.kind_of(&name)
                 && let Some(resident) = kind.reserve(&name)
@@ -162,11 +165,13 @@ impl EntityHost {
         name.parse().is_ok_and(|name| names.own_entry(entities_scope(), &name).is_some())
     }
 
-    /// Moves the entities to other nodes for this time. The remaining ones get half as much to end in order.
+    /// Moves the entities to other nodes for this time. After it, the remaining ones get most of that time again
+    /// to end in order.
     pub(super) async fn leave(&self, time: Duration) {
         if self.kinds.is_empty() {
             return;
         }
+        let ended_by = Instant::now() + time + time / 5 * 4;
         let _in_time = timeout(time, self.empty_by(Course::Leaving)).await;
         for kind in self.kinds.iter().filter(|kind| !kind.is_empty()) {
             tracing::warn!(
@@ -179,7 +184,7 @@ impl EntityHost {
             self.empty_by(Course::Ending).await;
             self.node.until_forwarded().await;
         };
-        if timeout(time / 2, ending).await.is_err() {
+        if timeout_at(ended_by, ending).await.is_err() {
             tracing::warn!("entities did not end in time: their waiting messages may be lost");
         }
     }

@@ -11,7 +11,13 @@ use arsenal_core::{locks::IgnorePoison as _, process::ProcessName};
 use arsenal_runtime::node::handle::EntityRefusal;
 use futures_util::future::BoxFuture;
 use ractor::{ActorCell, ActorStatus};
-use tokio::{sync::Notify, time::Instant};
+use tokio::{
+    sync::Notify,
+    time::{Instant, sleep},
+};
+
+/// The interval at which the keeper looks at a process for which it waits.
+pub(super) const LOOK_EVERY: Duration = Duration::from_millis(5);
 
 /// An entity, from before its process starts until its name is free again. A node has at most one for each name.
 #[derive(Debug)]
@@ -44,6 +50,29 @@ enum Gate {
     Open(Process),
     /// The node has forgotten the entity. The error is the reason why it did not start.
     Gone(Result<(), EntityRefusal>),
+}
+
+impl Process {
+    /// Waits until no handler runs and no message waits. Returns false if that takes longer.
+    pub(super) async fn comes_to_rest(&self, within: Duration) -> bool {
+        self.until(Record::is_at_rest, within).await
+    }
+
+    /// Waits until no handler runs. Returns false if that takes longer.
+    pub(super) async fn ends_handler(&self, within: Duration) -> bool {
+        self.until(|record| !record.has_running_handler(), within).await
+    }
+
+    async fn until(&self, holds: fn(&Record) -> bool, within: Duration) -> bool {
+        let began_at = Instant::now();
+        while !holds(&self.record) && self.cell.get_status() < ActorStatus::Draining {
+            if began_at.elapsed() >= within {
+                return false;
+            }
+            sleep(LOOK_EVERY).await;
+        }
+        true
+    }
 }
 
 impl Resident {

@@ -68,13 +68,10 @@ impl EntityHost {
 
     /// Returns another live node that has the name of an entity.
     fn other_holder(&self, name: &ProcessName) -> Option<NodeName> {
-        let mut holders =
-            self.live(self.node.directory().names().holders(entities_scope(), name.as_str()));
-        let strongest = (holders.len() > 1)
-            .then(|| self.node.directory().names().first(entities_scope(), name));
-        let node = match strongest.flatten() {
+        let names = self.node.directory().names();
+        let node = match names.first(entities_scope(), name) {
             Some((process, _)) => process.node,
-            None => holders.pop()?.node,
+            None => self.live(names.holders(entities_scope(), name.as_str())).pop()?.node,
         };
         (node != self.node.me().id.name).then_some(node)
     }

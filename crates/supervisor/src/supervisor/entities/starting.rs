@@ -134,8 +134,11 @@ impl Keeper {
         let _turn = self.host.decisions.acquire().await;
         let name = &self.resident.name;
         let agreement = self.host.node.directory().agreement();
-        let no_majority =
-            || unavailable("it is strict, and its node does not reach a majority of the voters");
+        let no_majority = || {
+            unavailable(
+                "it is strict, and its node does not reach a majority of the voters, or in a new cluster all of them",
+            )
+        };
         let still_owned =
             || unavailable("it is strict, and the lease of its last node is not over yet");
         let session = agreement.session().ok_or_else(no_majority)?;

@@ -97,6 +97,8 @@ pub(super) struct Tally {
     blueprint: &'static str,
     pub(super) running: usize,
     started: u64,
+    /// The number of starts when it last had doubled.
+    doubled_at: u64,
     stopped_idle: u64,
     moved: u64,
     replaced: u64,
@@ -117,6 +119,15 @@ impl Tally {
     pub(super) const fn started(&mut self) {
         self.started += 1;
         self.running += 1;
+    }
+
+    /// Returns true once for each doubling of the number of starts.
+    pub(super) const fn have_starts_doubled(&mut self) -> bool {
+        let have_doubled = self.started > 2 * self.doubled_at;
+        if have_doubled {
+            self.doubled_at = self.started;
+        }
+        have_doubled
     }
 
     pub(super) const fn ended(&mut self, ending: Ending) {
