@@ -28,8 +28,8 @@ const _: () = {
         }
         fn call(
             (__value_0, ()): <Self::Input as __arsenal::Typed>::Values,
-        ) -> Self::Output {
-            step_counter(__value_0)
+        ) -> ::core::result::Result<Self::Output, __arsenal::OperationError> {
+            ::core::result::Result::Ok(step_counter(__value_0))
         }
     }
     static __PARAMETERS: [__arsenal::Parameter; 1usize] = [

@@ -19,8 +19,9 @@ const _: () = {
         ) -> ::core::result::Result<Self, __arsenal::ractor::message::BoxedDowncastErr> {
             __arsenal::from_boxed(__boxed)
         }
+        #[inline]
         fn serializable() -> bool {
-            true
+            __arsenal::is_serializable()
         }
         fn serialize(
             self,
@@ -32,12 +33,34 @@ const _: () = {
                 match self {
                     Self::Put { 0: __field_0, 1: __field_1 } => {
                         __arsenal::WireWriter::default()
-                            .field::<T>("", __field_0)
-                            .field::<u8>("", __field_1)
+                            .field(
+                                "",
+                                __field_0,
+                                &{
+                                    use __arsenal::{ByBytes as _, BySerde as _};
+                                    (&__arsenal::CodecOf::<T>::CHOICE).codec()
+                                },
+                            )?
+                            .field(
+                                "",
+                                __field_1,
+                                &{
+                                    use __arsenal::{ByBytes as _, BySerde as _};
+                                    (&__arsenal::CodecOf::<u8>::CHOICE).codec()
+                                },
+                            )?
                             .cast("Put")
                     }
                     Self::Take { port: __field_0 } => {
-                        __arsenal::WireWriter::default().call::<T>("Take", __field_0)
+                        __arsenal::WireWriter::default()
+                            .call(
+                                "Take",
+                                __field_0,
+                                &{
+                                    use __arsenal::{ByBytes as _, BySerde as _};
+                                    (&__arsenal::CodecOf::<T>::CHOICE).codec()
+                                },
+                            )
                     }
                 },
             )
@@ -48,8 +71,22 @@ const _: () = {
             let (__variant, mut __fields) = __arsenal::split_message(__message)?;
             match (__variant.as_str(), __fields.is_call()) {
                 ("Put", false) => {
-                    let __field_0 = __fields.field::<T>("")?;
-                    let __field_1 = __fields.field::<u8>("")?;
+                    let __field_0 = __fields
+                        .field(
+                            "",
+                            &{
+                                use __arsenal::{ByBytes as _, BySerde as _};
+                                (&__arsenal::CodecOf::<T>::CHOICE).codec()
+                            },
+                        )?;
+                    let __field_1 = __fields
+                        .field(
+                            "",
+                            &{
+                                use __arsenal::{ByBytes as _, BySerde as _};
+                                (&__arsenal::CodecOf::<u8>::CHOICE).codec()
+                            },
+                        )?;
                     __fields.finish()?;
                     ::core::result::Result::Ok(Self::Put {
                         0: __field_0,
@@ -59,7 +96,13 @@ const _: () = {
                 ("Take", true) => {
                     __fields.finish()?;
                     ::core::result::Result::Ok(Self::Take {
-                        port: __fields.port::<T>()?,
+                        port: __fields
+                            .port(
+                                &{
+                                    use __arsenal::{ByBytes as _, BySerde as _};
+                                    (&__arsenal::CodecOf::<T>::CHOICE).codec()
+                                },
+                            )?,
                     })
                 }
                 _ => {
@@ -108,8 +151,9 @@ const _: () = {
         ) -> ::core::result::Result<Self, __arsenal::ractor::message::BoxedDowncastErr> {
             __arsenal::from_boxed(__boxed)
         }
+        #[inline]
         fn serializable() -> bool {
-            true
+            __arsenal::is_serializable()
         }
         fn serialize(
             self,

@@ -16,6 +16,16 @@ impl Client {
     pub fn process_types(&self) -> Call<Gathered<Vec<ProcessType>>> {
         Call::json(self, Request::get("/api/v1/cluster/process-types"))
     }
+
+    /// Counts the entities of each blueprint on each node.
+    ///
+    /// `process.list` with a `name` such as `cart/*` lists the single ones.
+    ///
+    /// `GET /api/v1/supervisor/entities`
+    #[inline]
+    pub fn supervisor_list_entities(&self) -> Call<Gathered<Vec<EntitiesOfNode>>> {
+        Call::json(self, Request::get("/api/v1/supervisor/entities"))
+    }
 }
 
 /// Somebody takes care of an alert.
@@ -276,6 +286,22 @@ texts! {
     CheckHolds { Always = "always", Finally = "finally", Sometimes = "sometimes", }
 }
 
+/// How many processes of a child may run during a network partition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ChildClass {
+    /// One on each side. Afterwards the older one goes on, and the other one ends.
+    Eventual,
+    /// One at any moment. It runs only on the side with the majority of the voters.
+    Strict,
+    /// A value that this version of the client does not know.
+    Other(String),
+}
+
+texts! {
+    ChildClass { Eventual = "eventual", Strict = "strict", }
+}
+
 /// One event in the Trace Event Format.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -335,6 +361,39 @@ pub struct ClusterFailure {
     pub code: String,
     /// The description of the problem, for people.
     pub detail: String,
+}
+
+/// The entities of one blueprint on one node. The counts begin with the start of the node.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct EntitiesOfNode {
+    /// The blueprint.
+    pub blueprint: String,
+    /// How many processes with one id may run during a network partition.
+    pub class: ChildClass,
+    /// Number of starts that failed.
+    pub failed_starts: u64,
+    /// True if the node starts such entities now.
+    pub is_host: bool,
+    /// The last problem, with the name of its entity.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_problem: Option<String>,
+    /// The number beyond which the node refuses to start one.
+    pub max_per_node: u64,
+    /// Number of entities that moved to another node.
+    pub moved: u64,
+    /// The node.
+    pub node: String,
+    /// Number of starts that were refused because of `max_per_node`.
+    pub refused: u64,
+    /// Number of entities that ended without saving, as the younger of two or with their lease.
+    pub replaced: u64,
+    /// Number of entities that run.
+    pub running: u64,
+    /// Number of starts, with those of entities that moved here.
+    pub started: u64,
+    /// Number of entities that stopped for lack of messages.
+    pub stopped_idle: u64,
 }
 
 /// The kind of an event.
@@ -776,6 +835,8 @@ pub enum FindingCode {
     RestartsShort,
     /// Processes do not do their work for another reason.
     ProcessUnwell,
+    /// Entities do not start, or cannot save their state.
+    EntitiesFailing,
     /// Processes of a sandbox ended with their node.
     SandboxLost,
     /// Processes of a sandbox do not run, and do not start by themselves.
@@ -817,12 +878,12 @@ texts! {
     ChildMissing = "child_missing", StuckHandler = "stuck_handler", MailboxGrowth =
     "mailbox_growth", FailingTree = "failing_tree", CrashLoop = "crash_loop",
     OperationFailing = "operation_failing", OperationSlow = "operation_slow",
-    RestartsShort = "restarts_short", ProcessUnwell = "process_unwell", SandboxLost =
-    "sandbox_lost", SandboxStopped = "sandbox_stopped", SandboxOrphaned =
-    "sandbox_orphaned", ChildMisplaced = "child_misplaced", Growth = "growth",
-    NodeDiffers = "node_differs", Anomaly = "anomaly", VoterMissing = "voter_missing",
-    VersionSkew = "version_skew", Failures = "failures", Custom = "custom",
-    RemedyExhausted = "remedy_exhausted", }
+    RestartsShort = "restarts_short", ProcessUnwell = "process_unwell", EntitiesFailing =
+    "entities_failing", SandboxLost = "sandbox_lost", SandboxStopped = "sandbox_stopped",
+    SandboxOrphaned = "sandbox_orphaned", ChildMisplaced = "child_misplaced", Growth =
+    "growth", NodeDiffers = "node_differs", Anomaly = "anomaly", VoterMissing =
+    "voter_missing", VersionSkew = "version_skew", Failures = "failures", Custom =
+    "custom", RemedyExhausted = "remedy_exhausted", }
 }
 
 /// The severity of a finding.
@@ -2037,6 +2098,8 @@ successor!(Alerts);
 successor!(Change);
 
 successor!(CheckHolds);
+
+successor!(ChildClass);
 
 successor!(ChromeEvent);
 

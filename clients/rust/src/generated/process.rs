@@ -53,7 +53,8 @@ impl Client {
     /// value are omitted: of processes that are not instrumented, only the number of children is
     /// known. In each row, `rank` has the value and unit of the metric, and `health.reasons` has
     /// the problems. `window_ms` sorts by the change of the metric: `sort=handled&window_ms=1000`
-    /// lists the busiest processes of one second.
+    /// lists the busiest processes of one second. Entities come last, unless their metric is above
+    /// zero.
     ///
     /// The cursor is the position of the last row, so processes that start or end do not shift
     /// other rows. If processes end between two requests, a page may have fewer rows than `limit`,
