@@ -77,8 +77,11 @@ fn limits_hold() {
     let a = cluster.node("a");
     let many =
         create(a, 9, &json!({ "nodes": ["a"], "limits": { "actors": 5 }, "best_effort": true }));
-    let many = until_state(a, &many, "degraded");
-    assert!(many["reason"].as_str().unwrap().contains("more than 5 actors"), "{many}");
+    // On a busy machine, it is degraded before that, because its processes have not started yet.
+    until("the sandbox names its limit", || {
+        let reason = until_state(a, &many, "degraded")["reason"].to_string();
+        if reason.contains("more than 5 actors") { Ok(()) } else { Err(reason) }
+    });
     until_counters(a, &[]);
 
     let slow = create(a, 1, &json!({ "nodes": ["a"], "limits": { "messages_per_second": 20 } }));
