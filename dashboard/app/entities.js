@@ -38,7 +38,6 @@ export function entityLines(filterByName) {
     () => blueprints.value,
     ({ name }) => name,
     (row) => html`
-      <p class="note"><button class="plain" title="List these entities" @click=${() => filterByName(`${row.peek().name}/*`)}>${row.peek().name}</button>
-        ${() => summaryOf(row.value.nodes)}</p>`,
+      <p class="note"><button title="List these entities" @click=${() => filterByName(`${row.peek().name}/*`)}>${row.peek().name}</button> ${() => summaryOf(row.value.nodes)}</p>`,
   )}</div>`;
 }

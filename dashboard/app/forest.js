@@ -18,6 +18,10 @@
 export const ALL_NODES = "*";
 const NODES_MAX = 12; // with more nodes, only those with failures are listed
 
+/** True if a process has the entities of a blueprint below it, and folds them away. @param {Supervised} process */
+export const hasEntities = ({ kind, type, children_total }) =>
+  kind === "internal" && type === "Entities" && children_total > 0;
+
 /** All known processes, merged from partial trees. */
 export class Forest {
   constructor() {
@@ -53,7 +57,8 @@ export class Forest {
 
   /** @param {Supervised} process @returns {Supervised[]} */
   visible(process) {
-    return process.kind !== "internal" || this.isSandbox(process) ? [process] : this.below(process);
+    const isShown = process.kind !== "internal" || this.isSandbox(process) || hasEntities(process);
+    return isShown ? [process] : this.below(process);
   }
 
   /** True if a process is the supervisor of a sandbox. @param {Supervised} process */

@@ -19,6 +19,13 @@ scene("entities have one line for each blueprint, which lists them", {}, async (
     await lines.getByRole("button", { name: "cart" }).click();
     await row("payer/1").waitFor({ state: "detached" });
     await row("cart/ada").waitFor();
+
+    await page.goto(`${shop.url}/#/supervision`);
+    const branches = (/** @type {string} */ text) => page.getByRole("treeitem").filter({ hasText: text });
+    await branches("entities").first().waitFor();
+    assert.equal(await branches("cart/").count(), 0);
+    await branches("entities").first().locator(".turn").click();
+    await branches("cart/").first().waitFor();
   } finally {
     await shop.stop();
   }
