@@ -10,7 +10,7 @@ scene("entities have one line for each blueprint, which lists them", {}, async (
   try {
     for (const cart of ["ada", "bob", "eve"]) await shop.call("GET", `/carts/${cart}`);
     await page.goto(`${shop.url}/#/actors`);
-    const row = (/** @type {string} */ name) => page.locator("tr[data-row]").filter({ hasText: name });
+    const row = (/** @type {string} */ name) => page.getByRole("row").filter({ hasText: name });
     const lines = page.getByRole("group", { name: "Entities" });
     await lines.getByText(/3 of at most \S+ entities run/).waitFor();
     await row("payer/1").waitFor();
