@@ -75,7 +75,7 @@ fn visitor(#[expect(unused_variables, reason = "it has no state")] id: u64) -> C
 }
 
 /// The time after which an entity stops.
-pub const IDLE_AFTER: Duration = Duration::from_secs(5);
+pub const IDLE_AFTER: Duration = Duration::from_secs(10);
 
 /// Spawns actors of ractor alone, in a process without a node.
 pub fn run_bare() -> Result<()> {
