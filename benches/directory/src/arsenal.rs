@@ -194,7 +194,8 @@ impl Served {
             }
             // Asks so many entities in turn, from the first id on.
             ["visit", first, ids, count, at_once] => {
-                let (first, ids) = (first.parse::<u64>()?, ids.parse::<u64>()?);
+                let first = first.parse::<u64>()?;
+                let ids = ids.parse::<u64>()?;
                 asks_per_second(
                     &self.runtime,
                     count.parse()?,

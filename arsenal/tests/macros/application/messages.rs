@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::SECOND;
 
-/// What JSON, or a format that does not describe itself, cannot carry.
+/// A value that neither JSON nor a format without field names can carry.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Awkward {
     by_pair: BTreeMap<(u8, u8), f64>,

@@ -49,7 +49,7 @@ struct Roster {
     starts_from: Instant,
 }
 
-/// What a node does with the entities of a blueprint.
+/// The way in which a node treats the entities of a blueprint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Course {
     /// It takes them.
