@@ -1,8 +1,13 @@
 //! The attribute on the linked ractor, beside the derive and the wrapper. `tests/programs` has the other versions.
 
-use std::{future::pending, sync::Arc, time::UNIX_EPOCH};
+use std::{
+    future::pending,
+    sync::Arc,
+    task::Waker,
+    time::{Duration, UNIX_EPOCH},
+};
 
-use arsenal_core::clock::WallClock;
+use arsenal_core::{clock::WallClock, profiling::Probe};
 use ractor::{Actor, ActorProcessingErr, ActorRef, RpcReplyPort};
 use tokio::sync::Notify;
 
@@ -102,6 +107,46 @@ async fn an_actor_that_hangs_in_its_cleanup_is_still_found() {
         till.kill();
         ended.await.unwrap();
         assert_eq!(table.find(&address).unwrap_err().status(), 410);
+    }
+}
+
+/// A probe that must not be answered.
+struct Withdrawn;
+
+impl Probe for Withdrawn {
+    fn waker(self: Box<Self>, _: &Waker) -> Waker {
+        panic!("a withdrawn probe was answered")
+    }
+}
+
+async fn until(holds: impl Fn() -> bool) {
+    while !holds() {
+        tokio::time::sleep(Duration::from_millis(5)).await;
+    }
+}
+
+#[tokio::test]
+async fn a_probe_that_was_given_up_ends_no_silence() {
+    let hangs = Arc::default();
+    for (till, ended) in tills(&hangs).await {
+        till.cast(Sale::Jam).unwrap();
+        hangs.notified().await;
+        let record = records::get(till.get_id().pid()).unwrap();
+        let progress = || record.progress(record.handling(clock::nanos()).unwrap(), clock::nanos());
+        let silent_since = clock::tick();
+        until(|| clock::tick() > silent_since).await;
+
+        let before = progress();
+        record.ask(Box::new(Withdrawn));
+        record.withdraw();
+        until(|| progress().wake_ups > before.wake_ups).await;
+        assert_eq!(progress().longest_silence, before.longest_silence);
+
+        record.wake_handler();
+        until(|| progress().wake_ups > before.wake_ups + 1).await;
+        assert!(!progress().longest_silence.is_zero());
+        till.kill();
+        ended.await.unwrap();
     }
 }
 

@@ -91,6 +91,10 @@ impl Record {
     #[cold]
     pub(crate) fn take_probe(&self, task: &Waker) -> Option<Waker> {
         self.set(Flag::Probed, false);
-        self.waiter.get()?.probe(task)
+        let waker = self.waiter.get()?.probe(task);
+        if waker.is_none() {
+            self.note_late_probe();
+        }
+        waker
     }
 }

@@ -4,7 +4,7 @@
 //! A *silence* is the time for which a waiting handler is not woken.
 
 use std::{
-    sync::atomic::{AtomicU8, AtomicU32, Ordering::Relaxed},
+    sync::atomic::{AtomicBool, AtomicU8, AtomicU32, Ordering::Relaxed},
     time::Duration,
 };
 
@@ -24,6 +24,8 @@ pub(super) struct WakeUps {
     longest_silence: AtomicU32,
     /// The [`Awaited`] of the current silence. A profiler writes it, too.
     awaited: AtomicU8,
+    /// True during a poll that a probe has caused, if that probe was withdrawn before the poll.
+    is_late_probe: AtomicBool,
 }
 
 /// The thing that a handler waits for, as far as it tells whether the wait can be healthy.
@@ -76,20 +78,31 @@ impl Record {
         wake_ups.count.store(0, Relaxed);
         wake_ups.silent_since.store(clock::tick(), Relaxed);
         wake_ups.longest_silence.store(0, Relaxed);
+        wake_ups.is_late_probe.store(false, Relaxed);
         self.set_awaited(Awaited::Unknown);
+    }
+
+    /// Records that the current poll comes too late for the probe that has caused it, as happens on a busy machine.
+    pub(super) fn note_late_probe(&self) {
+        self.own.wake_ups.is_late_probe.store(true, Relaxed);
     }
 
     /// Records that a handler was woken, and waits again. The polls of probes do not count.
     pub(crate) fn note_wake_up(&self) {
         let wake_ups = &self.own.wake_ups;
+        wake_ups.count.store(wake_ups.count.load(Relaxed).saturating_add(1), Relaxed);
+        self.set_awaited(Awaited::Unknown);
+        // Nobody has seen what the handler waits for now. But to end its silence would teach that a hang is a usual pause.
+        if wake_ups.is_late_probe.load(Relaxed) {
+            wake_ups.is_late_probe.store(false, Relaxed);
+            return;
+        }
         let tick = clock::tick();
         let silence = tick.saturating_sub(wake_ups.silent_since.load(Relaxed));
-        wake_ups.count.store(wake_ups.count.load(Relaxed).saturating_add(1), Relaxed);
         wake_ups.silent_since.store(tick, Relaxed);
         wake_ups
             .longest_silence
             .store(wake_ups.longest_silence.load(Relaxed).max(silence), Relaxed);
-        self.set_awaited(Awaited::Unknown);
         if silence >= LEARNT_FROM {
             self.learn(&|habit| habit.silence.add(silence, tick));
         }
