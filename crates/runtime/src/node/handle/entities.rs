@@ -71,16 +71,21 @@ impl ClusterNode {
         }
     }
 
-    /// Delivers the message of a sender who waits for this time.
+    /// Delivers the message of a sender who waits for this time. `found_on` spares the first attempt its lookup.
     pub(super) async fn reach_entity(
         self: &Arc<Self>,
         name: &ProcessName,
+        mut found_on: Option<NodeName>,
         packed: &Packed,
         within: Duration,
     ) -> Result<Delivered, Cause> {
         let began_at = Instant::now();
         loop {
-            let outcome = match self.node_of_entity(name) {
+            let peer = match found_on.take() {
+                Some(node) => self.peer_or_self(&node),
+                None => self.node_of_entity(name),
+            };
+            let outcome = match peer {
                 Ok(peer) => {
                     self.deliver_to(&peer, packed, within.saturating_sub(began_at.elapsed())).await
                 }

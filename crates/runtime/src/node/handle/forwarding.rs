@@ -109,7 +109,13 @@ impl ClusterNode {
     /// the message may no longer handle it.
     pub(crate) fn redirect(&self, to: Recipient, encoded: Encoded) {
         let forwarding = &self.forwarding;
-        let outgoing = Outgoing { to, encoded, request: current_request(), is_passed_on: true };
+        let outgoing = Outgoing {
+            to,
+            encoded,
+            request: current_request(),
+            is_passed_on: true,
+            found_on: None,
+        };
         let message = LateMessage { outgoing, under_way: forwarding.under_way.subscribe() };
         // Sending fails only while the node is ending.
         let _gone = forwarding.sender.send(message);

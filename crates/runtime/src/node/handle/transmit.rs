@@ -61,6 +61,15 @@ pub(super) struct Outgoing {
     pub(super) request: Option<RequestId>,
     /// True if the message is forwarded from the mailbox of a process that has moved.
     pub(super) is_passed_on: bool,
+    /// The node of an entity, if the sender has just looked it up.
+    pub(super) found_on: Option<NodeName>,
+}
+
+/// The place of a recipient, as its sender has found it.
+enum Place {
+    Here(ActorCell),
+    /// The recipient takes no message on this node now. The value is the node of an entity, if that is known.
+    NotHere(Option<NodeName>),
 }
 
 /// The origin of a message, which decides how its recipient is looked up.
@@ -95,31 +104,32 @@ pub(super) struct Packed {
 /// Sends a message to a process on any node.
 pub(super) async fn send<M: Message>(
     recipient: &Recipient,
-    mut message: M,
+    message: M,
     mut reply_within: Option<Duration>,
 ) -> Result<Sent, Cause> {
     let runtime = ClusterNode::current().ok_or(Cause::NoNode)?;
     let in_sandbox = runtime.in_sandbox(recipient);
     let recipient = in_sandbox.as_ref().unwrap_or(recipient);
-    let here = match recipient.entity() {
+    let place = match recipient.entity() {
         Some(name) => {
-            runtime.entity_here(name, reply_within.get_or_insert(ACCEPTED_WITHIN)).await?
+            runtime.place_of_entity(name, reply_within.get_or_insert(ACCEPTED_WITHIN)).await?
         }
-        None => runtime.process_here(recipient).await?,
+        None => runtime.place_of_process(recipient).await?,
     };
-    if let Some(cell) = here {
-        message = match cell.send_message(message) {
+    let (message, found_on) = match place {
+        Place::NotHere(node) => (message, node),
+        Place::Here(cell) => match cell.send_message(message) {
             Ok(()) => return Ok(Sent::Enqueued),
             Err(MessagingErr::InvalidActorType) => {
                 return Err(Cause::WrongMessage(format!("it takes no `{}`", type_name::<M>())));
             }
             // The entity has just begun to stop, so the message is for its next process.
-            Err(MessagingErr::SendErr(message)) if recipient.entity().is_some() => message,
+            Err(MessagingErr::SendErr(message)) if recipient.entity().is_some() => (message, None),
             Err(MessagingErr::ChannelClosed | MessagingErr::SendErr(_)) => {
                 return Err(Cause::NoProcess);
             }
-        };
-    }
+        },
+    };
     let encoded = encode_for_node(message).ok_or_else(|| {
         Cause::WrongMessage(format!("`{}` cannot be sent to other nodes", type_name::<M>()))
     })?;
@@ -128,41 +138,42 @@ pub(super) async fn send<M: Message>(
         encoded,
         request: current_request(),
         is_passed_on: false,
+        found_on,
     };
     runtime.transmit(outgoing, reply_within).await
 }
 
 impl ClusterNode {
-    /// Returns the actor of a recipient; `None` if it runs on another node.
-    async fn process_here(&self, recipient: &Recipient) -> Result<Option<ActorCell>, Cause> {
+    /// Returns the place of a recipient that is no entity.
+    async fn place_of_process(&self, recipient: &Recipient) -> Result<Place, Cause> {
         let process = self.locate(recipient, Origin::Sender).await?;
         if process.node != self.me().id.name {
-            return Ok(None);
+            return Ok(Place::NotHere(None));
         }
         self.processes()
             .find(&ProcessAddress::Id(process))
-            .map(Some)
+            .map(Place::Here)
             .map_err(|_gone| Cause::NoProcess)
     }
 
-    /// Returns the actor of an entity; `None` if it does not run on this node, or not yet. The time of a start is taken
-    /// from `time_left`.
-    async fn entity_here(
+    /// Returns the place of an entity. The time of a start on this node is taken from `time_left`.
+    async fn place_of_entity(
         &self,
         name: &ProcessName,
         time_left: &mut Duration,
-    ) -> Result<Option<ActorCell>, Cause> {
+    ) -> Result<Place, Cause> {
         let route = match self.route_to_entity(name) {
-            Ok(EntityRoute::Here(cell)) => return Ok(Some(cell)),
-            Ok(EntityRoute::Elsewhere(_)) => return Ok(None),
+            Ok(EntityRoute::Here(cell)) => return Ok(Place::Here(cell)),
+            Ok(EntityRoute::Elsewhere(node)) => return Ok(Place::NotHere(Some(node))),
             route => route,
         };
         let began_at = Instant::now();
         let found = self.until_entity_runs(name, route, *time_left).await;
         *time_left = time_left.saturating_sub(began_at.elapsed());
         match found {
-            Err(EntityRefusal::Unavailable(_)) => Ok(None),
-            found => Ok(found?),
+            Ok(Some(cell)) => Ok(Place::Here(cell)),
+            Ok(None) | Err(EntityRefusal::Unavailable(_)) => Ok(Place::NotHere(None)),
+            Err(refusal) => Err(refusal.into()),
         }
     }
 
@@ -214,7 +225,7 @@ impl ClusterNode {
     /// Sends an encoded message to a process on any node. Passes a reply to the port in the message.
     pub(super) async fn transmit(
         self: &Arc<Self>,
-        Outgoing { to, encoded, request, is_passed_on }: Outgoing,
+        Outgoing { to, encoded, request, is_passed_on, found_on }: Outgoing,
         reply_within: Option<Duration>,
     ) -> Result<Sent, Cause> {
         let (variant, arguments, metadata, port) = match encoded.message {
@@ -236,7 +247,7 @@ impl ClusterNode {
         let delivered = match to.entity() {
             // Boxed, so that other messages do not pay for the size of this future.
             Some(name) if needs_ticket => Box::pin(self.forward_to_entity(name, &packed)).await,
-            Some(name) => self.reach_entity(name, &packed, within).await,
+            Some(name) => self.reach_entity(name, found_on, &packed, within).await,
             None => self.reach_process(&to, origin, &packed, within).await,
         };
         match delivered {
