@@ -14,8 +14,11 @@ use crate::{
 /// Number of starts in a round. They take less time than an entity stays.
 const STARTS: u32 = 30_000;
 
-/// Number of calls in a round, and of their recipients.
-const CALLS: u32 = 100_000;
+/// Number of turns that the two kinds of calls take in a round, so that both meet the same noise.
+const TURNS: u32 = 8;
+
+/// Number of calls in a turn, and of their recipients.
+const CALLS: u32 = 25_000;
 const RECIPIENTS: u32 = 1_000;
 
 /// Number of senders.
@@ -36,8 +39,8 @@ struct Round {
     bare_spawn: Cost,
     first_call: Cost,
     second_call: Cost,
-    call_of_entity: Cost,
-    call_by_name: Cost,
+    entity_call_micros: f64,
+    named_call_micros: f64,
 }
 
 impl Round {
@@ -52,11 +55,16 @@ impl Round {
         nodes[0].ask(&format!("children eventual {RECIPIENTS}"))?;
         nodes[0].ask(&format!("running {RECIPIENTS} none"))?;
         until(|| nodes[0].ask("entities").is_ok_and(|count| count == "0"))?;
-        let in_turn = format!("visit 0 {RECIPIENTS}");
-        cost(nodes, &in_turn, RECIPIENTS)?;
-        let call_of_entity = cost(nodes, &in_turn, CALLS)?;
-        let call_by_name = cost(nodes, &format!("call {RECIPIENTS}"), CALLS)?;
-        Ok(Self { bare_spawn, first_call, second_call, call_of_entity, call_by_name })
+        let call_entities = format!("visit 0 {RECIPIENTS}");
+        let call_by_name = format!("call {RECIPIENTS}");
+        cost(nodes, &call_entities, RECIPIENTS)?;
+        let mut entity_call_micros = 0.0;
+        let mut named_call_micros = 0.0;
+        for _ in 0..TURNS {
+            entity_call_micros += cost(nodes, &call_entities, CALLS)?.micros / f64::from(TURNS);
+            named_call_micros += cost(nodes, &call_by_name, CALLS)?.micros / f64::from(TURNS);
+        }
+        Ok(Self { bare_spawn, first_call, second_call, entity_call_micros, named_call_micros })
     }
 
     /// Returns the cost of a start, without that of the message that causes it.
@@ -85,8 +93,8 @@ pub fn costs(rounds: usize) -> Result<()> {
         round.first_call.micros / round.bare_spawn.micros
     });
     row("starts per second, each with its call", |round| round.first_call.per_second);
-    row("CPU time of a call of an entity, µs", |round| round.call_of_entity.micros);
-    row("that ÷ a call by name", |round| round.call_of_entity.micros / round.call_by_name.micros);
+    row("CPU time of a call of an entity, µs", |round| round.entity_call_micros);
+    row("that ÷ a call by name", |round| round.entity_call_micros / round.named_call_micros);
     Ok(())
 }
 
