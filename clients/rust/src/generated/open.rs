@@ -369,7 +369,7 @@ pub struct ClusterFailure {
 pub struct EntitiesOfNode {
     /// The blueprint.
     pub blueprint: String,
-    /// How many processes with one id may run during a network partition.
+    /// The number of processes with one id that may run during a network partition.
     pub class: ChildClass,
     /// Number of starts that failed.
     pub failed_starts: u64,

@@ -34,7 +34,7 @@ pub struct EntitiesOfNode {
     pub blueprint: String,
     /// The node.
     pub node: NodeName,
-    /// How many processes with one id may run during a network partition.
+    /// The number of processes with one id that may run during a network partition.
     pub class: ChildClass,
     /// True if the node starts such entities now.
     pub is_host: bool,
