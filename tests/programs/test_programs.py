@@ -441,10 +441,10 @@ class Waits(unittest.TestCase):
 
     def stacks(self, features, *flags):
         """Returns the stack of each way to wait, and checks that all handlers go on afterwards."""
-        cargo("rustc", features, "--", *(f"-C{flag}" for flag in flags))
+        cargo("rustc", f"{features},waits", "--", *(f"-C{flag}" for flag in flags))
         ways = self.WAYS if sys.platform == "linux" else self.WAYS[:-2]
         ids = {f"stuck_handler:Waiter<{index}>.Wait": way for index, way in enumerate(ways)}
-        with running("waits") as program:
+        with running() as program:
             found = until(
                 "each finding has a stack",
                 lambda: program.findings(set(ids)),
@@ -483,11 +483,11 @@ class Waits(unittest.TestCase):
 
     @unittest.skipUnless(sys.platform == "linux", "only Linux shows that a program was replaced")
     def test_a_replaced_program_shows_no_lines_of_its_successor(self):
-        cargo("rustc", "v15,cluster", "--", "-Cdebuginfo=line-tables-only", "-Cstrip=none")
+        cargo("rustc", "v15,cluster,waits", "--", "-Cdebuginfo=line-tables-only", "-Cstrip=none")
         name = "stuck_handler:Waiter<1>.Wait"
         with tempfile.TemporaryDirectory() as folder:
             file = shutil.copy(TARGET / "debug/troubled", folder)
-            with running("waits", file=file) as program:
+            with running(file=file) as program:
 
                 def read():
                     return program.findings({name})[name].get("stack", {})

@@ -1,5 +1,8 @@
 //! An ordinary ractor program with one trouble of each kind. It has an attribute on its actors, and one line in `main`.
 
+// With or without this feature, a part of the actors is checked but not started, which spares its machine code.
+#![cfg_attr(feature = "waits", allow(dead_code))]
+
 #[cfg(feature = "v14")]
 extern crate ractor14 as ractor;
 #[cfg(feature = "v15")]
@@ -21,6 +24,7 @@ mod hangs;
 mod healing;
 #[path = "../../src/places.rs"]
 #[rustfmt::skip]
+#[cfg_attr(not(feature = "waits"), allow(dead_code))]
 mod places;
 #[cfg(feature = "replacing")]
 mod replacing;
@@ -28,6 +32,7 @@ mod replacing;
 mod shapes;
 #[cfg(feature = "tls")]
 mod tls;
+#[cfg_attr(not(feature = "waits"), allow(dead_code))]
 mod waits;
 
 use std::{env, future::pending};
@@ -70,10 +75,11 @@ async fn main() -> Outcome {
     }
     #[cfg(feature = "shapes")]
     shapes::start(has).await?;
+    #[cfg(feature = "waits")]
+    waits::start();
+    #[cfg(not(feature = "waits"))]
     if has("blocked") {
         hangs::block().await?;
-    } else if has("waits") {
-        waits::start();
     } else if has("healing") {
         healing::start().await?;
     } else if has("by-hand") {
