@@ -120,7 +120,9 @@ impl Probe for Withdrawn {
 }
 
 async fn until(holds: impl Fn() -> bool) {
+    let began_at = tokio::time::Instant::now();
     while !holds() {
+        assert!(began_at.elapsed() < Duration::from_secs(50), "the state was not reached");
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
 }
