@@ -24,6 +24,7 @@ mod hangs;
 mod healing;
 #[path = "../../src/places.rs"]
 #[rustfmt::skip]
+#[cfg_attr(feature = "waits", deny(dead_code))]
 #[cfg_attr(not(feature = "waits"), allow(dead_code))]
 mod places;
 #[cfg(feature = "replacing")]
@@ -32,6 +33,7 @@ mod replacing;
 mod shapes;
 #[cfg(feature = "tls")]
 mod tls;
+#[cfg_attr(feature = "waits", deny(dead_code))]
 #[cfg_attr(not(feature = "waits"), allow(dead_code))]
 mod waits;
 
