@@ -224,7 +224,7 @@ fn micros_of(table: &ProcessTable, name: &'static str, text: &str) -> Result<u64
     let ms = match humantime::parse_duration(text.trim_end_matches(" ago")) {
         Ok(age) => table.clock.millis().saturating_sub_unsigned(millis(age)),
         Err(_) => read_time(name, text).map_err(|_no_time| {
-            let message = format!("must be an age, such as `10m`, or a time, such as 2026-11-24T09:00:00Z, not `{text:.64}`");
+            let message = format!("must be a time, such as 2026-11-24T09:00:00Z, or an age, such as `10m`, not `{text:.64}`");
             OperationError::invalid_input([Violation::of(ViolationPlace::Query, name, message)])
         })?,
     };
