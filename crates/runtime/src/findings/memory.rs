@@ -122,3 +122,22 @@ fn name_holders(evidence: &Evidence, findings: &mut Findings) -> Result<(), Oper
     }
     Ok(())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::process::StateSize;
+
+    fn one_state(state_bytes: u64, was_slow: bool) -> StateSizes {
+        let pid = "a.1.7".parse().unwrap();
+        let size = StateSize { pid, name: None, actor_type: "Cart".into(), state_bytes, was_slow };
+        StateSizes { processes: vec![size], total_bytes: state_bytes, ..StateSizes::default() }
+    }
+
+    #[test]
+    fn a_small_state_is_named_only_if_its_measurement_may_have_stopped_early() {
+        assert!(is_worth_naming(&one_state(NAMED_BYTES_MIN, false)));
+        assert!(!is_worth_naming(&one_state(NAMED_BYTES_MIN - 1, false)));
+        assert!(is_worth_naming(&one_state(1_000, true)));
+    }
+}
