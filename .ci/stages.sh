@@ -222,8 +222,14 @@ stage_heavy() {
     start_when_idle test_on_virtual_time
     local code=0
     heavy_tests "not package(arsenal-compiler-tests) and not ($ON_VIRTUAL_TIME)" || code=$?
-    finish test_on_virtual_time
+    # They take longer, and the next stages leave a core idle.
+    if ((code != 0)) || ! is_wanted simulated; then finish test_on_virtual_time; fi
     return "$code"
+}
+
+stage_simulated() {
+    cargo_tool cargo-nextest
+    finish test_on_virtual_time
 }
 
 stage_faults() {
