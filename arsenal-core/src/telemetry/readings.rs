@@ -40,7 +40,7 @@ pub fn readings(node: &NodeParts) -> Vec<OperationReading> {
             OperationReading {
                 spec,
                 runs: count,
-                faults: metrics.invocations.faults(spec),
+                faults: metrics.invocations.faults(),
                 slow: metrics.slow.load(Ordering::Relaxed),
                 durations,
             }

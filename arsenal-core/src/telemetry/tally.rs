@@ -78,6 +78,8 @@ pub(super) struct Tally {
     framework: [AtomicU64; FRAMEWORK_CODES],
     /// Locked only if an operation failed with a custom code.
     own: Mutex<BTreeMap<Cow<'static, str>, u64>>,
+    /// The part of `own` with a status of 500 or more.
+    own_faults: AtomicU64,
 }
 
 impl Tally {
@@ -88,6 +90,7 @@ impl Tally {
             cancelled: AtomicU64::new(0),
             framework: array::from_fn(|_| AtomicU64::new(0)),
             own: Mutex::new(named.collect_inserting()),
+            own_faults: AtomicU64::new(0),
         }
     }
 
@@ -97,7 +100,7 @@ impl Tally {
             Ending::Cancelled => &self.cancelled,
             Ending::Failed(code) => match code.position().and_then(|row| self.framework.get(row)) {
                 Some(counter) => counter,
-                None => return self.count_own(code.as_str()),
+                None => return self.count_own(code),
             },
         };
         counter.fetch_add(1, Ordering::Relaxed);
@@ -118,18 +121,19 @@ impl Tally {
     }
 
     /// Returns the number of failures that no caller can mend.
-    pub(super) fn faults(&self, spec: &OperationSpec) -> u64 {
+    pub(super) fn faults(&self) -> u64 {
         let framework = [Code::Internal, Code::DistributedTimeout].into_iter().filter_map(|code| {
             let counter = self.framework.get(code.position()?)?;
             Some(counter.load(Ordering::Relaxed))
         });
-        let own = self.own.lock().ignore_poison();
-        let declared = (spec.error_cases)().iter().filter(|case| case.status >= 500);
-        let declared = declared.filter_map(|case| own.get(case.code).copied());
-        framework.chain(declared).sum()
+        framework.sum::<u64>() + self.own_faults.load(Ordering::Relaxed)
     }
 
-    fn count_own(&self, code: &str) {
+    fn count_own(&self, code: &Code) {
+        if code.status() >= 500 {
+            self.own_faults.fetch_add(1, Ordering::Relaxed);
+        }
+        let code = code.as_str();
         let mut own = self.own.lock().ignore_poison();
         let has_room = own.len() < OWN_CODES_MAX;
         let code = if has_room || own.contains_key(code) { code } else { OTHER };
@@ -178,10 +182,16 @@ mod tests {
         }
         assert_eq!(count_of(&tally, "not_found"), Some(2));
         assert_eq!(tally.counts().len(), 4);
-        let spec = operation("own.one", Method::Get, "/own");
-        assert_eq!(tally.faults(&spec), 0, "the caller can mend these");
+        assert_eq!(tally.faults(), 0, "the caller can mend these");
         tally.count(Ending::Failed(&Code::Internal));
-        assert_eq!(tally.faults(&spec), 1);
+        assert_eq!(tally.faults(), 1);
+    }
+
+    #[test]
+    fn a_server_error_is_a_fault_also_if_the_operation_does_not_declare_it() {
+        let tally = tally();
+        tally.count(Ending::Failed(&Code::custom("shop.no_rates", 503)));
+        assert_eq!(tally.faults(), 1);
     }
 
     #[test]
