@@ -69,7 +69,7 @@ pub(crate) fn sent<M: ArsenalMessage>(message: &M, to: &ActorId) -> Option<Box<C
     let is_shown = chosen.iter().any(|session| session.plan.payloads);
     let payload = is_shown.then(|| content(message)).flatten();
     let parent = current.as_ref().and_then(|current| current.context.span());
-    let actor = current.as_ref().and_then(|current| current.actor);
+    let actor = current.as_ref().and_then(|current| current.actor).or_else(|| running_actor(home));
     let event = Happened {
         to: to.is_local().then(|| to.pid()),
         message: name,
@@ -92,6 +92,11 @@ pub(crate) fn sent<M: ArsenalMessage>(message: &M, to: &ActorId) -> Option<Box<C
         payload,
         reply,
     }))
+}
+
+/// Returns the actor whose code this thread runs, although no session traces that actor.
+fn running_actor(home: NodeScope) -> Option<Actor> {
+    records::current().filter(|record| record.home == home).map(|record| Actor::of(&record))
 }
 
 /// Adds the context to a message for another node.

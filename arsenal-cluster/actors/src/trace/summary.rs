@@ -20,7 +20,7 @@ pub struct TracedHandler {
     /// The name of the message, if it is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// The type of the senders, if they are traced actors.
+    /// The type of the senders, if they are actors that are traced or run on the same node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
     /// Number of messages whose handlers began.

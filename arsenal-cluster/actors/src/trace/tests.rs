@@ -48,6 +48,23 @@ async fn one_process_shows_what_it_gets_and_what_it_sends() {
 }
 
 #[tokio::test]
+async fn a_sender_on_the_same_node_is_named_without_being_traced() {
+    let ground = Ground::new();
+    let last = porter(None).await;
+    let first = porter(Some(&last)).await;
+    ground.sessions.start(Ground::on(&last, false)).unwrap();
+    first.cast(Parcel::Pass(7)).unwrap();
+    let [sender, recipient] = [&first, &last].map(|actor| actor.get_id().pid());
+    let expected = [
+        format!("Sent {sender} pass"),
+        format!("Received {recipient} pass"),
+        format!("Handled {recipient} pass"),
+    ];
+    assert_eq!(ground.told(3).await, expected);
+    assert_eq!(summarize(&ground.events())[0].from.as_deref(), Some("Porter"));
+}
+
+#[tokio::test]
 async fn a_request_is_followed_to_all_that_it_leads_to() {
     let ground = Ground::new();
     let last = porter(None).await;
