@@ -92,7 +92,7 @@ impl Directory {
 
     /// Returns the facts that this node publishes.
     pub fn told(&self) -> Told {
-        let is_leaving = self.is_leaving.load(Ordering::Relaxed);
+        let is_leaving = self.is_leaving();
         Told { names: self.names.digest(), voter: self.agreement.card(), is_leaving }
     }
 
@@ -113,6 +113,11 @@ impl Directory {
     /// Publishes from now on that this node is about to leave.
     pub fn begin_to_leave(&self) {
         self.is_leaving.store(true, Ordering::Relaxed);
+    }
+
+    /// Returns true if this node is about to leave.
+    pub fn is_leaving(&self) -> bool {
+        self.is_leaving.load(Ordering::Relaxed)
     }
 
     /// Answers a request of a peer; `None` if this release does not know it.

@@ -37,7 +37,7 @@ pub struct ProcessHistory {
 
 /// A process that runs or has ended.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[schemars(transform = columns(["pid", "name", "Started=started_at", "Ended=ended_at", "end", "Lost=lost_messages", "error", "location"]))]
+#[schemars(transform = columns(["pid", "name", "Started=started_at", "Ended=ended_at", "end", "reason", "Lost=lost_messages", "error", "location"]))]
 #[non_exhaustive]
 pub struct PastProcess {
     /// Its id.
@@ -58,6 +58,9 @@ pub struct PastProcess {
     /// `stopped`, `killed` or `failed`; absent while it runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub end: Option<String>,
+    /// The reason for which Arsenal stopped it, if that was a lack of messages.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
     /// The error of its failure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
@@ -165,6 +168,7 @@ fn running_process(table: &ProcessTable, record: &Record) -> PastProcess {
         started_at: table.time_of(record.started_at),
         ended_at: None,
         end: None,
+        reason: None,
         error: None,
         location: None,
         lost_messages: None,
@@ -184,6 +188,7 @@ fn ended_process(table: &ProcessTable, ended: &Ended) -> PastProcess {
         started_at: table.time_of(ended.started_at),
         ended_at: Some(table.time_of(ended.at)),
         end: Some(end.to_owned()),
+        reason: ended.was_idle.then(|| String::from("it was idle; any timers ended with it")),
         error,
         location,
         lost_messages: ended.lost,

@@ -81,6 +81,8 @@ pub struct Ended {
     /// Number of messages that were left in its mailbox, if they were counted.
     pub lost: Option<u64>,
     pub(crate) last_messages: Vec<TakenMessage>,
+    /// True for an entity that was stopped for lack of messages.
+    pub(crate) was_idle: bool,
     /// The reason.
     pub end: End,
 }
@@ -186,6 +188,7 @@ impl History {
             failed_in: record.failed_in(),
             lost: record.unhandled(),
             last_messages: record.last_messages(),
+            was_idle: end == End::Stopped && record.stops_as_idle(),
             end,
         };
         let below = |supervisor| Lineage { supervisor, actor: "" };

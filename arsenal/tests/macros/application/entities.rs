@@ -34,6 +34,9 @@ fn an_idle_entity_saves_and_stops_in_spite_of_its_timer() {
             assert_eq!(running().await, 1);
             cluster.advance(3 * SECOND).await;
             assert_eq!(running().await, 0);
+            let history: Value =
+                call("process.history", json!({ "pid": "account/a/ü @b" })).await.unwrap();
+            assert_eq!(history["processes"][0]["reason"], "it was idle; any timers ended with it");
             assert_eq!(count_of("a/ü @b").await, Ok(2));
             cluster.restart("a").await;
             assert_eq!(count_of("a/ü @b").await, Ok(3));
@@ -61,11 +64,51 @@ fn without_its_database_an_entity_neither_starts_nor_loses_its_state() {
         let findings = read("cluster.findings").await["findings"].take();
         assert_eq!(findings[0]["id"], "entities_failing:account");
         assert!(findings[0]["evidence"].to_string().contains("the store is down"));
+        assert!(!findings[0]["advice"].to_string().contains("max_per_node"));
 
         store.lock().is_down = false;
         cluster.advance(3 * SECOND).await;
         assert_eq!(store.lock().counts["ada"], 2);
         assert_eq!(count_of("bob").await, Ok(1));
+    });
+}
+
+#[test]
+fn a_full_node_leads_to_the_messages_that_keep_its_entities_running() {
+    let entities = Entities::of::<Account>().max_per_node(1).idle_after(2 * SECOND);
+    Store::default().program().declare(entities).test(async |cluster| {
+        for _ in 0..4 {
+            count_of("ada").await.unwrap();
+            cluster.advance(SECOND).await;
+        }
+        refusal_of("bob").await;
+
+        let finding = read("cluster.findings").await["findings"][0].take();
+        assert_eq!(finding["summary"], "Entities of account find no room");
+        let turnover = "Of 1 that started there, 0 stopped as idle, which takes 2 s without";
+        assert!(finding["evidence"].to_string().contains(turnover), "{finding}");
+        assert_eq!(finding["next"][0]["path"], "/api/v1/cluster/messages?type=Account");
+    });
+}
+
+#[test]
+fn a_finding_lists_the_shutdown_that_has_moved_its_entities() {
+    let store = Store::default();
+    store.program().declare(Entities::of::<Account>()).test_cluster(3, async |cluster| {
+        for id in 0..20 {
+            count_of(&id.to_string()).await.unwrap();
+        }
+        cluster.stop("b").await;
+        store.lock().is_down = true;
+        refusal_of("bob").await;
+
+        let findings = read("cluster.findings").await["findings"].take();
+        let mut all = findings.as_array().unwrap().iter();
+        let failing = all.find(|finding| finding["code"] == "entities_failing").unwrap();
+        let changes = column(&failing["changes"], "summary");
+        assert!(changes.contains(&"b began to shut down"), "{changes:?}");
+        let moved = "with only the state that it had saved: b shuts down";
+        assert!(changes.iter().any(|change| change.ends_with(moved)), "{changes:?}");
     });
 }
 

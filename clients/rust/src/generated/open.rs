@@ -2020,6 +2020,9 @@ pub struct PastProcess {
     pub name: Option<String>,
     /// Its id.
     pub pid: String,
+    /// The reason for which Arsenal stopped it, if that was a lack of messages.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
     /// Its start (RFC 3339).
     pub started_at: String,
     /// The Rust type of the actor, without its modules.
@@ -2228,6 +2231,9 @@ pub struct RandomFaults {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RecentChange {
+    /// The child or entity, if the change is a step of its life, such as a move.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub actor: Option<String>,
     /// The time (RFC 3339). A change that is repeated keeps the time of the first one.
     pub at: String,
     /// The node that saw it.
@@ -3053,7 +3059,7 @@ pub struct TracedHandler {
     pub error: Option<String>,
     /// Number of handlers that failed.
     pub failed: u64,
-    /// The type of the senders, if they are traced actors.
+    /// The type of the senders, if they are actors that are traced or run on the same node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
     /// The longest of these durations, in µs.

@@ -43,6 +43,7 @@ pub(super) fn add_changes(facts: &Facts, findings: &mut [Finding]) {
                     } else {
                         start.summary(node)
                     },
+                    actor: None,
                 },
             ));
         }
@@ -56,7 +57,11 @@ pub(super) fn add_changes(facts: &Facts, findings: &mut [Finding]) {
             age(began, at).is_some_and(|time| time <= BEFORE)
                 || age(at, began).is_some_and(|time| time <= TOLERANCE)
         };
-        for (_, change) in all.iter().filter(|(_, change)| is_near(&change.at)) {
+        let near = all.iter().map(|(_, change)| change).filter(|change| is_near(&change.at));
+        // The restart of one node moves many actors, and their moves are later than their cause.
+        let (of_others, related): (Vec<_>, Vec<_>) =
+            near.partition(|change| is_of_other_actors(change, finding));
+        for change in related.into_iter().chain(of_others) {
             if finding.changes.len() == LISTED_MAX {
                 break;
             }
@@ -66,6 +71,15 @@ pub(super) fn add_changes(facts: &Facts, findings: &mut [Finding]) {
             }
         }
     }
+}
+
+/// Returns true for a step of an actor if the finding names neither it nor another member of its pool or its entities.
+fn is_of_other_actors(change: &RecentChange, finding: &Finding) -> bool {
+    let Some(actor) = &change.actor else { return false };
+    let family = actor.split_once('/').map_or(actor.as_str(), |(family, _)| family);
+    let is_named_in =
+        |text: &str| text.contains(&format!("`{family}`")) || text.contains(&format!("`{family}/"));
+    finding.subject() != family && !is_named_in(&finding.summary) && !is_named_in(&finding.evidence)
 }
 
 /// Returns true if the start of no node stands out, which would read like a deployment.
@@ -80,4 +94,34 @@ fn have_started_together(facts: &Facts) -> bool {
                 && start.program == first.program
                 && age(&start.at, &first.at).is_some_and(|time| time <= TOGETHER)
         })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::findings::{FindingCode, FindingLevel};
+
+    #[test]
+    fn moves_of_actors_that_a_finding_does_not_name_come_last() {
+        let change = |second: u8, summary: &str, actor: Option<&str>| {
+            let at = format!("2026-01-01T00:00:{second}Z");
+            json!({ "at": at, "node": "a", "summary": summary, "actor": actor })
+        };
+        let changes = [
+            change(10, "b left", None),
+            change(11, "a wallet moved", Some("wallet/ada")),
+            change(12, "the stock moved", Some("stock")),
+        ];
+        let facts = json!({ "at": "2026-01-01T00:01:00Z", "node": "a", "shares": { "a": { "changes": changes } } });
+        let mut findings = [Finding::new(FindingCode::Failures, FindingLevel::Warning, "Wallet")];
+        findings[0].evidence = String::from("`wallet/bob` failed");
+
+        add_changes(&serde_json::from_value(facts).unwrap(), &mut findings);
+
+        let listed: Vec<&str> =
+            findings[0].changes.iter().map(|change| change.summary.as_str()).collect();
+        assert_eq!(listed, ["a wallet moved", "b left", "the stock moved"]);
+    }
 }

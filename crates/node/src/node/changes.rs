@@ -34,6 +34,9 @@ pub struct RecentChange {
     pub node: NodeName,
     /// The change in one sentence.
     pub summary: String,
+    /// The child or entity, if the change is a step of its life, such as a move.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub actor: Option<String>,
 }
 
 /// The changes, the latest last.
@@ -50,6 +53,15 @@ struct Remembered {
 impl Node {
     /// Remembers a change, unless it only continues a series of changes of the same kind.
     pub fn note_change(&self, kind: &str, summary: &dyn Fn() -> String) {
+        self.remember_change(kind, None, summary);
+    }
+
+    /// The same for a step in the life of a child or an entity.
+    pub fn note_change_of_actor(&self, kind: &str, actor: &str, summary: &str) {
+        self.remember_change(kind, Some(actor), &|| summary.to_owned());
+    }
+
+    fn remember_change(&self, kind: &str, actor: Option<&str>, summary: &dyn Fn() -> String) {
         let now_ms = self.clock().millis();
         let mut changes = self.changes.0.lock().ignore_poison();
         if let Some(series) = changes
@@ -62,8 +74,12 @@ impl Node {
         if changes.len() >= CHANGES_MAX {
             changes.pop_front();
         }
-        let change =
-            RecentChange { at: self.clock().now(), node: self.name().clone(), summary: summary() };
+        let change = RecentChange {
+            at: self.clock().now(),
+            node: self.name().clone(),
+            summary: summary(),
+            actor: actor.map(str::to_owned),
+        };
         changes.push_back(Remembered { kind: kind.to_owned(), last_ms: now_ms, change });
     }
 

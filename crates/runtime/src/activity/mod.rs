@@ -18,6 +18,7 @@ use arsenal_core::{
     clock::WallClock,
     locks::IgnorePoison as _,
     membership::NodeStatus,
+    name::NodeName,
     telemetry::{ChangeLog, ChangeMade},
 };
 use arsenal_membership::{
@@ -64,12 +65,19 @@ impl Activity {
     /// Records a step of a child or an entity. Those with the same text in `like` are combined, if there are many.
     #[doc(hidden)]
     pub fn tell_of_child(&self, like: &str, change: Change) {
-        if let Change::Child { step, summary, .. } = &change
+        if let Change::Child { name, step, summary, .. } = &change
             && *step != ChildStep::Started
         {
-            self.node.note_change(like, &|| summary.clone());
+            self.node.note_change_of_actor(like, name, summary);
         }
         self.tell_unless_repeated(Key(EventKind::Child, [like, "", ""]), || change);
+    }
+
+    /// Remembers that another node has begun to shut down. Its moves can cause a problem before it has left.
+    #[doc(hidden)]
+    pub fn note_shutdown(&self, node: &NodeName) {
+        let summary = format!("{node} began to shut down");
+        self.node.note_change(&summary, &|| summary.clone());
     }
 
     /// Remembers a change of the cluster that may explain a later problem.

@@ -3,9 +3,14 @@
 use std::collections::BTreeSet;
 
 use arsenal_core::lean::CollectInserting as _;
-use arsenal_node::findings::{Finding, FindingCode, FindingLevel, NextOperation, time::before};
+use arsenal_node::findings::{
+    Finding, FindingCode, FindingLevel, NextOperation,
+    time::before,
+    wording::{count, span},
+};
 
-use super::Facts;
+use super::{Facts, next};
+use crate::supervisor::Turnover;
 
 /// Returns one finding for each blueprint, on however many nodes.
 pub(super) fn findings(facts: &Facts) -> Vec<Finding> {
@@ -26,10 +31,12 @@ fn describe(facts: &Facts, blueprint: &str) -> Finding {
     let mut finding = Finding::new(FindingCode::EntitiesFailing, FindingLevel::Warning, blueprint);
     let mut failures = 0;
     let mut for_ms = 0;
+    let mut turnover = None;
     for (node, report) in &facts.shares {
         for failing in report.entities.iter().filter(|failing| failing.blueprint == blueprint) {
             finding.nodes.push(node.clone());
             finding.evidence = format!("On {node}, {}", failing.example);
+            turnover = failing.turnover.as_ref();
             failures += failing.count;
             for_ms = for_ms.max(failing.for_ms);
         }
@@ -40,7 +47,7 @@ fn describe(facts: &Facts, blueprint: &str) -> Finding {
         "A message to one that does not start is refused. One that cannot save stays in memory.",
     );
     finding.advice = String::from(
-        "Remove the cause of the error. If the nodes are full, add one, raise `max_per_node`, or shorten `idle_after`.",
+        "Remove the cause of the error. A start runs the blueprint, `load` and `pre_start`, and a stop runs `save`.",
     );
     finding.next = vec![NextOperation::get(
         "Count the entities",
@@ -48,5 +55,31 @@ fn describe(facts: &Facts, blueprint: &str) -> Finding {
         "/supervisor/entities",
     )];
     finding.number("failures", failures);
+    if let Some(turnover) = turnover {
+        explain_full_node(&mut finding, turnover);
+    }
     finding
+}
+
+/// A node is also full if something keeps its entities from stopping, and then more room only delays the refusals.
+fn explain_full_node(finding: &mut Finding, turnover: &Turnover) {
+    finding.summary = format!("Entities of {} find no room", finding.subject());
+    let Some(idle_after_ms) = turnover.idle_after_ms else {
+        finding.advice = String::from(
+            "They never stop as idle. Set `idle_after`, add a node, or raise `max_per_node`.",
+        );
+        return;
+    };
+    finding.add_evidence(&format!(
+        "Of {} that started there, {} stopped as idle, which takes {} without a message",
+        count(turnover.started),
+        count(turnover.stopped_idle),
+        span(idle_after_ms)
+    ));
+    finding.advice = String::from(
+        "See which messages keep them running: a poll of all of them does. If they are all in use, add a node, raise `max_per_node`, or shorten `idle_after`.",
+    );
+    if let Some(actor_type) = &turnover.actor_type {
+        finding.next.insert(0, next::list_messages(actor_type));
+    }
 }

@@ -13,6 +13,11 @@ pub(super) fn restart_child(name: &str) -> NextOperation {
     NextOperation::new("Restart the child", "supervisor.restart_child", "POST", path, None)
 }
 
+pub(super) fn list_messages(actor_type: &str) -> NextOperation {
+    let path = &address("/cluster/messages?type={}", &[&actor_type]);
+    NextOperation::get("Show their messages", "process.messages", path)
+}
+
 pub(super) fn rebalance() -> NextOperation {
     let path = "/supervisor/rebalance";
     NextOperation::new("Move children to their nodes", "supervisor.rebalance", "POST", path, None)

@@ -61,7 +61,7 @@ pub use self::{
 };
 pub(crate) use self::{
     declared::{DECLARATION, DeclarationRecord},
-    entities::FailingEntities,
+    entities::{FailingEntities, Turnover},
     lives::{Lives, LossCause, StateLoss},
 };
 

@@ -19,7 +19,7 @@ use arsenal_directory::{
 use arsenal_network::PeerId;
 use arsenal_runtime::node::ClusterNode;
 use ractor::ActorCell;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::value::RawValue;
 use tokio::time::{Instant, sleep};
 
@@ -32,13 +32,29 @@ const TAKEN_WITHIN: Duration = Duration::from_secs(5);
 const LOOK_EVERY: Duration = Duration::from_millis(250);
 
 /// A request to the supervisor of another node. Its variants are the first two of all direct requests between nodes, so
-/// there can be no more. The scope of the claim may follow a request; without it, the request is about a child.
+/// there can be no more. [`Circumstances`] may follow a request; without them, the request is about a child.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) enum DirectRequest {
     /// To run a child from now on.
     TakeChild(TakeChild),
     /// Asks whether the node runs a child.
     HasChild(String),
+}
+
+/// The facts that follow a request.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Circumstances {
+    /// The scope of the claim.
+    pub(super) scope: Scope,
+    /// True if the sender shuts down. Its first moves arrive before the gossip that tells so.
+    #[serde(deserialize_with = "false_if_absent")]
+    pub(super) is_leaving: bool,
+}
+
+/// Reads a flag at the end of a request, where not every sender has one.
+#[expect(clippy::unnecessary_wraps, reason = "serde needs this signature")]
+fn false_if_absent<'de, D: Deserializer<'de>>(deserializer: D) -> Result<bool, D::Error> {
+    Ok(bool::deserialize(deserializer).unwrap_or(false))
 }
 
 /// The answer.
@@ -144,8 +160,12 @@ impl Leaving {
             from: Some(self.node.me().id.name.clone()),
             moves: Some(Moves { stamp: self.stamp, state }),
         });
+        let circumstances = Circumstances {
+            scope: self.scope.clone(),
+            is_leaving: self.node.directory().is_leaving(),
+        };
         let asked_at = Instant::now();
-        match self.node.ask_directly(&peer, &(request, &self.scope), TAKEN_WITHIN).await {
+        match self.node.ask_directly(&peer, &(request, circumstances), TAKEN_WITHIN).await {
             Ok(DirectAnswer::Taken(Ok(()))) => Moved::Gone(self.to.clone()),
             // The target may have asked the voters, and not know their answer.
             Ok(DirectAnswer::Taken(Err(why))) if self.child.class == ChildClass::Strict => {
@@ -218,5 +238,27 @@ impl Leaving {
             state.generation != peer.generation
                 || matches!(state.status, NodeStatus::Down | NodeStatus::Left)
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use arsenal_runtime::node::{direct, entities_scope};
+
+    use super::*;
+
+    #[test]
+    fn nodes_that_know_only_the_scope_and_those_with_the_flag_understand_each_other() {
+        let scope = entities_scope().clone();
+        let request = DirectRequest::HasChild(String::from("cart/7"));
+
+        let with_scope = direct::encode(&(&request, &scope));
+        let (_, read) = direct::decode_both::<DirectRequest, _>(&with_scope).unwrap();
+        assert_eq!(read, Some(Circumstances { scope: scope.clone(), is_leaving: false }));
+
+        let leaving = Circumstances { scope: scope.clone(), is_leaving: true };
+        let with_flag = direct::encode(&(&request, &leaving));
+        assert_eq!(direct::decode_both::<DirectRequest, _>(&with_flag).unwrap().1, Some(leaving));
+        assert_eq!(direct::decode_both::<DirectRequest, _>(&with_flag).unwrap().1, Some(scope));
     }
 }

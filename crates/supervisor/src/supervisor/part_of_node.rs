@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 use arsenal_core::{
     context::NodeParts, error::OperationError, name::NodeName, process::ProcessName,
 };
-use arsenal_directory::{Scope, agreement::RecordKey};
+use arsenal_directory::agreement::RecordKey;
 use arsenal_runtime::node::{
     Drained, Successor, Supervision, Tool, direct, entities_scope,
     handle::{EntityRefusal, EntityRoute},
@@ -17,7 +17,7 @@ use tokio::time::Instant;
 
 use super::{
     CHILD, Supervisor,
-    moving::{DirectAnswer, DirectRequest},
+    moving::{Circumstances, DirectAnswer, DirectRequest},
     scope,
     surroundings::is_about_to_leave,
 };
@@ -113,8 +113,13 @@ impl Supervision for Supervisor {
     }
 
     async fn answer(&self, request: &[u8], time_left: Duration) -> Option<Bytes> {
-        let (request, scope) = direct::decode_both::<_, Scope>(request)?;
-        let is_entity = scope.as_ref() == Some(entities_scope());
+        let (request, circumstances) = direct::decode_both::<_, Circumstances>(request)?;
+        if let (DirectRequest::TakeChild(child), Some(known)) = (&request, &circumstances)
+            && let Some(from) = &child.from
+        {
+            self.lives.note_move_from(from, known.is_leaving);
+        }
+        let is_entity = circumstances.is_some_and(|known| known.scope == *entities_scope());
         let answer = match request {
             DirectRequest::TakeChild(entity) if is_entity => {
                 DirectAnswer::Taken(self.entities.take(entity, time_left).await)

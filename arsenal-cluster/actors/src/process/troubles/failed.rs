@@ -166,6 +166,7 @@ mod tests {
             failed_in: None,
             last_messages: Vec::new(),
             lost: None,
+            was_idle: false,
             local: 1,
             name: None,
             actor: "Fragile",

@@ -41,6 +41,15 @@ impl Record {
         self.is_entity.store(true, Relaxed);
     }
 
+    /// Records that the entity is about to be stopped for lack of messages.
+    pub fn note_idle_stop(&self) {
+        self.stops_as_idle.store(true, Relaxed);
+    }
+
+    pub(crate) fn stops_as_idle(&self) -> bool {
+        self.stops_as_idle.load(Relaxed)
+    }
+
     pub(crate) fn protect(&self) {
         self.is_protected.store(true, Relaxed);
     }

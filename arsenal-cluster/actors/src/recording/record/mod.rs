@@ -67,6 +67,8 @@ pub struct Record {
     restarts: AtomicU32,
     is_protected: AtomicBool,
     is_entity: AtomicBool,
+    /// Set if the entity is stopped for lack of messages.
+    stops_as_idle: AtomicBool,
     /// Set if the actor answers requests to save its state.
     pub(super) is_durable: AtomicBool,
     /// Part of the busy time that the last measurement of the node included, in nanoseconds.
@@ -287,6 +289,7 @@ impl Record {
             restarts: AtomicU32::new(0),
             is_protected: AtomicBool::new(false),
             is_entity: AtomicBool::new(false),
+            stops_as_idle: AtomicBool::new(false),
             is_durable: AtomicBool::new(false),
             busy_measured: AtomicU64::new(0),
             received_measured: AtomicU64::new(0),

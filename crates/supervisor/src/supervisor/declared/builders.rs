@@ -199,6 +199,13 @@ impl Pool {
     placement_methods!();
 }
 
+impl EntityRules {
+    /// Returns `idle_after`; `None` if the entities never stop as idle.
+    pub(crate) fn idle_limit(self) -> Option<Duration> {
+        (self.idle_after < IDLE_MAX).then_some(self.idle_after)
+    }
+}
+
 impl Common {
     fn of<A: HasBlueprint>() -> Self {
         let blueprint = A::blueprint();

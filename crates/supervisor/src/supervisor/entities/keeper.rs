@@ -85,7 +85,7 @@ impl Keeper {
     async fn serve(&mut self, started: Started) -> Result<(), EntityRefusal> {
         let process = &started.process;
         let idle_after = self.kind.rules.idle_after;
-        self.kind.tally().started();
+        self.kind.tally().started(process.record.short_type());
         self.resident.open(process);
         let began_at = Instant::now();
         let mut look_at = began_at + idle_after;
@@ -136,6 +136,7 @@ impl Keeper {
             return Some(self.stop(process, Ending::WithNode).await);
         }
         if self.is_ready_for_idle_stop(process).await {
+            process.record.note_idle_stop();
             return Some(self.stop(process, Ending::Idle).await);
         }
         if course == Course::Hosting {

@@ -32,7 +32,7 @@ use tokio::{
 };
 
 pub use self::summary::EntitiesOfNode;
-pub(crate) use self::summary::FailingEntities;
+pub(crate) use self::summary::{FailingEntities, Turnover};
 use self::{
     keeper::Keeper,
     kind::{Course, Kind},

@@ -27,7 +27,7 @@ const FOUND_FOR: Duration = Duration::from_mins(1);
 
 /// The entities of one blueprint on one node. The counts begin with the start of the node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[schemars(transform = columns(["blueprint", "node", "running", "max_per_node", "started", "moved", "refused", "last_problem"]))]
+#[schemars(transform = columns(["blueprint", "node", "running", "max_per_node", "started", "stopped_idle", "moved", "refused", "last_problem"]))]
 #[non_exhaustive]
 pub struct EntitiesOfNode {
     /// The blueprint.
@@ -69,6 +69,20 @@ pub(crate) struct FailingEntities {
     pub(crate) for_ms: u64,
     /// The last of them.
     pub(crate) example: String,
+    /// Present if the last of them was a refusal because of `max_per_node`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) turnover: Option<Turnover>,
+}
+
+/// The numbers that tell entities which are all in use from those which something keeps from stopping.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Turnover {
+    /// The Rust type of the actors, once one has started.
+    pub(crate) actor_type: Option<String>,
+    pub(crate) started: u64,
+    pub(crate) stopped_idle: u64,
+    /// `None` if they never stop as idle.
+    pub(crate) idle_after_ms: Option<u64>,
 }
 
 /// Failures without a calm minute between them.
@@ -78,6 +92,8 @@ struct Streak {
     last_at: Instant,
     count: u64,
     example: String,
+    /// True if the last failure was a refusal because of `max_per_node`.
+    is_full: bool,
 }
 
 /// The way in which an entity has left its node.
@@ -95,6 +111,7 @@ pub(super) enum Ending {
 #[derive(Debug, Default)]
 pub(super) struct Tally {
     blueprint: &'static str,
+    actor_type: Option<&'static str>,
     pub(super) running: usize,
     started: u64,
     /// The number of starts when it last had doubled.
@@ -116,7 +133,8 @@ impl Tally {
         Self { blueprint, ..Self::default() }
     }
 
-    pub(super) const fn started(&mut self) {
+    pub(super) const fn started(&mut self, actor_type: &'static str) {
+        self.actor_type = Some(actor_type);
         self.started += 1;
         self.running += 1;
     }
@@ -142,18 +160,24 @@ impl Tally {
 
     /// Counts a refusal, unless it is the mistake of a sender, or the sender tries again.
     pub(super) fn not_started(&mut self, name: &ProcessName, refusal: &EntityRefusal) {
-        if let EntityRefusal::Full { .. } = refusal {
+        let is_full = matches!(refusal, EntityRefusal::Full { .. });
+        if is_full {
             self.refused += 1;
         } else if let EntityRefusal::Failed(_) = refusal {
             self.failed_starts += 1;
         } else {
             return;
         }
-        self.failure(name, &refusal.to_string());
+        self.extend_streak(name, &refusal.to_string(), is_full);
     }
 
     /// Records a problem that is a finding.
     pub(super) fn failure(&mut self, name: &ProcessName, problem: &str) {
+        let is_full = false;
+        self.extend_streak(name, problem, is_full);
+    }
+
+    fn extend_streak(&mut self, name: &ProcessName, problem: &str, is_full: bool) {
         self.trouble(name, problem);
         let now = Instant::now();
         let earlier = self.current_streak();
@@ -162,6 +186,7 @@ impl Tally {
             last_at: now,
             count: earlier.map_or(0, |streak| streak.count) + 1,
             example: self.last_problem.clone().unwrap_or_default(),
+            is_full,
         });
     }
 
@@ -186,11 +211,18 @@ impl Tally {
 impl Supervisor {
     pub(crate) fn failing_entities(&self) -> Vec<FailingEntities> {
         let failing = self.entities.kinds.iter().filter_map(|kind| {
-            kind.tally().current_streak().map(|streak| FailingEntities {
+            let tally = kind.tally();
+            tally.current_streak().map(|streak| FailingEntities {
                 blueprint: kind.blueprint.name.to_owned(),
                 count: streak.count,
                 for_ms: millis(streak.first_at.elapsed()),
                 example: streak.example.clone(),
+                turnover: streak.is_full.then(|| Turnover {
+                    actor_type: tally.actor_type.map(str::to_owned),
+                    started: tally.started,
+                    stopped_idle: tally.stopped_idle,
+                    idle_after_ms: kind.rules.idle_limit().map(millis),
+                }),
             })
         });
         failing.collect()

@@ -6,7 +6,7 @@
 mod losses;
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     sync::{Arc, Mutex},
     time::Duration,
 };
@@ -39,6 +39,8 @@ pub(crate) struct Lives {
     /// The blueprints that ask for a state.
     stateful: Mutex<BTreeMap<String, Stateful>>,
     losses: Mutex<Vec<StateLoss>>,
+    /// The nodes that were shutting down at their last move to this one.
+    leaving: Mutex<BTreeSet<NodeName>>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -64,7 +66,12 @@ pub(super) struct Life<'a> {
 
 impl Lives {
     pub(super) fn new(node: Arc<ClusterNode>) -> Self {
-        Self { node, stateful: Mutex::default(), losses: Mutex::default() }
+        Self {
+            node,
+            stateful: Mutex::default(),
+            losses: Mutex::default(),
+            leaving: Mutex::default(),
+        }
     }
 
     pub(super) const fn of<'a>(&'a self, name: &'a ProcessName, blueprint: &'a str) -> Life<'a> {
@@ -81,10 +88,21 @@ impl Lives {
         staying.map(|member| &member.name).min() == Some(self.here())
     }
 
-    /// Returns why an actor has come from another node. The request of the move has no room for that.
-    fn reason_of_move(&self, from: &NodeName) -> String {
-        let is_leaving = self.node.members().others().get(from).is_some_and(is_about_to_leave);
+    /// Notes whether a node that hands over an actor shuts down.
+    pub(super) fn note_move_from(&self, from: &NodeName, is_leaving: bool) {
         if is_leaving {
+            self.leaving.lock().ignore_poison().insert(from.clone());
+            self.node.activity().note_shutdown(from);
+        } else {
+            self.leaving.lock().ignore_poison().remove(from);
+        }
+    }
+
+    /// Returns why an actor has come from another node.
+    fn reason_of_move(&self, from: &NodeName) -> String {
+        // Of a node of an earlier release, only the gossip tells.
+        let is_leaving = self.node.members().others().get(from).is_some_and(is_about_to_leave);
+        if is_leaving || self.leaving.lock().ignore_poison().contains(from) {
             format!("{from} shuts down")
         } else if redistribution_of(&self.node).drained.contains(from) {
             format!("{from} is drained")
@@ -145,7 +163,8 @@ impl Life<'_> {
             }
             StartReason::Moved { from } => {
                 let why = self.lives.reason_of_move(from);
-                let predicate = format!("moved from {from} to {here}: {why}");
+                let state = if is_durable { ", with only the state that it had saved" } else { "" };
+                let predicate = format!("moved from {from} to {here}{state}: {why}");
                 self.tell(ChildStep::Moved, &predicate, state_kept);
             }
             StartReason::TakenOver { from } => {
