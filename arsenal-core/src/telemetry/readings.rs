@@ -13,7 +13,7 @@ pub struct OperationReading {
     /// Number of runs that ended on this node.
     pub runs: u64,
     /// Number of invocations that failed for a reason that no caller can mend: internal errors, passed deadlines,
-    /// and declared errors with a status of 500 or above.
+    /// and errors of the program with a status of 500 or above.
     pub faults: u64,
     /// Number of runs that took longer than half of the time limit.
     pub slow: u64,
@@ -40,7 +40,7 @@ pub fn readings(node: &NodeParts) -> Vec<OperationReading> {
             OperationReading {
                 spec,
                 runs: count,
-                faults: metrics.invocations.faults(),
+                faults: metrics.invocations.faults(spec),
                 slow: metrics.slow.load(Ordering::Relaxed),
                 durations,
             }

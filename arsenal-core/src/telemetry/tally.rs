@@ -121,12 +121,14 @@ impl Tally {
     }
 
     /// Returns the number of failures that no caller can mend.
-    pub(super) fn faults(&self) -> u64 {
+    pub(super) fn faults(&self, spec: &OperationSpec) -> u64 {
         let framework = [Code::Internal, Code::DistributedTimeout].into_iter().filter_map(|code| {
             let counter = self.framework.get(code.position()?)?;
             Some(counter.load(Ordering::Relaxed))
         });
-        framework.sum::<u64>() + self.own_faults.load(Ordering::Relaxed)
+        // The custom codes of built-in operations tell of other clusters, and not of this one.
+        let own = if spec.is_built_in() { 0 } else { self.own_faults.load(Ordering::Relaxed) };
+        framework.sum::<u64>() + own
     }
 
     fn count_own(&self, code: &Code) {
@@ -182,16 +184,21 @@ mod tests {
         }
         assert_eq!(count_of(&tally, "not_found"), Some(2));
         assert_eq!(tally.counts().len(), 4);
-        assert_eq!(tally.faults(), 0, "the caller can mend these");
+        let spec = operation("own.one", Method::Get, "/own");
+        assert_eq!(tally.faults(&spec), 0, "the caller can mend these");
         tally.count(Ending::Failed(&Code::Internal));
-        assert_eq!(tally.faults(), 1);
+        assert_eq!(tally.faults(&spec), 1);
     }
 
     #[test]
     fn a_server_error_is_a_fault_also_if_the_operation_does_not_declare_it() {
         let tally = tally();
         tally.count(Ending::Failed(&Code::custom("shop.no_rates", 503)));
-        assert_eq!(tally.faults(), 1);
+        let mut spec = operation("own.one", Method::Get, "/own");
+        spec.source.package = "shop";
+        assert_eq!(tally.faults(&spec), 1);
+        spec.source.package = "arsenal-core";
+        assert_eq!(tally.faults(&spec), 0);
     }
 
     #[test]
