@@ -92,6 +92,22 @@ fn a_full_node_leads_to_the_messages_that_keep_its_entities_running() {
 }
 
 #[test]
+fn a_node_that_is_full_of_unsaved_entities_shows_the_error() {
+    let store = Store::default();
+    let entities = Entities::of::<Account>().max_per_node(1).idle_after(SECOND);
+    store.program().declare(entities).test(async |cluster| {
+        count_of("ada").await.unwrap();
+        store.lock().is_down = true;
+        cluster.advance(3 * SECOND).await;
+        assert!(refusal_of("bob").await.detail().contains("max_per_node"));
+
+        let finding = read("cluster.findings").await["findings"][0].take();
+        assert!(finding["evidence"].to_string().contains("the store is down"), "{finding}");
+        assert!(!finding["advice"].to_string().contains("max_per_node"));
+    });
+}
+
+#[test]
 fn a_finding_lists_the_shutdown_that_has_moved_its_entities() {
     let store = Store::default();
     store.program().declare(Entities::of::<Account>()).test_cluster(3, async |cluster| {

@@ -31,12 +31,15 @@ fn describe(facts: &Facts, blueprint: &str) -> Finding {
     let mut finding = Finding::new(FindingCode::EntitiesFailing, FindingLevel::Warning, blueprint);
     let mut failures = 0;
     let mut for_ms = 0;
-    let mut turnover = None;
+    let mut shown = None;
     for (node, report) in &facts.shares {
         for failing in report.entities.iter().filter(|failing| failing.blueprint == blueprint) {
             finding.nodes.push(node.clone());
-            finding.evidence = format!("On {node}, {}", failing.example);
-            turnover = failing.turnover.as_ref();
+            // An error says more than a full node.
+            if shown.is_none() || failing.turnover.is_none() {
+                finding.evidence = format!("On {node}, {}", failing.example);
+                shown = Some(failing);
+            }
             failures += failing.count;
             for_ms = for_ms.max(failing.for_ms);
         }
@@ -55,7 +58,7 @@ fn describe(facts: &Facts, blueprint: &str) -> Finding {
         "/supervisor/entities",
     )];
     finding.number("failures", failures);
-    if let Some(turnover) = turnover {
+    if let Some(turnover) = shown.and_then(|failing| failing.turnover.as_ref()) {
         explain_full_node(&mut finding, turnover);
     }
     finding

@@ -17,7 +17,7 @@ use tokio::time::Instant;
 
 use super::{
     CHILD, Supervisor,
-    moving::{Circumstances, DirectAnswer, DirectRequest},
+    moving::{Circumstances, DirectAnswer, DirectRequest, TakeChild},
     scope,
     surroundings::is_about_to_leave,
 };
@@ -114,10 +114,11 @@ impl Supervision for Supervisor {
 
     async fn answer(&self, request: &[u8], time_left: Duration) -> Option<Bytes> {
         let (request, circumstances) = direct::decode_both::<_, Circumstances>(request)?;
-        if let (DirectRequest::TakeChild(child), Some(known)) = (&request, &circumstances)
-            && let Some(from) = &child.from
+        if let DirectRequest::TakeChild(TakeChild { from: Some(from), moves: Some(_), .. }) =
+            &request
         {
-            self.lives.note_move_from(from, known.is_leaving);
+            let is_leaving = circumstances.as_ref().is_some_and(|known| known.is_leaving);
+            self.lives.note_move_from(from, is_leaving);
         }
         let is_entity = circumstances.is_some_and(|known| known.scope == *entities_scope());
         let answer = match request {

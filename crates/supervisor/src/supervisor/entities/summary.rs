@@ -67,9 +67,9 @@ pub(crate) struct FailingEntities {
     pub(crate) count: u64,
     /// The time since the first of them, in ms.
     pub(crate) for_ms: u64,
-    /// The last of them.
+    /// The last of them. A recent error comes before a refusal, because entities that cannot save fill their node.
     pub(crate) example: String,
-    /// Present if the last of them was a refusal because of `max_per_node`.
+    /// Present if the example is a refusal because of `max_per_node`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) turnover: Option<Turnover>,
 }
@@ -92,8 +92,8 @@ struct Streak {
     last_at: Instant,
     count: u64,
     example: String,
-    /// True if the last failure was a refusal because of `max_per_node`.
-    is_full: bool,
+    /// The time of the example, unless that is a refusal because of `max_per_node`.
+    error_at: Option<Instant>,
 }
 
 /// The way in which an entity has left its node.
@@ -181,12 +181,18 @@ impl Tally {
         self.trouble(name, problem);
         let now = Instant::now();
         let earlier = self.current_streak();
+        let with_recent_error =
+            earlier.filter(|streak| streak.error_at.is_some_and(|at| at.elapsed() < FOUND_FOR));
+        let (example, error_at) = match with_recent_error {
+            Some(streak) if is_full => (streak.example.clone(), streak.error_at),
+            _ => (self.last_problem.clone().unwrap_or_default(), (!is_full).then_some(now)),
+        };
         self.streak = Some(Streak {
             first_at: earlier.map_or(now, |streak| streak.first_at),
             last_at: now,
             count: earlier.map_or(0, |streak| streak.count) + 1,
-            example: self.last_problem.clone().unwrap_or_default(),
-            is_full,
+            example,
+            error_at,
         });
     }
 
@@ -217,7 +223,7 @@ impl Supervisor {
                 count: streak.count,
                 for_ms: millis(streak.first_at.elapsed()),
                 example: streak.example.clone(),
-                turnover: streak.is_full.then(|| Turnover {
+                turnover: streak.error_at.is_none().then(|| Turnover {
                     actor_type: tally.actor_type.map(str::to_owned),
                     started: tally.started,
                     stopped_idle: tally.stopped_idle,
