@@ -8,7 +8,7 @@ use super::{
     CHILDREN, FINDINGS, RULES, hang, history, hurry, send, start_on, tell, until_child,
     until_explained, until_helped, until_outcome,
 };
-use crate::harness::{Cluster, Process, stays, until};
+use crate::harness::{Client, Cluster, Process, stays, until};
 
 #[test]
 fn actors_children_and_components_are_restarted() {
@@ -100,6 +100,19 @@ fn a_misplaced_child_goes_back() {
     until_child(cluster.node("a"), "clock", |node| node == "c");
 }
 
+/// Returns the paths of the replacements that the findings offer. The whole text would not do: a finding that begins
+/// after a replacement lists that request among its recent changes.
+fn offered_replacements(node: &Client) -> Vec<String> {
+    let report = node.get(FINDINGS).ok(200);
+    let findings = report["findings"].as_array().unwrap();
+    findings
+        .iter()
+        .flat_map(|finding| finding["next"].as_array().unwrap())
+        .filter(|offer| offer["operation"] == "voter.replace")
+        .map(|offer| offer["path"].as_str().unwrap().to_owned())
+        .collect()
+}
+
 #[test]
 fn a_lost_voter_is_replaced_and_a_strict_child_keeps_its_state() {
     let mut cluster = Cluster::planned(4);
@@ -119,13 +132,13 @@ fn a_lost_voter_is_replaced_and_a_strict_child_keeps_its_state() {
     cluster.kill("c");
     let a = cluster.node("a");
     until_explained(a, "node_down:c", "there is no spare");
-    assert!(a.get(FINDINGS).text().contains("/nodes/c/replace-voter"));
+    assert_eq!(offered_replacements(a), ["/api/v1/cluster/nodes/c/replace-voter"]);
     // A spare that is named need not have run for a minute.
     let mut rule = a.get(&format!("{RULES}/lost-voter")).ok(200);
     rule["steps"][0]["arguments"] = json!({ "node": "$node", "spare": "d" });
     send(a, "PUT", &format!("{RULES}/lost-voter"), &rule).ok(200);
     assert_eq!(until_outcome(a, "lost-voter", "helped").get("error"), None);
-    assert!(!a.get(FINDINGS).text().contains("replace-voter"));
+    assert_eq!(offered_replacements(a), [""; 0]);
     assert_eq!(a.get("/api/v1/processes/stock").ok(200)["pid"], pid);
     assert_eq!(a.read("/api/v1/processes/stock/state").ok(200)["state"]["count"], 7);
 
