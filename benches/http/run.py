@@ -7,8 +7,9 @@ all servers equally. Each round yields one ratio to `axum-hand` per server; the 
 with a 95 % interval. `control` is axum-hand a second time: its distance from 1.00 is the noise.
 `floor` is axum with answers that cost nothing.
 
-    ./run.py                    build, check, 24 rounds of both tables: about 13 minutes after the build
-    ./run.py --only arsenal     only arsenal, with axum-hand and control
+    ./run.py                        build, check, 24 rounds of three tables: about 20 minutes after the build
+    ./run.py --only arsenal         only arsenal, with axum-hand and control
+    ./run.py --observation costs    what each duty costs in axum and in actix-web
 """
 
 import argparse
@@ -28,16 +29,28 @@ import time
 
 HERE = pathlib.Path(__file__).parent
 BASE = "axum-hand"
-SERVERS = [BASE, "control", "floor", "arsenal-service", "arsenal", "utoipa-axum", "dropshot", "poem-openapi"]
+SERVERS = [BASE, "control", "floor", "actix-web", "arsenal-service", "arsenal-audited", "arsenal", "utoipa-axum",
+           "dropshot", "poem-openapi"]
+# Servers that are another one's program, started a second time.
+PROGRAMS = {"control": BASE, "arsenal-audited": "arsenal-service"}
+# The servers to which duties can be added, and these duties.
+PEERS = [BASE, "actix-web"]
+DUTIES = ["credential", "id", "time-limit", "panics", "counters"]
 # dropshot and poem-openapi use 400 instead of 422, and have no option to change it.
 ANSWERS_400 = {"dropshot", "poem-openapi"}
 PORT_BASE = 18250
 OBSERVATIONS = {
     "observed": "Each request has an id and a span, is counted, and a POST is logged:",
     "plain": "No log and no spans. Only Arsenal counts, which cannot be switched off:",
+    "duties": "No log. Each request has its token checked, an id, a time limit, caught panics and counters:",
+    "costs": "Each duty alone:",
 }
-CONNECTIONS = 32
-# All servers get the same requests. Only arsenal-service checks this.
+TAKE_PART = {
+    "observed": set(SERVERS) - {"actix-web"},
+    "plain": set(SERVERS),
+    "duties": {*PEERS, "control", "arsenal-service", "arsenal-audited"},
+}
+# All servers get the same requests, whether they check this or not.
 TOKEN = "ars_" + "0123456789abcdef" * 4
 
 GET = "/bench/items/7?verbose=true&limit=50"
@@ -63,8 +76,15 @@ def main():
 
 
 def compare(options, observation):
-    servers = [Server(name, PORT_BASE + at, observation) for at, name in enumerate(options.servers)]
+    if observation == "costs":
+        lines = [(peer, duty, peer if duty == "plain" else f"{peer}, {duty}")
+                 for peer in PEERS if peer in options.servers for duty in ["plain", *DUTIES, "duties"]]
+    else:
+        lines = [(name, observation, name) for name in options.servers if name in TAKE_PART[observation]]
+    servers = []
     try:
+        for at, (name, mode, title) in enumerate(lines):
+            servers.append(Server(name, PORT_BASE + at, mode, title, options.connections))
         for server in servers:
             server.wait_until_up()
             check(server)
@@ -94,7 +114,8 @@ def parse_options():
     parser.add_argument("--only", help="comma-separated servers, in addition to axum-hand and control")
     parser.add_argument("--rounds", type=int, default=24)
     parser.add_argument("--seconds", type=float, default=1.0, help="duration of the load per server and endpoint")
-    parser.add_argument("--observation", default=",".join(OBSERVATIONS), help="comma-separated: observed, plain")
+    parser.add_argument("--observation", default=",".join(TAKE_PART), help=f"comma-separated: {', '.join(OBSERVATIONS)}")
+    parser.add_argument("--connections", type=int, default=32)
     parser.add_argument("--no-build", action="store_true")
     options = parser.parse_args()
     wanted = set(options.only.split(",")) if options.only else set(SERVERS)
@@ -109,26 +130,26 @@ def parse_options():
 
 def build(servers):
     # Separate builds: in a common build, cargo would unify the features of all servers.
-    for name in servers:
-        if name != "control":
-            package = f"{name}-server"
-            subprocess.run(["cargo", "build", "--release", "-p", package], cwd=HERE, check=True)
+    for program in dict.fromkeys(PROGRAMS.get(name, name) for name in servers):
+        subprocess.run(["cargo", "build", "--release", "-p", f"{program}-server"], cwd=HERE, check=True)
 
 
 class Server:
-    def __init__(self, name, port, observation):
-        self.name, self.port = name, port
-        program = BASE if name == "control" else name
+    def __init__(self, name, port, observation, title, connections):
+        self.name, self.port, self.connections = title, port, connections
+        program = PROGRAMS.get(name, name)
+        self.checks_token = program == "arsenal-service" or observation in ("credential", "duties")
         target = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", HERE / "../target"))
         with socket.socket() as probe:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             probe.bind(("127.0.0.1", port))
         self.folder = tempfile.TemporaryDirectory()
         arguments = [str(port), observation]
-        if name == "arsenal-service":
+        if program == "arsenal-service":
             pathlib.Path(self.folder.name, "token").write_text(TOKEN)
             arguments = ["--http", f"127.0.0.1:{port}", "--data-dir", self.folder.name,
-                         "--log", "info" if observation == "observed" else "off"]
+                         "--log", "info" if observation == "observed" else "off",
+                         "--audit", "on" if name == "arsenal-audited" else "off"]
         self.process = subprocess.Popen(
             [target / "release" / f"{program}-server", *arguments],
             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
@@ -156,10 +177,10 @@ class Server:
         status = pathlib.Path(f"/proc/{self.process.pid}/status").read_text()
         return int(re.search(rf"{part}:\s+(\d+) kB", status)[1]) / 1024
 
-    def ask(self, method, path, body=None):
+    def ask(self, method, path, body=None, token=TOKEN):
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=5)
         headers = {"content-type": "application/json"} if body is not None else {}
-        connection.request(method, path, body, {**headers, "authorization": f"Bearer {TOKEN}"})
+        connection.request(method, path, body, {**headers, "authorization": f"Bearer {token}"})
         response = connection.getresponse()
         answer = response.status, response.read()
         connection.close()
@@ -186,6 +207,8 @@ def check(server):
 
     status, body = server.ask("GET", GET)
     expect(status == 200 and json.loads(body) == GET_ANSWER, "GET", (status, body))
+    status, body = server.ask("GET", GET, token=TOKEN[:-1] + "0")
+    expect(status == (401 if server.checks_token else 200), "GET with a wrong token", (status, body))
     for item in (ITEM, {**ITEM, "notes": None}, {**ITEM, "name": "ü" * 64}):
         status, body = server.ask("POST", POST, json.dumps(item))
         expect(status == 200 and json.loads(body) == item, "POST", (status, body))
@@ -227,7 +250,7 @@ def one_round(servers, method, script, number, seconds):
 def load(server, method, script, seconds):
     """Runs `wrk` once, and returns requests per second and CPU seconds per request."""
     path = GET if method == "GET" else POST
-    command = ["wrk", "-t1", f"-c{CONNECTIONS}", f"-d{max(1, round(seconds))}s",
+    command = ["wrk", "-t1", f"-c{server.connections}", f"-d{max(1, round(seconds))}s",
                "-H", f"Authorization: Bearer {TOKEN}"]
     if method == "POST":
         command += ["-s", str(script)]
@@ -244,28 +267,35 @@ def load(server, method, script, seconds):
 
 
 def report(options, servers, rounds, memory):
-    print(f"{options.rounds} rounds × {max(1, round(options.seconds))} s, {CONNECTIONS} connections, "
+    print(f"{options.rounds} rounds × {max(1, round(options.seconds))} s, {options.connections} connections, "
           f"{os.cpu_count()} cores; ratios to {BASE}, mean and 95 % interval over the rounds\n")
-    print(f"| {'server':15} | GET CPU/request   | POST CPU/request  | GET requests/s    "
+    print(f"| {'server':21} | GET CPU/request   | POST CPU/request  | GET requests/s    "
           f"| POST requests/s   | memory         | without files  |")
     print("|---" * 7 + "|")
     for server in servers:
         cells = [ratio(rounds[method], server.name, what)
                  for what in ("cpu", "rate") for method in ("GET", "POST")]
         cells += [f"{held[server.name]:4.1f} MiB ({held[server.name] / held[BASE]:.2f})" for held in memory]
-        print(f"| {server.name:15} | " + " | ".join(cells) + " |")
+        print(f"| {server.name:21} | " + " | ".join(cells) + " |")
     for method in rounds:
         cpu = statistics.median(found[BASE]["cpu"] for found in rounds[method])
         rate = statistics.median(found[BASE]["rate"] for found in rounds[method])
         print(f"\n{BASE}, {method}: {cpu * 1e6:.1f} µs CPU per request, {rate:,.0f} requests/s", end="")
-    print()
+    print("\n")
+    for method, found in rounds.items():
+        if {"arsenal-service", *PEERS} <= found[0].keys():
+            better = min(PEERS, key=lambda peer: statistics.geometric_mean(each[peer]["cpu"] for each in found))
+            print(f"{method}, CPU of arsenal-service ÷ the better peer, {better}: "
+                  f"{ratio(found, 'arsenal-service', 'cpu', better)}")
+    if {"arsenal-service", "arsenal-audited"} <= rounds["POST"][0].keys():
+        print(f"POST, CPU with the audit ÷ without: {ratio(rounds['POST'], 'arsenal-audited', 'cpu', 'arsenal-service')}")
 
 
-def ratio(rounds, name, what):
+def ratio(rounds, name, what, base=BASE):
     """Returns the geometric mean of the ratios of all rounds, with a bootstrapped interval."""
-    if name == BASE:
+    if name == base:
         return f"{'1.00':17}"
-    logs = [math.log(found[name][what] / found[BASE][what]) for found in rounds]
+    logs = [math.log(found[name][what] / found[base][what]) for found in rounds]
     chance = random.Random(1)
     means = sorted(statistics.fmean(chance.choices(logs, k=len(logs))) for _ in range(4000))
     low, high = means[100], means[-101]

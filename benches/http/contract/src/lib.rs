@@ -1,12 +1,16 @@
 //! The common parts of all servers of this comparison: address, log, and the rules of the two
 //! endpoints. They use no types of a framework, so they cost the same everywhere.
 
+mod duties;
+
 use std::{
     net::{Ipv4Addr, SocketAddr},
     sync::OnceLock,
 };
 
 use tracing_subscriber::util::SubscriberInitExt as _;
+
+pub use self::duties::{Duties, ID_HEADER, TIME_LIMIT, is_authorized, next_id};
 
 /// Returns the address to listen on. Its port is the first argument.
 pub fn address() -> SocketAddr {

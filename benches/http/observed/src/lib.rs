@@ -14,6 +14,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use contract::Duties;
 use http::{Method, Request, Response, StatusCode, Uri};
 use pin_project_lite::pin_project;
 use tower_layer::Layer;
@@ -39,8 +40,8 @@ struct Counts {
 }
 
 impl Counts {
-    fn ended(&self, status: StatusCode, took: Duration) {
-        let outcome = match status.as_u16() {
+    fn ended(&self, status: u16, took: Duration) {
+        let outcome = match status {
             ..400 => &self.ok,
             400..500 => &self.refused,
             500.. => &self.failed,
@@ -53,17 +54,23 @@ impl Counts {
     }
 }
 
-/// Counts the requests of one route, if requests are observed.
+/// Counts the requests of one route, if requests are observed or counters are a duty.
 #[derive(Clone, Debug)]
 pub struct Counted(Option<Arc<Counts>>);
 
 impl Default for Counted {
     fn default() -> Self {
-        Self(contract::is_observed().then(Arc::default))
+        let is_counted = contract::is_observed() || Duties::of_program().include(Duties::Counters);
+        Self(is_counted.then(Arc::default))
     }
 }
 
 impl Counted {
+    /// Begins to count a request, if the route has counters.
+    pub fn begin(&self) -> Option<Running> {
+        self.0.as_ref().map(Running::begin)
+    }
+
     /// Runs the handler of a framework that takes no layers, with a span, an id and counters.
     pub async fn watch<T, E>(
         &self,
@@ -77,7 +84,7 @@ impl Counted {
         let running = Running::begin(counts);
         let answer = handler.instrument(span).await;
         let status = if answer.is_ok() { StatusCode::OK } else { StatusCode::BAD_REQUEST };
-        running.counts.ended(status, running.start.elapsed());
+        running.end(status.as_u16());
         answer
     }
 }
@@ -116,7 +123,8 @@ where
 }
 
 /// A request in flight. Dropping the value ends the request.
-struct Running {
+#[derive(Debug)]
+pub struct Running {
     counts: Arc<Counts>,
     start: Instant,
 }
@@ -125,6 +133,11 @@ impl Running {
     fn begin(counts: &Arc<Counts>) -> Self {
         counts.in_flight.fetch_add(1, Relaxed);
         Self { counts: Arc::clone(counts), start: Instant::now() }
+    }
+
+    /// Counts the status and the duration of the request.
+    pub fn end(&self, status: u16) {
+        self.counts.ended(status, self.start.elapsed());
     }
 }
 
@@ -153,7 +166,7 @@ where
         let this = self.project();
         let answer = ready!(this.inner.poll(context));
         if let (Ok(response), Some(running)) = (&answer, this.running) {
-            running.counts.ended(response.status(), running.start.elapsed());
+            running.end(response.status().as_u16());
         }
         Poll::Ready(answer)
     }
