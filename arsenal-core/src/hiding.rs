@@ -12,7 +12,12 @@ use crate::{
     extensions::{HIDDEN, SECRET},
     lean::from_json,
     schema::{SchemaNode, SchemaView},
+    secret::shown::Shown,
 };
+
+/// The depth and the number of the parts of a value for which [`Secrets::shown`] has a verdict. A schema may be recursive.
+const SHOWN_DEPTH_MAX: usize = 5;
+const SHOWN_PARTS_MAX: usize = 500;
 
 /// The schema that allows everything.
 static ANYTHING: Value = Value::Bool(true);
@@ -71,6 +76,35 @@ impl Secrets {
             replace_placeholders(&mut value, &Value::Null)
         };
         count_hidden_with("".into()) > count_hidden_with(Value::Null)
+    }
+
+    /// Returns the parts of a value that [`Self::hide`] is sure to leave as they are.
+    pub(crate) fn shown(&self) -> Shown {
+        let mut parts_left = SHOWN_PARTS_MAX;
+        self.shown_by(vec![&self.0], SHOWN_DEPTH_MAX, &mut parts_left)
+    }
+
+    /// Takes the steps of [`Self::hide_by`] for each shape that a value may have. It leaves out maps and tuples.
+    fn shown_by<'a>(&'a self, schemas: Vec<&'a Value>, depth_left: usize, parts_left: &mut usize) -> Shown {
+        let view = SchemaView::of_all(schemas, &self.0);
+        let is_secret = view.nodes().any(|schema| is_marked(schema.value()));
+        if is_secret || depth_left == 0 || *parts_left == 0 {
+            return Shown::default();
+        }
+        *parts_left -= 1;
+        let fitting = |shape| view.nodes().filter(move |schema| describes(*schema, shape));
+        let is_allowed = |shape| fitting(shape).next().is_some();
+        let is_tuple = view.keyword("prefixItems").is_some();
+        let items = (is_allowed(JsonShape::List) && !is_tuple).then(|| {
+            let schemas = fitting(JsonShape::List).filter_map(|schema| schema_of_item(schema, 0));
+            Box::new(self.shown_by(schemas.collect(), depth_left - 1, parts_left))
+        });
+        let shown_field = |name: &str| {
+            let schemas = fitting(JsonShape::Object).flat_map(|schema| schemas_of_field(schema, name));
+            (name.to_owned(), self.shown_by(schemas.collect(), depth_left - 1, parts_left))
+        };
+        let fields = is_allowed(JsonShape::Object).then(|| view.names().into_iter().map(shown_field).collect());
+        Shown { is_scalar_shown: is_allowed(JsonShape::Scalar), items, fields }
     }
 
     /// Hides the secrets of a value that any of these schemas may describe.

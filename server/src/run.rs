@@ -129,6 +129,8 @@ async fn run(
     let served = Served {
         node: Arc::clone(started.node.parts()),
         routes: started.guard(routes(&started.node), &own_routes)?,
+        // Each request to a node may be meant for another node, another cluster or a simulated one.
+        direct_gate: None,
         readiness: readiness_of(&started.node),
         sessions: started.sessions.clone(),
         reread,

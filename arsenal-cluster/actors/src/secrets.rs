@@ -35,7 +35,7 @@ static BLUEPRINTS: LazyLock<LiteMap<&str, BlueprintSecrets>> = LazyLock::new(|| 
     entries.collect_inserting()
 });
 
-inventory::submit! { NestedSecrets(hide_in_request) }
+inventory::submit! { NestedSecrets { hide: hide_in_request, members: members_with_secrets } }
 
 /// Hides the secret arguments of a blueprint.
 ///
@@ -74,6 +74,11 @@ enum Format {
     Arsenal,
     /// `arguments` belong to a blueprint only beside a member `blueprint`.
     Program,
+}
+
+/// Returns the names of the members that [`hide_in_request`] may change.
+fn members_with_secrets(spec: &OperationSpec) -> &'static [&'static str] {
+    if spec.is_built_in() { &["arguments", "message", "records"] } else { &["arguments"] }
 }
 
 /// Hides the secrets in those arguments of a request for which the schema of the operation allows any JSON.

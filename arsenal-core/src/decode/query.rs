@@ -30,6 +30,11 @@ pub(super) fn values<'a>(query: &'a str, name: &'a str) -> impl Iterator<Item = 
 
 /// True if the encoded name `raw` stands for `name`.
 pub(crate) fn is_name(raw: &str, name: &str) -> bool {
+    // Each name of a query is compared with each parameter, and most pairs differ in their first byte.
+    let first = raw.as_bytes().first();
+    if first != name.as_bytes().first() && !matches!(first, Some(b'%' | b'+')) {
+        return false;
+    }
     raw == name || decoded(raw, Encoding::Query).is_some_and(|decoded| decoded == name)
 }
 

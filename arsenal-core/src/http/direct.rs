@@ -19,9 +19,9 @@ use super::{
     json::method,
     respond::Surface,
     router::{affixed_patterns, router, templates},
-    service::{OperationService, Running},
+    service::{OperationService, Running, caller_of},
 };
-use crate::{context::NodeParts, path_template, spec::Versions};
+use crate::{context::NodeParts, path_template, principal::Principal, spec::Versions};
 
 /// A service that answers as [`router`] does when it is merged with other routes, but finds operations sooner.
 #[derive(Clone)]
@@ -63,6 +63,24 @@ impl Direct {
         let fallback = others.merge(router(node)).with_state(());
         Self(Arc::new(Routes { operations, fallback }))
     }
+
+    /// Returns the operation that a request is for; `None` if the request is left to the router.
+    pub fn operation_of(&self, request: &Request) -> Option<DirectOperation<'_>> {
+        let services = self.0.operations.at(request.uri().path()).ok()?.value;
+        let service = services.iter().find(|service| method(service.method()) == request.method());
+        service.map(DirectOperation)
+    }
+}
+
+/// An operation that [`Direct`] has found.
+pub struct DirectOperation<'a>(&'a OperationService);
+
+impl DirectOperation<'_> {
+    /// Answers a request of this caller. Its extensions need not name the caller.
+    #[inline]
+    pub fn answer(self, caller: Principal, request: Request) -> Answering {
+        Answering(Route::Operation(self.0.answer(caller, request)))
+    }
 }
 
 impl Service<Request> for Direct {
@@ -75,13 +93,10 @@ impl Service<Request> for Direct {
     }
 
     fn call(&mut self, request: Request) -> Answering {
-        let services_of_path =
-            self.0.operations.at(request.uri().path()).ok().map(|matched| matched.value);
-        let mut services = services_of_path.into_iter().flatten();
-        Answering(match services.find(|service| method(service.method()) == request.method()) {
-            Some(service) => Route::Operation(service.answer(request)),
-            None => Route::Router(Box::pin(self.0.fallback.clone().call(request))),
-        })
+        match self.operation_of(&request) {
+            Some(operation) => operation.answer(caller_of(&request), request),
+            None => Answering(Route::Router(Box::pin(self.0.fallback.clone().call(request)))),
+        }
     }
 }
 
@@ -112,6 +127,12 @@ impl Future for Answering {
 impl fmt::Debug for Direct {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.debug_struct("Direct").finish_non_exhaustive()
+    }
+}
+
+impl fmt::Debug for DirectOperation<'_> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("DirectOperation").finish_non_exhaustive()
     }
 }
 

@@ -51,7 +51,7 @@ pub use cross_site::{
     CheckedOrigin, foreign_origin, foreign_page, remove_credentials_of_foreign_page,
 };
 #[doc(hidden)]
-pub use direct::{Answering, Direct};
+pub use direct::{Answering, Direct, DirectOperation};
 pub use documents::documents_router;
 #[doc(hidden)]
 pub use documents::{is_docs_file, is_open_document};

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use axum::{extract::Request, response::Response};
 use tower_service::Service as _;
 
-use super::{json::method, respond::Surface, router::router, service::OperationService};
+use super::{json::method, respond::Surface, router::router, service::{OperationService, caller_of}};
 use crate::{
     context::NodeParts,
     path_template,
@@ -21,7 +21,8 @@ pub async fn answer_once(node: Arc<NodeParts>, request: Request) -> Response {
     let Ok(response) = match find_route(&node.registry, &request) {
         Some(route) if route.spec.versions == Versions::default() => {
             let surface = Arc::new(Surface::new(node));
-            OperationService::new(surface, route.spec, route.template).answer(request).await
+            let service = OperationService::new(surface, route.spec, route.template);
+            service.answer(caller_of(&request), request).await
         }
         // Only the router chooses among versions, and answers requests that match no operation.
         _ => router(node).call(request).await,

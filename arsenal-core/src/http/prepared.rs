@@ -67,16 +67,17 @@ pub(super) fn is_needed(route: &ServedOperation) -> bool {
 /// Answers a request.
 pub(super) async fn answer(
     route: Arc<ServedOperation>,
+    mut caller: Principal,
     request: Request,
-    responder: Responder,
+    mut responder: Responder,
 ) -> Response {
-    let (mut head, body) = request.into_parts();
-    let identified = identify_caller(&route, &mut head, &responder).await;
+    let (head, body) = request.into_parts();
+    let identified = identify_caller(&route, &mut caller, &head, &responder).await;
     let request = Request::from_parts(head, body);
-    let mut context = match identified.and_then(|()| route.context(&responder, &request)) {
-        Ok(context) => context,
+    let mut context = match identified.and_then(|()| route.admit(&caller, &request)) {
+        Ok(controls) => route.context(caller, controls, &responder, request.headers()),
         Err(error) => {
-            let Ok(response) = route.refuse(request, &responder, error).await;
+            let Ok(response) = route.refuse(caller, request, &mut responder, error).await;
             return response;
         }
     };
@@ -98,21 +99,20 @@ pub(super) async fn answer(
     in_steps(route, context, request, responder, Some(Box::new(prepared))).await
 }
 
-/// Replaces the caller among the extensions of a request, if the program identifies it.
+/// Replaces the caller that the server has found, if the program identifies it.
 async fn identify_caller(
     route: &ServedOperation,
-    head: &mut Parts,
+    caller: &mut Principal,
+    head: &Parts,
     responder: &Responder,
 ) -> Result<(), OperationError> {
     if route.surface.registry().callers_of(route.spec).is_empty() {
         return Ok(());
     }
-    let sender = head.extensions.get::<Principal>().cloned().unwrap_or_else(Principal::nobody);
     let deadline = Instant::now() + route.spec.timeout;
-    let invocation = Invocation::new(sender, responder.request_id().clone(), deadline);
+    let invocation = Invocation::new(caller.clone(), responder.request_id().clone(), deadline);
     let context = NodeContext::new(Arc::clone(route.surface.node()), invocation);
-    let caller = identify::caller_of(route.spec, &context, head).await?;
-    head.extensions.insert(caller);
+    *caller = identify::caller_of(route.spec, &context, head).await?;
     Ok(())
 }
 

@@ -14,7 +14,6 @@ use super::{accept, events};
 use crate::{
     answer::{ByteStream, DRY_RUN_MEDIA_TYPE, HttpReply, JSON_MEDIA_TYPE, Payload, Reply},
     context::NodeParts,
-    digits::with_decimal,
     dispatch::Answered,
     error::{OperationError, PROBLEM_MEDIA_TYPE},
     headers,
@@ -31,8 +30,8 @@ pub(super) struct Surface {
     node: Arc<NodeParts>,
     /// The headers that name the node and its kind of cluster; none without a cluster.
     origin: Vec<(HeaderName, HeaderValue)>,
-    /// The headers of most responses. To copy them is cheaper than to insert them one by one.
-    usual: HeaderMap,
+    /// The headers of most responses, apart from the id of the request.
+    usual: Vec<(HeaderName, HeaderValue)>,
 }
 
 impl Surface {
@@ -45,12 +44,8 @@ impl Surface {
             origin = vec![(headers::NODE, name), (headers::MODE, mode)];
             whole = vec![(headers::PARTIAL, boolean(false)), (headers::STALE, boolean(false))];
         }
-        let usual = origin.iter().cloned().chain(whole).chain([
-            (CONTENT_TYPE, HeaderValue::from_static(JSON_MEDIA_TYPE)),
-            // Each response sets its own values.
-            (headers::REQUEST_ID, HeaderValue::from_static("")),
-            (CONTENT_LENGTH, HeaderValue::from_static("")),
-        ]);
+        let media_type = (CONTENT_TYPE, HeaderValue::from_static(JSON_MEDIA_TYPE));
+        let usual = origin.iter().cloned().chain(whole).chain([media_type]);
         Self { usual: usual.collect(), node, origin }
     }
 
@@ -71,6 +66,8 @@ pub(super) struct Responder {
     shapes_errors: bool,
     /// True if the program has open operations, and the client is a page that asks for passwords itself.
     has_own_prompt: bool,
+    /// An empty map for the headers of the response.
+    spare_headers: HeaderMap,
 }
 
 impl Responder {
@@ -80,7 +77,14 @@ impl Responder {
         let request_id = given.and_then(RequestId::from_client).unwrap_or_else(RequestId::new);
         let shapes_errors = surface.registry().shapes_errors() && !accept::names_problems(headers);
         let has_own_prompt = surface.registry().has_open_operations() && is_from_script(headers);
-        Self { surface, request_id, shapes_errors, has_own_prompt }
+        Self { surface, request_id, shapes_errors, has_own_prompt, spare_headers: HeaderMap::new() }
+    }
+
+    /// Takes the headers of the request, which have been read. Their map serves the response, and hyper then parses the next
+    /// request into it, so a connection allocates one map for all its requests.
+    pub(super) fn reuse(&mut self, mut headers: HeaderMap) {
+        headers.clear();
+        self.spare_headers = headers;
     }
 
     pub(super) fn node(&self) -> &NodeParts {
@@ -97,7 +101,7 @@ impl Responder {
 
     /// Returns the response of an operation.
     pub(super) fn outcome(
-        &self,
+        &mut self,
         spec: &'static OperationSpec,
         outcome: Result<Answered, OperationError>,
     ) -> Response {
@@ -187,13 +191,13 @@ impl Responder {
     }
 
     /// Returns the most frequent response: one JSON value, neither partial nor stale.
-    fn usual(&self, status: u16, json: Bytes) -> Response {
-        let mut headers = self.surface.usual.clone();
+    fn usual(&mut self, status: u16, json: Bytes) -> Response {
+        let mut headers = std::mem::take(&mut self.spare_headers);
+        headers.reserve(self.surface.usual.len() + 1);
+        for (name, value) in &self.surface.usual {
+            headers.insert(name, value.clone());
+        }
         headers.insert(headers::REQUEST_ID, self.request_id_value());
-        headers.insert(
-            CONTENT_LENGTH,
-            with_decimal(json.len(), HeaderValue::from_bytes).expect("digits"),
-        );
         let mut response = Response::new(json.into());
         *response.status_mut() = status_code(status);
         *response.headers_mut() = headers;
@@ -237,7 +241,7 @@ impl Responder {
             .expect("made of digits, or read from a header")
     }
 
-    fn answer(&self, spec: &'static OperationSpec, answered: Answered) -> Response {
+    fn answer(&mut self, spec: &'static OperationSpec, answered: Answered) -> Response {
         let has_content = spec.status != StatusCode::NO_CONTENT.as_u16();
         let is_whole = !answered.is_partial && !answered.is_stale;
         let is_replayed = answered.reply.is_replayed();

@@ -101,28 +101,36 @@ impl Service<Request> for OperationService {
     }
 
     fn call(&mut self, request: Request) -> Running {
-        self.answer(request)
+        self.answer(caller_of(&request), request)
     }
+}
+
+/// Returns the caller that a server has put among the extensions of a request.
+pub(super) fn caller_of(request: &Request) -> Principal {
+    request.extensions().get().cloned().unwrap_or_else(Principal::nobody)
 }
 
 impl OperationService {
     /// If there is no body, nothing is moved or boxed before the operation itself. This matters for
     /// small requests.
     #[inline]
-    pub(super) fn answer(&self, request: Request) -> Running {
+    pub(super) fn answer(&self, caller: Principal, request: Request) -> Running {
         let route = &*self.0;
         let spec = route.spec;
-        let responder = Responder::new(Arc::clone(&route.surface), request.headers());
+        let mut responder = Responder::new(Arc::clone(&route.surface), request.headers());
         if route.is_prepared {
             return Running::Reading(Box::pin(prepared::answer(
                 Arc::clone(&self.0),
+                caller,
                 request,
                 responder,
             )));
         }
-        let context = match route.context(&responder, &request) {
-            Ok(context) => context,
-            Err(error) => return Running::Refused(route.refuse(request, &responder, error)),
+        let context = match route.admit(&caller, &request) {
+            Ok(controls) => route.context(caller, controls, &responder, request.headers()),
+            Err(error) => {
+                return Running::Refused(route.refuse(caller, request, &mut responder, error));
+            }
         };
         let is_plain = !spec.has_body()
             && request.body().is_end_stream()
@@ -136,7 +144,9 @@ impl OperationService {
             return Running::Reading(Box::pin(steps));
         }
         let arguments = arguments(route.template, request.uri(), request.headers(), &[]);
-        Running::Operation { future: dispatch(spec, context, arguments), spec, responder }
+        let future = dispatch(spec, context, arguments);
+        responder.reuse(request.into_parts().0.headers);
+        Running::Operation { future, spec, responder }
     }
 }
 
@@ -145,8 +155,9 @@ impl ServedOperation {
     #[cold]
     pub(super) fn refuse(
         &self,
+        caller: Principal,
         request: Request,
-        responder: &Responder,
+        responder: &mut Responder,
         error: OperationError,
     ) -> Refusal {
         let node = self.surface.node();
@@ -154,7 +165,6 @@ impl ServedOperation {
         // The users of a program are refused all day, and would hide the attempts on closed operations.
         let is_attempt = is_denial(&error) && !self.supplement.audience.is_open();
         if let Some(queue) = node.audit().filter(|_| is_attempt || self.is_change) {
-            let caller = request.extensions().get().cloned().unwrap_or_else(Principal::nobody);
             let record = Record::refusal(caller, request.uri(), &error);
             queue.add(record.of(self.spec, node, responder.request_id()));
         }
@@ -165,18 +175,12 @@ impl ServedOperation {
         self.is_change && context.node.audit().is_some() && !context.invocation.is_dry_run
     }
 
-    /// Creates the context of the invocation before its arguments are read. Authorisation comes
+    /// Checks a request before its arguments are read, and returns its options. Authorisation comes
     /// first: if the caller may not call the operation, the content of the request does not matter,
     /// and no body is read into memory.
     #[inline]
-    pub(super) fn context(
-        &self,
-        responder: &Responder,
-        request: &Request,
-    ) -> Result<NodeContext, OperationError> {
-        let principal = request.extensions().get::<Principal>();
-        let principal = principal.cloned().unwrap_or_else(Principal::nobody);
-        authorize(self.spec, &principal)?;
+    pub(super) fn admit(&self, caller: &Principal, request: &Request) -> Result<Controls, OperationError> {
+        authorize(self.spec, caller)?;
         if let Some(arguments) = request.extensions().get::<JsonArguments>() {
             arguments.check(self.spec)?;
         }
@@ -192,20 +196,32 @@ impl ServedOperation {
             ViolationPlace::Header,
             headers::API_VERSION.as_str(),
         )?;
+        Ok(controls)
+    }
+
+    /// Creates the context of the invocation for a request that is admitted.
+    #[inline]
+    pub(super) fn context(
+        &self,
+        caller: Principal,
+        controls: Controls,
+        responder: &Responder,
+        headers: &HeaderMap,
+    ) -> NodeContext {
         let deadline = controls.deadline(self.spec, Instant::now());
         let request_id = responder.request_id().clone();
         let mut invocation = Invocation {
             is_dry_run: controls.is_dry_run,
             idempotency_key: controls.idempotency_key,
             last_event_id: controls.last_event_id,
-            ..Invocation::new(principal, request_id, deadline)
+            ..Invocation::new(caller, request_id, deadline)
         };
         invocation.trace = if controls.has_trace {
-            trace_of(request.headers())
+            trace_of(headers)
         } else {
             invocation.trace.begun_outside()
         };
-        Ok(NodeContext::new(Arc::clone(self.surface.node()), invocation))
+        NodeContext::new(Arc::clone(self.surface.node()), invocation)
     }
 }
 
@@ -218,18 +234,17 @@ pub(super) fn in_steps(
     route: Arc<ServedOperation>,
     context: NodeContext,
     request: Request,
-    responder: Responder,
+    mut responder: Responder,
     mut prepared: Option<Box<Prepared>>,
 ) -> impl Future<Output = Response> {
     async move {
         let spec = route.spec;
         let hidden = hidden_member(spec, context.principal());
         let listener = spec.is_stream().then(|| Box::new(context.principal().clone()));
-        let queue = responder.node().audit().filter(|_| route.is_audited(&context));
+        let queue = route.surface.node().audit().filter(|_| route.is_audited(&context));
         let mut audited = queue.map(|queue| Audited { queue, record: None });
-        let mut outcome =
-            read_and_dispatch(&route, context, request, audited.as_mut(), prepared.as_deref_mut())
-                .await;
+        let steps = Steps { audited: audited.as_mut(), prepared: prepared.as_deref_mut() };
+        let mut outcome = read_and_dispatch(&route, context, request, &mut responder, steps).await;
         let is_unwritten = match (queue, audited.as_mut().and_then(|audited| audited.end(&outcome)))
         {
             (Some(queue), Some(ticket)) => !queue.written(ticket).await,
@@ -257,17 +272,23 @@ pub(super) fn in_steps(
     }
 }
 
+/// The steps that only some requests take.
+struct Steps<'a, 'queue> {
+    audited: Option<&'a mut Audited<'queue>>,
+    prepared: Option<&'a mut Prepared>,
+}
+
 #[expect(clippy::manual_async_fn, reason = "as for `in_steps`")]
 fn read_and_dispatch(
     route: &ServedOperation,
     context: NodeContext,
     request: Request,
-    audited: Option<&mut Audited<'_>>,
-    mut prepared: Option<&mut Prepared>,
+    responder: &mut Responder,
+    Steps { audited, mut prepared }: Steps<'_, '_>,
 ) -> impl Future<Output = Result<Answered, OperationError>> {
     async move {
         let ServedOperation { spec, template, .. } = *route;
-        let (parts, body) = request.into_parts();
+        let (mut parts, body) = request.into_parts();
         let object = parts.extensions.get::<JsonArguments>();
         let mut bytes = match (object, &mut prepared) {
             (Some(JsonArguments(object)), _) => Ok(object.clone()),
@@ -307,6 +328,7 @@ fn read_and_dispatch(
             }
             None => dispatch(spec, context, arguments),
         };
+        responder.reuse(std::mem::take(&mut parts.headers));
         drop((parts, bytes));
         running.await.map_err(|error| if is_json { error } else { in_terms_of_body(spec, error) })
     }

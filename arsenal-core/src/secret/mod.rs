@@ -4,10 +4,11 @@
 //! clients with the document. Values are stored and sent between nodes as they are, and hidden where they are shown.
 
 mod arguments;
+pub(crate) mod shown;
 mod texts;
 
 #[doc(hidden)]
-pub use arguments::NestedSecrets;
+pub use arguments::{NestedSecrets, copy_plain_arguments};
 pub use arguments::arguments_without_secrets;
 use schemars::{Schema, transform::Transform};
 #[doc(hidden)]

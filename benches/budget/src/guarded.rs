@@ -22,6 +22,7 @@ use axum::{
     http::{HeaderValue, Method, header::AUTHORIZATION},
 };
 use in_process::ask;
+use tokio::task::JoinSet;
 use tower::util::MapRequest;
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
@@ -36,8 +37,9 @@ pub async fn requests(method: Method, named: u32, is_audited: bool, count: u32) 
         _ => store_tokens(folder, &node.registry, named).await?,
     };
     let trail = Trail::new(folder, AuditSettings { is_strict: false, bytes_max: 256 << 20 });
+    let mut tasks = JoinSet::new();
     if is_audited {
-        trail.start(&node)?;
+        trail.start(&node, &mut tasks)?;
     }
     let access = Access::new(Arc::new(FileSettings::open(folder)?), Some(folder), None);
     let rules = GateRules {

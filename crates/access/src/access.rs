@@ -150,8 +150,7 @@ impl Access {
     pub fn start(self: &Arc<Self>, node: &Arc<NodeParts>) -> io::Result<JoinSet<()>> {
         let mut tasks = JoinSet::new();
         if let Some(trail) = &self.trail {
-            trail.start(node)?;
-            tasks.spawn(Arc::clone(trail).tick_forever().boxed());
+            trail.start(node, &mut tasks)?;
         }
         if self.tokens.has_data_dir() {
             tasks.spawn(Arc::clone(self).follow_store().boxed());

@@ -9,9 +9,9 @@ use arsenal_access::{
     secrets::Tokens,
     settings::{FileSettings, MemorySettings, Settings},
 };
-use arsenal_core::context::NodeParts;
+use arsenal_core::{context::NodeParts, http::Direct};
 use arsenal_http::{
-    middleware::{AnsweredBy, Gate, GateRules, OwnRoutes, Site},
+    middleware::{AnsweredBy, DirectGate, Gate, GateRules, OwnRoutes, Site},
     sessions::Sessions,
 };
 use axum::{Router, extract::Request, response::Response};
@@ -50,6 +50,14 @@ pub fn guard<S>(
         Either::Right(gate)
     } else {
         Either::Left(ListedOrigins::new(origins, has_own_parts, gate))
+    }
+}
+
+/// Returns the gate before the operations, unless CORS stands before it.
+pub(crate) fn direct_gate(routes: &Guarded<Direct>) -> Option<DirectGate> {
+    match routes {
+        Either::Left(_with_cors) => None,
+        Either::Right(gate) => Some(gate.clone()),
     }
 }
 

@@ -15,6 +15,7 @@ use arsenal_core::{
 };
 use arsenal_http::{
     connections::{self, Encryption, ListenerSettings},
+    middleware::DirectGate,
     probes::{self, Readiness},
     sessions::Sessions,
     thread_apart::ThreadApart,
@@ -85,6 +86,8 @@ pub struct Served<S> {
     pub node: Arc<NodeParts>,
     /// All routes, behind their access rules.
     pub routes: S,
+    /// The same routes, if they allow for a shorter way to the operations.
+    pub direct_gate: Option<DirectGate>,
     /// The readiness of the node.
     pub readiness: Readiness,
     /// The sessions of the access rules, which get reloaded tokens.
@@ -165,7 +168,7 @@ impl<'a> Server<'a> {
             + 'static,
         S::Future: Send,
     {
-        let Served { node, routes, readiness, sessions, reread, further } = served;
+        let Served { node, routes, direct_gate, readiness, sessions, reread, further } = served;
         let _announced = announce(&self.config, self.address, &node);
         let Self {
             config,
@@ -201,6 +204,7 @@ impl<'a> Server<'a> {
         let (stop_serving, serving_stopped) = oneshot::channel::<()>();
         let routes = ListenerRoutes::Left(routes);
         let shutdown = serving_stopped.map(drop).boxed();
+        let listener_settings = ListenerSettings { direct_gate, ..listener_settings };
         let serving = connections::serve(listener, listener_settings, routes, shutdown);
         let serving = http_thread.handle().spawn(serving.boxed());
         service_manager::notify_ready();
@@ -238,6 +242,7 @@ pub fn listener_settings(
         encryption: encryption.transpose().map_err(ConfigError::new)?,
         work: Handle::current(),
         open: Arc::default(),
+        direct_gate: None,
     })
 }
 
@@ -290,6 +295,7 @@ pub(crate) fn probe_settings(idle_max: Duration, work: Handle) -> ListenerSettin
         encryption: None,
         work,
         open: Arc::default(),
+        direct_gate: None,
     }
 }
 

@@ -121,6 +121,7 @@ async fn run(
 
     let served = Served {
         node: Arc::clone(&node),
+        direct_gate: guard::direct_gate(&routes),
         routes,
         readiness,
         sessions,

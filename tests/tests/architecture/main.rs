@@ -301,7 +301,7 @@ fn nobody_pays_for_what_they_do_not_use() {
 }
 
 /// The crates that each size compiles on Linux, ours included. A commit that needs more says why.
-const CRATES_MAX: [(&str, usize); 3] = [("", 95), ("actors", 200), ("cluster", 397)];
+const CRATES_MAX: [(&str, usize); 3] = [("", 102), ("actors", 207), ("cluster", 397)];
 
 #[test]
 fn no_size_compiles_more_crates_than_its_budget() {

@@ -1,7 +1,6 @@
-//! The part of the audit that requests see: the record of a request, and the queue to the thread that writes
-//! the records.
+//! The part of the audit that requests see: the record of a request, and the queue to the writers of the records.
 //!
-//! A record only takes over the parts of its request, which is cheap. The writing thread removes the secrets,
+//! A record only takes over the parts of its request, which is cheap. A writer removes the secrets,
 //! formats the entry and hashes it.
 
 mod queue;
@@ -10,7 +9,7 @@ use std::{borrow::Cow, time::SystemTime};
 
 use bytes::Bytes;
 use http::{HeaderMap, Uri};
-pub use queue::{Batch, Queue, Ticket, UNCHANGING_PER_TICK_MAX};
+pub use queue::{Batch, Queue, Settlement, Ticket, UNCHANGING_PER_TICK_MAX};
 
 use crate::{
     arguments::Arguments,

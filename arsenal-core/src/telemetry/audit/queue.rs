@@ -1,9 +1,12 @@
-//! The queue between the requests and the thread that writes the audit.
+//! The queue between the requests and the writers of the audit.
 //!
-//! A request adds its record and gets a [`Ticket`], with which it can wait until the record is written. The
+//! A request adds its record and gets a [`Ticket`], with which it can wait until the record is written. A
 //! writer takes all waiting records as one [`Batch`], writes them, and settles the batch, which wakes those
 //! requests. Once a second, [`Queue::tick`] notices a writer that hangs, so that no request needs a timer of
 //! its own.
+//!
+//! There are two writers, of which one works at a time. To wake a thread and be woken by it costs more than a whole request,
+//! so a task writes the batches that are sure to be quick on a sound disk. The thread writes all others.
 
 use std::{
     future::poll_fn,
@@ -26,25 +29,31 @@ const WAITING_BYTES_MAX: usize = 64 << 20;
 /// counted.
 pub const UNCHANGING_PER_TICK_MAX: u64 = 200;
 
+/// Maximum size of the bodies in a batch of the task, which holds up a thread of the requests while it reads them.
+const QUICK_BYTES_MAX: usize = 256 << 10;
+
 /// The audit records of one node that are not written yet.
 #[derive(Debug, Default)]
 pub struct Queue {
     /// True if a change may run only after its record is on the disk.
     is_strict: bool,
     state: Mutex<State>,
-    /// Wakes the writer.
+    /// Wakes the thread that writes.
     has_work: Condvar,
+    /// Wakes the thread that ticks.
+    is_active: Condvar,
 }
 
 /// The contents of a [`Queue`], behind its lock. Records are numbered from 1, in the order of their arrival.
 #[derive(Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
 struct State {
     /// The records that the writer has not taken yet.
     waiting: Vec<Record>,
     /// The size of the bodies of these records.
     waiting_bytes: usize,
-    /// The requests that wait for the writer.
-    wakers: Vec<Waker>,
+    /// The requests that wait for the writer, each with the number of its record.
+    wakers: Vec<(u64, Waker)>,
     /// The number of the newest record.
     last_added: u64,
     /// The number of the last record that the writer has written or lost.
@@ -61,21 +70,48 @@ struct State {
     failure: Option<String>,
     /// True if the writer is more than a whole tick behind.
     is_stalled: bool,
-    writer: WriterState,
+    demand: Demand,
+    /// True while a writer has a batch.
+    is_writing: bool,
+    /// True if the next changes can be written at once: see [`Settlement`].
+    is_next_quick: bool,
+    /// True if a refusal or a sign-in waits. No request waits for these, so they are left to the thread.
+    has_unchanging: bool,
+    /// True if there is a task that writes.
+    has_task: bool,
+    /// That task, while it has nothing to do.
+    sleeping_task: Option<Waker>,
+    is_thread_asleep: bool,
+    is_clock_asleep: bool,
 }
 
-/// The activity of the writer. The order matters: a request for a later variant overrules an earlier variant.
+/// What the thread has to do besides writing new records. The order matters: a later variant overrules an earlier variant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-enum WriterState {
-    /// The writer waits for a notification.
-    Sleeping,
-    /// The writer is busy with records, or is about to take them.
+enum Demand {
     #[default]
-    Working,
-    /// The writer has to run even without new records, to write how many records are missing.
+    Nothing,
+    /// It has to run even without new records, to write how many records are missing.
     CatchingUp,
     /// The queue is closed: the next batch is the last.
     Ending,
+}
+
+/// One of the two writers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Writer {
+    Task,
+    Thread,
+}
+
+/// The report of a writer on a batch.
+#[derive(Debug, Default)]
+pub struct Settlement {
+    /// The reason, if a file could not be written.
+    pub failure: Option<String>,
+    /// True if that was the file of the changes.
+    pub has_lost_changes: bool,
+    /// True if the next changes only have to be appended to an open file, without a wait for the disk.
+    pub is_next_quick: bool,
 }
 
 /// The number of a record in the queue; `None` if the record was not admitted.
@@ -113,6 +149,7 @@ impl Queue {
         let mut state = self.state();
         if !state.admit(record.log) {
             *state.omitted.of(record.log) += 1;
+            self.wake_clock(&mut state);
             return Ticket(None);
         }
         if let Some(body) = record.given.body() {
@@ -121,10 +158,12 @@ impl Queue {
             }
             state.waiting_bytes += body.len();
         }
+        state.has_unchanging |= record.log != Log::Changes;
         state.waiting.push(record);
         state.last_added += 1;
         let ticket = Ticket(Some(state.last_added));
-        self.notify_writer(state, WriterState::Working);
+        self.wake_clock(&mut state);
+        self.wake_writer(state);
         ticket
     }
 
@@ -145,7 +184,7 @@ impl Queue {
             if state.is_stalled {
                 return Poll::Ready(false);
             }
-            state.wakers.push(context.waker().clone());
+            state.wakers.push((number, context.waker().clone()));
             Poll::Pending
         })
     }
@@ -157,72 +196,132 @@ impl Queue {
         state.failure.clone().or_else(stalled)
     }
 
+    /// Blocks until there is a reason to tick, so that an idle audit wakes no thread. Returns false once the queue is closed
+    /// and written.
+    pub fn wait_until_active(&self) -> bool {
+        let mut state = self.state();
+        loop {
+            let is_behind = state.last_settled < state.last_added;
+            if state.demand == Demand::Ending {
+                return is_behind;
+            }
+            if is_behind || state.last_added_at_tick < state.last_added || state.has_gaps() {
+                return true;
+            }
+            state.is_clock_asleep = true;
+            state = self.is_active.wait(state).ignore_poison();
+        }
+    }
+
     /// Marks the passing of a second.
     ///
     /// If a record from before the previous tick is still not written, the writer counts as stalled, and requests
-    /// stop waiting for it.
-    pub fn tick(&self) {
+    /// stop waiting for it. Returns true in that case.
+    pub fn tick(&self) -> bool {
         let mut state = self.state();
         state.since_tick = ByLog::default();
-        state.is_stalled = state.last_settled < state.last_added_at_tick;
+        let is_stalled = state.last_settled < state.last_added_at_tick;
+        state.is_stalled = is_stalled;
         state.last_added_at_tick = state.last_added;
-        if state.is_stalled {
-            state.wakers.drain(..).for_each(Waker::wake);
+        if is_stalled {
+            state.wakers.drain(..).for_each(|(_, waker)| waker.wake());
         }
-        if state.failure.is_some() || state.omitted != ByLog::default() {
-            self.notify_writer(state, WriterState::CatchingUp);
+        // The thread also steps in for a task whose runtime is blocked, or has ended.
+        if state.has_gaps() || !state.waiting.is_empty() {
+            state.demand = state.demand.max(Demand::CatchingUp);
+            self.wake_writer(state);
         }
+        is_stalled
     }
 
-    /// Admits no more records, and lets the writer end after the waiting records.
+    /// Admits no more records, and lets the writers end after the waiting records.
     pub fn close(&self) {
-        self.notify_writer(self.state(), WriterState::Ending);
+        let mut state = self.state();
+        state.demand = Demand::Ending;
+        self.wake_clock(&mut state);
+        self.wake_writer(state);
     }
 
-    /// Blocks until the writer has work, and moves that work into an empty batch.
+    /// Blocks until the thread has work, and moves that work into an empty batch.
     pub fn take(&self, batch: &mut Batch) {
         let mut state = self.state();
-        while state.waiting.is_empty() && state.writer <= WriterState::Working {
-            state.writer = WriterState::Sleeping;
+        while state.next_writer() != Some(Writer::Thread) {
+            state.is_thread_asleep = true;
             state = self.has_work.wait(state).ignore_poison();
         }
-        std::mem::swap(&mut state.waiting, &mut batch.records);
-        state.waiting_bytes = 0;
-        batch.last_record = state.last_added;
-        batch.is_last = state.writer == WriterState::Ending;
-        // Omissions are handed over only after a tick or at the end, so a flood costs one entry a second.
-        if state.writer > WriterState::Working {
-            batch.omitted = take(&mut state.omitted);
-        }
-        if !batch.is_last {
-            state.writer = WriterState::Working;
-        }
+        state.is_thread_asleep = false;
+        state.fill(batch);
     }
 
-    /// Reports that the writer is done with a batch, and wakes the waiting requests.
-    ///
-    /// `failure` is the reason if a file could not be written. `has_lost_changes` is true if that was the file of
-    /// the changes.
-    pub fn settle(&self, batch: &mut Batch, failure: Option<String>, has_lost_changes: bool) {
+    /// Waits until the task has work, and returns true if it had to wait. From the first call on, the thread leaves the quick
+    /// batches to the task.
+    pub fn until_quick_work(&self) -> impl Future<Output = bool> {
+        let mut has_waited = false;
+        poll_fn(move |context| {
+            let mut state = self.state();
+            state.has_task = true;
+            if state.next_writer() == Some(Writer::Task) {
+                return Poll::Ready(has_waited);
+            }
+            has_waited = true;
+            state.sleeping_task = Some(context.waker().clone());
+            Poll::Pending
+        })
+    }
+
+    /// Moves the work of the task into an empty batch. Returns false if it has none.
+    pub fn take_quick_work(&self, batch: &mut Batch) -> bool {
+        let mut state = self.state();
+        let has_work = state.next_writer() == Some(Writer::Task);
+        if has_work {
+            state.fill(batch);
+        }
+        has_work
+    }
+
+    /// Reports that a writer is done with a batch, and wakes the requests that wait for its records.
+    pub fn settle(&self, batch: &mut Batch, settlement: Settlement) {
         let mut state = self.state();
         state.last_settled = batch.last_record;
-        state.failure = failure;
+        state.failure = settlement.failure;
+        state.is_next_quick = settlement.is_next_quick;
         state.is_stalled = false;
-        if has_lost_changes {
+        state.is_writing = false;
+        if settlement.has_lost_changes {
             state.last_failed = batch.last_record;
         }
-        std::mem::swap(&mut state.wakers, &mut batch.wakers);
-        drop(state);
+        let last_record = batch.last_record;
+        let settled = state.wakers.extract_if(.., |(number, _)| *number <= last_record);
+        batch.wakers.extend(settled.map(|(_, waker)| waker));
+        if state.failure.is_some() {
+            self.wake_clock(&mut state);
+        }
+        self.wake_writer(state);
         batch.wakers.drain(..).for_each(Waker::wake);
     }
 
-    /// Asks the writer for an activity, and wakes the writer if it sleeps.
-    fn notify_writer(&self, mut state: MutexGuard<'_, State>, requested: WriterState) {
-        let was_sleeping = state.writer == WriterState::Sleeping;
-        state.writer = state.writer.max(requested);
-        drop(state);
-        if was_sleeping {
-            self.has_work.notify_one();
+    /// Wakes the writer whose turn it is, if it sleeps.
+    fn wake_writer(&self, mut state: MutexGuard<'_, State>) {
+        match state.next_writer() {
+            Some(Writer::Task) => {
+                let task = state.sleeping_task.take();
+                drop(state);
+                if let Some(task) = task {
+                    task.wake();
+                }
+            }
+            Some(Writer::Thread) if state.is_thread_asleep => {
+                state.is_thread_asleep = false;
+                drop(state);
+                self.has_work.notify_one();
+            }
+            Some(Writer::Thread) | None => {}
+        }
+    }
+
+    fn wake_clock(&self, state: &mut State) {
+        if take(&mut state.is_clock_asleep) {
+            self.is_active.notify_one();
         }
     }
 
@@ -232,9 +331,43 @@ impl Queue {
 }
 
 impl State {
+    /// Returns the writer that has to take the next batch; `None` if there is none to take now.
+    fn next_writer(&self) -> Option<Writer> {
+        if self.is_writing || (self.waiting.is_empty() && self.demand == Demand::Nothing) {
+            return None;
+        }
+        let is_quick = self.is_next_quick
+            && self.demand == Demand::Nothing
+            && !self.has_unchanging
+            && self.waiting_bytes <= QUICK_BYTES_MAX;
+        Some(if is_quick && self.has_task { Writer::Task } else { Writer::Thread })
+    }
+
+    /// Moves all that waits into an empty batch.
+    fn fill(&mut self, batch: &mut Batch) {
+        std::mem::swap(&mut self.waiting, &mut batch.records);
+        self.waiting_bytes = 0;
+        self.has_unchanging = false;
+        self.is_writing = true;
+        batch.last_record = self.last_added;
+        batch.is_last = self.demand == Demand::Ending;
+        // Omissions are handed over only after a tick or at the end, so a flood costs one entry a second.
+        if self.demand != Demand::Nothing {
+            batch.omitted = take(&mut self.omitted);
+        }
+        if !batch.is_last {
+            self.demand = Demand::Nothing;
+        }
+    }
+
+    /// Returns true if records are missing that no entry has reported yet.
+    fn has_gaps(&self) -> bool {
+        self.failure.is_some() || self.omitted != ByLog::default()
+    }
+
     /// Counts a new record of this kind, and returns true if the queue has room for the record.
     fn admit(&mut self, log: Log) -> bool {
-        if self.writer == WriterState::Ending {
+        if self.demand == Demand::Ending {
             return false;
         }
         if log == Log::Changes {
@@ -251,7 +384,7 @@ mod tests {
     use futures_util::FutureExt as _;
 
     use super::*;
-    use crate::principal::Principal;
+    use crate::{principal::Principal, telemetry::audit::Given};
 
     fn record(log: Log) -> Record {
         Record::new(log, Principal::nobody(), http::Uri::default(), "ok".into())
@@ -268,8 +401,49 @@ mod tests {
         queue.tick();
         assert_eq!(queue.written(ticket).now_or_never(), Some(false));
         assert!(queue.failure().is_some());
-        queue.settle(&mut batch, None, false);
+        queue.settle(&mut batch, Settlement::default());
         assert_eq!((queue.written(ticket).now_or_never(), queue.failure()), (Some(true), None));
+    }
+
+    /// Returns a queue with a task, whose thread has written a first batch.
+    fn queue_with_task(is_next_quick: bool) -> Queue {
+        let queue = Queue::default();
+        let mut batch = Batch::default();
+        queue.add(record(Log::Changes));
+        assert_eq!(queue.until_quick_work().now_or_never(), None, "no file is open yet");
+        queue.take(&mut batch);
+        queue.settle(&mut batch, Settlement { is_next_quick, ..Settlement::default() });
+        queue
+    }
+
+    #[test]
+    fn the_task_gets_only_small_changes_that_can_be_appended_at_once() {
+        let large = Given::Json(vec![b' '; QUICK_BYTES_MAX + 1].into());
+        let cases = [
+            (true, record(Log::Changes), Writer::Task),
+            (false, record(Log::Changes), Writer::Thread),
+            (true, record(Log::Refusals), Writer::Thread),
+            (true, Record { given: large, ..record(Log::Changes) }, Writer::Thread),
+        ];
+        for (is_next_quick, record, writer) in cases {
+            let queue = queue_with_task(is_next_quick);
+            queue.add(record);
+            assert_eq!(queue.state().next_writer(), Some(writer));
+            assert_eq!(queue.take_quick_work(&mut Batch::default()), writer == Writer::Task);
+        }
+    }
+
+    #[test]
+    fn the_thread_steps_in_for_a_task_that_does_not_come_but_not_for_one_that_writes() {
+        let queue = queue_with_task(true);
+        let mut batch = Batch::default();
+        queue.add(record(Log::Changes));
+        assert!(queue.take_quick_work(&mut batch));
+        queue.add(record(Log::Changes));
+        queue.tick();
+        assert_eq!(queue.state().next_writer(), None);
+        queue.settle(&mut batch, Settlement { is_next_quick: true, ..Settlement::default() });
+        assert_eq!(queue.state().next_writer(), Some(Writer::Thread));
     }
 
     #[test]

@@ -4,9 +4,6 @@
 //! its first line. When the chain is full, its oldest segment is removed. A further file, such as
 //! `changes.ends`, has the *links* (the sequence number and the hash of a line) at both ends of what is kept.
 //! Without that file, lines could be cut off at either end unnoticed.
-//!
-//! The files are opened again for each batch. If one stayed open while somebody replaced or removed it,
-//! all further lines would go to a file that nobody can read.
 
 use std::{
     fs::{self, File},
@@ -18,16 +15,21 @@ use arsenal_core::lean::SharedSort as _;
 use memchr::memrchr;
 
 use super::{
-    AuditEntry, Log,
+    Log,
+    kept_file::{KeptFile, overwrite},
     line::{Link, ParsedLine},
+    new_entry::NewEntry,
 };
 use crate::files::{private_options, sync_folder};
 
 /// Number of segments of a full chain. Removing the oldest segment costs this fraction of the history.
 const SEGMENTS: u64 = 16;
 
-/// The initial size of a write buffer, which is enough for an ordinary line.
-const BUFFER_BYTES: usize = 1 << 10;
+/// The size up to which the buffer of a batch is kept for the next one.
+const KEPT_BUFFER_BYTES_MAX: usize = 64 << 10;
+
+/// The digits of a sequence number in the file of the ends. Twenty hold any `u64`, which keeps the length of the file fixed.
+const SEQUENCE_DIGITS: usize = 20;
 
 /// A size that is more than any two lines, so that the last bytes of a segment have a complete line
 /// even after an incomplete one.
@@ -55,8 +57,14 @@ pub(super) struct Chain {
     dropped: Link,
     /// The link of the last line that was written.
     last: Link,
-    /// The first sequence number of the segment that lines are appended to.
-    active_segment: u64,
+    /// The segment that lines are appended to.
+    active_segment: KeptFile,
+    /// The length of that segment after the last batch.
+    active_bytes: u64,
+    /// The file with the links at both ends.
+    ends: KeptFile,
+    /// Room for the bytes of a write.
+    buffer: Vec<u8>,
     /// True if the active segment may end in an incomplete line, as after a crash or a failed write.
     needs_recovery: bool,
 }
@@ -109,6 +117,7 @@ impl Chain {
             Log::Refusals => "refusals",
             Log::SignIns => "sign-ins",
         };
+        let ends_path = folder.join(format!("{file_stem}.ends"));
         let mut chain = Self {
             folder: folder.to_owned(),
             file_stem,
@@ -116,7 +125,10 @@ impl Chain {
             durability,
             dropped: Link::genesis(),
             last: Link::genesis(),
-            active_segment: 1,
+            active_segment: segment_to_append(segment_path(folder, file_stem, 1)),
+            active_bytes: 0,
+            ends: KeptFile::new(ends_path, private_options().create(true)),
+            buffer: Vec::new(),
             needs_recovery: true,
         };
         if let Some(ends) = chain.read_ends() {
@@ -124,37 +136,42 @@ impl Chain {
             chain.last = ends.last;
         }
         let newest_segment = chain.list_segments()?.pop();
-        chain.active_segment = newest_segment.unwrap_or_else(|| chain.next_sequence());
+        chain.activate(newest_segment.unwrap_or_else(|| chain.next_sequence()));
         chain.recover()?;
         Ok(chain)
     }
 
     /// Appends a batch of entries. If that fails, the chain has none of them.
-    pub(super) fn append(
-        &mut self,
-        entries: impl IntoIterator<Item = AuditEntry>,
-    ) -> io::Result<()> {
+    #[expect(single_use_lifetimes, reason = "`impl Trait` takes no anonymous lifetime")]
+    pub(super) fn append<'a>(&mut self, entries: impl IntoIterator<Item = NewEntry<'a>>) -> io::Result<()> {
         self.recover()?;
-        let mut segment = self.open_active_segment()?;
-        if segment.bytes >= self.segment_bytes_max() {
+        if self.active_bytes >= self.segment_bytes_max() {
             self.drop_oldest_segments()?;
-            self.active_segment = self.next_sequence();
-            segment = self.open_active_segment()?;
+            self.activate(self.next_sequence());
         }
-        let mut lines = Vec::with_capacity(BUFFER_BYTES);
+        self.buffer.clear();
         let mut last = self.last.clone();
         for entry in entries {
-            last = last.write_next(entry, &mut lines);
+            last = last.write_next(&mut self.buffer, |line| entry.write_members(line));
         }
-        if let Err(error) = self.write_lines(&mut segment, &lines) {
-            // A part of the batch may be in the file. If it cannot be cut off now, the next batch tries.
-            self.needs_recovery = segment.file.set_len(segment.bytes).is_err();
-            return Err(error);
+        let written = self.write_lines();
+        self.buffer.clear();
+        self.buffer.shrink_to(KEPT_BUFFER_BYTES_MAX);
+        if written.is_err() {
+            self.active_segment.close();
+            return written;
         }
         self.last = last;
         // The lines are written, so the batch has succeeded. The next batch writes the ends again.
-        drop(self.write_ends());
+        if self.write_ends().is_err() {
+            self.ends.close();
+        }
         Ok(())
+    }
+
+    /// Returns true if the next batch only has to be handed to the operating system: it needs no sync and no new segment.
+    pub(super) fn is_next_quick(&self) -> bool {
+        self.durability == Durability::Buffered && (1..self.segment_bytes_max()).contains(&self.active_bytes)
     }
 
     /// Opens all segments for reading.
@@ -171,10 +188,11 @@ impl Chain {
     /// Cuts off an incomplete last line, and adopts the complete lines that were written after the last
     /// update of the ends.
     fn recover(&mut self) -> io::Result<()> {
-        let path = self.segment_path(self.active_segment);
+        let path = self.active_segment.path();
         if self.needs_recovery && path.exists() {
-            let tail = Tail::read(&path)?;
-            private_options().open(&path)?.set_len(tail.complete_bytes)?;
+            let tail = Tail::read(path)?;
+            private_options().open(path)?.set_len(tail.complete_bytes)?;
+            self.active_bytes = tail.complete_bytes;
             // The chain never moves back. If the file ends before `last`, lines were removed, and
             // continuing from the end of the file would hide that.
             if let Some(last_link) = tail.last_link
@@ -208,46 +226,53 @@ impl Chain {
         Ok(())
     }
 
-    /// Opens the active segment for appending, and creates its file if it does not exist.
-    fn open_active_segment(&self) -> io::Result<Segment> {
-        let path = self.segment_path(self.active_segment);
-        let file = private_options().append(true).create(true).open(path)?;
-        let bytes = file.metadata()?.len();
-        Ok(Segment { first_sequence: self.active_segment, file, bytes })
+    /// Lets the next lines go to the segment with this first sequence number. Its file is created with them.
+    fn activate(&mut self, first_sequence: u64) {
+        self.active_segment = segment_to_append(self.segment_path(first_sequence));
+        self.active_bytes = 0;
     }
 
-    /// Appends lines to a segment, with the durability of the chain.
-    fn write_lines(&self, segment: &mut Segment, lines: &[u8]) -> io::Result<()> {
-        segment.file.write_all(lines)?;
-        if self.durability == Durability::Buffered {
-            return Ok(());
+    /// Appends the lines in the buffer to the active segment, with the durability of the chain.
+    fn write_lines(&mut self) -> io::Result<()> {
+        let (mut file, bytes_before) = self.active_segment.current()?;
+        let mut written = file.write_all(&self.buffer);
+        if self.durability == Durability::Synced {
+            written = written.and_then(|()| file.sync_data());
+            let is_new_file = bytes_before == 0;
+            if is_new_file {
+                written = written.and_then(|()| sync_folder(&self.folder));
+            }
         }
-        segment.file.sync_data()?;
-        let is_new_file = segment.bytes == 0;
-        if is_new_file {
-            sync_folder(&self.folder)?;
+        if written.is_ok() {
+            self.active_bytes = bytes_before + self.buffer.len() as u64;
+        } else {
+            // A part of the batch may be in the file. If it cannot be cut off now, the next batch tries.
+            self.needs_recovery = file.set_len(bytes_before).is_err();
         }
-        Ok(())
+        written
     }
 
     /// Writes the links at both ends, and returns their file.
     ///
     /// The file is overwritten in place. Its length is fixed and within one sector of a disk, so it is
     /// never half written.
-    fn write_ends(&self) -> io::Result<File> {
-        let mut text = Vec::with_capacity(BUFFER_BYTES);
+    fn write_ends(&mut self) -> io::Result<&File> {
+        self.buffer.clear();
         for Link { sequence, hash } in [&self.dropped, &self.last] {
-            // Twenty digits hold any `u64`, which keeps the length fixed.
-            writeln!(text, "{sequence:020} {hash}")?;
+            let digits = sequence.to_string();
+            self.buffer.resize(self.buffer.len() + SEQUENCE_DIGITS - digits.len(), b'0');
+            for part in [&digits, " ", hash, "\n"] {
+                self.buffer.extend_from_slice(part.as_bytes());
+            }
         }
-        let mut file = private_options().create(true).open(self.ends_path())?;
-        file.write_all(&text)?;
+        let (file, _) = self.ends.current()?;
+        overwrite(file, &self.buffer)?;
         Ok(file)
     }
 
     /// Reads the links at both ends; `None` if their file is missing or damaged.
     fn read_ends(&self) -> Option<Ends> {
-        let text = fs::read_to_string(self.ends_path()).ok()?;
+        let text = fs::read_to_string(self.ends.path()).ok()?;
         let mut words = text.split_whitespace();
         let mut next_link = || {
             let sequence = words.next()?.parse().ok()?;
@@ -278,11 +303,7 @@ impl Chain {
     }
 
     fn segment_path(&self, first_sequence: u64) -> PathBuf {
-        self.folder.join(format!("{}-{first_sequence:012}.jsonl", self.file_stem))
-    }
-
-    fn ends_path(&self) -> PathBuf {
-        self.folder.join(format!("{}.ends", self.file_stem))
+        segment_path(&self.folder, self.file_stem, first_sequence)
     }
 
     /// Returns the size from which a segment takes no further batch.
@@ -293,6 +314,14 @@ impl Chain {
     const fn next_sequence(&self) -> u64 {
         self.last.sequence.saturating_add(1)
     }
+}
+
+fn segment_path(folder: &Path, file_stem: &str, first_sequence: u64) -> PathBuf {
+    folder.join(format!("{file_stem}-{first_sequence:012}.jsonl"))
+}
+
+fn segment_to_append(path: PathBuf) -> KeptFile {
+    KeptFile::new(path, private_options().append(true).create(true))
 }
 
 impl Tail {

@@ -12,14 +12,17 @@ const SEED_ENTRY: &str = r#"{"sequence":0,"time":"2026-01-01T00:00:00.000000Z","
 
 arsenal_core::fuzz_target!(
     audit_lines,
-    [first_line(serde_json::from_str(SEED_ENTRY).expect("the seed is an entry"))],
+    [first_line(&serde_json::from_str(SEED_ENTRY).expect("the seed is an entry"))],
     check_line
 );
 
 /// Returns an entry as the first line of a chain, without the line break.
-fn first_line(entry: AuditEntry) -> Vec<u8> {
+fn first_line(entry: &AuditEntry) -> Vec<u8> {
+    let json = serde_json::to_string(entry).expect("an entry has only text keys");
+    let after_sequence = json.find(',').expect("an entry has several members");
+    let members = json.get(after_sequence..json.len() - 1).expect("it ends with a brace");
     let mut line = Vec::new();
-    Link::genesis().write_next(entry, &mut line);
+    Link::genesis().write_next(&mut line, |line| line.extend_from_slice(members.as_bytes()));
     assert_eq!(line.pop(), Some(b'\n'));
     line
 }
@@ -31,7 +34,7 @@ fn check_line(input: &[u8]) -> bool {
     assert_eq!(parsed.link.sequence, entry.sequence);
     assert_eq!(LineHead::parse(input).map(|head| head.sequence), Some(entry.sequence));
 
-    let line = first_line(entry);
+    let line = first_line(&entry);
     assert!(!line.contains(&b'\n'));
     let reparsed = ParsedLine::parse(&line).expect("a written line can be read");
     assert_eq!(Link::genesis().next_hash(reparsed.hashed_bytes), reparsed.link.hash);

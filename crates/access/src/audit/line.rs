@@ -9,14 +9,18 @@
 //! The hash is the SHA-256 of the previous line's hash, as text, followed by all bytes of this line
 //! before `,"hash"`. So the lines form a hash chain, in which no line can change unnoticed.
 
-use hmac_sha256::Hash;
-use memchr::{memchr, memmem};
+use std::sync::LazyLock;
 
-use super::AuditEntry;
+use memchr::{memchr, memmem::Finder};
+use sha2::{Digest as _, Sha256};
+
 use crate::secrets::{TOKEN_PREFIX, random::hexadecimal};
 
 /// Number of hexadecimal digits of a hash.
 const HASH_DIGITS: usize = 64;
+
+/// The bytes with which each line begins.
+const BEFORE_SEQUENCE: &[u8] = b"{\"sequence\":";
 
 /// The bytes between the hashed part of a line and its hash.
 const BEFORE_HASH: &[u8] = b",\"hash\":\"";
@@ -46,24 +50,26 @@ impl Link {
         Self { sequence: 0, hash: "0".repeat(HASH_DIGITS) }
     }
 
-    /// Appends an entry to a buffer, as the line that follows this link. Returns the link of that line.
-    pub(super) fn write_next(&self, mut entry: AuditEntry, buffer: &mut Vec<u8>) -> Self {
-        entry.sequence = self.sequence.saturating_add(1);
+    /// Appends the line that follows this link to a buffer, and returns the link of that line. `write_members` appends the
+    /// members between the sequence number and the hash, each after a comma.
+    pub(super) fn write_next(&self, buffer: &mut Vec<u8>, write_members: impl FnOnce(&mut Vec<u8>)) -> Self {
+        let sequence = self.sequence.saturating_add(1);
         let line_start = buffer.len();
-        serde_json::to_writer(&mut *buffer, &entry).expect("an entry has only text keys");
-        let _closing_brace = buffer.pop();
+        buffer.extend_from_slice(BEFORE_SEQUENCE);
+        serde_json::to_writer(&mut *buffer, &sequence).expect("a number is JSON");
+        write_members(buffer);
         let (_earlier_lines, hashed_bytes) = buffer.split_at_mut(line_start);
         mask_tokens(hashed_bytes);
         let hash = self.next_hash(hashed_bytes);
         for part in [BEFORE_HASH, hash.as_bytes(), AFTER_HASH, b"\n"] {
             buffer.extend_from_slice(part);
         }
-        Self { sequence: entry.sequence, hash }
+        Self { sequence, hash }
     }
 
     /// Computes the hash of the line that follows this link, from the hashed part of that line.
     pub(super) fn next_hash(&self, hashed_bytes: &[u8]) -> String {
-        let mut hasher = Hash::new();
+        let mut hasher = Sha256::new();
         hasher.update(&self.hash);
         hasher.update(hashed_bytes);
         hexadecimal(&hasher.finalize())
@@ -102,7 +108,7 @@ pub(super) struct LineHead<'a> {
 impl<'a> LineHead<'a> {
     /// Reads the beginning of a line; `None` if the line does not begin like an entry.
     pub(super) fn parse(line: &'a [u8]) -> Option<Self> {
-        let from_sequence = line.strip_prefix(b"{\"sequence\":")?;
+        let from_sequence = line.strip_prefix(BEFORE_SEQUENCE)?;
         let (digits, after_sequence) = from_sequence.split_at(memchr(b',', from_sequence)?);
         let sequence = str::from_utf8(digits).ok()?.parse().ok()?;
         let time = after_sequence.strip_prefix(b",\"time\":\"")?.get(..TIME_BYTES)?;
@@ -115,9 +121,10 @@ impl<'a> LineHead<'a> {
 /// Schemas mark the arguments that are meant to be secret. This function covers a token that somebody
 /// has pasted into any other place, such as the name in `token revoke ars_…`.
 fn mask_tokens(line: &mut [u8]) {
+    static PREFIX: LazyLock<Finder<'static>> = LazyLock::new(|| Finder::new(TOKEN_PREFIX));
     let is_token_byte = |byte: &u8| byte.is_ascii_alphanumeric() || b"_-.~".contains(byte);
     let mut unsearched = line;
-    while let Some(token_start) = memmem::find(unsearched, TOKEN_PREFIX.as_bytes()) {
+    while let Some(token_start) = PREFIX.find(unsearched) {
         let (_before, from_token) = unsearched.split_at_mut(token_start);
         let token_bytes = from_token.iter().take_while(|byte| is_token_byte(byte)).count();
         let (token, after_token) = from_token.split_at_mut(token_bytes);

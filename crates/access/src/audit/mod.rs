@@ -4,12 +4,15 @@
 //! is in the file, so even a killed process loses no line of an acknowledged change. Only a strict
 //! audit also waits until the line is on the disk.
 
+mod background;
 mod chain;
 mod entry;
 mod filter;
 #[cfg(any(test, fuzzing))]
 mod fuzz;
+mod kept_file;
 mod line;
+mod new_entry;
 mod search;
 mod storage;
 #[cfg(test)]

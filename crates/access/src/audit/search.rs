@@ -14,7 +14,7 @@ use memchr::{memchr, memrchr_iter};
 use super::{
     AuditEntry, AuditFilter,
     chain::{ChainSnapshot, Segment},
-    entry::format_entry_time,
+    entry::entry_time,
     filter::Needles,
     line::LineHead,
 };
@@ -50,7 +50,7 @@ pub(super) fn search(
 
 /// Formats a bound of the time range like the times of entries. No entry is older than 1970.
 fn format_bound(epoch_ms: i64) -> String {
-    format_entry_time(from_epoch_ms(epoch_ms.try_into().unwrap_or(0)))
+    entry_time(from_epoch_ms(epoch_ms.try_into().unwrap_or(0))).to_string()
 }
 
 /// The state of a search in one chain.

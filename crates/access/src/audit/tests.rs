@@ -4,12 +4,15 @@ use std::{fs, path::Path};
 
 use arsenal_core::{
     principal::{Principal, Role},
-    telemetry::audit::Record,
+    request_id::RequestId,
+    telemetry::audit::{Elsewhere, Record},
 };
 
 use super::{
     AuditEntry, AuditFilter, CallerFilter, Log,
     chain::{Chain, ChainSnapshot, Durability},
+    line::ParsedLine,
+    new_entry::NewEntry,
     search::search,
     verify::verify,
 };
@@ -19,12 +22,15 @@ const FIRST_SEGMENT: &str = "changes-000000000001.jsonl";
 const NO_PROBLEMS: [&str; 0] = [];
 
 /// Returns a change by `ann`, or by `bob` for every seventh number. The paths of all have `ann` in them.
-fn entry(number: u64) -> AuditEntry {
+fn entry(number: u64) -> NewEntry<'static> {
     let caller_name = if number.is_multiple_of(7) { "bob" } else { "ann" };
     let caller = Principal::new(caller_name, Role::Admin);
     let target = format!("/things/ann%22{number}").parse().unwrap();
-    let record = Record::new(Log::Changes, caller, target, "ok".into());
-    AuditEntry::from_record(&record, "a", None)
+    entry_of(Record::new(Log::Changes, caller, target, "ok".into()))
+}
+
+fn entry_of(record: Record) -> NewEntry<'static> {
+    NewEntry { record: Box::leak(Box::new(record)), node_name: "a", node: None, omitted: None }
 }
 
 fn open(folder: &Path) -> Chain {
@@ -63,6 +69,42 @@ fn search_all_pages(snapshot: &ChainSnapshot, filter: &AuditFilter) -> Vec<u64> 
         }
         sequences.extend(page.iter().map(|entry| entry.sequence));
     }
+}
+
+#[test]
+fn a_line_has_the_members_of_the_entry_that_is_read_from_it() {
+    let folder = tempfile::tempdir().unwrap();
+    let caller = Principal::new("a \"b\"\n", Role::Admin).with_address([10, 0, 0, 7].into());
+    let elsewhere = Elsewhere { operation: Some("x".repeat(300)), cluster: Some("eu".into()) };
+    let record = Record {
+        elsewhere: Some(Box::new(elsewhere)),
+        reason: Some("a \\ b".into()),
+        request_id: Some(RequestId::new()),
+        ..Record::new(Log::Changes, caller, "/%C3%A4%0A".parse().unwrap(), "ok".into())
+    };
+    open(folder.path()).append([NewEntry { omitted: Some(3), ..entry_of(record) }]).unwrap();
+    let line = fs::read_to_string(folder.path().join(FIRST_SEGMENT)).unwrap();
+    let read: AuditEntry = serde_json::from_str(&line).unwrap();
+    let hashed = ParsedLine::parse(line.trim_end().as_bytes()).unwrap().hashed_bytes;
+    assert_eq!(serde_json::to_string(&read).unwrap(), format!("{}}}", str::from_utf8(hashed).unwrap()));
+    assert_eq!((read.target.as_str(), read.address.as_deref()), ("/ä\u{fffd}", Some("10.0.0.7")));
+    assert_eq!(read.operation, Some(format!("{}…", "x".repeat(200))));
+}
+
+#[test]
+fn lines_go_to_the_files_that_have_their_names_now() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut chain = open(folder.path());
+    chain.append([entry(1)]).unwrap();
+    for name in [FIRST_SEGMENT, "changes.ends"] {
+        let copy = folder.path().join("copy");
+        fs::copy(folder.path().join(name), &copy).unwrap();
+        fs::rename(&copy, folder.path().join(name)).unwrap();
+    }
+    chain.append([entry(2)]).unwrap();
+    assert_eq!(problems(&chain), NO_PROBLEMS);
+    fs::write(folder.path().join(FIRST_SEGMENT), "").unwrap();
+    assert_eq!(problems(&open(folder.path())), ["entries 1 to 2 are missing"]);
 }
 
 #[test]
@@ -148,7 +190,7 @@ fn a_filter_selects_one_caller_and_a_person_without_a_role_has_a_name() {
     let refusal_of = |name| {
         let caller = Principal::new(name, Role::Nobody);
         let record = Record::new(Log::Refusals, caller, "/".parse().unwrap(), "forbidden".into());
-        AuditEntry::from_record(&record, "a", None)
+        entry_of(record)
     };
     chain.append(names.map(refusal_of)).unwrap();
     let callers = |by: CallerFilter| -> Vec<String> {

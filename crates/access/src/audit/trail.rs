@@ -4,30 +4,24 @@ use std::{
     io,
     path::Path,
     sync::{Arc, atomic::AtomicU64},
-    thread,
-    time::Duration,
 };
 
 use arsenal_core::{
     context::NodeParts,
     telemetry::{MetricsSource, audit::Queue},
 };
-use tokio::time::sleep;
+use tokio::task::JoinSet;
 
 use super::{
-    AuditCheck, AuditEntry, AuditFilter, AuditSettings, Log,
+    AuditCheck, AuditEntry, AuditFilter, AuditSettings, Log, background,
     chain::ChainSnapshot,
     search::search,
     storage::AuditStorage,
     verify::verify,
-    writer::{AuditWriter, LOGS, SharedAudit},
+    writer::{LOGS, SharedAudit},
 };
 
-/// Interval of the queue's clock. The queue admits a limited number of refusals and sign-ins in each tick. If the
-/// writer is a whole tick behind, the queue releases the requests that wait for their entries to be written.
-const TICK_INTERVAL: Duration = Duration::from_secs(1);
-
-/// The audit trail of a node. Dropping the trail ends the thread that writes it.
+/// The audit trail of a node. Dropping the trail ends its threads.
 #[derive(Debug)]
 pub struct Trail {
     shared: Arc<SharedAudit>,
@@ -47,10 +41,9 @@ impl Trail {
         Self { shared: Arc::new(shared) }
     }
 
-    /// Starts the thread that writes the audit, and makes a node record its requests.
-    pub fn start(&self, node: &Arc<NodeParts>) -> io::Result<()> {
-        let writer = AuditWriter::new(Arc::clone(&self.shared), node);
-        thread::Builder::new().name(String::from("audit")).spawn(move || writer.run())?;
+    /// Starts to write the audit, and makes a node record its requests. The task of the audit is added to `tasks`.
+    pub fn start(&self, node: &Arc<NodeParts>, tasks: &mut JoinSet<()>) -> io::Result<()> {
+        background::start(&self.shared, node, tasks)?;
         node.audit_to(self.queue());
         Ok(())
     }
@@ -87,15 +80,6 @@ impl Trail {
         wanted_hash: Option<&str>,
     ) -> io::Result<AuditCheck> {
         verify(&self.snapshot(log)?, node_name, log, wanted_hash)
-    }
-
-    /// Drives the clock of the queue.
-    #[expect(clippy::infinite_loop, reason = "it ends when its task is dropped")]
-    pub(crate) async fn tick_forever(self: Arc<Self>) {
-        loop {
-            sleep(TICK_INTERVAL).await;
-            self.queue().tick();
-        }
     }
 
     /// Returns the queue of records that wait for the writer.

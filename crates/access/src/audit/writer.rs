@@ -1,7 +1,6 @@
-//! The thread that writes the audit, and what it does while the disk fails.
+//! The writer of the audit, and what it does while the disk fails.
 //!
-//! The thread takes batches of records from the queue, turns the records into entries, and appends them
-//! to their chains. Records that cannot be written are dropped and counted. The next successful write
+//! It turns batches of records from the queue into entries, and appends them to their chains. Records that cannot be written are dropped and counted. The next successful write
 //! begins with an entry that has their number, so the audit itself shows the gap.
 
 use std::{
@@ -11,6 +10,7 @@ use std::{
         Arc, Weak,
         atomic::{AtomicU64, Ordering},
     },
+    time::Duration,
 };
 
 use arsenal_core::{
@@ -19,16 +19,23 @@ use arsenal_core::{
     principal::Principal,
     telemetry::{
         Exposition, Kind, MetricsSource,
-        audit::{Batch, ByLog, Queue, Record},
+        audit::{Batch, ByLog, Queue, Record, Settlement},
     },
 };
+use tokio::time::Instant;
 
-use super::{AuditEntry, Log, storage::AuditStorage};
+use super::{Log, new_entry::NewEntry, storage::AuditStorage};
 
 /// All kinds of entries, in the order in which a batch is written.
 pub(super) const LOGS: [Log; 3] = [Log::Changes, Log::Refusals, Log::SignIns];
 
-/// The parts of the audit that the writing thread shares with the rest of the node.
+/// The time of a batch from which on the disk counts as slow, if the batch should have been quick.
+const QUICK_BATCH_MAX: Duration = Duration::from_millis(50);
+
+/// The time for which a slow disk is left to the thread.
+const SLOW_FOR: Duration = Duration::from_secs(60);
+
+/// The parts of the audit that the writer shares with the rest of the node.
 #[derive(Debug)]
 pub(super) struct SharedAudit {
     /// The records that wait for the writer.
@@ -38,17 +45,21 @@ pub(super) struct SharedAudit {
     pub(super) unwritten_changes: AtomicU64,
 }
 
-/// The state of the thread that writes the audit.
+/// The state of the writer. The thread and the task that write take turns with it.
 pub(super) struct AuditWriter {
     shared: Arc<SharedAudit>,
     node_name: String,
     /// The node, which knows the secret arguments of its operations. The reference is weak, because the
-    /// thread must not keep the node alive.
+    /// writer must not keep the node alive.
     node: Weak<NodeParts>,
     /// Number of records of each kind that were lost, and that no entry has reported yet.
     unreported_gaps: ByLog<u64>,
     /// True if the last batch failed. Only the beginning and the end of a failure are logged.
     is_failing: bool,
+    /// True if the chain of changes can take the next batch at once.
+    is_chain_ready: bool,
+    /// The time until which the disk counts as slow.
+    slow_until: Option<Instant>,
 }
 
 impl AuditWriter {
@@ -60,22 +71,15 @@ impl AuditWriter {
             node: Arc::downgrade(node),
             unreported_gaps: ByLog::default(),
             is_failing: false,
+            is_chain_ready: false,
+            slow_until: None,
         }
     }
 
-    /// Writes batches until the queue is closed. Blocks.
-    pub(super) fn run(mut self) {
-        // One batch is used again and again, so that its buffer is allocated only once.
-        let mut batch = Batch::default();
-        while !batch.is_last {
-            self.shared.queue.take(&mut batch);
-            self.write_batch(&mut batch);
-        }
-        self.shared.storage.close();
-    }
-
-    /// Writes the records of a batch to their chains, and wakes the requests that wait for them.
-    fn write_batch(&mut self, batch: &mut Batch) {
+    /// Writes the records of a batch to their chains. Blocks.
+    pub(super) fn write_batch(&mut self, batch: &mut Batch) -> Settlement {
+        let should_be_quick = self.is_chain_ready;
+        let began_at = Instant::now();
         let mut failure = None;
         let mut has_lost_changes = false;
         for log in LOGS {
@@ -93,7 +97,13 @@ impl AuditWriter {
         }
         self.is_failing = failure.is_some();
         batch.records.clear();
-        self.shared.queue.settle(batch, failure, has_lost_changes);
+        let now = Instant::now();
+        if should_be_quick && now - began_at > QUICK_BATCH_MAX {
+            self.slow_until = Some(now + SLOW_FOR);
+        }
+        let is_slow = self.slow_until.is_some_and(|until| now < until);
+        let is_next_quick = self.is_chain_ready && !self.is_failing && !is_slow;
+        Settlement { failure, has_lost_changes, is_next_quick }
     }
 
     /// Appends the records of one kind to their chain, after an entry for any gap before them.
@@ -107,29 +117,23 @@ impl AuditWriter {
         if gap == 0 && record_count == 0 {
             return Ok(());
         }
-        let gap_entry = (gap > 0).then(|| self.gap_entry(log, gap));
-        let entries = gap_entry.into_iter().chain(records.map(|record| self.entry(record)));
-        let outcome = self.shared.storage.with_chain(log, |chain| chain.append(entries));
+        let node = self.node.upgrade();
+        let entry = |record| NewEntry { record, node_name: &self.node_name, node: node.as_deref(), omitted: None };
+        let gap_record = (gap > 0).then(|| gap_record(log));
+        let gap_entry = gap_record.as_ref().map(|record| NewEntry { omitted: Some(gap), ..entry(record) });
+        let entries = gap_entry.into_iter().chain(records.map(entry));
+        let outcome = self.shared.storage.with_chain(log, |chain| {
+            chain.append(entries)?;
+            Ok(chain.is_next_quick())
+        });
+        if log == Log::Changes {
+            self.is_chain_ready = matches!(outcome, Ok(true));
+        }
         if outcome.is_err() {
             *self.unreported_gaps.of(log) = gap + record_count;
             self.count_unwritten(log, record_count);
         }
-        outcome
-    }
-
-    /// Returns the entry for a record.
-    fn entry(&self, record: &Record) -> AuditEntry {
-        AuditEntry::from_record(record, &self.node_name, self.node.upgrade().as_deref())
-    }
-
-    /// Returns the entry that stands for a number of records that were not written.
-    fn gap_entry(&self, log: Log, omitted: u64) -> AuditEntry {
-        // No request stands behind this entry, so the node itself is the caller, and the path is a placeholder.
-        let caller = Principal::node().through(Surface::Node);
-        let target = "/".parse().expect("a slash is a valid path");
-        let record = Record::new(log, caller, target, "omitted".into());
-        let entry = AuditEntry::from_record(&record, &self.node_name, None);
-        AuditEntry { omitted: Some(omitted), ..entry }
+        outcome.map(drop)
     }
 
     /// Adds lost records to the metric, which counts changes only.
@@ -138,6 +142,14 @@ impl AuditWriter {
             self.shared.unwritten_changes.fetch_add(count, Ordering::Relaxed);
         }
     }
+}
+
+/// Returns the record of the entry that stands for records that were not written.
+fn gap_record(log: Log) -> Record {
+    // No request stands behind this entry, so the node itself is the caller, and the path is a placeholder.
+    let caller = Principal::node().through(Surface::Node);
+    let target = "/".parse().expect("a slash is a valid path");
+    Record::new(log, caller, target, "omitted".into())
 }
 
 impl MetricsSource for SharedAudit {

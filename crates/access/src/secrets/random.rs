@@ -23,8 +23,8 @@ pub fn random_text() -> Result<String, getrandom::Error> {
 
 /// Encodes each byte as two hexadecimal digits.
 pub fn hexadecimal(bytes: &[u8]) -> String {
-    let nibbles = bytes.iter().flat_map(|byte| [byte >> 4, byte & 0xf]);
-    let mut text = String::with_capacity(2 * bytes.len());
-    text.extend(nibbles.filter_map(|nibble| char::from_digit(nibble.into(), 16)));
-    text
+    const DIGITS: [u8; 16] = *b"0123456789abcdef";
+    let digit = |nibble: u8| DIGITS.get(usize::from(nibble)).copied().unwrap_or_default();
+    let pairs: Vec<[u8; 2]> = bytes.iter().map(|byte| [digit(byte >> 4), digit(byte & 0xf)]).collect();
+    String::from_utf8(pairs.into_flattened()).expect("digits are ASCII")
 }

@@ -50,7 +50,17 @@ impl Token {
 
     /// Returns true if the client presented this token. The comparison takes constant time.
     pub fn matches(&self, presented: &[u8]) -> bool {
-        self.0.as_bytes().ct_eq(presented).into()
+        if presented.len() != self.0.len() {
+            return false;
+        }
+        // Each single comparison has a barrier for the optimiser, so words take an eighth of the time of bytes.
+        let (own_words, own_rest) = self.0.as_bytes().as_chunks();
+        let (presented_words, presented_rest) = presented.as_chunks();
+        let mut is_equal = own_rest.ct_eq(presented_rest);
+        for (own, presented) in own_words.iter().zip(presented_words) {
+            is_equal &= u64::from_ne_bytes(*own).ct_eq(&u64::from_ne_bytes(*presented));
+        }
+        is_equal.into()
     }
 
     /// Derives a key for one purpose. Everyone with the token can derive it.
@@ -96,6 +106,11 @@ mod tests {
         assert!(text.starts_with("ars_") && text.trim().len() == 68, "a prefix and 256 bits");
         assert!(reread.matches(text.trim().as_bytes()) && created.matches(text.trim().as_bytes()));
         assert!(!reread.matches(b"ars_") && !reread.matches(b""));
+        for position in 0..text.trim().len() {
+            let mut wrong = text.trim().as_bytes().to_vec();
+            wrong[position] ^= 1;
+            assert!(!reread.matches(&wrong), "byte {position} is not compared");
+        }
         assert_eq!(format!("{reread:?}"), "Token(…)");
     }
 

@@ -3,6 +3,11 @@
 use std::{convert::Infallible, net::SocketAddr, pin::pin, sync::Arc, time::Duration};
 
 use axum::{body::Body, extract::ConnectInfo, response::Response};
+use futures_util::{
+    FutureExt as _, StreamExt as _, TryFutureExt as _,
+    future::{BoxFuture, Either, ready},
+    stream::FuturesUnordered,
+};
 use http::{HeaderValue, Request, StatusCode, header::CONNECTION};
 use http_body_util::BodyExt as _;
 use hyper::{
@@ -10,7 +15,7 @@ use hyper::{
     server::conn::http1,
     service::service_fn,
 };
-use hyper_util::rt::{TokioIo, TokioTimer};
+use hyper_util::rt::TokioIo;
 use tokio::{
     io::{AsyncRead, AsyncWrite},
     sync::watch,
@@ -18,7 +23,8 @@ use tokio::{
 };
 use tower_service::Service;
 
-use super::{large_head, slots::Slot, stream::TimedStream, upgrade::Upgrade};
+use super::{large_head, self_wake::PolledAgain, slots::Slot, stream::TimedStream, upgrade::Upgrade};
+use crate::middleware::Shortcut;
 
 /// Maximum size of each buffer of one connection, for reading and for writing. hyper refuses a request head that does not fit.
 pub const BUFFER_BYTES_MAX: usize = 64 * 1024;
@@ -53,6 +59,14 @@ pub(super) struct Connection {
     pub(super) is_probe: bool,
     /// Changes when the node shuts down.
     pub(super) closing: watch::Receiver<()>,
+    /// The short way to the operations, if the requests of this connection may take it.
+    pub(super) shortcut: Option<Shortcut>,
+}
+
+/// The reason why the server ends a connection.
+enum Dismissal {
+    Shutdown,
+    Eviction,
 }
 
 /// Guard: a request is being answered until this value is dropped.
@@ -75,7 +89,8 @@ impl Connection {
         S: Service<Request<Body>, Response = Response, Error = Infallible> + Clone + Send + 'static,
         S::Future: Send,
     {
-        let stream = TimedStream::new(transport, self.slot.phase.clone(), self.closing.clone());
+        let phase = self.slot.phase.clone();
+        let stream = TimedStream::new(transport, phase, self.idle_max, self.closing.clone());
         let upgrade = Arc::clone(&stream.upgrade);
         self.serve_requests(stream, service, &upgrade).await;
         // A WebSocket keeps its slot, so that it counts towards the limit.
@@ -89,63 +104,79 @@ impl Connection {
         S: Service<Request<Body>, Response = Response, Error = Infallible> + Clone + Send + 'static,
         S::Future: Send,
     {
-        let Self { peer, slot, idle_max, has_uploads, is_probe, mut closing } = self;
+        let Self { peer, slot, has_uploads, is_probe, closing, shortcut, .. } = self;
         let slot = &slot;
-        let shutdown = closing.clone();
-        let handle_request = service_fn(move |mut request: Request<Incoming>| {
-            request.extensions_mut().insert(ConnectInfo(peer));
-            if slot.is_spare {
-                request.extensions_mut().insert(OnlyProbes);
-            }
+        let shortcut = shortcut.as_ref();
+        let mut dismissal = dismissal(slot, closing.clone());
+        let handle_request = service_fn(move |request: Request<Incoming>| {
             slot.request_begins();
-            let is_last_request = shutdown.has_changed().unwrap_or(true);
+            let is_last_request = closing.has_changed().unwrap_or(true);
+            let mut request = request.map(boxed_unless_empty);
             let response = if large_head::is_too_large(&request) {
-                None
+                Either::Left(ready(Ok(large_head::refusal())))
+            } else if let Some(admitted) = shortcut.and_then(|shortcut| shortcut.admit(&request)) {
+                Either::Right(Either::Left(admitted.answer(request)))
             } else {
-                Some(service.clone().call(request.map(Body::new)))
+                request.extensions_mut().insert(ConnectInfo(peer));
+                if slot.is_spare {
+                    request.extensions_mut().insert(OnlyProbes);
+                }
+                Either::Right(Either::Right(service.clone().call(request)))
             };
-            async move {
-                let Some(response) = response else {
-                    slot.request_ends();
-                    return Ok(large_head::refusal());
-                };
-                Ok::<_, Infallible>(track_response(response.await?, slot, upgrade, is_last_request))
-            }
+            response.map_ok(move |response| track_response(response, slot, upgrade, is_last_request))
         });
-        let connection = protocol(idle_max, has_uploads)
+        let connection = protocol(has_uploads)
             .keep_alive(!slot.is_spare && !is_probe)
             .serve_connection(TokioIo::new(stream), handle_request)
             .with_upgrades();
         let mut connection = pin!(connection);
         let ended = tokio::select! {
             biased;
-            ended = connection.as_mut() => ended,
-            _ = closing.changed() => {
-                if slot.phase.is_idle()
-                    && let Ok(ended) = timeout(LAST_REQUEST_MAX, connection.as_mut()).await
-                {
-                    ended
-                } else {
-                    connection.as_mut().graceful_shutdown();
-                    connection.await
+            ended = PolledAgain::new(connection.as_mut()) => ended,
+            Some(dismissal) = dismissal.next() => match dismissal {
+                Dismissal::Shutdown => {
+                    if slot.phase.is_idle()
+                        && let Ok(ended) = timeout(LAST_REQUEST_MAX, connection.as_mut()).await
+                    {
+                        ended
+                    } else {
+                        connection.as_mut().graceful_shutdown();
+                        connection.await
+                    }
                 }
-            }
-            () = slot.evicted() => {
                 // No response is worth waiting for if the connection has sent no request, or may only request probes.
-                if slot.is_spare || slot.is_unused() {
-                    return;
+                Dismissal::Eviction if slot.is_spare || slot.is_unused() => return,
+                Dismissal::Eviction => {
+                    connection.as_mut().graceful_shutdown();
+                    match timeout(LEAVE_MAX, connection).await {
+                        Ok(ended) => ended,
+                        Err(_elapsed) => return,
+                    }
                 }
-                connection.as_mut().graceful_shutdown();
-                match timeout(LEAVE_MAX, connection).await {
-                    Ok(ended) => ended,
-                    Err(_elapsed) => return,
-                }
-            }
+            },
         };
         if let Err(error) = ended {
             tracing::debug!(%peer, %error, "connection ended");
         }
     }
+}
+
+/// Waits until the server wants a connection to end. To poll the two signals takes two locks, one of which other connections
+/// share. So they are in a set, which polls them only when they have woken it, and not with each request.
+fn dismissal(slot: &Slot, mut closing: watch::Receiver<()>) -> FuturesUnordered<BoxFuture<'_, Dismissal>> {
+    let signals = async move {
+        tokio::select! {
+            biased;
+            _ = closing.changed() => Dismissal::Shutdown,
+            () = slot.evicted() => Dismissal::Eviction,
+        }
+    };
+    FuturesUnordered::from_iter([signals.boxed()])
+}
+
+/// Converts the body of a request. Most requests have none, which needs no allocation.
+fn boxed_unless_empty(body: Incoming) -> Body {
+    if body.is_end_stream() { Body::empty() } else { Body::new(body) }
 }
 
 /// Arranges that the slot becomes idle when the response ends, and tells the client if no further request is accepted.
@@ -163,11 +194,12 @@ fn track_response(
     if is_last_request {
         response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
     }
-    let in_progress = RequestInProgress(Arc::clone(slot));
-    // A body of known size is complete, so the request ends now, when the guard is dropped.
+    // A body of known size is complete, so the request ends now.
     if response.body().size_hint().exact().is_some() {
+        slot.request_ends();
         return response;
     }
+    let in_progress = RequestInProgress(Arc::clone(slot));
     // A streamed response ends with its body. The closure owns the guard, and is dropped with the body.
     let hold_guard = move |frame| {
         let _owned_by_closure = &in_progress;
@@ -176,11 +208,10 @@ fn track_response(
     response.map(|body| Body::new(body.map_frame(hold_guard)))
 }
 
-/// Returns the HTTP/1 settings of a connection. hyper's timeout for a head also runs while a connection waits for its
-/// next request, so it serves as the idle timeout.
-fn protocol(idle_max: Duration, has_uploads: bool) -> http1::Builder {
+/// Returns the HTTP/1 settings of a connection. The stream has the timeouts.
+fn protocol(has_uploads: bool) -> http1::Builder {
     let buffer_bytes_max = if has_uploads { UPLOAD_BUFFER_BYTES_MAX } else { BUFFER_BYTES_MAX };
     let mut protocol = http1::Builder::new();
-    protocol.timer(TokioTimer::new()).header_read_timeout(idle_max).max_buf_size(buffer_bytes_max);
+    protocol.header_read_timeout(None).max_buf_size(buffer_bytes_max);
     protocol
 }

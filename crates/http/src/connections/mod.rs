@@ -14,6 +14,7 @@ mod encryption;
 mod encryption;
 mod handover;
 mod large_head;
+mod self_wake;
 mod server;
 mod slots;
 mod stream;

@@ -28,6 +28,7 @@ use super::{
     connection::Connection, encryption::Encryption, handover::serve_on_suitable_runtime,
     slots::Slots,
 };
+use crate::middleware::DirectGate;
 
 /// Maximum time for running responses to finish on shutdown.
 const DRAIN_MAX: Duration = Duration::from_secs(3);
@@ -52,6 +53,8 @@ pub struct ListenerSettings {
     pub work: Handle,
     /// Receives the current number of open connections, for the metrics.
     pub open: Arc<AtomicUsize>,
+    /// The same routes as those that are served, if operators can reach their operations on a shorter way.
+    pub direct_gate: Option<DirectGate>,
 }
 
 /// Serves until `shutdown` resolves, then waits for running requests, for a limited time.
@@ -72,7 +75,9 @@ pub async fn serve<S>(
     let spawn_connection = |slots: &mut Slots, connections: &mut JoinSet<u64>, stream, peer| {
         let slot = slots.take();
         let id = slot.id();
+        let direct_gate = settings.direct_gate.as_ref().filter(|_| !slot.is_spare);
         let connection = Connection {
+            shortcut: direct_gate.and_then(|gate| gate.shortcut_for(peer)),
             peer,
             slot,
             idle_max: settings.idle_max,
@@ -172,6 +177,7 @@ mod tests {
             encryption: None,
             work: Handle::current(),
             open: Arc::default(),
+            direct_gate: None,
         };
         server.spawn(serve(listener, settings, routes, async { _ = ended.await }));
         (address, end, server)

@@ -1,8 +1,8 @@
 //! A connection with timeouts for slow clients.
 //!
-//! hyper limits the idle time of a connection. It limits neither the time to receive a request head
-//! once it has begun, nor the time to send a response: a client that stops reading would keep its
-//! connection open forever.
+//! hyper limits neither the time to receive a request head once it has begun, nor the time to send a response: a client
+//! that stops reading would keep its connection open forever. It can limit the idle time, but starts a timer for each
+//! request to do so. Here one timer serves all requests of a connection.
 
 use std::{
     io,
@@ -18,7 +18,7 @@ use std::{
 use tokio::{
     io::{AsyncRead, AsyncWrite, ReadBuf},
     sync::watch,
-    time::{Sleep, sleep},
+    time::{Instant, Sleep, sleep},
 };
 
 use super::{large_head, upgrade::Upgrade};
@@ -28,6 +28,10 @@ pub const STALL_MAX: Duration = Duration::from_secs(30);
 
 /// Maximum time to receive a request head, from its first byte or from the start of the connection.
 pub const HEAD_MAX: Duration = Duration::from_secs(10);
+
+/// The size up to which the head and the body of a response are joined. To copy so few bytes costs less than the longer way
+/// of a vectored write through the kernel.
+const JOINED_BYTES_MAX: usize = 2 << 10;
 
 /// A counter of the starts and ends of the requests on a connection. It is even between requests, and odd during a
 /// request. Clones share the counter.
@@ -56,7 +60,7 @@ impl Phase {
     }
 }
 
-/// A connection that fails if the peer stops reading, or does not complete a request head in time.
+/// A connection that fails if the peer stops reading, stays idle for too long, or does not complete a request head in time.
 #[derive(Debug)]
 pub(super) struct TimedStream<T> {
     transport: T,
@@ -64,6 +68,13 @@ pub(super) struct TimedStream<T> {
     /// The count of the phase to which `head` belongs.
     head_phase: u32,
     head: HeadProgress,
+    idle_max: Duration,
+    /// The time of the last write, or of the start of the connection.
+    written_at: Instant,
+    /// Ends no later than `idle_max` after `written_at`. Only then it is set again.
+    idle_timer: Pin<Box<Sleep>>,
+    /// Room for a response that is written in one piece.
+    joined: Vec<u8>,
     /// Timer that runs while a write is pending.
     stall_timer: Option<Pin<Box<Sleep>>>,
     /// Timer that runs while a flush is pending. With TLS, the end of a response waits there, and not in a write.
@@ -78,7 +89,7 @@ pub(super) struct TimedStream<T> {
 /// The progress in receiving the head of the next request.
 #[derive(Debug)]
 enum HeadProgress {
-    /// No byte of the head has arrived, and only the idle timeout of hyper applies.
+    /// No byte of the head has arrived, and only the idle timeout applies.
     NotStarted,
     /// The head has begun. No timer exists yet, because most heads arrive in one read.
     Started,
@@ -88,13 +99,17 @@ enum HeadProgress {
 
 impl<T> TimedStream<T> {
     /// Wraps a connection. The server counts the connection as open as long as the stream holds `open`.
-    pub(super) fn new(transport: T, phase: Phase, open: watch::Receiver<()>) -> Self {
+    pub(super) fn new(transport: T, phase: Phase, idle_max: Duration, open: watch::Receiver<()>) -> Self {
         // A new connection must send its first request head in time.
         Self {
             transport,
             phase,
             head_phase: 0,
             head: HeadProgress::Started,
+            idle_max,
+            written_at: Instant::now(),
+            idle_timer: Box::pin(sleep(idle_max)),
+            joined: Vec::new(),
             stall_timer: None,
             flush_timer: None,
             upgrade: Arc::default(),
@@ -123,6 +138,22 @@ impl<T> TimedStream<T> {
         Poll::Ready(io::Error::new(io::ErrorKind::TimedOut, text))
     }
 
+    /// Fails if no request has begun for too long after the last response.
+    fn poll_idle_timeout(&mut self, context: &mut Context<'_>) -> Poll<io::Error> {
+        loop {
+            ready!(self.idle_timer.as_mut().poll(context));
+            // A response that still waits for its reader has a timeout of its own.
+            let is_writing = self.stall_timer.is_some() || self.flush_timer.is_some();
+            let idle_for = if is_writing { Duration::ZERO } else { self.written_at.elapsed() };
+            let time_left = self.idle_max.saturating_sub(idle_for);
+            if time_left.is_zero() {
+                let text = "the connection was idle for too long";
+                return Poll::Ready(io::Error::new(io::ErrorKind::TimedOut, text));
+            }
+            self.idle_timer.set(sleep(time_left));
+        }
+    }
+
     /// Returns true if hyper writes these bytes to refuse a head for its size. No request has begun
     /// since the head did, so they are not part of a body.
     fn is_refusal(&self, bytes: &[u8]) -> bool {
@@ -138,6 +169,7 @@ impl<T> TimedStream<T> {
         written: Poll<io::Result<usize>>,
     ) -> Poll<io::Result<usize>> {
         if written.is_ready() {
+            self.written_at = Instant::now();
             self.stall_timer = None;
             self.flush_timer = None;
             return written;
@@ -153,7 +185,9 @@ impl<T> TimedStream<T> {
         flushed: Poll<io::Result<()>>,
     ) -> Poll<io::Result<()>> {
         if flushed.is_ready() {
-            self.flush_timer = None;
+            if self.flush_timer.take().is_some() {
+                self.written_at = Instant::now();
+            }
             return flushed;
         }
         self.upgrade.check_waiting_write(context)?;
@@ -186,6 +220,9 @@ impl<T: AsyncRead + Unpin> AsyncRead for TimedStream<T> {
         if self.phase.is_idle() {
             self.reset_head_in_new_phase();
             if read.is_pending() {
+                if let Poll::Ready(error) = self.poll_idle_timeout(context) {
+                    return Poll::Ready(Err(error));
+                }
                 return self.poll_head_timeout(context).map(Err);
             }
             if buffer.filled().len() > before && matches!(self.head, HeadProgress::NotStarted) {
@@ -221,8 +258,19 @@ impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimedStream<T> {
         if let Some(first) = slices.first().filter(|first| self.is_refusal(first)) {
             return self.poll_write(context, first);
         }
-        let written = Pin::new(&mut self.transport).poll_write_vectored(context, slices);
-        self.fail_if_stalled(context, written)
+        let this = &mut *self;
+        let transport = Pin::new(&mut this.transport);
+        let bytes: usize = slices.iter().map(|slice| slice.len()).sum();
+        let written = if bytes <= JOINED_BYTES_MAX {
+            this.joined.clear();
+            for slice in slices {
+                this.joined.extend_from_slice(slice);
+            }
+            transport.poll_write(context, &this.joined)
+        } else {
+            transport.poll_write_vectored(context, slices)
+        };
+        this.fail_if_stalled(context, written)
     }
 
     fn is_write_vectored(&self) -> bool {
@@ -264,17 +312,45 @@ impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimedStream<T> {
 
 #[cfg(test)]
 mod tests {
-    use tokio::{
-        io::{AsyncReadExt as _, AsyncWriteExt as _, BufWriter, duplex},
-        time::Instant,
-    };
+    use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, BufWriter, duplex, split};
 
     use super::*;
+
+    const IDLE_MAX: Duration = Duration::from_secs(600);
+
+    #[tokio::test(start_paused = true)]
+    async fn the_idle_time_counts_from_the_end_of_the_last_response() {
+        let (own, mut peer) = duplex(1024);
+        let phase = Phase::default();
+        let idle_max = STALL_MAX / 4;
+        let stream = TimedStream::new(own, phase.clone(), idle_max, watch::channel(()).1);
+        let (mut reader, mut writer) = split(stream);
+        // The response has a known size, so its request has ended before it is written.
+        phase.advance();
+        phase.advance();
+        let read_slowly = async {
+            for _ in 0..4 {
+                sleep(STALL_MAX / 2).await;
+                peer.read_exact(&mut [0; 1024]).await.unwrap();
+            }
+        };
+        let respond = async {
+            writer.write_all(&[0; 4096]).await.unwrap();
+            Instant::now()
+        };
+        let wait_for_request = async {
+            let error = reader.read(&mut [0; 64]).await.unwrap_err();
+            assert_eq!(error.kind(), io::ErrorKind::TimedOut);
+            Instant::now()
+        };
+        let ((), written_at, closed_at) = tokio::join!(read_slowly, respond, wait_for_request);
+        assert_eq!(closed_at - written_at, idle_max);
+    }
 
     #[tokio::test(start_paused = true)]
     async fn a_write_fails_if_the_peer_stops_reading() {
         let (own, silent) = duplex(1024);
-        let mut stream = TimedStream::new(own, Phase::default(), watch::channel(()).1);
+        let mut stream = TimedStream::new(own, Phase::default(), IDLE_MAX, watch::channel(()).1);
         let start = Instant::now();
         let error = stream.write_all(&[0; 8192]).await.unwrap_err();
         assert_eq!(error.kind(), io::ErrorKind::TimedOut);
@@ -287,7 +363,7 @@ mod tests {
         let (own, silent) = duplex(1024);
         // TLS takes bytes into a buffer in the same way.
         let buffered = BufWriter::new(own);
-        let mut stream = TimedStream::new(buffered, Phase::default(), watch::channel(()).1);
+        let mut stream = TimedStream::new(buffered, Phase::default(), IDLE_MAX, watch::channel(()).1);
         stream.write_all(&[0; 4096]).await.unwrap();
         let flushed = tokio::time::timeout(STALL_MAX * 2, stream.flush()).await;
         assert_eq!(flushed.unwrap().unwrap_err().kind(), io::ErrorKind::TimedOut);
@@ -297,7 +373,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_peer_that_keeps_reading_may_take_long() {
         let (own, mut slow) = duplex(1024);
-        let mut stream = TimedStream::new(own, Phase::default(), watch::channel(()).1);
+        let mut stream = TimedStream::new(own, Phase::default(), IDLE_MAX, watch::channel(()).1);
         let reading = async {
             for _ in 0..8 {
                 sleep(STALL_MAX / 2).await;
@@ -312,7 +388,7 @@ mod tests {
     async fn only_a_head_that_has_begun_times_out() {
         let (own, mut peer) = duplex(1024);
         let phase = Phase::default();
-        let mut stream = TimedStream::new(own, phase.clone(), watch::channel(()).1);
+        let mut stream = TimedStream::new(own, phase.clone(), IDLE_MAX, watch::channel(()).1);
         let mut read = async || {
             let start = Instant::now();
             let read = tokio::time::timeout(HEAD_MAX * 9, stream.read(&mut [0; 64])).await;

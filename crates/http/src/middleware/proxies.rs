@@ -97,7 +97,8 @@ fn is_from_trusted_proxy(request: &Parts, trusted: &[IpNet]) -> bool {
     !trusted.is_empty() && peer_address(request).is_some_and(|peer| is_in(peer, trusted))
 }
 
-fn is_in(address: IpAddr, networks: &[IpNet]) -> bool {
+/// Returns true if an address is in one of the networks.
+pub(super) fn is_in(address: IpAddr, networks: &[IpNet]) -> bool {
     networks.iter().any(|network| network.contains(&address))
 }
 

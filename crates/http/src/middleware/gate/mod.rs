@@ -3,6 +3,7 @@
 //! The gate only authenticates. Whether the caller's role is sufficient for an operation is decided later, in dispatch.
 
 mod outsiders;
+mod shortcut;
 
 use std::{
     convert::Infallible,
@@ -24,10 +25,12 @@ use futures_util::{
     FutureExt as _,
     future::{BoxFuture, Either, Join, Map, Ready, join, ready},
 };
-use http::{HeaderValue, Uri, header, request::Parts, uri::PathAndQuery};
+use http::{HeaderMap, HeaderValue, Uri, header, request::Parts, uri::PathAndQuery};
 use ipnet::IpNet;
 use tower_service::Service;
 
+pub use self::shortcut::DirectGate;
+pub(crate) use self::shortcut::Shortcut;
 use super::{
     HostName, Site, cross_site,
     headers::AnsweredBy,
@@ -99,16 +102,10 @@ impl GateRules {
 
     /// Adds the address and the surface of a request to its caller, for the audit.
     fn with_origin(&self, caller: Principal, request: &Parts) -> Principal {
-        let user_agent = request.headers.get(header::USER_AGENT);
-        let user_agent = user_agent.map(HeaderValue::as_bytes).unwrap_or_default();
         let surface = if request.uri.path() == MCP_PATH {
             Surface::Mcp
-        } else if user_agent.starts_with(b"arsenal/") {
-            Surface::Cli
-        } else if user_agent.starts_with(b"Mozilla/") {
-            Surface::Browser
         } else {
-            caller.origin().surface
+            surface_of(&caller, &request.headers)
         };
         caller.at(Origin { address: proxies::client_address(request, &self.trusted), surface })
     }
@@ -180,6 +177,18 @@ impl GateRules {
             let request_id = request_id.and_then(|id| RequestId::from_client(id.to_str().ok()?));
             Record { request_id, ..Record::refusal(caller, &request.uri, error) }
         });
+    }
+}
+
+/// Returns the surface that the client of a request names, or else that of its credentials.
+fn surface_of(caller: &Principal, headers: &HeaderMap) -> Surface {
+    let user_agent = headers.get(header::USER_AGENT).map(HeaderValue::as_bytes).unwrap_or_default();
+    if user_agent.starts_with(b"arsenal/") {
+        Surface::Cli
+    } else if user_agent.starts_with(b"Mozilla/") {
+        Surface::Browser
+    } else {
+        caller.origin().surface
     }
 }
 
