@@ -85,7 +85,12 @@ impl Secrets {
     }
 
     /// Takes the steps of [`Self::hide_by`] for each shape that a value may have. It leaves out maps and tuples.
-    fn shown_by<'a>(&'a self, schemas: Vec<&'a Value>, depth_left: usize, parts_left: &mut usize) -> Shown {
+    fn shown_by<'a>(
+        &'a self,
+        schemas: Vec<&'a Value>,
+        depth_left: usize,
+        parts_left: &mut usize,
+    ) -> Shown {
         let view = SchemaView::of_all(schemas, &self.0);
         let is_secret = view.nodes().any(|schema| is_marked(schema.value()));
         if is_secret || depth_left == 0 || *parts_left == 0 {
@@ -100,11 +105,13 @@ impl Secrets {
             Box::new(self.shown_by(schemas.collect(), depth_left - 1, parts_left))
         });
         let shown_field = |name: &str| {
-            let schemas = fitting(JsonShape::Object).flat_map(|schema| schemas_of_field(schema, name));
+            let schemas =
+                fitting(JsonShape::Object).flat_map(|schema| schemas_of_field(schema, name));
             (name.to_owned(), self.shown_by(schemas.collect(), depth_left - 1, parts_left))
         };
-        let fields = is_allowed(JsonShape::Object).then(|| view.names().into_iter().map(shown_field).collect());
-        Shown { is_scalar_shown: is_allowed(JsonShape::Scalar), items, fields }
+        let fields = is_allowed(JsonShape::Object)
+            .then(|| view.names().into_iter().map(shown_field).collect());
+        Shown { has_scalars: is_allowed(JsonShape::Scalar), items, fields }
     }
 
     /// Hides the secrets of a value that any of these schemas may describe.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares calls between two nodes: Arsenal, bare ractor_cluster, tellus, and erpc of Erlang.
+"""Compares calls between two nodes: Arsenal, bare ractor_cluster, kameo, tellus and Erlang.
 
 64 bytes there and back between two processes on 127.0.0.1. Each round starts three nodes of one
 framework (a caller, a callee, and one that only belongs to the cluster), warms up, and measures
@@ -7,8 +7,11 @@ framework (a caller, a callee, and one that only belongs to the cluster), warms 
 that other load of the machine affects all alike. `×` is the median of the ratios to ractor_cluster in
 the same round. CPU time is that of the caller and the callee.
 
-    ./run.py                        build, then 6 rounds: about 6 minutes after the build
+A second table compares `Handle::call` with `ActorRef::call` on one node.
+
+    ./run.py                                  build, then 6 rounds: about 10 minutes after the build
     ./run.py --only arsenal --rounds 3
+    taskset -c 0 ./run.py --only arsenal      all nodes on one core
 
 Needs `erl` for Erlang (Debian: `apt-get install erlang-base`); without it, Erlang is left out.
 """
@@ -30,6 +33,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 TARGET = HERE / os.environ.get("CARGO_TARGET_DIR", "../target")
 TICKS = os.sysconf("SC_CLK_TCK")
 SERIAL, LOADED, IN_FLIGHT, WARM_UP = 20_000, 100_000, 64, 5_000
+LOCAL = 200_000
 EPMD_PORT = 29650
 
 
@@ -41,13 +45,16 @@ def main():
     options = parser.parse_args()
     lines = {
         "ractor_cluster": ("ractor", lambda: Driven("ractor", 29100)),
-        "Arsenal": ("arsenal", lambda: Arsenal(29300)),
-        "Arsenal, TLS": ("arsenal", lambda: Arsenal(29400, encrypted=True)),
+        "Handle::call": ("arsenal", lambda: Arsenal(29300, "call")),
+        "Handle::call, TLS": ("arsenal", lambda: Arsenal(29400, "call", encrypted=True)),
+        "Handle::send": ("arsenal", lambda: Arsenal(29300, "send")),
+        "an operation": ("arsenal", lambda: Arsenal(29300, "operation")),
+        "kameo, Noise": ("kameo", lambda: Driven("kameo", 29500)),
         "tellus, QUIC": ("tellus", lambda: Driven("tellus", 29200)),
-        "Erlang erpc": ("erlang", lambda: Erlang(spins=True)),
-        "Erlang erpc, no spinning": ("erlang", lambda: Erlang(spins=False)),
+        "Erlang gen_server": ("erlang", lambda: Erlang("gen_server")),
+        "Erlang erpc": ("erlang", lambda: Erlang("erpc")),
     }
-    wanted = {"ractor"} | set((options.only or "arsenal,tellus,erlang").split(","))
+    wanted = {"ractor"} | set((options.only or "arsenal,kameo,tellus,erlang").split(","))
     if not shutil.which("erl"):
         print("no erl: Erlang is left out")
         wanted.discard("erlang")
@@ -61,6 +68,31 @@ def main():
             results[name].append(one_round(lines[name]))
             print(number + 1, name, {key: round(value, 2) for key, value in results[name][-1].items()}, flush=True)
     table(results)
+    if {"Handle::call", "Erlang gen_server"} <= results.keys():
+        pairs = zip(results["Handle::call"], results["Erlang gen_server"])
+        print(f"\np50 of Handle::call ÷ gen_server: {spread([ours['p50 µs'] / theirs['p50 µs'] for ours, theirs in pairs])}")
+    if "arsenal" in wanted:
+        compare_local(3 * options.rounds)
+
+
+def compare_local(rounds):
+    """Prints the time of a call by a handle on one node, divided by that of a call by a reference to the same actor."""
+    cluster = Arsenal(29300, "call")
+    try:
+        seconds = {"actor_ref": [], "call": []}
+        for number in range(rounds):
+            for way in list(seconds)[:: 1 if number % 2 == 0 else -1]:
+                times = cluster.get(f"/api/v1/bench/measure/a?way={way}&calls={LOCAL}")
+                seconds[way].append((times["ended"] - times["started"]) / 1e9)
+    finally:
+        cluster.stop()
+    ratios = [handle / reference for handle, reference in zip(seconds["call"], seconds["actor_ref"])]
+    print(f"\nOn one node, ActorRef::call takes {statistics.median(seconds['actor_ref']) / LOCAL * 1e9:.0f} ns. "
+          f"Handle::call ÷ ActorRef::call: {spread(ratios)}")
+
+
+def spread(ratios):
+    return f"{statistics.median(ratios):.2f} ({min(ratios):.2f}–{max(ratios):.2f})"
 
 
 class Driven:
@@ -95,7 +127,7 @@ class Driven:
 class Erlang(Driven):
     """Nodes of Erlang, with a port mapper of their own."""
 
-    def __init__(self, spins):
+    def __init__(self, way):
         self.folder = tempfile.TemporaryDirectory()
         subprocess.run(["erlc", "-o", self.folder.name, HERE / "erlang/calls.erl"], check=True)
         local = dict(os.environ, ERL_EPMD_PORT=str(EPMD_PORT), ERL_EPMD_ADDRESS="127.0.0.1", HOME=self.folder.name)
@@ -106,22 +138,19 @@ class Erlang(Driven):
         def node(name, function, *arguments):
             words = ["erl", "-noshell", "-name", f"{name}@127.0.0.1", "-setcookie", "bench", "-start_epmd", "false"]
             words += ["-kernel", "inet_dist_use_interface", "{127,0,0,1}", "-pa", self.folder.name]
-            # By default, idle schedulers spin for a while: they answer sooner, and need more CPU.
-            if not spins:
-                words += ["+sbwt", "none", "+sbwtdcpu", "none", "+sbwtdio", "none"]
             return self.start([*words, "-s", "calls", function, *arguments], local)
 
         callee = node("callee", "callee")
         node("idle", "callee")
-        self.caller = node("caller", "caller", "callee@127.0.0.1", "idle@127.0.0.1")
+        self.caller = node("caller", "caller", way, "callee@127.0.0.1", "idle@127.0.0.1")
         self.measured = [self.caller, callee]
 
 
 class Arsenal:
     """Nodes whose operation `bench.measure` makes the calls."""
 
-    def __init__(self, port, encrypted=False):
-        self.http, self.processes = port + 10, []
+    def __init__(self, port, way, encrypted=False):
+        self.http, self.way, self.processes = port + 10, way, []
         self.folder = tempfile.TemporaryDirectory()
         folder, program = pathlib.Path(self.folder.name), TARGET / "calls/calls-arsenal"
         for name in ("secret", "token"):
@@ -144,6 +173,7 @@ class Arsenal:
         for _ in range(300):
             try:
                 if self.get("/api/v1/cluster/status")["quorum"]["verdict"] == "whole":
+                    self.start_echoes((folder / "token").read_text())
                     return
             except OSError:
                 pass
@@ -151,13 +181,20 @@ class Arsenal:
         self.stop()
         raise SystemExit("the nodes did not meet:\n" + (folder / "a.log").read_text())
 
+    def start_echoes(self, token):
+        headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
+        for node in "ab":
+            child = json.dumps({"name": f"echo-{node}", "blueprint": "echo", "nodes": [node]}).encode()
+            address = f"http://127.0.0.1:{self.http}/api/v1/supervisor/children"
+            urllib.request.urlopen(urllib.request.Request(address, child, headers), timeout=30).close()
+
     def get(self, path):
         with urllib.request.urlopen(f"http://127.0.0.1:{self.http}{path}", timeout=100) as answer:
             return json.load(answer)
 
     def measure(self, calls, in_flight):
         """Sends as many requests as there are calls in flight. Each is a task that calls again and again."""
-        path = f"/api/v1/bench/measure/b?calls={calls // in_flight}"
+        path = f"/api/v1/bench/measure/b?way={self.way}&calls={calls // in_flight}"
         with ThreadPoolExecutor(in_flight) as threads:
             parts = list(threads.map(self.get, [path] * in_flight))
         nanoseconds = max(part["ended"] for part in parts) - min(part["started"] for part in parts)
@@ -220,8 +257,7 @@ def table(results):
             values = [row[column] for row in rows]
             cell = f"{statistics.median(values):,.{digits}f} ({min(values):,.{digits}f}–{max(values):,.{digits}f})"
             if rows is not base and "cores" not in column:
-                ratio = statistics.median(row[column] / first[column] for row, first in zip(rows, base))
-                cell += f" ×{ratio:.2f}"
+                cell += f" ×{spread([row[column] / first[column] for row, first in zip(rows, base)])}"
             cells.append(cell)
         print(f"| {name} | " + " | ".join(cells) + " |")
 

@@ -8,7 +8,12 @@ use std::sync::Arc;
 use axum::{extract::Request, response::Response};
 use tower_service::Service as _;
 
-use super::{json::method, respond::Surface, router::router, service::{OperationService, caller_of}};
+use super::{
+    json::method,
+    respond::Surface,
+    router::router,
+    service::{OperationService, caller_of},
+};
 use crate::{
     context::NodeParts,
     path_template,

@@ -179,7 +179,11 @@ impl ServedOperation {
     /// first: if the caller may not call the operation, the content of the request does not matter,
     /// and no body is read into memory.
     #[inline]
-    pub(super) fn admit(&self, caller: &Principal, request: &Request) -> Result<Controls, OperationError> {
+    pub(super) fn admit(
+        &self,
+        caller: &Principal,
+        request: &Request,
+    ) -> Result<Controls, OperationError> {
         authorize(self.spec, caller)?;
         if let Some(arguments) = request.extensions().get::<JsonArguments>() {
             arguments.check(self.spec)?;
@@ -216,11 +220,8 @@ impl ServedOperation {
             last_event_id: controls.last_event_id,
             ..Invocation::new(caller, request_id, deadline)
         };
-        invocation.trace = if controls.has_trace {
-            trace_of(headers)
-        } else {
-            invocation.trace.begun_outside()
-        };
+        invocation.trace =
+            if controls.has_trace { trace_of(headers) } else { invocation.trace.begun_outside() };
         NodeContext::new(Arc::clone(self.surface.node()), invocation)
     }
 }

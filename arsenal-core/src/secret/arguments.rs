@@ -99,7 +99,10 @@ impl InputSecrets {
     }
 
     /// Returns the arguments in the path and the query by their names, as they are shown.
-    fn shown_in_address(&self, arguments: Arguments<'_>) -> impl Iterator<Item = (&'static str, Value)> {
+    fn shown_in_address(
+        &self,
+        arguments: Arguments<'_>,
+    ) -> impl Iterator<Item = (&'static str, Value)> {
         self.in_address.iter().filter_map(move |(parameter, is_secret)| {
             let texts = arguments.texts(parameter)?;
             Some((parameter.name, if *is_secret { HIDDEN.into() } else { texts }))
@@ -121,7 +124,9 @@ impl InputSecrets {
 
 impl PlainBody {
     fn of(spec: &OperationSpec, secrets: &Secrets) -> Option<Self> {
-        let at = |location| spec.parameters.iter().filter(move |parameter| parameter.location == location);
+        let at = |location| {
+            spec.parameters.iter().filter(move |parameter| parameter.location == location)
+        };
         if at(Location::Header).chain(at(Location::RawBody)).next().is_some() {
             return None;
         }

@@ -7,9 +7,9 @@ mod arguments;
 pub(crate) mod shown;
 mod texts;
 
+pub use arguments::arguments_without_secrets;
 #[doc(hidden)]
 pub use arguments::{NestedSecrets, copy_plain_arguments};
-pub use arguments::arguments_without_secrets;
 use schemars::{Schema, transform::Transform};
 #[doc(hidden)]
 pub use texts::{

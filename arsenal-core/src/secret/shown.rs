@@ -13,7 +13,8 @@ use serde::{
 /// The forms in which a value is shown as it is. Null always is.
 #[derive(Debug, Default)]
 pub(crate) struct Shown {
-    pub(crate) is_scalar_shown: bool,
+    /// True if the value may be a text, a number or a boolean.
+    pub(crate) has_scalars: bool,
     /// The items, if the value may be a list.
     pub(crate) items: Option<Box<Self>>,
     /// The fields by their names, if the value may be an object.
@@ -51,7 +52,7 @@ struct Copier<'a> {
 
 impl Copier<'_> {
     fn scalar<E: Error>(self, value: &(impl Serialize + ?Sized)) -> Result<(), E> {
-        if !self.shown.is_scalar_shown {
+        if !self.shown.has_scalars {
             return Err(not_shown());
         }
         serde_json::to_writer(self.buffer, value).map_err(E::custom)
@@ -118,7 +119,7 @@ impl<'de> Visitor<'de> for Copier<'_> {
 
     /// The reader lends only texts that have no escapes.
     fn visit_borrowed_str<E: Error>(self, text: &'de str) -> Result<(), E> {
-        if !self.shown.is_scalar_shown {
+        if !self.shown.has_scalars {
             return Err(not_shown());
         }
         push_quoted(self.buffer, text);

@@ -40,7 +40,12 @@ impl Actor for Player {
         Ok(())
     }
 
-    async fn handle(&self, me: ActorRef<Ball>, ball: Ball, (): &mut ()) -> Result<(), ActorProcessingErr> {
+    async fn handle(
+        &self,
+        me: ActorRef<Ball>,
+        ball: Ball,
+        (): &mut (),
+    ) -> Result<(), ActorProcessingErr> {
         match ball {
             Ball::Flood(0) | Ball::Ping(0, _) => self.0.notify_one(),
             Ball::Flood(_) => {}
@@ -89,7 +94,8 @@ pub async fn rows(count: u32) -> Result<(), Box<dyn Error>> {
     // A node that shares its process does all work on the thread of the request.
     let table = ProcessTable::new("a".parse()?, 1, true, WallClock::set(UNIX_EPOCH));
     let table = Arc::new(table);
-    let query = ProcessQuery { limit: PAGE, sort: Some(SortKey::MailboxDepth), ..Default::default() };
+    let query =
+        ProcessQuery { limit: PAGE, sort: Some(SortKey::MailboxDepth), ..Default::default() };
     for _ in 0..count / PAGE {
         let page = table.rank(query.clone()).await?;
         assert_eq!(page.items.len(), PAGE as usize);

@@ -3,13 +3,13 @@
 //! instructions. `budget anatomy 1000` lists the memory of an actor.
 
 mod actors;
-mod guarded;
-mod plain;
 mod allocations;
 #[cfg(feature = "call")]
 mod calls;
+mod guarded;
 #[cfg(feature = "call")]
 mod pair;
+mod plain;
 mod traced;
 
 use std::{env, error::Error};

@@ -27,7 +27,12 @@ impl Actor for Toiler {
         Ok(())
     }
 
-    async fn handle(&self, me: ActorRef<u32>, left: u32, (): &mut ()) -> Result<(), ActorProcessingErr> {
+    async fn handle(
+        &self,
+        me: ActorRef<u32>,
+        left: u32,
+        (): &mut (),
+    ) -> Result<(), ActorProcessingErr> {
         let began = Instant::now();
         while began.elapsed() < HANDLER {}
         match left.checked_sub(1) {

@@ -1,6 +1,11 @@
 //! Scopes: separate sets of names.
 
-use std::{borrow::Cow, fmt, str::FromStr, sync::Arc};
+use std::{
+    borrow::{Borrow, Cow},
+    fmt,
+    str::FromStr,
+    sync::Arc,
+};
 
 use arsenal_core::openapi::CHECKS_ITSELF;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
@@ -8,6 +13,8 @@ use serde::{Deserialize, Deserializer, Serialize, de::Error as _};
 
 /// Maximum length of a scope, in bytes.
 const SCOPE_BYTES_MAX: usize = 63;
+
+const DEFAULT_SCOPE: &str = "processes";
 
 /// A set of names that is separate from all others: 1 to 63 lower-case letters, digits, `-`, `.` and
 /// `/`. Names that operations take in place of a process id are in the default scope, `processes`.
@@ -20,11 +27,29 @@ impl Scope {
     pub fn as_str(&self) -> &str {
         &self.0
     }
+
+    /// Returns the text without copying it.
+    #[doc(hidden)]
+    pub fn to_shared_text(&self) -> Arc<str> {
+        Arc::clone(&self.0)
+    }
+
+    /// Returns true for the default scope, without creating one.
+    #[doc(hidden)]
+    pub fn is_default(&self) -> bool {
+        self.as_str() == DEFAULT_SCOPE
+    }
+}
+
+impl Borrow<str> for Scope {
+    fn borrow(&self) -> &str {
+        &self.0
+    }
 }
 
 impl Default for Scope {
     fn default() -> Self {
-        Self("processes".into())
+        Self(DEFAULT_SCOPE.into())
     }
 }
 

@@ -4,6 +4,7 @@ use std::{net::SocketAddr, sync::Arc};
 
 use bytes::Bytes;
 use ractor::ActorCell;
+use tokio::runtime::Handle;
 
 use super::{Attempt, ClusterName, Peer, PeerId, Refusals, WantedPeer};
 
@@ -52,6 +53,12 @@ pub trait Network: Send + Sync + 'static {
     fn send_at_once(&self, to: &PeerId, frame: Bytes) -> Result<(), SendError> {
         self.send(to, frame)
     }
+
+    /// Suggests that the next frames of a peer be read on this runtime, because its tasks wait for them. The sink is then
+    /// called there, which spares a second thread its wake-up. The suggestion lasts for about a tenth of a second.
+    ///
+    /// A network may ignore it, as it does by default. One that follows it must not delay frames while that runtime is busy.
+    fn read_on(&self, _from: &PeerId, _runtime: &Handle) {}
 
     /// Returns the wanted addresses that could not be reached, and the reasons. Each address has at
     /// most one entry.

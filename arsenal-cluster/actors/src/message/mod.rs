@@ -7,6 +7,7 @@
 //! messages.
 
 pub(crate) mod announcing;
+mod bridge;
 mod codec;
 mod incoming;
 mod json;
@@ -17,6 +18,8 @@ mod wire;
 #[doc(hidden)]
 pub use announcing::is_serializable;
 pub use arsenal_macros::{ActorsMessage as ArsenalMessage, ActorsState as ArsenalState};
+#[doc(hidden)]
+pub use bridge::Bridge;
 #[doc(hidden)]
 pub use codec::{ByBytes, BySerde, Codec, CodecOf, SerdeField};
 #[doc(hidden)]

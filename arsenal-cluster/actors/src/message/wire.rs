@@ -3,15 +3,12 @@
 //! are therefore compatible in both directions with nodes whose messages derive
 //! `RactorClusterMessage`.
 
-use std::sync::Arc;
-
 use ractor::{
     RpcReplyPort,
-    concurrency::{Duration, OneshotReceiver, oneshot, spawn, timeout},
     message::{BoxedDowncastErr, SerializedMessage},
 };
 
-use super::Codec;
+use super::{Codec, bridge::bridge};
 use crate::{encoded, trace::ReplyWatch};
 
 /// Size of the length prefix of each field, in bytes.
@@ -114,40 +111,5 @@ impl WireReader {
         let bytes = self.fields.get(self.at..end).ok_or(BoxedDowncastErr)?;
         self.at = end;
         Ok(bytes)
-    }
-}
-
-/// Returns a port that converts its reply and forwards it to `port`. The task ends when the reply
-/// is sent, when the port is dropped without a reply, or when the timeout of the port expires.
-fn bridge<T, R>(
-    port: RpcReplyPort<T>,
-    convert: fn(R) -> Option<T>,
-    watch: Option<Arc<ReplyWatch>>,
-) -> RpcReplyPort<R>
-where
-    T: Send + 'static,
-    R: Send + 'static,
-{
-    let (near, reply) = oneshot::<R>();
-    let limit = port.get_timeout();
-    spawn(async move {
-        if let Some(converted) = within(limit, reply).await.and_then(convert) {
-            if let Some(watch) = watch {
-                watch.replied();
-            }
-            // The caller may have given up.
-            drop(port.send(converted));
-        }
-    });
-    match limit {
-        Some(limit) => (near, limit).into(),
-        None => near.into(),
-    }
-}
-
-async fn within<R>(limit: Option<Duration>, reply: OneshotReceiver<R>) -> Option<R> {
-    match limit {
-        Some(limit) => timeout(limit, reply).await.ok()?.ok(),
-        None => reply.await.ok(),
     }
 }

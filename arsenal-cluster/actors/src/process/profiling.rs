@@ -32,11 +32,8 @@ impl ProcessTable {
     pub(super) fn process_of(&self, callee: &WaitsFor) -> Option<ProcessId> {
         match callee {
             WaitsFor::Actor(local) => Some(self.id(*local)),
-            // A recipient is a scope and a name of the cluster with a line break between them, or else a process id.
-            WaitsFor::Recipient(recipient) => match recipient.split_once('\n') {
-                Some((scope, name)) => self.further_names.0.get()?.first(scope, name),
-                None => recipient.parse().ok(),
-            },
+            WaitsFor::Process(id) => Some(id.clone()),
+            WaitsFor::Name(scope, name) => self.further_names.0.get()?.first(scope, name.as_str()),
         }
     }
 

@@ -51,7 +51,7 @@ pub use self::{
     tasks::{TasksNoted, current_actor},
     type_names::short_type,
     type_record::{declare_limits, handler_durations},
-    waiting::Calling,
+    waiting::{Calling, WaitsFor},
 };
 pub(crate) use self::{
     control::Held,
@@ -63,7 +63,6 @@ pub(crate) use self::{
     outcomes::Outcomes,
     record::{Progress, TakenMessage, TracedMessage},
     type_record::TypeRecord,
-    waiting::WaitsFor,
 };
 #[cfg(feature = "ractor")]
 pub(crate) use self::{

@@ -14,6 +14,7 @@ use std::{
     task::{Context, Poll},
 };
 
+use arsenal_core::process::{ProcessId, ProcessName};
 use dashmap::DashMap;
 use pin_project_lite::pin_project;
 
@@ -24,7 +25,7 @@ type Callee = u64;
 pub(super) const NOBODY: Callee = 0;
 
 /// The recipients of running calls that name no actor of this process.
-static ELSEWHERE: LazyLock<DashMap<u64, Arc<str>>> = LazyLock::new(DashMap::new);
+static ELSEWHERE: LazyLock<DashMap<u64, WaitsFor>> = LazyLock::new(DashMap::new);
 
 static NEXT: AtomicU64 = AtomicU64::new(0);
 
@@ -33,12 +34,15 @@ thread_local! {
 }
 
 /// The receiver of a call that a handler waits for.
+#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum WaitsFor {
+pub enum WaitsFor {
     /// An actor of this process, by its local number.
     Actor(u64),
-    /// The recipient that was given to [`Calling`].
-    Recipient(Arc<str>),
+    /// A process of any node.
+    Process(ProcessId),
+    /// Whoever has a name in a scope of the cluster.
+    Name(Arc<str>, ProcessName),
 }
 
 /// Notes that a handler begins to run on this thread.
@@ -51,7 +55,11 @@ pub(crate) fn begin() {
 /// Notes that the running handler sends a call to an actor of this process.
 #[inline]
 pub(crate) fn called(local: u64) {
-    let _noted = CALLED.try_with(|called| called.set((local + 1) << 1));
+    let _noted = CALLED.try_with(|called| called.set(callee_of(local)));
+}
+
+const fn callee_of(local: u64) -> Callee {
+    (local + 1) << 1
 }
 
 /// Returns the receiver of the last call since the handler began to run.
@@ -68,11 +76,11 @@ pub(crate) fn who(callee: Callee) -> Option<WaitsFor> {
     if callee.is_multiple_of(2) {
         return Some(WaitsFor::Actor((callee >> 1) - 1));
     }
-    ELSEWHERE.get(&callee).map(|recipient| WaitsFor::Recipient(Arc::clone(&recipient)))
+    ELSEWHERE.get(&callee).map(|recipient| recipient.clone())
 }
 
 pin_project! {
-    /// A call to a recipient that is a name, or an actor of another node.
+    /// A call whose recipient is noted whenever it has to wait.
     #[doc(hidden)]
     pub struct Calling<F> {
         #[pin]
@@ -81,16 +89,25 @@ pin_project! {
     }
 }
 
-/// A place in [`ELSEWHERE`], until it is dropped.
+/// A receiver. If it is a place in [`ELSEWHERE`], the place lasts until this is dropped.
 struct Noted(Callee);
 
 impl<F> Calling<F> {
     /// Notes the recipient for as long as the call runs.
-    pub fn new(recipient: impl Into<Arc<str>>, call: F) -> Self {
-        let callee = NEXT.fetch_add(1, Ordering::Relaxed) << 1 | 1;
-        ELSEWHERE.insert(callee, recipient.into());
+    #[inline]
+    pub fn new(recipient: WaitsFor, call: F) -> Self {
+        let callee = match recipient {
+            WaitsFor::Actor(local) => callee_of(local),
+            WaitsFor::Process(_) | WaitsFor::Name(..) => note_elsewhere(recipient),
+        };
         Self { call, noted: Noted(callee) }
     }
+}
+
+fn note_elsewhere(recipient: WaitsFor) -> Callee {
+    let callee = NEXT.fetch_add(1, Ordering::Relaxed) << 1 | 1;
+    ELSEWHERE.insert(callee, recipient);
+    callee
 }
 
 impl<F: Future> Future for Calling<F> {
@@ -107,8 +124,11 @@ impl<F: Future> Future for Calling<F> {
 }
 
 impl Drop for Noted {
+    #[inline]
     fn drop(&mut self) {
-        ELSEWHERE.remove(&self.0);
+        if !self.0.is_multiple_of(2) {
+            ELSEWHERE.remove(&self.0);
+        }
     }
 }
 

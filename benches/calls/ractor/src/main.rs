@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use driver::{Arguments, drive};
 use ractor::{Actor, ActorProcessingErr, ActorRef, RpcReplyPort};
-use ractor_cluster::{client_connect, node::NodeConnectionMode, NodeServer, RactorClusterMessage};
+use ractor_cluster::{NodeServer, RactorClusterMessage, client_connect, node::NodeConnectionMode};
 
 #[derive(RactorClusterMessage)]
 enum EchoMessage {
@@ -19,7 +19,11 @@ impl Actor for Echo {
     type State = ();
     type Arguments = ();
 
-    async fn pre_start(&self, myself: ActorRef<EchoMessage>, _: ()) -> Result<(), ActorProcessingErr> {
+    async fn pre_start(
+        &self,
+        myself: ActorRef<EchoMessage>,
+        _: (),
+    ) -> Result<(), ActorProcessingErr> {
         ractor::pg::join("echo".into(), vec![myself.get_cell()]);
         Ok(())
     }
@@ -37,8 +41,9 @@ impl Actor for Echo {
 
 async fn start(role: &str, port: u16, peer: Option<u16>) -> Option<ActorRef<EchoMessage>> {
     let mode = Some(NodeConnectionMode::Transitive);
-    let server = NodeServer::new(port, "cookie".into(), format!("n{port}"), "localhost".into(), None, mode)
-        .with_listen_addr("127.0.0.1".parse().unwrap());
+    let server =
+        NodeServer::new(port, "cookie".into(), format!("n{port}"), "localhost".into(), None, mode)
+            .with_listen_addr("127.0.0.1".parse().unwrap());
     let (server, _) = Actor::spawn(None, server, ()).await.unwrap();
     if role == "callee" {
         Actor::spawn(None, Echo, ()).await.unwrap();

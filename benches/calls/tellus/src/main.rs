@@ -1,6 +1,10 @@
 //! tellus: `callee PORT`, `idle PORT FIRST` or `caller PORT FIRST`. QUIC with certificates for development.
 
-use std::{convert::Infallible, net::{Ipv4Addr, SocketAddr}, time::Duration};
+use std::{
+    convert::Infallible,
+    net::{Ipv4Addr, SocketAddr},
+    time::Duration,
+};
 
 use driver::{Arguments, drive};
 use serde::{Deserialize, Serialize};
@@ -30,7 +34,12 @@ impl Actor for Echo {
         Ok(())
     }
 
-    fn receive(&self, _: &ActorContext<Message>, incoming: Incoming<Message>, (): ()) -> Result<Control<()>, Infallible> {
+    fn receive(
+        &self,
+        _: &ActorContext<Message>,
+        incoming: Incoming<Message>,
+        (): (),
+    ) -> Result<Control<()>, Infallible> {
         if let Incoming::Message(Message::Echo { body, reply_to }) = incoming {
             reply_to.reply(body);
         }
@@ -38,10 +47,15 @@ impl Actor for Echo {
     }
 }
 
-async fn start(role: &str, port: u16, first: Option<u16>) -> (Option<ActorSystem<Message>>, Option<ActorRef<Message>>) {
+async fn start(
+    role: &str,
+    port: u16,
+    first: Option<u16>,
+) -> (Option<ActorSystem<Message>>, Option<ActorRef<Message>>) {
     let address = |port| SocketAddr::from((Ipv4Addr::LOCALHOST, port));
     let transport = QuicTransport::dev(address(port)).unwrap();
-    cluster::start_endpoint(EndpointConfig::new(transport.local_addr().unwrap()), transport).unwrap();
+    cluster::start_endpoint(EndpointConfig::new(transport.local_addr().unwrap()), transport)
+        .unwrap();
     let key = Key::<Message>::new("echo");
     let Some(first) = first else {
         cluster::form().unwrap();
@@ -54,7 +68,9 @@ async fn start(role: &str, port: u16, first: Option<u16>) -> (Option<ActorSystem
         return (None, None);
     }
     loop {
-        if let Some(echo) = receptionist::lookup_at(&key, address(first)).unwrap().into_iter().next() {
+        if let Some(echo) =
+            receptionist::lookup_at(&key, address(first)).unwrap().into_iter().next()
+        {
             return (None, Some(echo));
         }
         tokio::time::sleep(Duration::from_millis(10)).await;

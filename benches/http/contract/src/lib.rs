@@ -40,7 +40,13 @@ pub fn start_log() {
 
 /// Logs a request that changes something. Arsenal does the same for its operations.
 pub fn log_change(path: &str) {
-    tracing::info!(operation = "item.create", path, by = "bench", outcome = "ok", "mutating request");
+    tracing::info!(
+        operation = "item.create",
+        path,
+        by = "bench",
+        outcome = "ok",
+        "mutating request"
+    );
 }
 
 /// Returns that log.

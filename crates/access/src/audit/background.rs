@@ -35,7 +35,11 @@ struct Writing {
 }
 
 /// Starts the threads, which end when the queue is closed, and adds the task to `tasks`.
-pub(super) fn start(shared: &Arc<SharedAudit>, node: &Arc<NodeParts>, tasks: &mut JoinSet<()>) -> io::Result<()> {
+pub(super) fn start(
+    shared: &Arc<SharedAudit>,
+    node: &Arc<NodeParts>,
+    tasks: &mut JoinSet<()>,
+) -> io::Result<()> {
     let writer = Arc::new(Mutex::new(AuditWriter::new(Arc::clone(shared), node)));
     let writing = Writing { shared: Arc::clone(shared), writer };
     let runtime = Handle::current();
@@ -43,9 +47,13 @@ pub(super) fn start(shared: &Arc<SharedAudit>, node: &Arc<NodeParts>, tasks: &mu
     if runtime.metrics().num_workers() > 1 {
         tasks.spawn(writing.clone().write_quick_batches().boxed());
     }
-    thread::Builder::new().name(String::from("audit")).spawn(move || writing.write_other_batches())?;
+    thread::Builder::new()
+        .name(String::from("audit"))
+        .spawn(move || writing.write_other_batches())?;
     let queue = Arc::clone(&shared.queue);
-    thread::Builder::new().name(String::from("audit-clock")).spawn(move || keep_ticking(&queue, &runtime))?;
+    thread::Builder::new()
+        .name(String::from("audit-clock"))
+        .spawn(move || keep_ticking(&queue, &runtime))?;
     Ok(())
 }
 

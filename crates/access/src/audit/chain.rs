@@ -143,7 +143,10 @@ impl Chain {
 
     /// Appends a batch of entries. If that fails, the chain has none of them.
     #[expect(single_use_lifetimes, reason = "`impl Trait` takes no anonymous lifetime")]
-    pub(super) fn append<'a>(&mut self, entries: impl IntoIterator<Item = NewEntry<'a>>) -> io::Result<()> {
+    pub(super) fn append<'a>(
+        &mut self,
+        entries: impl IntoIterator<Item = NewEntry<'a>>,
+    ) -> io::Result<()> {
         self.recover()?;
         if self.active_bytes >= self.segment_bytes_max() {
             self.drop_oldest_segments()?;
@@ -171,7 +174,8 @@ impl Chain {
 
     /// Returns true if the next batch only has to be handed to the operating system: it needs no sync and no new segment.
     pub(super) fn is_next_quick(&self) -> bool {
-        self.durability == Durability::Buffered && (1..self.segment_bytes_max()).contains(&self.active_bytes)
+        self.durability == Durability::Buffered
+            && (1..self.segment_bytes_max()).contains(&self.active_bytes)
     }
 
     /// Opens all segments for reading.

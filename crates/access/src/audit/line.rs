@@ -52,7 +52,11 @@ impl Link {
 
     /// Appends the line that follows this link to a buffer, and returns the link of that line. `write_members` appends the
     /// members between the sequence number and the hash, each after a comma.
-    pub(super) fn write_next(&self, buffer: &mut Vec<u8>, write_members: impl FnOnce(&mut Vec<u8>)) -> Self {
+    pub(super) fn write_next(
+        &self,
+        buffer: &mut Vec<u8>,
+        write_members: impl FnOnce(&mut Vec<u8>),
+    ) -> Self {
         let sequence = self.sequence.saturating_add(1);
         let line_start = buffer.len();
         buffer.extend_from_slice(BEFORE_SEQUENCE);

@@ -49,7 +49,8 @@ impl NewEntry<'_> {
         let caller = &record.caller;
         let origin = caller.origin();
         let relayed = record.elsewhere.as_deref();
-        write!(line, ",\"time\":\"{}\"", entry_time(record.time)).expect("a vector takes everything");
+        write!(line, ",\"time\":\"{}\"", entry_time(record.time))
+            .expect("a vector takes everything");
         push_text(line, "node", node_name);
         push_member(line, "kind", &record.log);
         push_text(line, "by", &truncate_text(caller.name()));
@@ -61,7 +62,8 @@ impl NewEntry<'_> {
         }
         push_text(line, "surface", origin.surface.as_str());
         let relayed_operation = || relayed?.operation.as_deref().map(truncate_text);
-        if let Some(operation) = record.spec.map(|spec| spec.name.into()).or_else(relayed_operation) {
+        if let Some(operation) = record.spec.map(|spec| spec.name.into()).or_else(relayed_operation)
+        {
             push_text(line, "operation", &operation);
         }
         if let Some(cluster) = relayed.and_then(|relayed| relayed.cluster.as_deref()) {
@@ -102,13 +104,19 @@ fn push_name(line: &mut Vec<u8>, name: &str) {
 }
 
 /// Appends the arguments without secrets and cut to the size limit, unless there are none.
-fn push_arguments(line: &mut Vec<u8>, node: &NodeParts, spec: &'static OperationSpec, arguments: Arguments<'_>) {
+fn push_arguments(
+    line: &mut Vec<u8>,
+    node: &NodeParts,
+    spec: &'static OperationSpec,
+    arguments: Arguments<'_>,
+) {
     let member_start = line.len();
     push_name(line, "arguments");
     let value_start = line.len();
     let (Arguments::Http { body, .. } | Arguments::Json(body)) = arguments;
     let push_value = || {
-        let is_copied = body.len() <= ARGUMENTS_BYTES_MAX && copy_plain_arguments(spec, arguments, line);
+        let is_copied =
+            body.len() <= ARGUMENTS_BYTES_MAX && copy_plain_arguments(spec, arguments, line);
         if !is_copied || line.len() - value_start > ARGUMENTS_BYTES_MAX {
             line.truncate(value_start);
             let redacted = truncate_arguments(arguments_without_secrets(node, spec, arguments));

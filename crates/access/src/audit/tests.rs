@@ -86,7 +86,10 @@ fn a_line_has_the_members_of_the_entry_that_is_read_from_it() {
     let line = fs::read_to_string(folder.path().join(FIRST_SEGMENT)).unwrap();
     let read: AuditEntry = serde_json::from_str(&line).unwrap();
     let hashed = ParsedLine::parse(line.trim_end().as_bytes()).unwrap().hashed_bytes;
-    assert_eq!(serde_json::to_string(&read).unwrap(), format!("{}}}", str::from_utf8(hashed).unwrap()));
+    assert_eq!(
+        serde_json::to_string(&read).unwrap(),
+        format!("{}}}", str::from_utf8(hashed).unwrap())
+    );
     assert_eq!((read.target.as_str(), read.address.as_deref()), ("/ä\u{fffd}", Some("10.0.0.7")));
     assert_eq!(read.operation, Some(format!("{}…", "x".repeat(200))));
 }

@@ -118,9 +118,15 @@ impl AuditWriter {
             return Ok(());
         }
         let node = self.node.upgrade();
-        let entry = |record| NewEntry { record, node_name: &self.node_name, node: node.as_deref(), omitted: None };
+        let entry = |record| NewEntry {
+            record,
+            node_name: &self.node_name,
+            node: node.as_deref(),
+            omitted: None,
+        };
         let gap_record = (gap > 0).then(|| gap_record(log));
-        let gap_entry = gap_record.as_ref().map(|record| NewEntry { omitted: Some(gap), ..entry(record) });
+        let gap_entry =
+            gap_record.as_ref().map(|record| NewEntry { omitted: Some(gap), ..entry(record) });
         let entries = gap_entry.into_iter().chain(records.map(entry));
         let outcome = self.shared.storage.with_chain(log, |chain| {
             chain.append(entries)?;

@@ -25,6 +25,7 @@ pub fn random_text() -> Result<String, getrandom::Error> {
 pub fn hexadecimal(bytes: &[u8]) -> String {
     const DIGITS: [u8; 16] = *b"0123456789abcdef";
     let digit = |nibble: u8| DIGITS.get(usize::from(nibble)).copied().unwrap_or_default();
-    let pairs: Vec<[u8; 2]> = bytes.iter().map(|byte| [digit(byte >> 4), digit(byte & 0xf)]).collect();
+    let pairs: Vec<[u8; 2]> =
+        bytes.iter().map(|byte| [digit(byte >> 4), digit(byte & 0xf)]).collect();
     String::from_utf8(pairs.into_flattened()).expect("digits are ASCII")
 }

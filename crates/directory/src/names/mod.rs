@@ -7,6 +7,7 @@
 //! The voters do not decide on them unless they are strict, so both sides of a partition go on. The names of a node
 //! that is cut off are hidden, not forgotten.
 
+mod awaited;
 mod changes;
 mod event;
 mod receiving;
@@ -31,7 +32,15 @@ use arsenal_core::{
 use arsenal_network::PeerId;
 use tokio::sync::{broadcast, watch};
 
+#[doc(hidden)]
+pub use self::awaited::{NameChange, NamesVersion};
 pub(crate) use self::sending::Progress;
+use self::{
+    awaited::{AwaitedNames, ChangeCounter},
+    changes::RecentChanges,
+    receiving::Partial,
+    table::Table,
+};
 pub use self::{
     changes::Change,
     event::NameEvent,
@@ -39,7 +48,6 @@ pub use self::{
     row::{NameClass, NameEntry, Row, VALUE_BYTES_MAX},
     table::{Digest, Holder, LostName, NO_PROCESS},
 };
-use self::{changes::RecentChanges, receiving::Partial, table::Table};
 use crate::Scope;
 
 /// Maximum number of names of one node.
@@ -120,6 +128,9 @@ pub struct Names {
     listeners: RwLock<BTreeMap<Scope, broadcast::Sender<NameEvent>>>,
     /// The names that have ended with their nodes, in the scopes for which somebody takes them.
     orphans: Mutex<BTreeMap<Scope, Vec<NameEntry>>>,
+    awaited: AwaitedNames,
+    /// Advances whenever the table is locked for a change.
+    counter: ChangeCounter,
 }
 
 impl Names {
@@ -133,6 +144,8 @@ impl Names {
             changed: watch::Sender::new(()),
             listeners: RwLock::default(),
             orphans: Mutex::default(),
+            awaited: AwaitedNames::default(),
+            counter: ChangeCounter::default(),
         }
     }
 
@@ -249,6 +262,24 @@ impl Names {
         self.read().first(scope, name)
     }
 
+    /// Returns the next change of a name. Call this before the look-up whose result is not the wanted one.
+    #[doc(hidden)]
+    pub fn next_change(&self, scope: &Scope, name: &ProcessName) -> NameChange {
+        self.awaited.next_change(scope, name)
+    }
+
+    /// Returns the version of all names. A later look-up stays right for as long as that version is current.
+    #[doc(hidden)]
+    pub fn version(&self) -> NamesVersion {
+        self.counter.version()
+    }
+
+    /// Returns true if a scope that begins with this text has names.
+    #[doc(hidden)]
+    pub fn has_scope_below(&self, prefix: &str) -> bool {
+        self.read().has_scope_below(prefix)
+    }
+
     /// Returns the node that has a name but does not answer.
     pub fn hidden_holder(&self, scope: &Scope, name: &ProcessName) -> Option<NodeName> {
         self.read().hidden_holder(scope, name)
@@ -354,6 +385,7 @@ impl Names {
         if !table.show(peer, is_shown) {
             return;
         }
+        self.awaited.all_changed();
         let scopes: Vec<Scope> = self.listeners.read().ignore_poison().keys().cloned().collect();
         for scope in scopes {
             let count = table.count(&scope);
@@ -387,6 +419,7 @@ impl Names {
         let scope = row.scope.clone();
         let name = row.name.clone();
         table.set_own(row.clone());
+        self.awaited.changed(&scope, &name);
         self.changed_own(table, Change::Set(row));
         let entry = table.own_entry(&scope, &name).expect("it was just set");
         self.tell(&entry.scope, || NameEvent::Joined(entry.clone()));
@@ -395,6 +428,7 @@ impl Names {
 
     fn remove(&self, table: &mut Table, scope: &Scope, name: &ProcessName) -> Option<NameEntry> {
         let entry = table.remove_own(scope, name)?;
+        self.awaited.changed(scope, name);
         self.changed_own(table, Change::Removed(scope.clone(), name.clone()));
         self.tell(scope, || NameEvent::Left(entry.clone()));
         Some(entry)
@@ -422,7 +456,9 @@ impl Names {
     }
 
     fn write(&self) -> RwLockWriteGuard<'_, Table> {
-        self.table.write().ignore_poison()
+        let table = self.table.write().ignore_poison();
+        self.counter.advance();
+        table
     }
 
     fn recent(&self) -> MutexGuard<'_, RecentChanges> {

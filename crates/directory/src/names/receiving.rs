@@ -128,6 +128,7 @@ impl Names {
         let scope = row.scope.clone();
         let name = row.name.clone();
         table.hear(peer, row);
+        self.awaited.changed(&scope, &name);
         if table.shows(peer)
             && self.has_listeners(&scope)
             && let Some(entry) = table.entry_of(peer, &scope, &name)
@@ -144,6 +145,7 @@ impl Names {
             self.tell(scope, || NameEvent::Left(entry));
         }
         table.hear_removed(peer, scope, name);
+        self.awaited.changed(scope, name);
     }
 
     /// Removes a name of this node that another node keeps. Returns false if it has changed since.

@@ -23,7 +23,9 @@ use tokio::{
 };
 use tower_service::Service;
 
-use super::{large_head, self_wake::PolledAgain, slots::Slot, stream::TimedStream, upgrade::Upgrade};
+use super::{
+    large_head, self_wake::PolledAgain, slots::Slot, stream::TimedStream, upgrade::Upgrade,
+};
 use crate::middleware::Shortcut;
 
 /// Maximum size of each buffer of one connection, for reading and for writing. hyper refuses a request head that does not fit.
@@ -123,7 +125,8 @@ impl Connection {
                 }
                 Either::Right(Either::Right(service.clone().call(request)))
             };
-            response.map_ok(move |response| track_response(response, slot, upgrade, is_last_request))
+            response
+                .map_ok(move |response| track_response(response, slot, upgrade, is_last_request))
         });
         let connection = protocol(has_uploads)
             .keep_alive(!slot.is_spare && !is_probe)
@@ -163,7 +166,10 @@ impl Connection {
 
 /// Waits until the server wants a connection to end. To poll the two signals takes two locks, one of which other connections
 /// share. So they are in a set, which polls them only when they have woken it, and not with each request.
-fn dismissal(slot: &Slot, mut closing: watch::Receiver<()>) -> FuturesUnordered<BoxFuture<'_, Dismissal>> {
+fn dismissal(
+    slot: &Slot,
+    mut closing: watch::Receiver<()>,
+) -> FuturesUnordered<BoxFuture<'_, Dismissal>> {
     let signals = async move {
         tokio::select! {
             biased;

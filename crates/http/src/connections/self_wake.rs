@@ -45,7 +45,8 @@ impl<F: Future + Unpin> Future for PolledAgain<F> {
         let Self { future, relay } = &mut *self;
         relay.take_if(|(relay, _)| !relay.task.will_wake(context.waker()));
         let (relay, waker) = relay.get_or_insert_with(|| {
-            let relay = Arc::new(Relay { state: AtomicU8::new(FORWARDING), task: context.waker().clone() });
+            let relay =
+                Arc::new(Relay { state: AtomicU8::new(FORWARDING), task: context.waker().clone() });
             (Arc::clone(&relay), relay.into())
         });
         let mut context = Context::from_waker(waker);

@@ -99,7 +99,12 @@ enum HeadProgress {
 
 impl<T> TimedStream<T> {
     /// Wraps a connection. The server counts the connection as open as long as the stream holds `open`.
-    pub(super) fn new(transport: T, phase: Phase, idle_max: Duration, open: watch::Receiver<()>) -> Self {
+    pub(super) fn new(
+        transport: T,
+        phase: Phase,
+        idle_max: Duration,
+        open: watch::Receiver<()>,
+    ) -> Self {
         // A new connection must send its first request head in time.
         Self {
             transport,
@@ -363,7 +368,8 @@ mod tests {
         let (own, silent) = duplex(1024);
         // TLS takes bytes into a buffer in the same way.
         let buffered = BufWriter::new(own);
-        let mut stream = TimedStream::new(buffered, Phase::default(), IDLE_MAX, watch::channel(()).1);
+        let mut stream =
+            TimedStream::new(buffered, Phase::default(), IDLE_MAX, watch::channel(()).1);
         stream.write_all(&[0; 4096]).await.unwrap();
         let flushed = tokio::time::timeout(STALL_MAX * 2, stream.flush()).await;
         assert_eq!(flushed.unwrap().unwrap_err().kind(), io::ErrorKind::TimedOut);

@@ -17,6 +17,14 @@ use super::{
 };
 use crate::{PeerId, SendError};
 
+/// The treatment of a call.
+#[derive(Clone, Copy)]
+struct CallKind {
+    priority: Priority,
+    /// True if the program makes the call, and not the cluster itself.
+    is_work: bool,
+}
+
 impl Endpoint {
     /// Sends a request to a peer and waits for its reply, at most `timeout`.
     ///
@@ -45,11 +53,37 @@ impl Endpoint {
         body: Bytes,
         timeout: Duration,
     ) -> Result<Bytes, CallError> {
+        let is_work = priority == Priority::Usual;
+        self.call_as(CallKind { priority, is_work }, to, body, timeout).await
+    }
+
+    /// Like an urgent [`call_with`](Self::call_with), for a request that the peer takes in [`Handler::message`](super::Handler::message).
+    #[doc(hidden)]
+    pub fn send_message(
+        &self,
+        to: &PeerId,
+        body: Bytes,
+        timeout: Duration,
+    ) -> impl Future<Output = Result<Bytes, CallError>> {
+        self.call_as(CallKind { priority: Priority::Urgent, is_work: true }, to, body, timeout)
+    }
+
+    async fn call_as(
+        &self,
+        CallKind { priority, is_work }: CallKind,
+        to: &PeerId,
+        body: Bytes,
+        timeout: Duration,
+    ) -> Result<Bytes, CallError> {
         let path = self.path(to).ok_or(CallError::Unavailable)?;
         let id = self.next_id();
         let mut waiting = Arc::clone(&path).enlist(id, priority)?;
         let timeout = greeted(&path, &mut waiting.outcome, timeout).await?;
-        let request = Frame::Request { id, clock: self.clock(), timeout_ms: millis(timeout), body };
+        let clock = self.clock();
+        if is_work {
+            self.note_work(&path, clock);
+        }
+        let request = Frame::Request { id, clock, timeout_ms: millis(timeout), body };
         let request = request.encode();
         path.ask(id, request.len())?;
         self.network.send(to, request)?;

@@ -9,7 +9,7 @@ use std::{
 
 use arsenal_core::membership::CallError;
 use bytes::Bytes;
-use futures_util::FutureExt as _;
+use futures_util::{FutureExt as _, future::BoxFuture};
 use tokio::time::{Instant, timeout_at};
 
 use super::{
@@ -19,7 +19,7 @@ use super::{
     path::Path,
     recv_streams::BeyondWindow,
     send_stream::{self, Asked},
-    served::Priority,
+    served::{Permit, Priority, Served},
 };
 use crate::{Down, FRAME_BYTES_MAX, Peer, PeerId, Sink};
 
@@ -95,9 +95,12 @@ fn read(endpoint: &Arc<Endpoint>, path: &Arc<Path>, frame: Frame) {
     let from = &path.peer().id;
     match frame {
         Frame::Request { id, clock, timeout_ms, body } => {
-            match time_left(endpoint, path, clock, timeout_ms) {
+            let now = endpoint.clock();
+            match time_left(path, now, clock, timeout_ms) {
                 Some(_) if path.is_full() => endpoint.refuse(from, id, Refusal::Overloaded),
-                Some(time_left) => serve(endpoint, path, id, body, time_left),
+                Some(time_left) => {
+                    serve(endpoint, path, Request { id, body, time_left, read_at: now })
+                }
                 None => endpoint.refuse(from, id, Refusal::Late),
             }
         }
@@ -117,7 +120,7 @@ fn read(endpoint: &Arc<Endpoint>, path: &Arc<Path>, frame: Frame) {
             path.answered(beat, Duration::from_micros(micros));
         }
         Frame::Open { id, clock, timeout_ms, window, body } => {
-            match time_left(endpoint, path, clock, timeout_ms) {
+            match time_left(path, endpoint.clock(), clock, timeout_ms) {
                 Some(_) if path.is_full() => endpoint.refuse(from, id, Refusal::Overloaded),
                 Some(time_left) => {
                     let asked = Asked { id, window, body, time_left };
@@ -142,61 +145,111 @@ fn read(endpoint: &Arc<Endpoint>, path: &Arc<Path>, frame: Frame) {
     }
 }
 
-/// Returns the time until the deadline of a request that was sent at `clock` of the peer's clock;
-/// `None` if the deadline has passed.
-fn time_left(endpoint: &Endpoint, path: &Path, clock: u64, timeout_ms: u32) -> Option<Duration> {
-    let lateness = path.lateness(endpoint.clock(), clock);
-    Duration::from_millis(timeout_ms.into()).checked_sub(lateness)
+/// Returns the time until the deadline of a request that was sent at `clock` of the peer's clock, and is read at `now` of the
+/// own one; `None` if the deadline has passed.
+fn time_left(path: &Path, now: u64, clock: u64, timeout_ms: u32) -> Option<Duration> {
+    Duration::from_millis(timeout_ms.into()).checked_sub(path.lateness(now, clock))
 }
 
-/// Runs a request in its own task, even if the request would be ready at once. The task costs about
+/// A request that has arrived in time.
+struct Request {
+    id: u64,
+    body: Bytes,
+    time_left: Duration,
+    /// By the clock of the endpoint.
+    read_at: u64,
+}
+
+/// The part of the handler that has taken a request.
+enum Taken {
+    Message(BoxFuture<'static, Bytes>),
+    Urgent(BoxFuture<'static, Bytes>),
+    /// Neither: it is an operation.
+    Operation,
+}
+
+/// Begins to answer a request.
+///
+/// An operation runs in its own task, even if it would be ready at once. The task costs about
 /// a seventh of the time of the fastest operation. But the delivery of all frames, pings and pongs
 /// included, waits for the code that runs here, and an operation may compute for any time before
 /// its first await point. If an operation computed for two seconds here, this node would look
 /// frozen to all peers. In a task, the operation blocks only one thread of the runtime.
-fn serve(endpoint: &Arc<Endpoint>, path: &Arc<Path>, id: u64, body: Bytes, time_left: Duration) {
+fn serve(endpoint: &Arc<Endpoint>, path: &Arc<Path>, request: Request) {
+    let Request { id, body, time_left, read_at } = request;
     let from = &path.peer().id;
     // First: an urgent request takes effect as soon as the handler sees it, and a refusal says that it did not run.
     let Some(permit) = path.served().permit(id, Priority::Urgent) else {
         return endpoint.refuse(from, id, Refusal::Overloaded);
     };
-    let urgent = catch_unwind(AssertUnwindSafe(|| endpoint.handler.urgent(from, &body, time_left)));
-    let Ok(urgent) = urgent else { return endpoint.refuse(from, id, Refusal::Crashed) };
-    let Some(permit) = (if urgent.is_some() { Some(permit) } else { permit.into_usual() }) else {
-        return endpoint.refuse(from, id, Refusal::Overloaded);
+    let offer = || {
+        let message = endpoint.handler.message(from, &body, time_left).map(Taken::Message);
+        let urgent = || endpoint.handler.urgent(from, &body, time_left).map(Taken::Urgent);
+        message.or_else(urgent).unwrap_or(Taken::Operation)
     };
+    let Ok(taken) = catch_unwind(AssertUnwindSafe(offer)) else {
+        return endpoint.refuse(from, id, Refusal::Crashed);
+    };
+    if !matches!(taken, Taken::Urgent(_)) {
+        endpoint.note_work(path, read_at);
+    }
     let deadline = Instant::now() + time_left;
-    let weak = Arc::downgrade(endpoint);
-    let handler = Arc::clone(&endpoint.handler);
-    let path = Arc::clone(path);
-    endpoint.served.run(permit, |permit| async move {
-        let outcome = match urgent {
-            Some(urgent) => {
-                let answer = AssertUnwindSafe(urgent).catch_unwind();
-                timeout_at(deadline, answer.map(|answer| answer.or(Err(Refusal::Crashed)))).await
-            }
-            None => timeout_at(deadline, run(handler, &path.peer().id, body, deadline)).await,
-        };
+    let replier =
+        Replier { endpoint: Arc::downgrade(endpoint), path: Arc::clone(path), id, deadline };
+    match taken {
+        Taken::Message(answer) => {
+            Served::run_at_once(permit, |permit| replier.reply(permit, guarded(answer)))
+        }
+        Taken::Urgent(answer) => {
+            endpoint.served.run(permit, |permit| replier.reply(permit, guarded(answer)))
+        }
+        Taken::Operation => {
+            let Some(permit) = permit.into_usual() else {
+                return endpoint.refuse(from, id, Refusal::Overloaded);
+            };
+            let answer = run(Arc::clone(&endpoint.handler), from.clone(), body, deadline);
+            endpoint.served.run(permit, |permit| replier.reply(permit, answer));
+        }
+    }
+}
+
+/// The way back to the sender of a request.
+struct Replier {
+    endpoint: Weak<Endpoint>,
+    path: Arc<Path>,
+    id: u64,
+    deadline: Instant,
+}
+
+impl Replier {
+    /// Sends the answer, unless the deadline passes first.
+    async fn reply(self, permit: Permit, answer: impl Future<Output = Result<Bytes, Refusal>>) {
+        let outcome = timeout_at(self.deadline, answer).await;
         // Release the permit before the reply is sent. Otherwise the peer's next request could find
         // no free permit.
         drop(permit);
-        if let (Ok(outcome), Some(endpoint)) = (outcome, weak.upgrade()) {
-            endpoint.reply(&path, id, outcome);
+        if let (Ok(outcome), Some(endpoint)) = (outcome, self.endpoint.upgrade()) {
+            endpoint.reply(&self.path, self.id, outcome);
         }
-    });
+    }
+}
+
+/// Reports a panic of an answer as [`Refusal::Crashed`].
+fn guarded(answer: BoxFuture<'static, Bytes>) -> impl Future<Output = Result<Bytes, Refusal>> {
+    AssertUnwindSafe(answer).catch_unwind().map(|answer| answer.or(Err(Refusal::Crashed)))
 }
 
 /// Runs a request and returns its outcome. A panic is reported as [`Refusal::Crashed`]. The panic
 /// can leave only the operation's own state inconsistent.
 async fn run(
     handler: Arc<dyn Handler>,
-    from: &PeerId,
+    from: PeerId,
     body: Bytes,
     deadline: Instant,
 ) -> Result<Bytes, Refusal> {
     // The task may have been scheduled late, or frozen since the request was read.
     let time_left = deadline.checked_duration_since(Instant::now()).ok_or(Refusal::Late)?;
-    let operation = async move { handler.call(from, body, time_left).await };
+    let operation = async move { handler.call(&from, body, time_left).await };
     AssertUnwindSafe(operation).catch_unwind().await.or(Err(Refusal::Crashed))
 }
 

@@ -17,8 +17,21 @@ pub trait Handler: Send + Sync + 'static {
     /// dropped when `time_left` has passed.
     fn call(&self, from: &PeerId, body: Bytes, time_left: Duration) -> BoxFuture<'static, Bytes>;
 
-    /// Takes a request that must not wait behind others: the work of the directory, and messages to
-    /// processes. Returns `None` for all other requests, which [`call`](Self::call) then handles.
+    /// Takes a message to a process, which must not wait behind others. Returns `None` for all other requests, which
+    /// [`urgent`](Self::urgent) gets next.
+    ///
+    /// Called during the delivery of frames, in their order, and the future is first polled there, too. So both must return at
+    /// once. The future goes on on the runtime that has read the request, and is dropped when `time_left` has passed.
+    fn message(
+        &self,
+        _from: &PeerId,
+        _body: &Bytes,
+        _time_left: Duration,
+    ) -> Option<BoxFuture<'static, Bytes>> {
+        None
+    }
+
+    /// Takes a request that must not wait behind others: the work of the directory. Returns `None` for all other requests, which [`call`](Self::call) then handles.
     ///
     /// Called during the delivery of frames, in their order, so it must return at once. The future
     /// runs on the runtime that keeps the paths alive, and is dropped when `time_left` has passed.

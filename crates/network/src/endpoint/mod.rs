@@ -6,6 +6,7 @@
 //! interval detect silent peers, which a network never does.
 
 mod call;
+mod deferred;
 mod deliver;
 mod frame;
 #[cfg(any(test, fuzzing))]
@@ -21,6 +22,7 @@ mod recv_streams;
 mod send_stream;
 mod send_streams;
 mod served;
+mod traffic;
 mod window;
 
 use std::{
@@ -212,6 +214,15 @@ impl Endpoint {
     fn ping(&self, path: &Path) {
         let beat = path.next_beat();
         self.send_on(path, &Frame::Ping { beat, clock: self.clock(), reads: READS_UP_TO });
+    }
+
+    /// Counts a call of the program on a path, in either direction. If there are many, its threads read the path.
+    fn note_work(&self, path: &Path, now: u64) {
+        if let Some(work) = self.served.runtime_apart()
+            && path.count_call(now)
+        {
+            self.network.read_on(&path.peer().id, work);
+        }
     }
 
     /// Sends a frame that may get lost: if the path is gone, no caller waits for the frame.

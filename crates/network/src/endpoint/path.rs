@@ -23,6 +23,7 @@ use super::{
     recv_streams::RecvStreams,
     send_streams::SendStreams,
     served::{Priority, ServedPeer},
+    traffic::Traffic,
 };
 use crate::Peer;
 
@@ -75,6 +76,7 @@ pub(super) struct Path {
     /// Set once a ping was answered.
     is_greeted: watch::Sender<bool>,
     lateness: Mutex<Lateness>,
+    traffic: Mutex<Traffic>,
     /// The newest wire version of requests that the peer reads.
     wire_version: AtomicU8,
     is_gone: AtomicBool,
@@ -100,6 +102,7 @@ impl Path {
             beats: Mutex::default(),
             is_greeted: watch::Sender::new(false),
             lateness: Mutex::default(),
+            traffic: Mutex::default(),
             wire_version: AtomicU8::new(WIRE_VERSION),
             is_gone: AtomicBool::new(false),
         }
@@ -245,6 +248,11 @@ impl Path {
     /// Returns how late a frame is that was sent at this time of its sender's clock.
     pub(super) fn lateness(&self, now: u64, sent: u64) -> Duration {
         Duration::from_micros(self.lateness.lock().ignore_poison().of(now, sent))
+    }
+
+    /// Counts a call of the program: see [`Traffic::count`].
+    pub(super) fn count_call(&self, now: u64) -> bool {
+        self.traffic.lock().ignore_poison().count(now)
     }
 
     pub(super) fn state(&self) -> PeerState {

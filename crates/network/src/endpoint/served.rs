@@ -9,11 +9,16 @@ use std::{
 };
 
 use arsenal_core::locks::IgnorePoison as _;
+use futures_util::{
+    FutureExt as _,
+    future::{self, Abortable},
+};
 use tokio::{
     runtime::Handle,
     task::{AbortHandle, JoinSet},
 };
 
+use super::deferred::poll_or_defer;
 use crate::PeerId;
 
 /// The maximum number of requests of one peer that may run here at the same time. A peer has no
@@ -47,7 +52,24 @@ pub(super) struct UsualRequests {
 /// The running requests of one peer, by their ids. They outlive paths: when a peer reconnects, the
 /// requests that it left running still count.
 #[derive(Default)]
-pub(super) struct ServedPeer(Mutex<BTreeMap<u64, Option<AbortHandle>>>);
+pub(super) struct ServedPeer(Mutex<BTreeMap<u64, Option<Canceller>>>);
+
+/// The way to end a running request.
+#[derive(Clone)]
+enum Canceller {
+    Task(AbortHandle),
+    /// For a request that may have no task yet.
+    Future(future::AbortHandle),
+}
+
+impl Canceller {
+    fn abort(&self) {
+        match self {
+            Self::Task(task) => task.abort(),
+            Self::Future(future) => future.abort(),
+        }
+    }
+}
 
 /// The treatment of a request compared with others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,7 +128,7 @@ impl ServedPeer {
         }
     }
 
-    fn running(&self) -> MutexGuard<'_, BTreeMap<u64, Option<AbortHandle>>> {
+    fn running(&self) -> MutexGuard<'_, BTreeMap<u64, Option<Canceller>>> {
         self.0.lock().ignore_poison()
     }
 }
@@ -152,8 +174,23 @@ impl Served {
         let task = runtime.spawn(request(permit)).abort_handle();
         // The request may have ended already.
         if let Some(running) = peer.running().get_mut(&id) {
-            *running = Some(task);
+            *running = Some(Canceller::Task(task));
         }
+    }
+
+    /// Like [`run`](Self::run), for an urgent request that is polled here first, and gets a task only when it is woken.
+    pub(super) fn run_at_once<F>(permit: Permit, request: impl FnOnce(Permit) -> F)
+    where
+        F: Future<Output = ()> + Send + 'static,
+    {
+        let (canceller, registration) = future::AbortHandle::new_pair();
+        permit.peer.running().insert(permit.id, Some(Canceller::Future(canceller)));
+        poll_or_defer(Abortable::new(request(permit), registration).map(drop).boxed());
+    }
+
+    /// Returns the runtime of the usual requests, unless it also keeps the paths alive.
+    pub(super) fn runtime_apart(&self) -> Option<&Handle> {
+        (self.runtime.id() != self.urgent.id()).then_some(&self.runtime)
     }
 
     /// Runs a stream, or any other future that ends by itself.
@@ -170,7 +207,7 @@ impl Served {
         for peer in peers {
             // Without the lock, because a request that ends takes it to free its slot.
             let tasks: Vec<_> = peer.running().values().flatten().cloned().collect();
-            tasks.iter().for_each(AbortHandle::abort);
+            tasks.iter().for_each(Canceller::abort);
         }
     }
 }

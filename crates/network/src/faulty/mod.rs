@@ -263,6 +263,10 @@ impl Network for FaultyNetwork {
         }
     }
 
+    fn read_on(&self, from: &PeerId, runtime: &tokio::runtime::Handle) {
+        self.below.read_on(from, runtime);
+    }
+
     fn attempts(&self) -> Vec<Attempt> {
         let attempts = self.below.attempts();
         if !self.faults.is_cutting() {

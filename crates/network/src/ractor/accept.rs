@@ -44,8 +44,8 @@ fn admit(core: &Arc<Core>, stream: TcpStream, from: SocketAddr, handshakes: &mut
         return;
     }
     let Some(tls) = core.tls.clone() else {
-        let handed = set_up(&stream)
-            .and_then(|()| core.hand_over(RactorConnection::Plain(stream), from, true));
+        let handed = set_up(stream)
+            .and_then(|socket| core.hand_over(RactorConnection::Plain(socket), from, true));
         return finish(core, from, handed.map_err(|error| not_accepted(&error)));
     };
     // Each connection has its own task, so that a silent one does not block the others.
@@ -80,7 +80,7 @@ fn not_accepted(error: &io::Error) -> Failure {
 }
 
 async fn encrypt(tls: &ClusterTls, stream: TcpStream) -> Result<RactorConnection, Failure> {
-    set_up(&stream).map_err(|error| not_accepted(&error))?;
+    let stream = set_up(stream).map_err(|error| not_accepted(&error))?;
     match timeout(HANDSHAKE_MAX, tls.accept(stream)).await {
         Ok(Ok((stream, certificate))) => {
             Ok(RactorConnection::Accepted(Box::new(stream), certificate))

@@ -7,7 +7,7 @@ use socket2::{SockRef, TcpKeepalive};
 use tokio::{io::split, net::TcpStream};
 use tokio_rustls::{client, server};
 
-use super::tls::NodeCertificate;
+use super::{socket::Socket, tls::NodeCertificate};
 
 /// The TCP keepalive: the idle time before the first probe, the interval of the probes, and their
 /// number. The pings of the node are sooner. The keepalive ends connections that the pings never
@@ -24,9 +24,9 @@ const UNACKNOWLEDGED_MAX: Duration = Duration::from_secs(20);
 
 /// The byte stream of a connection, and the certificate of its other end.
 pub(super) enum RactorConnection {
-    Plain(TcpStream),
-    Accepted(Box<server::TlsStream<TcpStream>>, NodeCertificate),
-    Dialled(Box<client::TlsStream<TcpStream>>, NodeCertificate),
+    Plain(Socket),
+    Accepted(Box<server::TlsStream<Socket>>, NodeCertificate),
+    Dialled(Box<client::TlsStream<Socket>>, NodeCertificate),
 }
 
 impl RactorConnection {
@@ -41,10 +41,7 @@ impl RactorConnection {
     /// Divides the connection into its reading and its writing half.
     pub(super) fn into_halves(self) -> (BoxRead, BoxWrite) {
         match self {
-            Self::Plain(stream) => {
-                let (reader, writer) = stream.into_split();
-                (Box::new(reader), Box::new(writer))
-            }
+            Self::Plain(Socket { reading, writing }) => (Box::new(reading), Box::new(writing)),
             Self::Accepted(stream, _) => {
                 let (reader, writer) = split(*stream);
                 (Box::new(reader), Box::new(writer))
@@ -57,8 +54,13 @@ impl RactorConnection {
     }
 }
 
-/// Sets the options of a socket, right after it was connected.
-pub(super) fn set_up(stream: &TcpStream) -> io::Result<()> {
+/// Prepares a socket, right after it was connected.
+pub(super) fn set_up(stream: TcpStream) -> io::Result<Socket> {
+    set_options(&stream)?;
+    Socket::new(stream)
+}
+
+fn set_options(stream: &TcpStream) -> io::Result<()> {
     // Small frames must not wait for the acknowledgement of the last one.
     stream.set_nodelay(true)?;
     let socket = SockRef::from(stream);
@@ -80,7 +82,7 @@ mod tests {
     async fn the_kernel_notices_an_end_that_is_gone() {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let stream = TcpStream::connect(listener.local_addr().unwrap()).await.unwrap();
-        set_up(&stream).unwrap();
+        set_options(&stream).unwrap();
         let socket = SockRef::from(&stream);
         assert!(socket.keepalive().unwrap() && stream.nodelay().unwrap());
         assert_eq!(socket.tcp_keepalive_time().unwrap(), KEEPALIVE_AFTER);

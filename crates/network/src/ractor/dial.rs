@@ -153,7 +153,7 @@ async fn connect(core: &Core, address: SocketAddr) -> Result<RactorConnection, D
         // the socket to itself.
         return Err(DialError::Connect(io::ErrorKind::ConnectionRefused));
     }
-    set_up(&stream).map_err(|error| DialError::Connect(error.kind()))?;
+    let stream = set_up(stream).map_err(|error| DialError::Connect(error.kind()))?;
     let Some(tls) = &core.tls else { return Ok(RactorConnection::Plain(stream)) };
     match timeout(HANDSHAKE_MAX, tls.connect(stream, address)).await {
         Ok(encrypted) => {

@@ -117,6 +117,13 @@ impl RactorLink {
         }
     }
 
+    /// Lets the runtime `borrower` read the frames of the connection for a moment. `home` watches over that.
+    pub(super) fn lend_connection(&self, borrower: &Handle, home: &Handle) {
+        if let Some(frames) = self.direct() {
+            frames.lend(borrower, home);
+        }
+    }
+
     /// Sends a frame, together with others if there are many.
     pub(super) fn send_frame(
         self: Arc<Self>,

@@ -29,6 +29,7 @@ mod secret;
 mod server;
 mod sessions;
 mod shared_stream;
+mod socket;
 mod tls;
 mod tls_errors;
 mod unverified_peers;
@@ -44,7 +45,7 @@ use std::{
 use arsenal_core::locks::IgnorePoison as _;
 use bytes::Bytes;
 use ractor::{ActorCell, ActorRef};
-use tokio::{net::TcpListener, task::JoinSet};
+use tokio::{net::TcpListener, runtime::Handle, task::JoinSet};
 
 use self::{core::Core, datagrams::Datagrams, message::AgentMessage};
 pub use self::{
@@ -172,6 +173,12 @@ impl Network for RactorNetwork {
         }
         let (link, label) = self.core.outgoing(to).ok_or(SendError::NoPath)?;
         link.send_frame_at_once(&label, frame)
+    }
+
+    fn read_on(&self, from: &PeerId, runtime: &Handle) {
+        if let Some((link, _)) = self.core.outgoing(from) {
+            link.lend_connection(runtime, self.core.runtime());
+        }
     }
 
     fn attempts(&self) -> Vec<Attempt> {

@@ -12,10 +12,7 @@ use std::{
 };
 
 use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
-use tokio::{
-    io::{AsyncReadExt as _, AsyncWriteExt as _},
-    net::TcpStream,
-};
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio_rustls::{
     TlsAcceptor, TlsConnector, client, rustls,
     rustls::{
@@ -29,6 +26,7 @@ use tokio_rustls::{
     server,
 };
 
+use super::socket::Socket;
 use super::{
     authority::Authority,
     tls_errors::{TlsError, failed_dial, not_accepted},
@@ -110,8 +108,8 @@ impl ClusterTls {
     /// Performs the server's side of a handshake. Waits for the other end, which may never answer.
     pub(super) async fn accept(
         &self,
-        stream: TcpStream,
-    ) -> std::io::Result<(server::TlsStream<TcpStream>, NodeCertificate)> {
+        stream: Socket,
+    ) -> std::io::Result<(server::TlsStream<Socket>, NodeCertificate)> {
         let mut stream = self.ends().acceptor.accept(stream).await?;
         stream.write_u8(WELCOME).await?;
         stream.flush().await?;
@@ -122,9 +120,9 @@ impl ClusterTls {
     /// Performs the client's side of a handshake. Waits for the other end, which may never answer.
     pub(super) async fn connect(
         &self,
-        stream: TcpStream,
+        stream: Socket,
         address: SocketAddr,
-    ) -> Result<(client::TlsStream<TcpStream>, NodeCertificate), DialError> {
+    ) -> Result<(client::TlsStream<Socket>, NodeCertificate), DialError> {
         let name = ServerName::IpAddress(address.ip().into());
         let shaken = self.ends().connector.connect(name, stream).await;
         let mut stream = shaken.map_err(|error| failed_dial(&error))?;

@@ -93,6 +93,15 @@ impl Handler for Agent {
         }
     }
 
+    fn message(
+        &self,
+        _: &PeerId,
+        body: &Bytes,
+        time_left: Duration,
+    ) -> Option<BoxFuture<'static, Bytes>> {
+        self.runtime.take_message(body, time_left)
+    }
+
     fn urgent(
         &self,
         from: &PeerId,

@@ -1,6 +1,9 @@
 //! The node that code belongs to, for handles of processes, which travel between nodes and cannot hold one.
 
-use std::sync::{Arc, RwLock, Weak};
+use std::sync::{
+    Arc, RwLock, Weak,
+    atomic::{AtomicU64, Ordering},
+};
 
 use arsenal_actors::instrument::NodeScope;
 use arsenal_core::locks::IgnorePoison as _;
@@ -10,6 +13,23 @@ use super::ClusterNode;
 
 /// The nodes of this process: at most one real one, and simulated ones.
 static NODES: RwLock<LiteMap<NodeScope, Weak<ClusterNode>>> = RwLock::new(LiteMap::new_vec());
+
+/// The number of nodes that have started in this process.
+static STARTS: AtomicU64 = AtomicU64::new(0);
+
+/// A mark that stays the same for as long as [`ClusterNode::current`] does not return another node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct CurrentMark {
+    scope: NodeScope,
+    starts: u64,
+}
+
+impl CurrentMark {
+    #[inline]
+    pub(super) fn now() -> Self {
+        Self { scope: NodeScope::current(), starts: STARTS.load(Ordering::Acquire) }
+    }
+}
 
 impl ClusterNode {
     /// Returns the node that runs the current code: an actor of a simulated node gets that node, all other
@@ -33,5 +53,6 @@ impl ClusterNode {
         let mut nodes = NODES.write().ignore_poison();
         nodes.retain(|_, node| node.strong_count() > 0);
         nodes.insert(self.processes.home, Arc::downgrade(self));
+        STARTS.fetch_add(1, Ordering::Release);
     }
 }

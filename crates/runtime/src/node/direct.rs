@@ -100,12 +100,18 @@ impl ClusterNode {
         body: Bytes,
         within: Duration,
     ) -> Result<Bytes, CallError> {
-        let began_at = Instant::now();
-        let room = timeout(within, self.direct_room().messages.acquire()).await;
-        let _room = room.ok().and_then(Result::ok).ok_or(CallError::Overloaded)?;
+        let messages = &self.direct_room().messages;
+        let (_room, time_left) = match messages.try_acquire() {
+            Ok(room) => (room, within),
+            Err(_full) => {
+                let began_at = Instant::now();
+                let room = timeout(within, messages.acquire()).await;
+                let room = room.ok().and_then(Result::ok).ok_or(CallError::Overloaded)?;
+                (room, within.saturating_sub(began_at.elapsed()))
+            }
+        };
         let endpoint = self.endpoint().ok_or(CallError::Unavailable)?;
-        let time_left = within.saturating_sub(began_at.elapsed());
-        endpoint.call_with(Priority::Urgent, to, body, time_left).await
+        endpoint.send_message(to, body, time_left).await
     }
 
     /// Sends a [`DirectRequest::AwaitEnd`].
@@ -140,8 +146,18 @@ impl ClusterNode {
         })
     }
 
-    /// Begins to answer a request of another node; `None` if it is none of these. Called in the order in
+    /// Delivers a message of another node, and begins to answer; `None` if the request is no message. Called in the order in
     /// which the other node sent its requests.
+    pub(super) fn take_message(
+        self: &Arc<Self>,
+        body: &Bytes,
+        time_left: Duration,
+    ) -> Option<BoxFuture<'static, Bytes>> {
+        let (DirectRequest::Deliver(delivery), attached) = decode_both(body)? else { return None };
+        Some(self.answer_delivery(delivery, attached.unwrap_or_default(), time_left))
+    }
+
+    /// Begins to answer any other request of another node; `None` if it is none of these.
     pub(super) fn answer_node(
         self: &Arc<Self>,
         body: &Bytes,
@@ -150,14 +166,10 @@ impl ClusterNode {
         if body.first() != Some(&TAG) {
             return None;
         }
-        let Some((request, attached)) = decode_both(body) else {
+        let Some(request) = decode(body) else {
             return Some(Box::pin(async { None }));
         };
         let runtime = Arc::clone(self);
-        if let DirectRequest::Deliver(delivery) = request {
-            // At once: messages arrive in the order in which they were sent.
-            return Some(self.answer_delivery(delivery, attached.unwrap_or_default(), time_left));
-        }
         let body = body.clone();
         Some(Box::pin(async move {
             let answer = match request {

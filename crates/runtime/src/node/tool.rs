@@ -40,6 +40,11 @@ pub trait Tool: Send + Sync + 'static {
         None
     }
 
+    /// Returns the text with which all scopes begin that [`Self::scope_here`] returns.
+    fn scope_prefix(&self) -> Option<&'static str> {
+        None
+    }
+
     /// Moves or ends the tool's processes, because the node leaves the cluster.
     ///
     /// The tool must use only a part of the time before `until`: the tools that were added later,

@@ -75,10 +75,13 @@ impl Sandboxes {
     }
 }
 
+/// The beginning of the scopes of all sandboxes.
+pub(super) const SCOPE_PREFIX: &str = "sandbox/";
+
 /// Returns the scope of the names that belong to a sandbox. Its id can be longer than a scope.
 pub(crate) fn scope(id: &SandboxId) -> Scope {
     let hash = Fnv::new().with(id.to_string().as_bytes()).get();
-    format!("sandbox/{hash:016x}").parse().expect("it is a scope")
+    format!("{SCOPE_PREFIX}{hash:016x}").parse().expect("it is a scope")
 }
 
 #[cfg(test)]

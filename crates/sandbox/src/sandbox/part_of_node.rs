@@ -30,6 +30,10 @@ impl Tool for Sandboxes {
         self.scope_of_running_code()
     }
 
+    fn scope_prefix(&self) -> Option<&'static str> {
+        Some(super::inside::SCOPE_PREFIX)
+    }
+
     /// Removes the records of sandboxes whose creation has failed, which only this node knows
     /// about. All other sandboxes continue, and this node gets its shares back when it returns.
     async fn leave(&self, parts: &Arc<NodeParts>, until: Instant, drained: &mut Drained) {

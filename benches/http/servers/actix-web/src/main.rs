@@ -73,8 +73,10 @@ fn refuse_body(error: JsonPayloadError) -> Error {
 }
 
 fn routes(config: &mut ServiceConfig) {
-    let paths = PathConfig::default().error_handler(|error, _| InternalError::new(error, INVALID).into());
-    let queries = QueryConfig::default().error_handler(|error, _| InternalError::new(error, INVALID).into());
+    let paths =
+        PathConfig::default().error_handler(|error, _| InternalError::new(error, INVALID).into());
+    let queries =
+        QueryConfig::default().error_handler(|error, _| InternalError::new(error, INVALID).into());
     config
         .app_data(paths)
         .app_data(queries)
@@ -87,7 +89,10 @@ fn routes(config: &mut ServiceConfig) {
 async fn main() -> io::Result<()> {
     let duties = Duties::of_program();
     if duties == Duties::None {
-        return HttpServer::new(|| App::new().configure(routes)).bind(contract::address())?.run().await;
+        return HttpServer::new(|| App::new().configure(routes))
+            .bind(contract::address())?
+            .run()
+            .await;
     }
     let guard: &Guard = Box::leak(Box::new(Guard::new(duties)));
     let app = move || {

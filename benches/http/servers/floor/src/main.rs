@@ -6,7 +6,8 @@ use axum::{
     routing::{get, post},
 };
 
-const ITEM: &str = r#"{"id":7,"name":"item-7","verbose":true,"limit":50,"tags":["a","b"],"note":null}"#;
+const ITEM: &str =
+    r#"{"id":7,"name":"item-7","verbose":true,"limit":50,"tags":["a","b"],"note":null}"#;
 
 #[tokio::main]
 async fn main() -> std::io::Result<()> {

@@ -357,6 +357,12 @@ impl Table {
         self.scopes.keys().cloned().collect()
     }
 
+    pub(super) fn has_scope_below(&self, prefix: &str) -> bool {
+        let mut from_prefix =
+            self.scopes.range::<str, _>((Bound::Included(prefix), Bound::Unbounded));
+        from_prefix.next().is_some_and(|(scope, _)| scope.as_str().starts_with(prefix))
+    }
+
     /// Returns the number of names in a scope.
     pub(super) fn count(&self, scope: &Scope) -> usize {
         self.scopes.get(scope).map_or(0, BTreeMap::len)

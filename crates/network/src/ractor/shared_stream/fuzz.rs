@@ -90,7 +90,7 @@ fn receive(bytes: &[u8], piece: usize, is_up: bool) -> Received {
         open();
     }
     let connection = InPieces { rest: Cursor::new(bytes.to_vec()), piece };
-    let mut reader = Reader::new(Box::new(connection), Arc::clone(&gate));
+    let mut reader = Reader::new(Box::new(connection), Arc::clone(&gate), Arc::default());
     let mut session = Vec::new();
     let end = reader.read_to_end(&mut session).now_or_never().expect("all bytes are there");
     open();

@@ -14,18 +14,23 @@
 #[cfg(any(test, fuzzing))]
 mod fuzz;
 mod gate;
+mod loan;
 mod reader;
 #[cfg(test)]
 mod tests;
 mod writer;
 
-use std::{net::SocketAddr, sync::Arc};
+use std::{
+    net::SocketAddr,
+    sync::{Arc, Weak},
+};
 
 use ractor_cluster::{BoxRead, BoxWrite, ClusterBidiStream};
 use tokio::runtime::Handle;
 
 pub(super) use self::gate::Gate;
 use self::{
+    loan::{Inlet, SessionReader},
     reader::Reader,
     writer::{SessionWriter, Writer},
 };
@@ -44,12 +49,13 @@ const MESSAGE_HEAD_BYTES: usize = 8;
 pub(super) struct Frames {
     pub(super) writer: Arc<Writer>,
     pub(super) gate: Arc<Gate>,
+    inlet: Weak<Inlet>,
 }
 
 /// The connection as the session sees it.
 pub(super) struct SessionStream {
     peer_addr: SocketAddr,
-    reader: Reader,
+    reader: SessionReader,
     writer: SessionWriter,
 }
 
@@ -60,11 +66,13 @@ pub(super) fn shared(
     runtime: &Handle,
 ) -> (SessionStream, Frames) {
     let gate = Arc::new(Gate::default());
-    let writer = Writer::start(writer, runtime);
-    let frames = Frames { writer: Arc::clone(&writer), gate: Arc::clone(&gate) };
+    let has_read_single = Arc::default();
+    let writer = Writer::start(writer, Arc::clone(&has_read_single), runtime);
+    let inlet = Inlet::new(Reader::new(reader, Arc::clone(&gate), has_read_single));
+    let frames = Frames { writer: Arc::clone(&writer), gate, inlet: Arc::downgrade(&inlet) };
     let session = SessionStream {
         peer_addr,
-        reader: Reader::new(reader, gate),
+        reader: SessionReader(inlet),
         writer: SessionWriter::new(writer),
     };
     (session, frames)

@@ -3,7 +3,10 @@
 use std::{
     io,
     pin::{Pin, pin},
-    sync::Arc,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
     task::{Context, Poll, ready},
 };
 
@@ -20,7 +23,7 @@ const READ_BYTES: usize = 32 << 10;
 /// The length up to which a frame is copied. A longer one keeps the buffer that it was read into.
 const COPIED_BYTES_MAX: usize = 8 << 10;
 
-/// The reading half of a connection, driven by the session.
+/// The reading half of a connection.
 pub(super) struct Reader {
     half: BoxRead,
     /// The bytes that were read, and are not assigned to the session or to a frame yet.
@@ -30,11 +33,49 @@ pub(super) struct Reader {
     /// The frames that were read and are not delivered yet.
     frames: Vec<Bytes>,
     gate: Arc<Gate>,
+    /// Set when a read brings exactly one frame, for the writer.
+    has_read_single: Arc<AtomicBool>,
 }
 
 impl Reader {
-    pub(super) fn new(half: BoxRead, gate: Arc<Gate>) -> Self {
-        Self { half, buffer: BytesMut::new(), of_session: 0, frames: Vec::new(), gate }
+    pub(super) fn new(half: BoxRead, gate: Arc<Gate>, has_read_single: Arc<AtomicBool>) -> Self {
+        Self {
+            half,
+            buffer: BytesMut::new(),
+            of_session: 0,
+            frames: Vec::new(),
+            gate,
+            has_read_single,
+        }
+    }
+
+    /// Delivers frames until something follows that is for the session: a message, an error or the end. The session then finds
+    /// that with its next read.
+    pub(super) fn poll_frames(&mut self, cx: &mut Context<'_>) -> Poll<()> {
+        loop {
+            let Ok(missing @ 1..) = self.deliver_frames() else { return Poll::Ready(()) };
+            let Ok(1..) = ready!(self.poll_fill(cx, missing)) else { return Poll::Ready(()) };
+        }
+    }
+
+    /// Delivers the complete frames before the next message of the session. Returns the number of bytes that the next frame
+    /// lacks; zero if that message comes first.
+    fn deliver_frames(&mut self) -> io::Result<usize> {
+        if self.of_session > 0 {
+            return Ok(0);
+        }
+        let taken = self.take_frames();
+        if !self.frames.is_empty() {
+            self.has_read_single.store(self.frames.len() == 1, Ordering::Relaxed);
+            self.gate.deliver(&mut self.frames)?;
+        }
+        taken
+    }
+
+    /// Reads into the buffer, which gets room for at least the missing bytes.
+    fn poll_fill(&mut self, cx: &mut Context<'_>, missing: usize) -> Poll<io::Result<usize>> {
+        self.buffer.reserve(if self.buffer.is_empty() { READ_BYTES } else { missing });
+        pin!(self.half.read_buf(&mut self.buffer)).poll(cx)
     }
 
     /// Takes complete frames out of the buffer, up to the next message of the session. Returns the
@@ -92,14 +133,7 @@ impl AsyncRead for Reader {
     ) -> Poll<io::Result<()>> {
         let this = &mut *self;
         loop {
-            let mut missing = 0;
-            if this.of_session == 0 {
-                let taken = this.take_frames();
-                if !this.frames.is_empty() {
-                    this.gate.deliver(&mut this.frames)?;
-                }
-                missing = taken?;
-            }
+            let missing = this.deliver_frames()?;
             let for_session = usize::try_from(this.of_session).unwrap_or(usize::MAX);
             let length = for_session.min(this.buffer.len()).min(out.remaining());
             if length > 0 || out.remaining() == 0 {
@@ -107,9 +141,7 @@ impl AsyncRead for Reader {
                 this.of_session -= length as u64;
                 return Poll::Ready(Ok(()));
             }
-            this.buffer.reserve(if this.buffer.is_empty() { READ_BYTES } else { missing });
-            let reading = pin!(this.half.read_buf(&mut this.buffer));
-            if ready!(reading.poll(cx))? == 0 {
+            if ready!(this.poll_fill(cx, missing))? == 0 {
                 return Poll::Ready(Ok(()));
             }
         }

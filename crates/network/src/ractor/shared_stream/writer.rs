@@ -3,13 +3,17 @@
 //!
 //! Whoever has something to send writes it itself, if nobody else is writing: a caller that waits
 //! for each reply would otherwise wait for a task, too. While there are many senders, a task writes
-//! for all of them, because each write is a system call.
+//! for all of them, because each write is a system call. While the connection is lent, that task is a
+//! *helper* on the runtime of the senders, so that they wake no other thread.
 
 use std::{
     future::poll_fn,
     io, mem,
     pin::Pin,
-    sync::{Arc, Mutex, MutexGuard},
+    sync::{
+        Arc, Mutex, MutexGuard,
+        atomic::{AtomicBool, Ordering},
+    },
     task::{Context, Poll, Waker, ready},
 };
 
@@ -46,9 +50,23 @@ struct State {
     /// The task that writes, while it has nothing to do.
     idle_task: Option<Waker>,
     task: Option<AbortHandle>,
+    helper: Helper,
+    /// True if the last read brought a single frame, and nothing was sent since. Calls then take turns with their replies,
+    /// however quickly, and no frame would find another one to wait for.
+    has_read_single: Arc<AtomicBool>,
     /// The session, while too many bytes wait.
     session: Option<Waker>,
     is_closed: bool,
+}
+
+/// The task that writes for the senders of a lent connection.
+#[derive(Default)]
+enum Helper {
+    #[default]
+    Absent,
+    Idle(Waker),
+    /// It is about to write.
+    Called,
 }
 
 /// The socket, and the bytes that are being written.
@@ -104,10 +122,12 @@ impl State {
         self.socket.as_ref().is_some_and(|socket| !socket.is_flushed || !self.waiting.is_empty())
     }
 
-    /// Records that a frame is sent now. Returns true if the last one was sent a moment ago.
+    /// Records that a frame is sent now. Returns true if others are likely to follow at once.
     fn note_frame(&mut self) -> bool {
         let now = Instant::now();
-        self.last_frame.replace(now).is_some_and(|last| now - last < BUSY_BELOW)
+        let is_busy = self.last_frame.replace(now).is_some_and(|last| now - last < BUSY_BELOW);
+        let is_in_turn = self.has_read_single.swap(false, Ordering::Relaxed);
+        is_busy && !is_in_turn
     }
 
     /// Ends the connection. Nothing more is written.
@@ -124,9 +144,17 @@ impl State {
 }
 
 impl Writer {
-    pub(super) fn start(half: BoxWrite, runtime: &Handle) -> Arc<Self> {
+    pub(super) fn start(
+        half: BoxWrite,
+        has_read_single: Arc<AtomicBool>,
+        runtime: &Handle,
+    ) -> Arc<Self> {
         let socket = Socket { half, bytes: Vec::new(), written: 0, is_flushed: true };
-        let writer = Arc::new(Self(Mutex::new(State { socket: Some(socket), ..State::default() })));
+        let writer = Arc::new(Self(Mutex::new(State {
+            socket: Some(socket),
+            has_read_single,
+            ..State::default()
+        })));
         let task = runtime.spawn(Arc::clone(&writer).keep_writing().boxed());
         writer.state().task = Some(task.abort_handle());
         writer
@@ -143,8 +171,57 @@ impl Writer {
         state.waiting.push(FRAME);
         state.waiting.extend_from_slice(&length.to_le_bytes());
         state.waiting.extend_from_slice(frame);
-        self.write(state, writes_now);
+        if writes_now || matches!(state.helper, Helper::Absent) {
+            self.write(state, writes_now);
+        } else if let Helper::Idle(helper) = mem::replace(&mut state.helper, Helper::Called) {
+            drop(state);
+            helper.wake();
+        }
         Ok(())
+    }
+
+    /// Writes what waits, as far as the socket takes it, and leaves the rest to the task.
+    pub(super) fn flush(&self) {
+        self.write(self.state(), true);
+    }
+
+    /// Works as the helper, until the future is dropped or the helper is dismissed.
+    pub(super) async fn help(&self) {
+        struct DismissOnDrop<'a>(&'a Writer);
+        impl Drop for DismissOnDrop<'_> {
+            fn drop(&mut self) {
+                self.0.dismiss_helper();
+            }
+        }
+        let _dismiss = DismissOnDrop(self);
+        self.state().helper = Helper::Called;
+        loop {
+            // Whoever can run now adds its frames first.
+            yield_now().await;
+            let mut has_written = false;
+            let is_wanted = poll_fn(|cx| {
+                let mut state = self.state();
+                match &state.helper {
+                    Helper::Absent => return Poll::Ready(false),
+                    Helper::Called if has_written => return Poll::Ready(true),
+                    Helper::Idle(_) => return Poll::Pending,
+                    Helper::Called => state.helper = Helper::Idle(cx.waker().clone()),
+                }
+                has_written = true;
+                self.write(state, true);
+                Poll::Pending
+            });
+            if !is_wanted.await {
+                return;
+            }
+        }
+    }
+
+    /// Leaves all writing to the own task again.
+    pub(super) fn dismiss_helper(&self) {
+        let mut state = self.state();
+        state.helper = Helper::Absent;
+        self.write(state, true);
     }
 
     /// Returns true if the connection has ended.

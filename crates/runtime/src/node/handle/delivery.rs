@@ -8,13 +8,14 @@
 use std::{pin::pin, sync::Arc, time::Duration};
 
 use arsenal_actors::{
-    message::{Encoded, NotEnqueued, Signature, enqueue},
+    message::{Bridge, Encoded, NotEnqueued, Signature, enqueue},
     recording::records,
 };
 use arsenal_core::{
     process::{ProcessAddress, ProcessName},
     telemetry::{RequestOrigin, span_of_message},
 };
+use arsenal_directory::wire::as_bytes;
 use arsenal_network::endpoint::BODY_BYTES_MAX;
 use bytes::Bytes;
 use futures_util::{
@@ -42,6 +43,7 @@ pub(crate) struct Delivery {
     /// The name of the message's variant, as ractor serialises it.
     pub(super) variant: String,
     /// The encoded fields of the message.
+    #[serde(with = "as_bytes")]
     pub(super) arguments: Vec<u8>,
     /// True if the sender waits for a reply.
     pub(super) is_call: bool,
@@ -67,7 +69,7 @@ pub(crate) enum Delivered {
     /// The message is in the mailbox.
     Accepted,
     /// The reply to a call.
-    Reply(Vec<u8>),
+    Reply(#[serde(with = "as_bytes")] Vec<u8>),
     /// The process dropped the reply port or ended. If a [`Failure`] follows, that is the reason
     /// instead.
     NoReply,
@@ -104,7 +106,7 @@ impl ClusterNode {
         delivery: Delivery,
         attached: Attached,
         time_left: Duration,
-    ) -> BoxFuture<'static, Option<Bytes>> {
+    ) -> BoxFuture<'static, Bytes> {
         let recipient = delivery.to.clone();
         let answer = move |outcome: Outcome| {
             let failure = match outcome {
@@ -114,10 +116,10 @@ impl ClusterNode {
                     tracing::warn!(%recipient, bytes, limit, "a reply is too large for another node");
                     Failure::ReplyTooLarge(bytes)
                 }
-                Ok(delivered) => return Some(encode(&DirectAnswer::Delivered(delivered))),
+                Ok(delivered) => return encode(&DirectAnswer::Delivered(delivered)),
                 Err(failure) => failure,
             };
-            Some(encode(&(DirectAnswer::Delivered(Delivered::NoReply), failure)))
+            encode(&(DirectAnswer::Delivered(Delivered::NoReply), failure))
         };
         self.deliver(delivery, attached, time_left).map(answer).boxed()
     }
@@ -186,10 +188,10 @@ impl ClusterNode {
         };
         let _in_request = request.map(|request| span_of_message(request).entered());
         let encoded = Encoded { message, signature };
-        let enqueued = match ticket {
+        let (enqueued, bridge) = Bridge::taken_from(|| match ticket {
             Some(ticket) => self.enqueue_once(cell, encoded, ticket),
             None => enqueue(cell, encoded),
-        };
+        });
         let outcome = match (enqueued, reply) {
             (Ok(()), Some(reply)) => {
                 let local = cell.get_id().pid();
@@ -199,11 +201,11 @@ impl ClusterNode {
                     }
                 };
                 return Box::pin(async move {
-                    let reply =
-                        watched_timeout(Instant::now(), time_left, pin!(reply), when_overdue)
-                            .await
-                            .ok()
-                            .and_then(Result::ok);
+                    let reply = pin!(bridge.then(|()| reply));
+                    let reply = watched_timeout(Instant::now(), time_left, reply, when_overdue)
+                        .await
+                        .ok()
+                        .and_then(Result::ok);
                     Ok(reply.map_or(Delivered::NoReply, Delivered::Reply))
                 });
             }

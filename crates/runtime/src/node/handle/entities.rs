@@ -163,7 +163,7 @@ impl ClusterNode {
 }
 
 /// Returns the pause before the next attempt, which grows with the time that was spent in vain.
-fn pause_after(spent: Duration) -> Duration {
+pub(super) fn pause_after(spent: Duration) -> Duration {
     (spent / 10).clamp(LOOK_AGAIN, PAUSE_MAX)
 }
 

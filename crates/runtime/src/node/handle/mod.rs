@@ -11,6 +11,7 @@ mod delivery;
 mod entities;
 mod error;
 mod forwarding;
+mod nearby;
 mod screens;
 mod tickets;
 mod transmit;
@@ -18,9 +19,14 @@ mod watch;
 
 use std::{borrow::Cow, fmt, marker::PhantomData, pin::pin};
 
-use arsenal_actors::{instrument::Calling, observed::discriminant_of, recording::Addressed};
+use arsenal_actors::{
+    instrument::Calling,
+    observed::discriminant_of,
+    recording::{Addressed, WaitsFor},
+};
 use arsenal_core::process::{ProcessId, ProcessName};
 use arsenal_directory::Scope;
+use futures_util::{TryFutureExt as _, future::Either};
 use ractor::{BytesConvertable, Message, RpcReplyPort};
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Serialize};
@@ -28,6 +34,7 @@ use tokio::time::{Duration, Instant};
 
 use self::{
     accounting::{count_failure, count_slow, watched_timeout},
+    nearby::Attempt,
     transmit::Sent,
 };
 pub(crate) use self::{
@@ -87,10 +94,15 @@ impl<M: Message> Handle<M> {
     /// The message is not known to be in the mailbox. [`HandleError::ran`] says if it may be.
     pub async fn tell(&self, message: M) -> Result<(), HandleError> {
         let discriminant = discriminant_of(&message);
-        transmit::send(&self.recipient, message, None)
-            .await
-            .map(drop)
-            .map_err(|cause| self.failed(discriminant, cause))
+        let sent = match nearby::try_send(&self.recipient, message) {
+            Attempt::Enqueued(_) => return Ok(()),
+            Attempt::Failed(cause) => Err(cause),
+            // Boxed, so that messages to processes nearby do not pay for the size of this future.
+            Attempt::Unsent(message) => {
+                Box::pin(transmit::send(&self.recipient, message, None)).await
+            }
+        };
+        sent.map(drop).map_err(|cause| self.failed(discriminant, cause))
     }
 
     /// Sends a message with a reply port, and waits for the reply.
@@ -107,13 +119,23 @@ impl<M: Message> Handle<M> {
         let message = message((port, within).into());
         let discriminant = discriminant_of(&message);
         let began_at = Instant::now();
-        let replied = pin!(Calling::new(self.recipient.line(), async {
-            let sent = transmit::send(&self.recipient, message, Some(within)).await?;
-            reply.await.map_err(|_dropped| match sent {
-                Sent::Enqueued => HandleErrorCause::NoReply,
-                Sent::Replied => HandleErrorCause::UnreadableReply,
-            })
-        }));
+        let replied = pin!(match nearby::try_send(&self.recipient, message) {
+            Attempt::Enqueued(local) => {
+                let reply = reply.map_err(|_dropped| HandleErrorCause::NoReply);
+                Calling::new(WaitsFor::Actor(local), Either::Left(reply))
+            }
+            Attempt::Failed(cause) => return Err(self.failed(discriminant, cause)),
+            Attempt::Unsent(message) => {
+                let call = Box::pin(async move {
+                    let sent = transmit::send(&self.recipient, message, Some(within)).await?;
+                    reply.await.map_err(|_dropped| match sent {
+                        Sent::Enqueued => HandleErrorCause::NoReply,
+                        Sent::Replied => HandleErrorCause::UnreadableReply,
+                    })
+                });
+                Calling::new(self.recipient.as_awaited(), Either::Right(call))
+            }
+        });
         let when_overdue =
             |waited| count_slow(Addressed::message::<M>(discriminant), &self.recipient, waited);
         let timed_out = HandleErrorCause::TimedOut(within);
@@ -178,11 +200,11 @@ impl Recipient {
         }
     }
 
-    /// Returns the recipient as findings read it. Names contain no line breaks.
-    fn line(&self) -> String {
+    /// Returns the recipient as findings read it.
+    fn as_awaited(&self) -> WaitsFor {
         match self {
-            Self::Name(scope, name) => format!("{scope}\n{name}"),
-            Self::Process(id) => id.to_string(),
+            Self::Name(scope, name) => WaitsFor::Name(scope.to_shared_text(), name.clone()),
+            Self::Process(id) => WaitsFor::Process(id.clone()),
         }
     }
 }
@@ -190,7 +212,7 @@ impl Recipient {
 impl fmt::Display for Recipient {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Name(scope, name) if *scope == Scope::default() || scope == entities_scope() => {
+            Self::Name(scope, name) if scope.is_default() || scope == entities_scope() => {
                 name.fmt(formatter)
             }
             Self::Name(scope, name) => write!(formatter, "{scope}:{name}"),

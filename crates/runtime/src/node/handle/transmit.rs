@@ -1,14 +1,14 @@
 //! Finds the process that a message is for, and sends the message to its node.
 //!
-//! A process that moves or restarts is without a name for a moment, so the lookup and the delivery
-//! are retried briefly. A message is sent again only after an answer which shows that it was not
+//! A process that moves or restarts is without a name for a moment, so the lookup waits briefly for
+//! the name, and the delivery is retried. A message is sent again only after an answer which shows that it was not
 //! delivered.
 
 use std::{any::type_name, sync::Arc, time::Duration};
 
 use arsenal_actors::{
     instrument::records,
-    message::{Encoded, encode_for_node},
+    message::{Bridge, Encoded, encode_for_node},
 };
 use arsenal_core::{
     defect::Defect,
@@ -17,26 +17,30 @@ use arsenal_core::{
     process::{ProcessAddress, ProcessId, ProcessName},
     telemetry::{RequestOrigin, current_request},
 };
-use arsenal_directory::Scope;
+use arsenal_directory::{Scope, names::NameChange};
 use arsenal_network::{PeerId, endpoint::BODY_BYTES_MAX};
 use bytes::Bytes;
+use futures_util::FutureExt as _;
 use ractor::{ActorCell, Message, MessagingErr, message::SerializedMessage};
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::{
     Attached, Delivered, Delivery, EntityRefusal, EntityRoute, HandleErrorCause as Cause,
     Recipient,
     delivery::{Failure, Outcome, REPLY_BYTES_MAX, read_outcome},
+    entities::pause_after,
+    nearby::{self, Validity},
 };
 use crate::node::{
     ClusterNode,
+    current::CurrentMark,
     direct::{DirectRequest, Unread, encode},
 };
 
 /// The time for which a process that moves, or is being restarted, is looked for.
 const LOOKED_FOR: Duration = Duration::from_secs(2);
 
-/// The delay between two attempts to find or reach a process.
+/// The least delay between two attempts to reach a process, unless its name changes.
 pub(super) const LOOK_AGAIN: Duration = Duration::from_millis(20);
 
 /// The time that another node has to accept a message, if the sender names no time limit.
@@ -106,22 +110,30 @@ pub(super) async fn send<M: Message>(
     message: M,
     mut reply_within: Option<Duration>,
 ) -> Result<Sent, Cause> {
+    let node = CurrentMark::now();
     let runtime = ClusterNode::current().ok_or(Cause::NoNode)?;
+    let validity = Validity { node, names: runtime.directory().names().version() };
     let in_sandbox = runtime.in_sandbox(recipient);
     let recipient = in_sandbox.as_ref().unwrap_or(recipient);
     let place = match recipient.entity() {
         Some(name) => {
             runtime.place_of_entity(name, reply_within.get_or_insert(ACCEPTED_WITHIN)).await?
         }
-        None => runtime.place_of_process(recipient).await?,
+        None => {
+            let place = runtime.place_of_process(recipient).await?;
+            if let Place::Here(cell) = &place
+                && runtime.is_same_for_all_senders(recipient)
+            {
+                nearby::remember(recipient, cell, validity);
+            }
+            place
+        }
     };
     let (message, found_on) = match place {
         Place::NotHere(node) => (message, node),
         Place::Here(cell) => match cell.send_message(message) {
             Ok(()) => return Ok(Sent::Enqueued),
-            Err(MessagingErr::InvalidActorType) => {
-                return Err(Cause::WrongMessage(format!("it takes no `{}`", type_name::<M>())));
-            }
+            Err(MessagingErr::InvalidActorType) => return Err(takes_no::<M>()),
             // The entity has just begun to stop, so the message is for its next process.
             Err(MessagingErr::SendErr(message)) if recipient.entity().is_some() => (message, None),
             Err(MessagingErr::ChannelClosed | MessagingErr::SendErr(_)) => {
@@ -129,7 +141,8 @@ pub(super) async fn send<M: Message>(
             }
         },
     };
-    let encoded = encode_for_node(message).ok_or_else(|| {
+    let (encoded, bridge) = Bridge::taken_from(|| encode_for_node(message));
+    let encoded = encoded.ok_or_else(|| {
         Cause::WrongMessage(format!("`{}` cannot be sent to other nodes", type_name::<M>()))
     })?;
     let outgoing = Outgoing {
@@ -139,10 +152,27 @@ pub(super) async fn send<M: Message>(
         is_passed_on: false,
         found_on,
     };
-    runtime.transmit(outgoing, reply_within).await
+    let sent = runtime.transmit(outgoing, reply_within).await;
+    // The bytes of the reply have arrived, or their port is gone, so this does not wait.
+    bridge.await;
+    sent
+}
+
+/// Returns the error for a process that has another type of messages.
+#[cold]
+pub(super) fn takes_no<M>() -> Cause {
+    Cause::WrongMessage(format!("it takes no `{}`", type_name::<M>()))
 }
 
 impl ClusterNode {
+    /// Returns false if a sandbox may have a process of its own under the name of a recipient.
+    fn is_same_for_all_senders(&self, recipient: &Recipient) -> bool {
+        let names = self.directory().names();
+        let mut prefixes = self.tools().filter_map(|tool| tool.scope_prefix());
+        !matches!(recipient, Recipient::Name(scope, _) if scope.is_default())
+            || !prefixes.any(|prefix| names.has_scope_below(prefix))
+    }
+
     /// Returns the place of a recipient that is no entity.
     async fn place_of_process(&self, recipient: &Recipient) -> Result<Place, Cause> {
         let process = self.locate(recipient, Origin::Sender).await?;
@@ -180,7 +210,7 @@ impl ClusterNode {
     /// names of the cluster. Returns `None` if the recipient needs no such translation.
     pub(super) fn in_sandbox(&self, recipient: &Recipient) -> Option<Recipient> {
         let Recipient::Name(scope, name) = recipient else { return None };
-        if *scope != Scope::default() {
+        if !scope.is_default() {
             return None;
         }
         let sandbox_scope = self.scope_here()?;
@@ -195,29 +225,64 @@ impl ClusterNode {
             Recipient::Process(id) => return Ok(id.clone()),
             Recipient::Name(scope, name) => (scope, name),
         };
-        let names = self.directory().names();
+        if let Some(process) = self.holder_for(origin, scope, name) {
+            return Ok(process);
+        }
         let deadline = Instant::now() + origin.patience();
-        let refuses = |process: &ProcessId| {
-            process.node == self.me().id.name
-                && records::get(process.local).is_some_and(|record| record.is_screened_off())
-        };
         loop {
-            let process = match origin {
-                Origin::Sender => names.first(scope, name).map(|(process, _)| process),
-                // The process that has moved may still hold the name here, but refuses messages.
-                Origin::Forwarded => {
-                    let mut holders =
-                        names.find(scope, name).into_iter().map(|entry| entry.process);
-                    holders.find(|process| !refuses(process))
-                }
-            };
-            if let Some(process) = process {
+            let change = self.directory().names().next_change(scope, name);
+            if let Some(process) = self.holder_for(origin, scope, name) {
                 return Ok(process);
             }
             if !self.is_expected(name) || Instant::now() >= deadline {
                 return Err(Cause::NoProcess);
             }
-            sleep(LOOK_AGAIN).await;
+            self.until_news_of_child(change, deadline).await;
+        }
+    }
+
+    /// Waits for the change of a name, or for a decision, which may be that nobody gets the name any more.
+    pub(super) async fn until_news_of_child(&self, change: NameChange, deadline: Instant) {
+        let mut decisions = self.directory().agreement().subscribe();
+        tokio::select! {
+            biased;
+            () = change.happened() => {}
+            () = sleep_until(deadline) => {}
+            // Thousands of senders may wait, and there may be thousands of decisions in a second.
+            () = decisions.changed().then(|_| sleep(LOOK_AGAIN)) => {}
+        }
+    }
+
+    /// Returns the process that gets the messages for a name now.
+    fn holder_for(&self, origin: Origin, scope: &Scope, name: &ProcessName) -> Option<ProcessId> {
+        let names = self.directory().names();
+        let refuses = |process: &ProcessId| {
+            process.node == self.me().id.name
+                && records::get(process.local).is_some_and(|record| record.is_screened_off())
+        };
+        match origin {
+            Origin::Sender => names.first(scope, name).map(|(process, _)| process),
+            // The process that has moved may still hold the name here, but refuses messages.
+            Origin::Forwarded => {
+                let mut holders = names.find(scope, name).into_iter().map(|entry| entry.process);
+                holders.find(|process| !refuses(process))
+            }
+        }
+    }
+
+    /// Waits before the next attempt to reach a recipient that was not found at the process `tried`.
+    async fn until_worth_retrying(
+        &self,
+        to: &Recipient,
+        origin: Origin,
+        tried: &ProcessId,
+        pause: Duration,
+    ) {
+        let Recipient::Name(scope, name) = to else { return sleep(pause).await };
+        let change = self.directory().names().next_change(scope, name);
+        if self.holder_for(origin, scope, name).as_ref() == Some(tried) {
+            // No event says that a busy node has room again, or has learned of the name.
+            let _unchanged = timeout(pause, change.happened()).await;
         }
     }
 
@@ -293,7 +358,9 @@ impl ClusterNode {
             if began_at.elapsed() >= origin.patience() {
                 return Err(undelivered);
             }
-            sleep(LOOK_AGAIN).await;
+            let spent = began_at.elapsed();
+            let pause = pause_after(spent).min(within.min(origin.patience()).saturating_sub(spent));
+            self.until_worth_retrying(to, origin, &process, pause).await;
         }
     }
 

@@ -7,7 +7,9 @@ use arsenal_core::{
     name::NodeName,
     process::{ProcessAddress, ProcessId},
 };
+use arsenal_directory::names::NameChange;
 use arsenal_network::Down;
+use futures_util::future::OptionFuture;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::{Recipient, Unreached};
@@ -22,8 +24,8 @@ const STILL_RUNS_AFTER: Duration = Duration::from_secs(30);
 /// Time for the answer to arrive on top of that.
 const PATIENCE: Duration = Duration::from_secs(2);
 
-/// The interval at which a node that does not answer is looked at.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+/// The pause before a node that does not answer is asked again, unless the members or the name change first.
+const ASK_AGAIN_AFTER: Duration = Duration::from_millis(500);
 
 /// The time in which a process with a name may appear somewhere else.
 const MOVED_WITHIN: Duration = Duration::from_secs(2);
@@ -85,6 +87,7 @@ impl Watch {
             return None;
         }
         loop {
+            let mut members = self.runtime.members_changed.subscribe();
             match self.look().await {
                 Seen::Runs if self.is_cut_off => {
                     self.is_cut_off = false;
@@ -100,12 +103,19 @@ impl Watch {
                     return Some(Watched::Ended(why));
                 }
                 Seen::Unknown if self.is_cut_off => {
+                    let change = self.next_change_of_name();
                     // Another node may have taken the process over meanwhile.
                     if let Some(process) = self.other_holder() {
                         (self.process, self.is_cut_off) = (process.clone(), false);
                         return Some(Watched::Moved(process));
                     }
-                    sleep(LOOK_EVERY).await;
+                    let name_changes = OptionFuture::from(change.map(NameChange::happened));
+                    tokio::select! {
+                        biased;
+                        Some(()) = name_changes => {}
+                        _ = members.changed() => {}
+                        () = sleep(ASK_AGAIN_AFTER) => {}
+                    }
                 }
                 Seen::Unknown => {
                     self.is_cut_off = true;
@@ -163,15 +173,22 @@ impl Watch {
 
     /// Returns the process that gets the name after the watched process.
     async fn successor(&self) -> Option<ProcessId> {
-        let Recipient::Name(_, name) = &self.recipient else { return None };
+        let Recipient::Name(scope, name) = &self.recipient else { return None };
         let until = Instant::now() + MOVED_WITHIN;
         loop {
+            let change = self.runtime.directory().names().next_change(scope, name);
             let other = self.other_holder();
             if other.is_some() || !self.runtime.is_expected(name) || Instant::now() >= until {
                 return other;
             }
-            sleep(LOOK_EVERY).await;
+            self.runtime.until_news_of_child(change, until).await;
         }
+    }
+
+    /// Returns the next change of the name of the process; `None` if it is watched by its id.
+    fn next_change_of_name(&self) -> Option<NameChange> {
+        let Recipient::Name(scope, name) = &self.recipient else { return None };
+        Some(self.runtime.directory().names().next_change(scope, name))
     }
 }
 
