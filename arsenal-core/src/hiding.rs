@@ -12,7 +12,7 @@ use crate::{
     extensions::{HIDDEN, SECRET},
     lean::from_json,
     schema::{SchemaNode, SchemaView},
-    secret::shown::Shown,
+    shown::Shown,
 };
 
 /// The depth and the number of the parts of a value for which [`Secrets::shown`] has a verdict. A schema may be recursive.

@@ -111,6 +111,7 @@ pub mod schema;
 #[cfg(test)]
 mod scripted_cluster;
 pub mod secret;
+mod shown;
 #[doc(hidden)]
 pub mod sizes;
 pub mod spec;

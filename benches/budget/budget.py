@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
 """Compares what can be counted exactly with the table in README.md.
 
-Counted are instructions (with callgrind, on one thread), allocations, bytes between nodes, and the lines
+Counted are instructions (with callgrind, of all threads), allocations, bytes between nodes, and the lines
 of LLVM IR that operations compile to. None of them depends on the other load of the machine.
 
     ./budget.py            fails if a number has grown by more than 2 %, or if there is one more allocation
     ./budget.py --write    writes the table: say in the commit why a number has grown
     ./budget.py call       only the work with these names
-    ./budget.py --quick    all but `call` and `operation`, which need builds of their own
+    ./budget.py --quick    all but the calls and `operation`, which need builds of their own
 
 If the table was written with another compiler or C library, instructions and lines may differ by 10 %.
 
@@ -40,6 +40,10 @@ WORK = {
     "change": (200, 2200, "POST behind the access rules, with the token file"),
     "audited change": (200, 2200, "the same with the audit, until its line is written"),
     "call": (200, 2200, "call of an operation on another node"),
+    "reference": (200, 2200, "`ActorRef::call` of an actor with counters"),
+    "handle": (200, 2200, "the same by `Handle::call`, on one node"),
+    "entity": (200, 2200, "the same to an entity of that node"),
+    "remote handle": (200, 2200, "the same to a process of another node"),
     "message": (20_000, 220_000, "message to an actor with counters"),
     "observed message": (20_000, 220_000, "message without a derive to an actor with `#[observed]`"),
     "timed message": (20_000, 220_000, "the same with waiting times"),
@@ -47,6 +51,9 @@ WORK = {
     "actor": (1000, 11_000, "start and end of an actor with counters"),
     "row": (1000, 11_000, "row of a list: 100 of 1,000 actors, by their waiting messages"),
 }
+# The work that needs a whole node, and the part of it that sends bytes.
+CALLS = {"call", "reference", "handle", "entity", "remote handle"}
+REMOTE = {"call", "remote handle"}
 OPERATIONS = 200
 LINES = "operation"
 MARGINS = {"instructions": 0.02, "allocations": 0.0, "bytes": 0.02, "lines of LLVM IR": 0.02}
@@ -63,12 +70,12 @@ def main():
     options = parser.parse_args()
     if unknown := set(options.only) - {*WORK, LINES}:
         parser.error(f"unknown work: {', '.join(sorted(unknown))}")
-    wanted = options.only or [work for work in [*WORK, LINES] if not (options.quick and work in ("call", LINES))]
+    wanted = options.only or [work for work in [*WORK, LINES] if not (options.quick and work in (*CALLS, LINES))]
     text = TABLE.read_text()
     known, known_tools = parse(text)
     found = {}
     if set(wanted) - {LINES}:
-        features = ["--features", "call"] if "call" in wanted else []
+        features = ["--features", "call"] if CALLS & set(wanted) else []
         subprocess.run(["cargo", "build", "--profile", "budget", "--locked", *features], cwd=HERE, check=True)
     for work in wanted:
         found[work] = lines_per_operation() if work == LINES else counted(work)
@@ -111,7 +118,7 @@ def counted(work):
     few, many, _ = WORK[work]
     small, large = run(work, few), run(work, many)
     counts = {column: (large[column] - small[column]) / (many - few) for column in COLUMNS}
-    return counts if work == "call" else {column: counts[column] for column in COLUMNS[:2]}
+    return counts if work in REMOTE else {column: counts[column] for column in COLUMNS[:2]}
 
 
 def run(work, count):
@@ -123,10 +130,9 @@ def run(work, count):
         ran = subprocess.run(command, capture_output=True, text=True, timeout=600, preexec_fn=use_one_core)
         if ran.returncode != 0:
             sys.exit(f"{work}: {ran.stderr}")
-        # The first thread does the work.
-        totals = re.search(r"^totals: (\d+)", out.with_name("out-01").read_text(), re.MULTILINE)
+        totals = [re.search(r"^totals: (\d+)", thread.read_text(), re.MULTILINE) for thread in out.parent.glob("out-*")]
     allocations, sent = ran.stdout.split()
-    return {"instructions": int(totals[1]), "allocations": int(allocations), "bytes": int(sent)}
+    return {"instructions": sum(int(total[1]) for total in totals), "allocations": int(allocations), "bytes": int(sent)}
 
 
 def use_one_core():

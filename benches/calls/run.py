@@ -27,7 +27,6 @@ import subprocess
 import tempfile
 import time
 import urllib.request
-from concurrent.futures import ThreadPoolExecutor
 
 HERE = pathlib.Path(__file__).resolve().parent
 TARGET = HERE / os.environ.get("CARGO_TARGET_DIR", "../target")
@@ -47,6 +46,7 @@ def main():
         "ractor_cluster": ("ractor", lambda: Driven("ractor", 29100)),
         "Handle::call": ("arsenal", lambda: Arsenal(29300, "call")),
         "Handle::call, TLS": ("arsenal", lambda: Arsenal(29400, "call", encrypted=True)),
+        "Handle::call in a request": ("arsenal", lambda: Arsenal(29300, "call_in_request")),
         "Handle::send": ("arsenal", lambda: Arsenal(29300, "send")),
         "an operation": ("arsenal", lambda: Arsenal(29300, "operation")),
         "kameo, Noise": ("kameo", lambda: Driven("kameo", 29500)),
@@ -82,8 +82,8 @@ def compare_local(rounds):
         seconds = {"actor_ref": [], "call": []}
         for number in range(rounds):
             for way in list(seconds)[:: 1 if number % 2 == 0 else -1]:
-                times = cluster.get(f"/api/v1/bench/measure/a?way={way}&calls={LOCAL}")
-                seconds[way].append((times["ended"] - times["started"]) / 1e9)
+                times = cluster.get(f"/api/v1/bench/measure/a?way={way}&calls={LOCAL}&in_flight=1")
+                seconds[way].append(times["seconds"])
     finally:
         cluster.stop()
     ratios = [handle / reference for handle, reference in zip(seconds["call"], seconds["actor_ref"])]
@@ -193,13 +193,7 @@ class Arsenal:
             return json.load(answer)
 
     def measure(self, calls, in_flight):
-        """Sends as many requests as there are calls in flight. Each is a task that calls again and again."""
-        path = f"/api/v1/bench/measure/b?way={self.way}&calls={calls // in_flight}"
-        with ThreadPoolExecutor(in_flight) as threads:
-            parts = list(threads.map(self.get, [path] * in_flight))
-        nanoseconds = max(part["ended"] for part in parts) - min(part["started"] for part in parts)
-        return {"calls": calls // in_flight * in_flight, "seconds": nanoseconds / 1e9,
-                "p50": parts[0]["p50"], "p99": parts[0]["p99"]}
+        return self.get(f"/api/v1/bench/measure/b?way={self.way}&calls={calls}&in_flight={in_flight}")
 
     stop = Driven.stop
 

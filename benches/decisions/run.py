@@ -27,6 +27,9 @@ from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "rest"))
+from nodes import cpu_seconds, mebibytes, wake_ups
+
 ROOT = Path(__file__).resolve().parents[2]
 MEMBERS = range(3)
 CLIENTS = (1, 64)
@@ -61,12 +64,13 @@ class System:
     body: str
 
     def cpu_seconds(self) -> float:
-        stats = (Path(f"/proc/{pid}/stat").read_text().rsplit(")")[-1].split() for pid in self.pids)
-        return sum(int(stat[11]) + int(stat[12]) for stat in stats) / os.sysconf("SC_CLK_TCK")
+        return sum(cpu_seconds(pid) for pid in self.pids)
 
-    def mean_mebibytes(self) -> float:
-        pages = [int(Path(f"/proc/{pid}/statm").read_text().split()[1]) for pid in self.pids]
-        return statistics.mean(pages) * os.sysconf("SC_PAGE_SIZE") / 2**20
+    def wake_ups(self) -> int:
+        return sum(wake_ups(pid) for pid in self.pids)
+
+    def mean_mebibytes(self, field: str) -> float:
+        return statistics.mean(mebibytes(pid, field) for pid in self.pids)
 
 
 @dataclass(frozen=True)
@@ -200,15 +204,23 @@ def compare_idle(systems: Sequence[System], rounds: int, seconds: int) -> None:
     # The work of the start is not idle time.
     time.sleep(2 * seconds)
     percents: list[list[float]] = [[] for _ in systems]
-    memory: list[list[float]] = [[] for _ in systems]
+    wakes: list[list[float]] = [[] for _ in systems]
+    resident: list[list[float]] = [[] for _ in systems]
+    private: list[list[float]] = [[] for _ in systems]
+    node_seconds = seconds * len(MEMBERS)
     for _ in range(rounds):
-        before = [system.cpu_seconds() for system in systems]
+        cpu_before = [system.cpu_seconds() for system in systems]
+        wakes_before = [system.wake_ups() for system in systems]
         time.sleep(seconds)
         for at, system in enumerate(systems):
-            percents[at].append((system.cpu_seconds() - before[at]) * 100 / seconds / len(MEMBERS))
-            memory[at].append(system.mean_mebibytes())
-    print_row("idle, % of a core for each node", percents, ".1f")
-    print_row("idle, MiB for each node", memory, ".0f")
+            percents[at].append((system.cpu_seconds() - cpu_before[at]) * 100 / node_seconds)
+            wakes[at].append((system.wake_ups() - wakes_before[at]) / node_seconds)
+            resident[at].append(system.mean_mebibytes("VmRSS"))
+            private[at].append(system.mean_mebibytes("RssAnon"))
+    print_row("idle, % of a core for each node", percents, ".2f")
+    print_row("idle, wake-ups a second for each node", wakes, ".0f")
+    print_row("idle, resident MiB for each node", resident, ".0f")
+    print_row("idle, private MiB for each node", private, ".1f")
 
 
 def compare_loads(

@@ -22,8 +22,8 @@ use tokio::{
 
 use crate::data_dir::{Peers, keep_peers};
 
-/// Interval at which the node checks for new or changed addresses.
-const LOOK_EVERY: Duration = Duration::from_secs(1);
+/// Interval at which a write that has failed is repeated. New and changed addresses come with an event.
+const LOOK_EVERY: Duration = Duration::from_secs(10);
 
 /// Interval at which the strategy reports its addresses, short enough that they do not expire
 /// before a node is found.

@@ -124,7 +124,11 @@ fn rows_of_requests() -> Vec<[String; 3]> {
 
 fn rows_of_cluster() -> Vec<[String; 3]> {
     vec![
-        row("members of a cluster", &number(MEMBERS_MAX), ""),
+        row(
+            "members of a cluster",
+            &number(MEMBERS_MAX),
+            "30 real and 100 simulated nodes [have been run](performance.md#at-rest); each takes two open files on every other one",
+        ),
         row("voters", &number(VOTERS_MAX), ""),
         row("round trip to a voter", &format!("{} ms", ROUND_TRIP_MAX.as_millis()), ""),
         row("size of a call between nodes", &bytes(FRAME_BYTES_MAX), ""),

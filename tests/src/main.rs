@@ -4,6 +4,7 @@
 mod allocations;
 mod asking;
 mod bound;
+mod busy;
 mod churn;
 mod clerk;
 mod count;

@@ -5,8 +5,10 @@
 //! with the types of its fields and of its reply, as the compiler names them. Modules are left out, so that a
 //! type can move.
 
-use std::{any::type_name, cell::RefCell, fmt};
+use std::{any::type_name, borrow::Cow, cell::RefCell, fmt, sync::RwLock};
 
+use arsenal_core::locks::IgnorePoison as _;
+use litemap::LiteMap;
 use ractor::message::SerializedMessage;
 use serde::{Deserialize, Serialize};
 
@@ -27,13 +29,13 @@ pub struct Signature(Vec<Part>);
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Part {
     /// Empty for a field of a tuple, and [`REPLY`] for the reply.
-    name: String,
+    name: Cow<'static, str>,
     /// The name of the type, without modules.
-    type_name: String,
+    type_name: Cow<'static, str>,
 }
 
 /// The way in which a field or a reply becomes bytes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Encoding {
     /// By ractor's `BytesConvertable`.
     Bytes,
@@ -67,7 +69,7 @@ impl Signature {
 
     /// Returns the signature of a message that is a single value.
     pub(crate) fn of_value<T>() -> Self {
-        Self(vec![Part::of::<T>("")])
+        Self(vec![Part::of::<T>("", Encoding::Bytes)])
     }
 
     /// Returns true if a receiver with the signature `other` reads the values of a message with this signature
@@ -95,23 +97,35 @@ impl Signature {
 }
 
 /// Adds a field or a reply of type `T` to the signature that is being recorded, if there is one.
-pub(crate) fn note<T>(name: &str, encoding: Encoding) {
+pub(crate) fn note<T>(name: &'static str, encoding: Encoding) {
     RECORDED.with_borrow_mut(|recorded| {
         if let Some(parts) = recorded {
-            let mut part = Part::of::<T>(name);
-            // A type that loses its `BytesConvertable` keeps its name, but not its bytes.
-            if encoding == Encoding::Serde {
-                part.type_name.push_str(" by serde");
-            }
-            parts.push(part);
+            parts.push(Part::of::<T>(name, encoding));
         }
     });
 }
 
 impl Part {
-    fn of<T>(name: &str) -> Self {
-        Self { name: name.to_owned(), type_name: without_modules(type_name::<T>()) }
+    fn of<T>(name: &'static str, encoding: Encoding) -> Self {
+        Self { name: name.into(), type_name: name_in_signatures(type_name::<T>(), encoding).into() }
     }
+}
+
+/// Returns the name that a type has in signatures. Each is made once, and kept for as long as the program runs.
+fn name_in_signatures(type_name: &'static str, encoding: Encoding) -> &'static str {
+    static NAMES: RwLock<LiteMap<(&str, Encoding), &str>> = RwLock::new(LiteMap::new_vec());
+    let key = (type_name, encoding);
+    if let Some(name) = NAMES.read().ignore_poison().get(&key) {
+        return name;
+    }
+    let mut name = without_modules(type_name);
+    // A type that loses its `BytesConvertable` keeps its name, but not its bytes.
+    if encoding == Encoding::Serde {
+        name.push_str(" by serde");
+    }
+    let name: &'static str = name.leak();
+    NAMES.write().ignore_poison().insert(key, name);
+    name
 }
 
 /// Removes the module paths and the elided lifetimes from the name of a type.
@@ -129,8 +143,8 @@ fn without_modules(type_name: &str) -> String {
 
 impl fmt::Display for Signature {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let parts = self.0.iter().map(|Part { name, type_name }| match name.as_str() {
-            "" => type_name.clone(),
+        let parts = self.0.iter().map(|Part { name, type_name }| match name.as_ref() {
+            "" => type_name.to_string(),
             name => format!("{name}: {type_name}"),
         });
         write!(formatter, "({})", parts.collect::<Vec<_>>().join(", "))
@@ -148,14 +162,18 @@ mod tests {
         assert_eq!(without_modules("(a::Cow<'_, str>, b::Both<'_, '_>)"), "(Cow<str>, Both)");
     }
 
+    fn part<T>(name: &'static str) -> Part {
+        Part::of::<T>(name, Encoding::Bytes)
+    }
+
     #[test]
     fn a_field_may_be_renamed_but_neither_retyped_nor_moved() {
         let pair = |first: Part, second: Part| Signature(vec![first, second]);
-        let sent = pair(Part::of::<u32>("from"), Part::of::<u32>("to"));
-        assert!(sent.fits(&pair(Part::of::<u32>("source"), Part::of::<u32>("to"))));
-        assert!(sent.fits(&pair(Part::of::<u32>(""), Part::of::<u32>(""))));
-        assert!(!sent.fits(&pair(Part::of::<u32>("to"), Part::of::<u32>("from"))));
-        assert!(!sent.fits(&pair(Part::of::<f32>("from"), Part::of::<u32>("to"))));
+        let sent = pair(part::<u32>("from"), part::<u32>("to"));
+        assert!(sent.fits(&pair(part::<u32>("source"), part::<u32>("to"))));
+        assert!(sent.fits(&pair(part::<u32>(""), part::<u32>(""))));
+        assert!(!sent.fits(&pair(part::<u32>("to"), part::<u32>("from"))));
+        assert!(!sent.fits(&pair(part::<f32>("from"), part::<u32>("to"))));
         assert!(sent.fits(&Signature::default()), "the other node does not know its types");
     }
 }

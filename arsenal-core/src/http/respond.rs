@@ -193,7 +193,8 @@ impl Responder {
     /// Returns the most frequent response: one JSON value, neither partial nor stale.
     fn usual(&mut self, status: u16, json: Bytes) -> Response {
         let mut headers = std::mem::take(&mut self.spare_headers);
-        headers.reserve(self.surface.usual.len() + 1);
+        // The router of axum adds the length.
+        headers.reserve(self.surface.usual.len() + 2);
         for (name, value) in &self.surface.usual {
             headers.insert(name, value.clone());
         }

@@ -8,7 +8,7 @@ use std::{
 
 use serde_json::{Map, Value};
 
-use super::shown::{Shown, close};
+use crate::shown::{Shown, close};
 use crate::{
     arguments::Arguments,
     context::NodeParts,

@@ -4,7 +4,6 @@
 //! clients with the document. Values are stored and sent between nodes as they are, and hidden where they are shown.
 
 mod arguments;
-pub(crate) mod shown;
 mod texts;
 
 pub use arguments::arguments_without_secrets;

@@ -1,15 +1,17 @@
-//! Counts the allocations of each thread, and the sizes of those that are still in use.
+//! Counts the allocations of all threads, and for each thread the sizes of those that are still in use.
 
 use std::{
     alloc::{GlobalAlloc, Layout, System},
     cell::Cell,
+    sync::atomic::{AtomicU64, Ordering::Relaxed},
 };
 
 /// Larger allocations are not counted by size.
 const SIZE_MAX: usize = 16 << 10;
 
+static ALLOCATIONS: AtomicU64 = AtomicU64::new(0);
+
 thread_local! {
-    static ALLOCATIONS: Cell<u64> = const { Cell::new(0) };
     static IN_USE: [Cell<i64>; SIZE_MAX] = const { [const { Cell::new(0) }; SIZE_MAX] };
 }
 
@@ -22,9 +24,9 @@ fn change(size: usize, by: i64) {
     IN_USE.with(|sizes| sizes.get(size).map(|count| count.set(count.get() + by)));
 }
 
-/// Returns how often this thread has allocated.
+/// Returns how often this process has allocated.
 pub fn count() -> u64 {
-    ALLOCATIONS.get()
+    ALLOCATIONS.load(Relaxed)
 }
 
 /// The system's allocator, with a counter.
@@ -37,7 +39,7 @@ static ALLOCATOR: Counting = Counting;
 // counting allocates nothing and cannot unwind.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        ALLOCATIONS.set(ALLOCATIONS.get() + 1);
+        ALLOCATIONS.fetch_add(1, Relaxed);
         change(layout.size(), 1);
         // SAFETY: the caller keeps the contract.
         unsafe { System.alloc(layout) }
@@ -50,7 +52,7 @@ unsafe impl GlobalAlloc for Counting {
     }
 
     unsafe fn realloc(&self, memory: *mut u8, layout: Layout, size: usize) -> *mut u8 {
-        ALLOCATIONS.set(ALLOCATIONS.get() + 1);
+        ALLOCATIONS.fetch_add(1, Relaxed);
         change(layout.size(), -1);
         change(size, 1);
         // SAFETY: the caller keeps the contract.

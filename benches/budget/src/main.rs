@@ -1,5 +1,5 @@
-//! `budget WORK COUNT` does one kind of work COUNT times, on one thread. Prints how often that
-//! thread allocated, and the bytes that nodes sent to each other. `budget.py` counts the
+//! `budget WORK COUNT` does one kind of work COUNT times, on one thread. Prints how often the
+//! process allocated, and the bytes that nodes sent to each other. `budget.py` counts the
 //! instructions. `budget anatomy 1000` lists the memory of an actor.
 
 mod actors;
@@ -7,6 +7,8 @@ mod allocations;
 #[cfg(feature = "call")]
 mod calls;
 mod guarded;
+#[cfg(feature = "call")]
+mod handles;
 #[cfg(feature = "call")]
 mod pair;
 mod plain;
@@ -45,6 +47,10 @@ fn main() -> Result<(), Box<dyn Error>> {
             "audited change" => guarded::requests(Method::POST, 0, true, count).await?,
             #[cfg(feature = "call")]
             "call" => return calls::make(count).await,
+            #[cfg(feature = "call")]
+            "reference" | "handle" | "remote handle" | "entity" => {
+                return handles::call(work, count).await;
+            }
             "message" => actors::messages(count).await,
             "observed message" | "timed message" => plain::messages(count, true).await,
             "bare message" => plain::messages(count, false).await,

@@ -10,6 +10,7 @@
 use std::{
     io,
     path::Path,
+    pin::pin,
     sync::{Arc, Mutex},
     time::Duration,
 };
@@ -23,7 +24,7 @@ use arsenal_core::{
     telemetry::audit::Record,
 };
 use futures_util::FutureExt as _;
-use futures_util::future::join;
+use futures_util::future::{join, select};
 use tokio::{
     task::JoinSet,
     time::{sleep, timeout},
@@ -43,7 +44,7 @@ const REFRESH_DEBOUNCE: Duration = Duration::from_millis(50);
 /// can change records without changing the revision.
 const FULL_REFRESH_INTERVAL: Duration = Duration::from_secs(60);
 
-/// Interval at which local state is saved, and at which writes that the store missed are retried.
+/// Interval at which local state is saved while it changes, and at which writes that the store missed are retried.
 const SAVE_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Maximum wait for the files of local state when the program ends. A disk may hang.
@@ -196,6 +197,10 @@ impl Access {
     #[expect(clippy::infinite_loop, reason = "it ends when its task is dropped")]
     async fn save_periodically(self: Arc<Self>) {
         loop {
+            if self.tokens.is_saved() && self.sign_outs.is_saved() {
+                let token_changed = pin!(self.tokens.changed.notified());
+                select(token_changed, pin!(self.sign_outs.changed.notified())).await;
+            }
             sleep(SAVE_INTERVAL).await;
             self.tokens.save_history(NamedTokens::SAVE_USES_INTERVAL).await;
             self.sign_outs.save().await;

@@ -19,6 +19,7 @@ use arsenal_core::{
     locks::IgnorePoison as _,
 };
 use serde::{Deserialize, Serialize};
+use tokio::sync::Notify;
 
 use crate::{
     local_state,
@@ -55,6 +56,8 @@ pub struct SignOuts {
     /// without this file would accept the ended sessions again.
     file: Option<PathBuf>,
     state: Mutex<SessionTable>,
+    /// Notified when there may be something to save or to store.
+    pub(crate) changed: Notify,
 }
 
 /// The sessions that this node knows, by their ids.
@@ -87,6 +90,7 @@ impl SignOuts {
         Self {
             settings: data_dir.is_some().then_some(settings),
             file,
+            changed: Notify::new(),
             state: Mutex::new(SessionTable { ended, ..SessionTable::default() }),
         }
     }
@@ -145,10 +149,17 @@ impl SignOuts {
                 .suggest("revoke the token to end all its sessions"));
         }
         state.end(session_id, sign_out);
+        self.changed.notify_one();
         if self.settings.is_some() {
             state.pending.insert(session_id.to_owned());
         }
         Ok(state.prune(now_ms))
+    }
+
+    /// Returns true if the local file and the store have all sign-outs.
+    pub(crate) fn is_saved(&self) -> bool {
+        let state = self.state();
+        !state.is_dirty && state.pending.is_empty()
     }
 
     /// Writes the local file, if there are sign-outs that it lacks.
@@ -196,6 +207,7 @@ impl SignOuts {
         let mut state = self.state();
         if let Some(sign_out) = stored {
             state.end(session_id, sign_out);
+            self.changed.notify_one();
             return;
         }
         // A record that disappears does not revive its session: only an expired one is forgotten.

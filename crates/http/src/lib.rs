@@ -9,6 +9,7 @@ pub mod probes;
 #[cfg(feature = "tls")]
 pub mod providers;
 pub mod sessions;
+mod stall;
 pub mod thread_apart;
 
 arsenal_core::own_crate!();

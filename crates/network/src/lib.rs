@@ -24,6 +24,8 @@ mod seam;
 pub mod sim;
 mod steps;
 #[doc(hidden)]
+pub mod ticks;
+#[doc(hidden)]
 pub mod unplugged;
 pub mod uptime;
 

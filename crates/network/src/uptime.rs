@@ -12,14 +12,19 @@ use std::{
 
 use tokio::time::Instant;
 
+use crate::ticks::Ticks;
+
 /// A monotonic clock that counts from an arbitrary start.
 #[derive(Clone)]
-pub struct Uptime(Arc<dyn Fn() -> Duration + Send + Sync>);
+pub struct Uptime {
+    read: Arc<dyn Fn() -> Duration + Send + Sync>,
+    ticks: Ticks,
+}
 
 impl Uptime {
     /// Creates a clock from a function that never returns an earlier time.
     pub fn new(read: impl Fn() -> Duration + Send + Sync + 'static) -> Self {
-        Self(Arc::new(read))
+        Self { read: Arc::new(read), ticks: Ticks::default() }
     }
 
     /// Returns the clock of the machine. On Linux this is `CLOCK_BOOTTIME`, which includes sleep.
@@ -40,7 +45,20 @@ impl Uptime {
 
     /// Returns the current time of the clock.
     pub fn now(&self) -> Duration {
-        (self.0)()
+        (self.read)()
+    }
+
+    /// Returns the ticks that all parts of a node with this clock share.
+    #[doc(hidden)]
+    pub const fn ticks(&self) -> &Ticks {
+        &self.ticks
+    }
+
+    /// Returns the same clock with ticks of its own, for another node.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_own_ticks(self) -> Self {
+        Self { ticks: Ticks::default(), ..self }
     }
 }
 

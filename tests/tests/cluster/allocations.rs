@@ -14,9 +14,8 @@ use crate::harness::{Client, Cluster, until};
 /// The requests to node `a`, and the allocations of the node that runs them. Raise a number only
 /// for what every request needs, and say why in the commit.
 const BUDGETS: [(&str, u64); 3] = [
-    ("GET /api/v1/test/allocations/a", 26),
-    // More than half of them are those of the thread of the audit.
-    ("POST /api/v1/test/allocations", 57),
+    ("GET /api/v1/test/allocations/a", 21),
+    ("POST /api/v1/test/allocations", 23),
     ("GET /api/v1/test/allocations/b", 17),
 ];
 

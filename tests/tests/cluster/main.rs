@@ -15,6 +15,8 @@ mod bad_input;
 #[cfg(test)]
 mod bounds;
 #[cfg(test)]
+mod busy;
+#[cfg(test)]
 mod callers;
 #[cfg(test)]
 mod catalogue;

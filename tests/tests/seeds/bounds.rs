@@ -6,30 +6,26 @@ use std::time::Duration;
 use arsenal_cluster::{
     endpoint::{MISSED_MAX, PING_EVERY, SUSPECT_AFTER},
     membership::STABLE_AFTER,
+    network::ticks::TICK,
     simulation::TURN,
 };
 
 /// Delay that timers, turns and the pauses between samples add.
 pub(crate) const ROUNDING: Duration = Duration::from_millis(50).saturating_add(TURN);
 
-/// Interval at which the view of a node is updated from the counts of its endpoint.
-const VIEW_EVERY: Duration = Duration::from_millis(250);
-
 /// Time from the silence of a link to the reset of the connection over it.
 ///
 /// The last answered heartbeat was sent before the fault, so at most one interval before the first
-/// unanswered one. After [`MISSED_MAX`] unanswered heartbeats, the next one resets the connection,
+/// unanswered one. One tick after [`MISSED_MAX`] unanswered heartbeats, the connection is reset,
 /// and the quorum verdict follows immediately. The travel time of an answer does not matter:
 /// heartbeats are counted, not times.
 pub(crate) const SILENCE_NOTICED: Duration =
-    PING_EVERY.saturating_mul(MISSED_MAX + 1).saturating_add(ROUNDING);
+    PING_EVERY.saturating_mul(MISSED_MAX).saturating_add(TICK).saturating_add(ROUNDING);
 
 /// Time from the silence of a node until it is no longer listed as `up`: more than
-/// [`SUSPECT_AFTER`] heartbeats are unanswered, and the view has been updated.
-pub(crate) const NOT_UP: Duration = PING_EVERY
-    .saturating_mul(SUSPECT_AFTER + 1)
-    .saturating_add(VIEW_EVERY)
-    .saturating_add(ROUNDING);
+/// [`SUSPECT_AFTER`] heartbeats are unanswered. The view is updated at the same tick.
+pub(crate) const NOT_UP: Duration =
+    PING_EVERY.saturating_mul(SUSPECT_AFTER + 1).saturating_add(ROUNDING);
 
 /// Maximum lateness of a request that may count as in time.
 ///
@@ -62,7 +58,7 @@ pub(crate) const CALLED: Duration = Duration::from_millis(50);
 #[test]
 fn the_document_has_the_same_figures() {
     let document = include_str!("../../../docs/contributing/testing.md");
-    let heartbeats = format!("five heartbeats of {} ms", PING_EVERY.as_millis());
+    let heartbeats = format!("four heartbeats of {} ms", PING_EVERY.as_millis());
     assert!(document.contains(&heartbeats), "{heartbeats}");
     for (name, bound) in [
         ("SILENCE_NOTICED", SILENCE_NOTICED),

@@ -73,7 +73,7 @@ impl Drop for Bridge {
         let Ok(runtime) = Handle::try_current() else { return };
         match self.deadline {
             Some(deadline) => {
-                drop(runtime.spawn(async move { drop(timeout_at(deadline, conversion).await) }))
+                drop(runtime.spawn(async move { drop(timeout_at(deadline, conversion).await) }));
             }
             None => drop(runtime.spawn(conversion)),
         }

@@ -23,7 +23,7 @@ impl WireWriter {
     /// Adds a field. Its name is empty in a tuple.
     pub fn field<T>(
         mut self,
-        name: &str,
+        name: &'static str,
         value: T,
         codec: &Codec<T>,
     ) -> Result<Self, BoxedDowncastErr> {
@@ -83,7 +83,11 @@ impl WireReader {
     }
 
     /// Returns the next field.
-    pub fn field<T>(&mut self, name: &str, codec: &Codec<T>) -> Result<T, BoxedDowncastErr> {
+    pub fn field<T>(
+        &mut self,
+        name: &'static str,
+        codec: &Codec<T>,
+    ) -> Result<T, BoxedDowncastErr> {
         encoded::note::<T>(name, codec.encoding);
         let length = self.bytes(LENGTH_BYTES)?.first_chunk().ok_or(BoxedDowncastErr)?;
         let length = usize::try_from(u64::from_be_bytes(*length)).ok().ok_or(BoxedDowncastErr)?;

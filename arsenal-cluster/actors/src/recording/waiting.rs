@@ -150,10 +150,11 @@ mod tests {
         assert_eq!(who(last()), None);
         called(0);
         assert_eq!(who(last()), Some(WaitsFor::Actor(0)));
-        let mut call = Box::pin(Calling::new("bank@b", pending::<()>()));
+        let bank = WaitsFor::Name("default".into(), "bank".parse().unwrap());
+        let mut call = Box::pin(Calling::new(bank.clone(), pending::<()>()));
         assert!((&mut call).now_or_never().is_none());
         let callee = last();
-        assert_eq!(who(callee), Some(WaitsFor::Recipient("bank@b".into())));
+        assert_eq!(who(callee), Some(bank));
         begin();
         assert!((&mut call).now_or_never().is_none());
         assert_eq!(last(), callee, "however often it is polled");

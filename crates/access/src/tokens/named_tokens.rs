@@ -25,7 +25,10 @@ use arsenal_core::{
     locks::IgnorePoison as _,
     principal::{Principal, Role},
 };
-use tokio::{sync::Mutex, time::Instant};
+use tokio::{
+    sync::{Mutex, Notify},
+    time::Instant,
+};
 
 use super::{
     NamedToken, TOKEN, TokenRecord, TokenState,
@@ -54,6 +57,8 @@ pub struct NamedTokens {
     has_unsaved_use: AtomicBool,
     /// True if a token was revoked since the history was saved.
     has_unsaved_revocation: AtomicBool,
+    /// Notified when there may be something to save or to store.
+    pub(crate) changed: Notify,
     /// The time at which the history was last saved. The lock is held while the file is written.
     history_saved_at: Mutex<Option<Instant>>,
 }
@@ -73,6 +78,7 @@ impl NamedTokens {
             history_file,
             has_unsaved_use: AtomicBool::new(false),
             has_unsaved_revocation: AtomicBool::new(false),
+            changed: Notify::new(),
             history_saved_at: Mutex::default(),
         }
     }
@@ -118,6 +124,7 @@ impl NamedTokens {
             TokenState::Valid => {
                 if entry.note_use(now_ms) {
                     self.has_unsaved_use.store(true, Relaxed);
+                    self.changed.notify_one();
                 }
                 return Ok(entry.principal.clone());
             }
@@ -185,6 +192,14 @@ impl NamedTokens {
         if is_newly_revoked {
             self.has_unsaved_revocation.store(true, Relaxed);
         }
+        self.changed.notify_one();
+    }
+
+    /// Returns true if the history file has all uses and revocations, and the store all revocations.
+    pub(crate) fn is_saved(&self) -> bool {
+        !self.has_unsaved_use.load(Relaxed)
+            && !self.has_unsaved_revocation.load(Relaxed)
+            && !self.table().has_unstored_revocations
     }
 
     /// Applies all records of the store, and removes the tokens that the store no longer has.

@@ -134,6 +134,12 @@ impl Command {
         size.expect("no type here has an unknown length")
     }
 
+    /// Returns the kind of the record that the command writes or removes.
+    pub(super) fn record_kind(&self) -> Option<&str> {
+        let (Self::Put { key, .. } | Self::Remove { key, .. }) = self else { return None };
+        Some(&key.kind)
+    }
+
     /// Checks that the command fits into a message between voters.
     pub(super) fn check_length(&self) -> Result<(), String> {
         match self.bytes() {

@@ -4,14 +4,17 @@
 use std::{sync::atomic::Ordering, time::Duration};
 
 use arsenal_core::locks::IgnorePoison as _;
-use arsenal_network::PeerId;
+use arsenal_network::{
+    PeerId,
+    ticks::{TICK, WAIT_MAX},
+};
 use openraft::async_runtime::watch::WatchReceiver as _;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, sleep_until, timeout};
 
 use super::{
     Agreement, VoterId,
     command::NOTHING,
-    lease::{HEARTBEAT, LEADER_LEASE},
+    lease::{CONFIRMED_LATELY, HEARTBEAT, LEADER_LEASE},
     voter::Voter,
 };
 use crate::Host;
@@ -29,6 +32,10 @@ const HEARD_LATER: Duration = Duration::from_millis(20);
 /// The period in which a leader without a majority alternates between sending heartbeats and being
 /// silent. It is longer than an election takes.
 const SILENT_FOR: Duration = Duration::from_millis(2_500);
+
+/// A voter that has heard its leader within this time has nothing to do until the next tick: its leader keeps its lease
+/// for longer.
+const HEARD_LATELY: Duration = Duration::from_millis(350);
 
 /// Maximum number of empty decisions that a leader makes between two heartbeats.
 const FILLED_AT_ONCE: u64 = 256;
@@ -49,20 +56,36 @@ impl Agreement {
     #[expect(clippy::infinite_loop, reason = "ended with the tasks of the node")]
     pub(super) async fn tend_voter(&self, host: &dyn Host) {
         loop {
-            let mut pause = HEARTBEAT;
+            let mut look_at = self.uptime.ticks().next(TICK);
             if let Some(voter) = self.voter() {
-                pause = voter.lead_or_stand(host).await;
+                let is_calm = voter.is_calm();
+                // The clock of the library serves only the elections, and would wake the node eleven times a second.
+                voter.raft.runtime_config().tick(!is_calm);
+                let pause = voter.lead_or_stand(host).await;
+                if !is_calm {
+                    look_at = Instant::now() + pause;
+                }
                 voter.watch_progress();
                 voter.bound_log().await;
             }
             self.drop_unused_copy();
-            sleep(pause).await;
+            sleep_until(look_at).await;
         }
     }
 }
 
 impl Voter {
-    /// Sends heartbeats, or stands for election if that is due. Returns the time until the next call.
+    /// Returns true if no election can be due before the next tick, and no heartbeat is needed.
+    fn is_calm(&self) -> bool {
+        if self.raft.is_leader() {
+            return self.quorum_confirmed().is_some_and(|ago| ago < CONFIRMED_LATELY);
+        }
+        let heard = self.heard_leader.lock().ignore_poison();
+        heard.as_ref().is_some_and(|heard| heard.at.elapsed() < HEARD_LATELY)
+    }
+
+    /// Sends heartbeats, or stands for election if that is due. Returns the time until the next call, for a
+    /// voter that is not calm.
     async fn lead_or_stand(&self, host: &dyn Host) -> Duration {
         let may_stand = self.may_elect(host, self.last_entry());
         self.raft.runtime_config().elect(may_stand);
@@ -170,3 +193,8 @@ impl Voter {
         }
     }
 }
+
+const _: () = assert!(
+    HEARD_LATELY.as_millis() + WAIT_MAX.as_millis() < LEADER_LEASE.as_millis(),
+    "a calm voter looks again before a succession is due"
+);

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use arsenal_core::{locks::IgnorePoison as _, name::NodeName};
-use arsenal_network::PeerId;
+use arsenal_network::{PeerId, ticks::TICK};
 use serde::{Deserialize, Serialize};
 use tokio::time::{Instant, sleep, timeout};
 
@@ -160,9 +160,12 @@ impl Agreement {
     pub(super) async fn follow(&self, host: &dyn Host) {
         let mut turn = 0_usize;
         loop {
-            let nodes = self.voter().is_none().then(|| self.nodes_to_follow(host));
-            let voters: Vec<_> =
-                nodes.iter().flatten().filter_map(|node| host.peer(node)).collect();
+            if self.voter().is_some() {
+                self.uptime.ticks().wait(TICK).await;
+                continue;
+            }
+            let nodes = self.nodes_to_follow(host);
+            let voters: Vec<_> = nodes.iter().filter_map(|node| host.peer(node)).collect();
             let Some(voter) = voters.get(turn.checked_rem(voters.len()).unwrap_or_default()) else {
                 sleep(RETRY_AFTER).await;
                 continue;

@@ -64,15 +64,18 @@ impl Voter {
         LeaderAnswer::Renewed
     }
 
-    /// Ends the sessions of nodes that have been silent for too long, if this voter leads.
-    pub(super) async fn end_silent(&self) {
+    /// Ends the sessions of nodes that have been silent for too long, if this voter leads. Returns the time at which the
+    /// first of the other sessions is over, unless it is renewed.
+    pub(super) async fn end_silent(&self) -> Option<Instant> {
         // Notes when the log was settled, also for the time when this voter leads.
         let _can_grant = self.may_grant();
-        let Some(term) = self.leads() else { return };
+        let term = self.leads()?;
         let now = Instant::now();
-        let over: Vec<Session> = {
-            let sessions: Vec<Session> =
-                self.shared.look(|agreed| agreed.sessions().keys().copied().collect());
+        let sessions: Vec<Session> =
+            self.shared.look(|agreed| agreed.sessions().keys().copied().collect());
+        let mut over = Vec::new();
+        let mut first_end: Option<Instant> = None;
+        {
             let mut hearing = self.hearing(term);
             hearing.looked = Some(Reading::of(&self.uptime));
             let is_known = |session: &Session| sessions.binary_search(session).is_ok();
@@ -80,16 +83,22 @@ impl Voter {
             hearing.ending.retain(is_known);
             // An earlier leader may have renewed them until then.
             let elected = hearing.since.unwrap_or(now) + LEADER_LEASE;
-            // A session that is new to this leader counts as heard now.
-            let mut heard = |session| *hearing.heard.entry(session).or_insert(now);
-            let is_over = |session: &Session| now > heard(*session).max(elected) + LEASE + MARGIN;
-            let over: Vec<Session> = sessions.into_iter().filter(is_over).collect();
+            for session in sessions {
+                // A session that is new to this leader counts as heard now.
+                let heard = *hearing.heard.entry(session).or_insert(now);
+                let end = heard.max(elected) + LEASE + MARGIN;
+                if now >= end {
+                    over.push(session);
+                } else {
+                    first_end = Some(first_end.map_or(end, |first| first.min(end)));
+                }
+            }
             hearing.ending.extend(&over);
-            over
-        };
+        }
         for session in over {
             self.decide(Command::End { session }).await;
         }
+        first_end
     }
 
     /// Answers each further renewal of these sessions with their end.

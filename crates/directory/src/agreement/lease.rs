@@ -19,13 +19,16 @@ use std::{
 };
 
 use arsenal_core::{defect::Defect, locks::IgnorePoison as _};
-use arsenal_network::uptime::Uptime;
+use arsenal_network::{ticks, uptime::Uptime};
 use tokio::sync::watch;
 
 use super::command::Session;
 
-/// The interval between the heartbeats of a leader.
+/// The interval between the heartbeats of a leader, unless its voters answer so quickly that the ticks of the node suffice.
 pub(super) const HEARTBEAT: Duration = Duration::from_millis(150);
+
+/// A leader sends its next heartbeat with the next tick if its voters have confirmed one that is younger than this.
+pub(super) const CONFIRMED_LATELY: Duration = ticks::TICK.saturating_add(Duration::from_millis(25));
 
 /// The longest round trip between voters with which they work. Two heartbeats in a row and the pause between them
 /// must fit into [`LEADER_LEASE`], which all releases share.
@@ -38,18 +41,22 @@ pub(super) const HEARTBEAT_ANSWERED_WITHIN: Duration = Duration::from_millis(450
 pub(super) const ELECTION_MIN: Duration = Duration::from_millis(500);
 pub(super) const LEADER_LEASE: Duration = Duration::from_millis(750);
 
-/// The time for which a session may act without an answer: two renewals may get lost.
+/// The time for which a session may act without an answer. It renews with each tick, and a new leader is elected sooner.
 pub const LEASE: Duration = Duration::from_millis(1_500);
 
 /// For clocks of different rates, and for the time between looking and acting.
 pub(super) const MARGIN: Duration = Duration::from_millis(100);
 
-/// The interval between renewals.
-pub(super) const RENEW_EVERY: Duration = Duration::from_millis(400);
+/// The time for the answer to a renewal. After it, another voter may lead.
+pub(super) const RENEWED_WITHIN: Duration = Duration::from_millis(400);
 
 const _: () = assert!(
     2 * ROUND_TRIP_MAX.as_millis() + HEARTBEAT.as_millis() <= LEADER_LEASE.as_millis(),
     "a leader is confirmed in time"
+);
+const _: () = assert!(
+    CONFIRMED_LATELY.as_millis() + ticks::WAIT_MAX.as_millis() < LEADER_LEASE.as_millis(),
+    "a leader that waits for a tick is still confirmed then"
 );
 
 /// The session of this node.

@@ -85,9 +85,6 @@ use crate::{
 pub(crate) type Request = wire::Request<ToLeader>;
 pub(crate) type Reply = wire::Reply<LeaderAnswer, Followed, Copied, Repaired, Surveyed>;
 
-/// The interval at which a leader looks for silent sessions.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
-
 /// The delay before a command is sent again.
 const REPEAT_AFTER: Duration = Duration::from_millis(50);
 
@@ -238,6 +235,11 @@ impl Agreement {
     /// Returns the revision of the agreed state on this node, and notifies of each change.
     pub fn subscribe(&self) -> watch::Receiver<Revision> {
         self.shared.subscribe()
+    }
+
+    /// Notifies of each change of the agreed state, but for those of records that have none of these kinds.
+    pub fn subscribe_to(&self, kinds: &'static [&'static str]) -> watch::Receiver<()> {
+        self.shared.subscribe_to(kinds)
     }
 
     /// Returns the session of this node, if it may act now.

@@ -2,18 +2,21 @@
 
 use std::{sync::atomic::Ordering, time::Duration};
 
-use arsenal_network::PeerId;
-use tokio::time::{sleep, timeout};
+use arsenal_network::{PeerId, ticks::TICK};
+use tokio::time::{Instant, sleep_until, timeout};
 
 use super::{
-    Agreement, LOOK_EVERY, LeaderAnswer, REPEAT_AFTER, ToLeader,
+    Agreement, LeaderAnswer, REPEAT_AFTER, ToLeader,
     command::{Answer, Command, Session},
-    lease::RENEW_EVERY,
+    lease::RENEWED_WITHIN,
 };
 use crate::Host;
 
 /// The time for a new session: a round trip to the leader, and its decision. The rest of the lease is for a renewal.
 const ENTERED_WITHIN: Duration = Duration::from_millis(1_100);
+
+/// The delay before a node asks for a new session again.
+const ENTER_AGAIN_AFTER: Duration = Duration::from_millis(100);
 
 impl Agreement {
     /// Keeps the session of this node, or begins a new one.
@@ -21,28 +24,29 @@ impl Agreement {
     pub(super) async fn keep_session(&self, host: &dyn Host) {
         loop {
             let sent = self.lease.now();
+            let next_tick = self.uptime.ticks().next(TICK);
             let (session, patience) = match self.lease.session() {
                 Some(session) => (self.renew(host, session).await, REPEAT_AFTER),
                 None => {
                     // Over, whatever the voters know. A new session has none of the old names.
                     self.lease.end();
-                    (self.enter(host).await, LOOK_EVERY)
+                    (self.enter(host).await, ENTER_AGAIN_AFTER)
                 }
             };
             // Without an answer it asks again soon: a new leader has to renew the lease before it is over.
-            let mut pause = patience;
+            let mut ask_at = Instant::now() + patience;
             if let Some(session) = session.filter(|_| !self.is_leaving.load(Ordering::Relaxed)) {
                 self.lease.renewed(session, sent);
-                pause = (sent + RENEW_EVERY).saturating_sub(self.lease.now());
+                ask_at = next_tick;
             }
-            sleep(pause).await;
+            sleep_until(ask_at).await;
         }
     }
 
     /// Returns the session if the leader has renewed it.
     async fn renew(&self, host: &dyn Host, session: Session) -> Option<Session> {
         // The end of a lease is noticed in time.
-        let within = RENEW_EVERY.min(self.lease.time_left()?.max(REPEAT_AFTER));
+        let within = RENEWED_WITHIN.min(self.lease.time_left()?.max(REPEAT_AFTER));
         let asked = self.ask_leader(host, ToLeader::Renew(session), within);
         let answer = timeout(within, asked).await.ok()?.ok()?;
         if answer == LeaderAnswer::Ended {
@@ -67,10 +71,12 @@ impl Agreement {
     #[expect(clippy::infinite_loop, reason = "ended with the tasks of the node")]
     pub(super) async fn end_silent_sessions(&self) {
         loop {
-            if let Some(voter) = self.voter() {
-                voter.end_silent().await;
-            }
-            sleep(LOOK_EVERY).await;
+            let first_end = match self.voter() {
+                Some(voter) => voter.end_silent().await,
+                None => None,
+            };
+            let next_tick = self.uptime.ticks().next(TICK);
+            sleep_until(first_end.map_or(next_tick, |end| end.min(next_tick))).await;
         }
     }
 }

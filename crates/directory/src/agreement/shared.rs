@@ -2,7 +2,7 @@
 
 use std::{
     collections::VecDeque,
-    sync::{Arc, RwLock, RwLockReadGuard, RwLockWriteGuard},
+    sync::{Arc, Mutex, RwLock, RwLockReadGuard, RwLockWriteGuard},
 };
 
 use arsenal_core::locks::IgnorePoison as _;
@@ -36,6 +36,14 @@ pub(super) struct Decided {
 pub(super) struct Shared {
     current: RwLock<Current>,
     changed: watch::Sender<Revision>,
+    readers: Mutex<Vec<Reader>>,
+}
+
+/// A task that reads only some kinds of records, and so need not wake for the others.
+#[derive(Debug)]
+struct Reader {
+    kinds: &'static [&'static str],
+    changed: watch::Sender<()>,
 }
 
 #[derive(Debug, Default)]
@@ -71,7 +79,11 @@ impl Current {
 
 impl Shared {
     pub(super) fn new() -> Self {
-        Self { current: RwLock::default(), changed: watch::Sender::new(0) }
+        Self {
+            current: RwLock::default(),
+            changed: watch::Sender::new(0),
+            readers: Mutex::default(),
+        }
     }
 
     /// Applies a decision, unless it is known: a node that followed before it voted reads the log again.
@@ -81,10 +93,11 @@ impl Shared {
             return Answer::Nothing;
         }
         let answer = Arc::make_mut(&mut current.agreed).apply(revision, &command);
+        let kind = command.record_kind().map(Box::<str>::from);
         current.remember(revision, command);
         current.reach(revision);
         drop(current);
-        self.changed.send_replace(revision);
+        self.notify(revision, kind.as_deref());
         answer
     }
 
@@ -93,8 +106,9 @@ impl Shared {
         let mut current = self.write();
         if revision > current.revision {
             current.reach(revision);
+            drop(current);
+            self.notify(revision, None);
         }
-        self.changed.send_replace(current.revision);
     }
 
     /// Replaces the state by an older or a newer one of a store, unless this node knows more of the same era.
@@ -111,7 +125,17 @@ impl Shared {
         let mut current = Current { agreed, remembered_after: revision, ..Current::default() };
         current.reach(revision);
         *self.write() = current;
+        self.notify(revision, None);
+    }
+
+    /// Wakes those who wait for a change. `kind` is that of the record, if nothing else has changed.
+    fn notify(&self, revision: Revision, kind: Option<&str>) {
         self.changed.send_replace(revision);
+        for reader in self.readers.lock().ignore_poison().iter() {
+            if kind.is_none_or(|kind| reader.kinds.contains(&kind)) {
+                reader.changed.send_replace(());
+            }
+        }
     }
 
     /// Returns the decisions after a revision, the first one and as many more as fit into these bytes; `None` if some
@@ -160,6 +184,14 @@ impl Shared {
         self.changed.subscribe()
     }
 
+    pub(super) fn subscribe_to(&self, kinds: &'static [&'static str]) -> watch::Receiver<()> {
+        let (changed, receiver) = watch::channel(());
+        let mut readers = self.readers.lock().ignore_poison();
+        readers.retain(|reader| !reader.changed.is_closed());
+        readers.push(Reader { kinds, changed });
+        receiver
+    }
+
     fn read(&self) -> RwLockReadGuard<'_, Current> {
         self.current.read().ignore_poison()
     }
@@ -172,6 +204,27 @@ impl Shared {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_reader_is_woken_by_all_but_the_records_of_other_kinds() {
+        use crate::agreement::{Expected, RecordKey};
+
+        let shared = Shared::new();
+        let mut reader = shared.subscribe_to(&["child"]);
+        let mut is_woken = || reader.borrow_and_update().has_changed();
+        let remove =
+            |kind| Command::Remove { key: RecordKey::new(kind, "x"), expected: Expected::Anything };
+        shared.apply(1, remove("threshold"));
+        assert!(!is_woken());
+        shared.apply(2, remove("child"));
+        assert!(is_woken());
+        shared.apply(3, Command::End { session: 1 });
+        assert!(is_woken());
+        shared.reached(3);
+        assert!(!is_woken(), "nothing is new");
+        shared.replace(9, Agreed::default());
+        assert!(is_woken());
+    }
 
     #[test]
     fn who_is_a_little_behind_gets_the_rest() {

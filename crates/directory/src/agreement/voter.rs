@@ -360,7 +360,7 @@ impl Voter {
     }
 
     /// Returns how long ago the voters confirmed a message of this leader; `None` if they have not yet.
-    fn quorum_confirmed(&self) -> Option<Duration> {
+    pub(super) fn quorum_confirmed(&self) -> Option<Duration> {
         // The only voter needs no answers, and so the library counts none.
         if self.raft.voter_ids().all(|id| id == self.id) {
             return Some(Duration::ZERO);

@@ -24,11 +24,12 @@ pub struct NameChange(watch::Receiver<()>);
 impl AwaitedNames {
     pub(super) fn next_change(&self, scope: &Scope, name: &ProcessName) -> NameChange {
         let mut awaited = self.0.lock().ignore_poison();
-        // Whenever the table has doubled, so that this costs a constant time for each wait.
-        if awaited.len().is_power_of_two() {
+        let key = (scope.clone(), name.clone());
+        // Only when the table grows past a power of two, so that a wait rarely pays for it.
+        if awaited.len().is_power_of_two() && !awaited.contains_key(&key) {
             awaited.retain(|_, waits| !waits.is_closed());
         }
-        NameChange(awaited.entry((scope.clone(), name.clone())).or_default().subscribe())
+        NameChange(awaited.entry(key).or_default().subscribe())
     }
 
     /// Ends the waits for a name that has got or lost a process.

@@ -30,4 +30,6 @@ pub use encryption::Encryption;
 #[cfg(not(feature = "tls"))]
 pub use encryption::expires_at;
 pub use server::{ListenerSettings, serve};
-pub use stream::{HEAD_MAX, STALL_MAX};
+pub use stream::HEAD_MAX;
+
+pub use crate::stall::STALL_MAX;

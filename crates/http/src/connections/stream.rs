@@ -22,9 +22,7 @@ use tokio::{
 };
 
 use super::{large_head, upgrade::Upgrade};
-
-/// Maximum time without progress while data waits to be sent, or while a route of the program waits for its request body.
-pub const STALL_MAX: Duration = Duration::from_secs(30);
+use crate::stall::STALL_MAX;
 
 /// Maximum time to receive a request head, from its first byte or from the start of the connection.
 pub const HEAD_MAX: Duration = Duration::from_secs(10);
@@ -295,7 +293,14 @@ impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimedStream<T> {
             }
         }
         let flushed = Pin::new(&mut this.transport).poll_flush(context);
-        this.fail_if_flush_stalled(context, flushed)
+        ready!(this.fail_if_flush_stalled(context, flushed))?;
+        // The timer may have ended during the request. hyper does not always read again after a response, but it flushes.
+        if this.phase.is_idle()
+            && let Poll::Ready(error) = this.poll_idle_timeout(context)
+        {
+            return Poll::Ready(Err(error));
+        }
+        Poll::Ready(Ok(()))
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
@@ -317,6 +322,8 @@ impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimedStream<T> {
 
 #[cfg(test)]
 mod tests {
+    use hyper::service::service_fn;
+    use hyper_util::rt::TokioIo;
     use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, BufWriter, duplex, split};
 
     use super::*;
@@ -350,6 +357,30 @@ mod tests {
         };
         let ((), written_at, closed_at) = tokio::join!(read_slowly, respond, wait_for_request);
         assert_eq!(closed_at - written_at, idle_max);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_connection_is_closed_after_a_request_that_has_outlasted_the_idle_time() {
+        let (own, mut peer) = duplex(1024);
+        let phase = Phase::default();
+        let stream = TimedStream::new(own, phase.clone(), IDLE_MAX, watch::channel(()).1);
+        let answer_slowly = service_fn(|_request| async {
+            phase.advance();
+            sleep(IDLE_MAX * 2).await;
+            phase.advance();
+            io::Result::Ok(axum::response::Response::new(String::from("late")))
+        });
+        let mut protocol = hyper::server::conn::http1::Builder::new();
+        protocol.header_read_timeout(None);
+        peer.write_all(b"GET / HTTP/1.1\r\n\r\n").await.unwrap();
+        let start = Instant::now();
+        let serving = protocol.serve_connection(TokioIo::new(stream), answer_slowly);
+        let ended = tokio::time::timeout(IDLE_MAX * 9, serving).await;
+        assert!(ended.is_ok(), "the connection is still open");
+        assert_eq!(start.elapsed(), IDLE_MAX * 3);
+        let mut response = String::new();
+        peer.read_to_string(&mut response).await.unwrap();
+        assert!(response.ends_with("late"), "{response}");
     }
 
     #[tokio::test(start_paused = true)]

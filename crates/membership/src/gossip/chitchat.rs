@@ -22,7 +22,10 @@ use std::{
 };
 
 use arsenal_core::{lean::CollectInserting as _, locks::IgnorePoison as _};
-use arsenal_network::{ClusterName, Network, Peer, PeerId};
+use arsenal_network::{
+    ClusterName, Network, Peer, PeerId,
+    ticks::{TICK, Ticks},
+};
 use bytes::Bytes;
 use chitchat::{
     ChitchatConfig, ChitchatHandle, ChitchatId, FailureDetectorConfig, NodeState, spawn_chitchat,
@@ -40,14 +43,16 @@ use tokio::{
 use super::{
     Gossip, Heard,
     naming::{ADOPTED, CONFIGURED, Claim, Naming},
+    parsed::ParsedFacts,
     socket::{Inbox, OnNetwork},
 };
-use crate::{facts::NodeFacts, member::FORGET_AFTER};
+use crate::member::FORGET_AFTER;
 
 /// The interval between gossip rounds, each with three other nodes.
-const GOSSIP_EVERY: Duration = Duration::from_millis(250);
+const GOSSIP_EVERY: Duration = TICK;
 
-/// Number of missed heartbeats, in mean intervals, after which a node counts as dead.
+/// Number of missed heartbeats, in mean intervals, after which a node counts as dead: at most two seconds, with one exchange in
+/// each round. It matters only for a node without a path.
 const PHI_THRESHOLD: f64 = 8.0;
 
 /// Number of heartbeat intervals that are remembered for each node.
@@ -81,6 +86,7 @@ pub struct Chitchat {
     /// Notified when a restart is requested.
     requested: Arc<Notify>,
     supervising: Mutex<JoinSet<()>>,
+    parsed: Mutex<ParsedFacts>,
 }
 
 #[derive(Default)]
@@ -102,6 +108,17 @@ impl Chitchat {
         cluster: &str,
         name: Option<ClusterName>,
     ) -> Self {
+        Self::start_with_ticks(network, cluster, name, Ticks::default())
+    }
+
+    /// Like [`Self::start_named`], and moves the ticks of the node to the rounds of gossip.
+    #[doc(hidden)]
+    pub fn start_with_ticks(
+        network: &Arc<dyn Network>,
+        cluster: &str,
+        name: Option<ClusterName>,
+        ticks: Ticks,
+    ) -> Self {
         let me = network.me().clone();
         let naming = Arc::new(Mutex::new(Naming::new(name)));
         let running = Arc::<Mutex<Running>>::default();
@@ -115,11 +132,21 @@ impl Chitchat {
             running: Arc::clone(&running),
             restarts: Arc::clone(&restarts),
             requested: Arc::clone(&requested),
+            ticks,
         };
         supervising.spawn(supervised.keep_running().boxed());
         let network = Arc::clone(network);
         let supervising = Mutex::new(supervising);
-        Self { me, network, naming, running, restarts, requested, supervising }
+        Self {
+            me,
+            network,
+            naming,
+            running,
+            restarts,
+            requested,
+            supervising,
+            parsed: Mutex::default(),
+        }
     }
 
     /// Returns the name of the cluster: the one that this node was started with, or has adopted.
@@ -182,12 +209,21 @@ impl Gossip for Chitchat {
                 chitchat.self_node_state().set(key, value);
             }
             let live: BTreeSet<ChitchatId> = chitchat.live_nodes().cloned().collect_inserting();
-            let nodes = chitchat.node_states().iter();
-            let all = nodes.filter_map(|(id, state)| {
-                let heard = heard(id, state, live.contains(id))?;
+            let mut parsed = self.parsed.lock().ignore_poison();
+            parsed.retain(|id| chitchat.node_states().contains_key(id));
+            let others = chitchat.node_states().iter().filter_map(|(id, state)| {
+                let peer = peer_of(id).filter(|peer| *peer != self.me.id)?;
+                let heard = Heard {
+                    facts: parsed.facts_of(&peer, state),
+                    id: peer,
+                    address: id.gossip_advertise_addr,
+                    is_live: live.contains(id),
+                    heartbeat: state.heartbeat().into(),
+                };
                 Some((claim(&heard, state), heard))
             });
-            let all: Vec<_> = all.filter(|(_, heard)| heard.id != self.me.id).collect();
+            let all: Vec<_> = others.collect();
+            drop(parsed);
             drop(chitchat);
             let claims: Vec<Claim> = all.iter().filter_map(|(claim, _)| claim.clone()).collect();
             self.compare_names(&claims);
@@ -235,6 +271,7 @@ struct Supervised {
     running: Arc<Mutex<Running>>,
     restarts: Arc<AtomicU32>,
     requested: Arc<Notify>,
+    ticks: Ticks,
 }
 
 impl Supervised {
@@ -297,7 +334,7 @@ impl Supervised {
             extra_liveness_predicate: None,
         };
         let (transport, inbox) =
-            OnNetwork::new(Arc::clone(&self.network), Arc::clone(&self.naming));
+            OnNetwork::new(Arc::clone(&self.network), Arc::clone(&self.naming), self.ticks.clone());
         let handle = Arc::new(spawn_chitchat(config, Vec::new(), &transport).await?);
         *self.running.lock().ignore_poison() =
             Running { handle: Some(Arc::clone(&handle)), inbox: Some(inbox) };
@@ -320,14 +357,10 @@ fn newest(all: impl Iterator<Item = Heard>) -> Vec<Heard> {
     newest.into_values().collect()
 }
 
-/// Converts a chitchat node. Returns `None` if its name is invalid: only a faulty node of this
+/// Converts the id of a chitchat node. Returns `None` if its name is invalid: only a faulty node of this
 /// cluster can spread such a name.
-fn heard(id: &ChitchatId, state: &NodeState, is_live: bool) -> Option<Heard> {
-    let name = id.node_id.parse().ok()?;
-    let id = PeerId { name, generation: id.generation_id >> RESTART_BITS };
-    let facts = NodeFacts::from_entries(&id.name, id.generation, |key| state.get(key));
-    let address = state.chitchat_id().gossip_advertise_addr;
-    Some(Heard { id, address, is_live, heartbeat: state.heartbeat().into(), facts })
+fn peer_of(id: &ChitchatId) -> Option<PeerId> {
+    Some(PeerId { name: id.node_id.parse().ok()?, generation: id.generation_id >> RESTART_BITS })
 }
 
 /// Reads the name of the cluster that a node has published. Returns `None` until its first entry

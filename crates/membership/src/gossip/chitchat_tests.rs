@@ -23,6 +23,11 @@ fn break_it(gossip: &Chitchat) {
 /// The gossip at each address.
 type Plugged = Arc<Mutex<BTreeMap<SocketAddr, Arc<Chitchat>>>>;
 
+thread_local! {
+    /// The number of datagrams that all cables of this test have carried.
+    static DATAGRAMS: std::cell::Cell<u32> = const { std::cell::Cell::new(0) };
+}
+
 /// A network that delivers datagrams at once.
 struct Cable {
     me: Peer,
@@ -53,6 +58,7 @@ impl Network for Cable {
         Vec::new()
     }
     fn datagram(&self, to: SocketAddr, bytes: &[u8]) {
+        DATAGRAMS.set(DATAGRAMS.get() + 1);
         let there = self.plugged.lock().unwrap().get(&to).cloned();
         if let Some(there) = there {
             there.datagram(self.me.address, Bytes::copy_from_slice(bytes));
@@ -163,4 +169,28 @@ async fn gossip_never_begins_anew_as_an_earlier_one() {
     assert!(gossip.running.lock().unwrap().handle.is_none(), "it says that it has ended");
     let me = peer("a", 1).id;
     assert!(incarnation(&me, RESTARTS_MAX) < incarnation(&PeerId { generation: 8, ..me }, 0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn two_nodes_exchange_two_datagrams_in_a_round_and_still_hear_each_other() {
+    let plugged = Plugged::default();
+    let (low, high) = (Cable::plug(peer("a", 1), &plugged), Cable::plug(peer("b", 2), &plugged));
+    sleep(TICK / 3).await;
+    low.introduce(peer("b", 2).address);
+    sleep(TICK * 8).await;
+    let heartbeats = async || {
+        let (by_low, by_high) = (low.exchange(own()).await, high.exchange(own()).await);
+        assert!(by_low[0].is_live && by_high[0].is_live);
+        (by_low[0].heartbeat, by_high[0].heartbeat)
+    };
+    heartbeats().await;
+    sleep(TICK * 8).await;
+    let (mut before, sent_before) = (heartbeats().await, DATAGRAMS.get());
+    for _ in 0..20 {
+        sleep(TICK).await;
+        let now = heartbeats().await;
+        assert!(now.0 > before.0 && now.1 > before.1, "{before:?}, then {now:?}");
+        before = now;
+    }
+    assert_eq!(DATAGRAMS.get() - sent_before, 2 * 20);
 }

@@ -8,6 +8,7 @@ mod chitchat;
 #[cfg(any(test, fuzzing))]
 mod fuzz;
 mod naming;
+mod parsed;
 mod socket;
 
 use std::{collections::BTreeMap, net::SocketAddr};

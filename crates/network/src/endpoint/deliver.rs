@@ -99,7 +99,7 @@ fn read(endpoint: &Arc<Endpoint>, path: &Arc<Path>, frame: Frame) {
             match time_left(path, now, clock, timeout_ms) {
                 Some(_) if path.is_full() => endpoint.refuse(from, id, Refusal::Overloaded),
                 Some(time_left) => {
-                    serve(endpoint, path, Request { id, body, time_left, read_at: now })
+                    serve(endpoint, path, Request { id, body, time_left, read_at: now });
                 }
                 None => endpoint.refuse(from, id, Refusal::Late),
             }
@@ -198,10 +198,10 @@ fn serve(endpoint: &Arc<Endpoint>, path: &Arc<Path>, request: Request) {
         Replier { endpoint: Arc::downgrade(endpoint), path: Arc::clone(path), id, deadline };
     match taken {
         Taken::Message(answer) => {
-            Served::run_at_once(permit, |permit| replier.reply(permit, guarded(answer)))
+            Served::run_at_once(permit, |permit| replier.reply(permit, guarded(answer)));
         }
         Taken::Urgent(answer) => {
-            endpoint.served.run(permit, |permit| replier.reply(permit, guarded(answer)))
+            endpoint.served.run(permit, |permit| replier.reply(permit, guarded(answer)));
         }
         Taken::Operation => {
             let Some(permit) = permit.into_usual() else {

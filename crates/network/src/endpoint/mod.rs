@@ -36,11 +36,7 @@ use std::{
 };
 
 use arsenal_core::{defect::Defect, envelope::READS_UP_TO, locks::IgnorePoison as _};
-use tokio::{
-    runtime::Handle,
-    task::JoinSet,
-    time::{MissedTickBehavior, sleep},
-};
+use tokio::{runtime::Handle, task::JoinSet, time::sleep};
 
 pub(crate) use self::frame::body_of_call;
 pub use self::{
@@ -60,21 +56,21 @@ use self::{
     path::Path,
     served::{Served, UsualRequests},
 };
-use crate::{Network, PeerId, uptime::Uptime};
+use crate::{Network, PeerId, ticks::TICK, uptime::Uptime};
 
 /// The time without requests, on top of a round trip, after which a node that has left may end.
 const QUIET_FOR: Duration = Duration::from_millis(50);
 
 /// The heartbeat interval: each peer is pinged this often, whether or not the last ping was
 /// answered.
-pub const PING_EVERY: Duration = Duration::from_millis(450);
+pub const PING_EVERY: Duration = TICK.saturating_mul(2);
 
 /// The number of unanswered pings above which a peer is suspect. A peer with exactly this number is
 /// not, because one ping is always in flight.
 pub const SUSPECT_AFTER: u32 = 2;
 
-/// The number of unanswered pings after which the path is reset: 1.8 to 2.25 s after the peer fell
-/// silent.
+/// The number of unanswered pings after which the path is reset, a quarter of a second after the last of them: 1.75 to
+/// 2.25 s after the peer fell silent.
 pub const MISSED_MAX: u32 = 4;
 
 /// The calls and streams of one node, in both directions.
@@ -134,14 +130,16 @@ impl Endpoint {
         // Weak, because the network owns its sink and the endpoint owns the network.
         let weak = Arc::downgrade(&endpoint);
         endpoint.network.start(Arc::new(Deliver(weak.clone())));
+        let ticks = endpoint.uptime.ticks().clone();
         endpoint.beating.lock().ignore_poison().spawn(async move {
-            let mut beat = tokio::time::interval(PING_EVERY);
-            // After a freeze of this process, answers get time to be read before a peer is judged.
-            beat.set_missed_tick_behavior(MissedTickBehavior::Delay);
             loop {
-                beat.tick().await;
+                ticks.wait(PING_EVERY).await;
+                if let Some(endpoint) = weak.upgrade() {
+                    endpoint.ping_all();
+                }
+                ticks.wait(TICK).await;
                 let Some(endpoint) = weak.upgrade() else { return };
-                endpoint.beat();
+                endpoint.reset_silent_paths();
             }
         });
         endpoint
@@ -198,17 +196,23 @@ impl Endpoint {
         }
     }
 
-    /// Pings all peers, and resets the paths to silent peers.
-    fn beat(&self) {
-        let paths: Vec<Arc<Path>> = self.paths().values().cloned().collect();
-        for path in paths {
+    fn ping_all(&self) {
+        for path in self.all_paths() {
+            self.ping(&path);
+        }
+    }
+
+    fn reset_silent_paths(&self) {
+        for path in self.all_paths() {
             if path.missed() >= MISSED_MAX && !Defect::NoReaper.is_present() {
                 tracing::warn!(peer = %path.peer().id, "{MISSED_MAX} unanswered pings: path reset");
                 self.network.reset(&path.peer().id);
-            } else {
-                self.ping(&path);
             }
         }
+    }
+
+    fn all_paths(&self) -> Vec<Arc<Path>> {
+        self.paths().values().cloned().collect()
     }
 
     fn ping(&self, path: &Path) {

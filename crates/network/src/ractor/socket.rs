@@ -35,11 +35,19 @@ pub(super) struct ReadHalf {
 /// The writing half. Dropping it tells the peer that nothing more follows.
 #[derive(Debug)]
 pub(super) struct WriteHalf {
-    stream: net::TcpStream,
-    /// The same socket, for as long as a write waits for room.
-    waiting: Option<TcpStream>,
+    /// `None` after a change of its state has failed.
+    stream: Option<Writable>,
     /// The runtime that notices that room. It is never busy for long.
     home: Handle,
+}
+
+/// A socket for writing.
+#[derive(Debug)]
+enum Writable {
+    /// No runtime knows it, so that no thread is woken for it.
+    Plain(net::TcpStream),
+    /// A write waits for room.
+    Full(TcpStream),
 }
 
 impl Socket {
@@ -50,7 +58,7 @@ impl Socket {
         let registered = TcpStream::from_std(stream.try_clone()?)?;
         Ok(Self {
             reading: ReadHalf { stream: Some(registered), runtime: home.id() },
-            writing: WriteHalf { stream, waiting: None, home },
+            writing: WriteHalf { stream: Some(Writable::Plain(stream)), home },
         })
     }
 }
@@ -80,25 +88,45 @@ impl WriteHalf {
         cx: &mut Context<'_>,
         slices: &[IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
+        let stream = self.plain()?;
         let written = match slices {
-            [bytes] => self.stream.write(bytes),
-            _ => self.stream.write_vectored(slices),
+            [bytes] => stream.write(bytes),
+            _ => stream.write_vectored(slices),
         };
         match written {
             Err(error) if error.kind() == io::ErrorKind::WouldBlock => {}
-            written => {
-                self.waiting = None;
-                return Poll::Ready(written);
-            }
+            written => return Poll::Ready(written),
         }
-        let waiting = match &mut self.waiting {
-            Some(waiting) => waiting,
-            unregistered @ None => {
-                let _registered_there = self.home.enter();
-                unregistered.insert(TcpStream::from_std(self.stream.try_clone()?)?)
-            }
-        };
-        Pin::new(waiting).poll_write_vectored(cx, slices)
+        Pin::new(self.registered()?).poll_write_vectored(cx, slices)
+    }
+
+    /// Returns the socket, which no runtime knows from now on.
+    fn plain(&mut self) -> io::Result<&mut net::TcpStream> {
+        let is_full = |stream: &mut Writable| matches!(stream, Writable::Full(_));
+        if let Some(Writable::Full(stream)) = self.stream.take_if(is_full) {
+            self.stream = Some(Writable::Plain(stream.into_std()?));
+        }
+        match &mut self.stream {
+            Some(Writable::Plain(stream)) => Ok(stream),
+            Some(Writable::Full(_)) | None => Err(io::ErrorKind::NotConnected.into()),
+        }
+    }
+
+    /// Returns the socket, which the runtime `home` watches from now on.
+    fn registered(&mut self) -> io::Result<&mut TcpStream> {
+        let is_plain = |stream: &mut Writable| matches!(stream, Writable::Plain(_));
+        if let Some(Writable::Plain(stream)) = self.stream.take_if(is_plain) {
+            let _registered_there = self.home.enter();
+            self.stream = Some(Writable::Full(TcpStream::from_std(stream)?));
+        }
+        match &mut self.stream {
+            Some(Writable::Full(stream)) => Ok(stream),
+            Some(Writable::Plain(_)) | None => Err(io::ErrorKind::NotConnected.into()),
+        }
+    }
+
+    fn shut_down(&mut self) -> io::Result<()> {
+        self.plain()?.shutdown(Shutdown::Write)
     }
 }
 
@@ -115,15 +143,15 @@ impl AsyncWrite for WriteHalf {
         Poll::Ready(Ok(()))
     }
 
-    fn poll_shutdown(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Poll::Ready(self.stream.shutdown(Shutdown::Write))
+    fn poll_shutdown(mut self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Poll::Ready(self.shut_down())
     }
 }
 
 impl Drop for WriteHalf {
     fn drop(&mut self) {
         // It fails only if the connection has ended already.
-        drop(self.stream.shutdown(Shutdown::Write));
+        drop(self.shut_down());
     }
 }
 
@@ -165,5 +193,30 @@ impl AsyncWrite for Socket {
 
     fn poll_shutdown(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
         Pin::new(&mut self.writing).poll_shutdown(cx)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::{
+        io::{AsyncReadExt as _, AsyncWriteExt as _},
+        net::TcpListener,
+    };
+
+    use super::*;
+
+    #[tokio::test]
+    async fn more_than_the_socket_takes_arrives_whole_and_is_followed_by_the_end() {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let dialled = TcpStream::connect(listener.local_addr().unwrap()).await.unwrap();
+        let Socket { reading: _still_open, mut writing } = Socket::new(dialled).unwrap();
+        let mut peer = Socket::new(listener.accept().await.unwrap().0).unwrap();
+        let sent: Vec<u8> = (0..=250).collect::<Vec<u8>>().repeat(100_000);
+        let bytes = &sent;
+        let write = async move { writing.write_all(bytes).await.unwrap() };
+        let mut received = Vec::new();
+        let ((), read) = tokio::join!(write, peer.read_to_end(&mut received));
+        read.unwrap();
+        assert!(received == sent);
     }
 }

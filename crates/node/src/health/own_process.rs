@@ -10,7 +10,8 @@ pub fn own_process(system: &mut System) -> Option<&Process> {
     static FIRST_READING: Once = Once::new();
     let pid = Pid::from_u32(std::process::id());
     let refresh = |system: &mut System| {
-        let kinds = ProcessRefreshKind::nothing().with_cpu().with_memory();
+        // Otherwise sysinfo would read the files of each thread, too.
+        let kinds = ProcessRefreshKind::nothing().with_cpu().with_memory().without_tasks();
         system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, kinds);
     };
     FIRST_READING.call_once(|| keeping_files_limit(|| refresh(&mut System::new())));

@@ -28,6 +28,9 @@ const PAUSE_AFTER_CHANGE: u32 = 20;
 /// for which a worker may be blocked.
 const QUICK_MAX: usize = 2_000;
 
+/// The maximum number of processes that the refresh loop counts itself. Waking another thread would take longer.
+const IN_LOOP_MAX: usize = 100;
+
 /// The last count, and whether the next one is due.
 #[derive(Debug, Default)]
 pub(super) struct Counting(Mutex<State>);
@@ -116,13 +119,16 @@ impl Drop for Counted<'_> {
 }
 
 impl ClusterNode {
-    /// Counts the processes if a count is due. The first count, and all counts of a simulated node,
+    /// Counts the processes if a count is due. The first count, those of few processes, and all counts of a simulated node
     /// run immediately; the others run on a separate thread.
     pub(super) fn count(self: &Arc<Self>) {
-        let last = self.measurements.counting.state().last;
-        let is_due =
-            |last: LastCount| last.next_at(self.processes.instrumented()) <= Instant::now();
-        if last.is_none() || self.processes.is_shared() {
+        let state = self.measurements.counting.state();
+        let (last, last_total) = (state.last, state.counts.total);
+        drop(state);
+        let instrumented = self.processes.instrumented();
+        let are_few = last_total.max(instrumented) <= IN_LOOP_MAX;
+        let is_due = |last: LastCount| last.next_at(instrumented) <= Instant::now();
+        if last.is_none() || are_few || self.processes.is_shared() {
             self.measurements.counting.count(&self.processes, self.names_known());
         } else if last.is_some_and(is_due) {
             let runtime = Arc::clone(self);

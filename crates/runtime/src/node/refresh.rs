@@ -17,16 +17,19 @@ use std::{
 
 use arsenal_core::{context::NodeParts, lean::CollectInserting as _, membership::NodeStatus};
 use arsenal_membership::{Change, Gossip};
-use arsenal_network::{PeerId, WantedPeer, uptime::machine_time};
+use arsenal_network::{PeerId, WantedPeer, ticks::TICK, uptime::machine_time};
 use arsenal_node::component::{Component, ComponentError};
 use async_trait::async_trait;
-use tokio::time::{Instant, MissedTickBehavior, interval, timeout};
+use tokio::{
+    task::yield_now,
+    time::{Instant, timeout},
+};
 
 use super::ClusterNode;
 use crate::resources::Sampler;
 
 /// The interval at which the view is updated with the measurements of the endpoint.
-pub(crate) const VIEW_EVERY: Duration = Duration::from_millis(250);
+pub(crate) const VIEW_EVERY: Duration = TICK;
 
 /// The maximum time for which a refresh waits while chosen voters are written to disk. A verdict
 /// stays valid for longer, and gossip is delayed by no more than this.
@@ -90,11 +93,8 @@ struct RefreshLoop {
 
 impl RefreshLoop {
     async fn run(mut self, gossip_restarts: &AtomicU32) {
-        let mut ticks = interval(VIEW_EVERY);
-        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut wanted = None;
         for beat in 0_u64.. {
-            ticks.tick().await;
             self.runtime.beat_faults();
             self.runtime.activity.beat(&self.runtime.processes, Instant::now());
             self.runtime.judge();
@@ -110,6 +110,9 @@ impl RefreshLoop {
                 self.runtime.network.want(wants.clone());
                 wanted = Some(wants);
             }
+            self.runtime.ticks().wait(VIEW_EVERY).await;
+            // The endpoint counts its pings at the same tick. If it goes first, the view shows a silent peer at once.
+            yield_now().await;
         }
     }
 

@@ -270,7 +270,7 @@ impl ClusterNode {
                         let _late = timeout(COMPARE_EVERY, self.give_back(of, epoch)).await;
                     }
                 }
-                () = sleep(COMPARE_EVERY) => {}
+                () = self.ticks().wait(COMPARE_EVERY) => {}
             }
             self.end_without_name();
         }

@@ -198,6 +198,12 @@ impl ClusterNode {
         self.base.components()
     }
 
+    /// Returns the ticks on which all loops of this node do their periodic work.
+    #[doc(hidden)]
+    pub const fn ticks(&self) -> &arsenal_network::ticks::Ticks {
+        self.uptime.ticks()
+    }
+
     /// Returns a receiver that is notified whenever a member joins, leaves or changes.
     pub fn member_changes(&self) -> watch::Receiver<()> {
         self.members_changed.subscribe()

@@ -29,7 +29,14 @@ impl ClusterNode {
     /// registries are left out.
     pub fn topology_with(&self, links: LinkSelection) -> Topology {
         let own = self.facts_now();
-        let others = self.others();
+        let mut others = self.others();
+        // The members are updated just after the pings are sent, when none is answered yet.
+        for peer in self.endpoint().iter().flat_map(|endpoint| endpoint.peers()) {
+            let path = others.get_mut(&peer.peer.id.name).and_then(|state| state.path.as_mut());
+            if let Some(path) = path {
+                path.missed = peer.missed;
+            }
+        }
         let clock = self.clock;
         topology_with(links, &own, &others, Instant::now(), |instant| clock.at(instant))
     }

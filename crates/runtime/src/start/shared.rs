@@ -47,7 +47,7 @@ impl Config {
             .then(|| Arc::new(FaultyNetwork::new(Arc::clone(&network))));
         let network = faulty.as_ref().map_or(network, |faulty| Arc::clone(faulty) as _);
         let usual_uptime = if is_simulated { Uptime::of_runtime } else { Uptime::of_machine };
-        let uptime = self.uptime.take().unwrap_or_else(usual_uptime);
+        let uptime = self.uptime.take().map_or_else(usual_uptime, Uptime::with_own_ticks);
         let me = network.me().clone();
         // The program of a sandbox belongs to the cluster of its host, whichever name it has built in.
         let cluster_name = self.cluster_name.take().filter(|_| self.sandbox.is_none());

@@ -24,7 +24,7 @@ use tokio::{task::JoinSet, time::Instant};
 
 use super::{
     Assigned, Sandbox, SandboxState, Share, ShareChild, ShareRequest, ShareRules,
-    agreed::AgreedSandbox,
+    agreed::{AgreedSandbox, SANDBOX},
     change::written,
     delete,
     duty::{Duty, SeenNode, SeenNodes, duty, plan_of},
@@ -91,9 +91,9 @@ pub(super) async fn follow(sandboxes: &Arc<Sandboxes>, parts: &Arc<NodeParts>) {
         started: Instant::now(),
         due: BTreeMap::new(),
     };
-    let mut decisions = sandboxes.node.directory().agreement().subscribe();
-    let mut members = sandboxes.node.member_changes();
-    let mut compared_at = Instant::now();
+    let mut decisions = sandboxes.node.directory().agreement().subscribe_to(&[SANDBOX]);
+    let ticks = sandboxes.node.ticks();
+    let mut compare_at = ticks.next(COMPARE_EVERY);
     loop {
         // Biased, so that a simulated world repeats.
         tokio::select! {
@@ -104,11 +104,10 @@ pub(super) async fn follow(sandboxes: &Arc<Sandboxes>, parts: &Arc<NodeParts>) {
                 }
             }
             _ = decisions.changed() => following.compare(),
-            _ = members.changed() => {}
-            () = tokio::time::sleep(COMPARE_EVERY) => {}
+            () = tokio::time::sleep_until(compare_at) => {}
         }
-        if compared_at.elapsed() >= COMPARE_EVERY {
-            compared_at = Instant::now();
+        if Instant::now() >= compare_at {
+            compare_at = ticks.next(COMPARE_EVERY);
             following.compared.clear();
             following.compare();
             following.look_after();

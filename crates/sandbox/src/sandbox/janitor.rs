@@ -4,7 +4,7 @@
 use std::{sync::Arc, time::Duration};
 
 use arsenal_directory::agreement::Expected;
-use tokio::time::timeout;
+use tokio::time::timeout_at;
 
 use super::{Sandboxes, share::end_again};
 
@@ -25,7 +25,8 @@ pub(super) async fn janitor(sandboxes: &Arc<Sandboxes>) {
             let _still_there = end_again(sandboxes, &sandbox, cells).await;
         }
         // Woken or not, the next round checks everything.
-        let _woken = timeout(ROUND_EVERY, sandboxes.records().added.notified()).await;
+        let next_round = sandboxes.node.ticks().next(ROUND_EVERY);
+        let _woken = timeout_at(next_round, sandboxes.records().added.notified()).await;
     }
 }
 

@@ -25,7 +25,7 @@ use super::{
     requests::Request,
     scope,
     siblings::Siblings,
-    wanted::{Claim, Wanted},
+    wanted::{Claim, KINDS_READ, Wanted},
 };
 
 /// The interval at which everything is compared, even if nothing seems to have changed.
@@ -174,10 +174,11 @@ impl Run {
         let supervisor = Arc::clone(&self.supervisor);
         let directory = supervisor.node.directory();
         let mut events = directory.names().subscribe(&self.scope);
-        let mut decisions = directory.agreement().subscribe();
+        let mut decisions = directory.agreement().subscribe_to(KINDS_READ);
         let mut sessions = directory.agreement().sessions();
         let mut members = supervisor.node.member_changes();
-        let mut compared_at = Instant::now();
+        let ticks = supervisor.node.ticks();
+        let mut compare_at = ticks.next(COMPARE_EVERY);
         self.see_nodes();
         self.read_all();
         loop {
@@ -200,15 +201,19 @@ impl Run {
                         self.compare_all();
                     }
                 }
-                () = sleep_until(compared_at + COMPARE_EVERY) => {}
+                () = sleep_until(compare_at) => {}
             }
-            if compared_at.elapsed() >= COMPARE_EVERY {
+            // Records of other kinds wake nobody, but a child may wait for the revision that they have brought.
+            if directory.agreement().revision() != self.revision {
+                self.decided();
+            }
+            if Instant::now() >= compare_at {
                 self.see_nodes();
                 self.check();
                 self.look_for_troubles();
                 supervisor.entities.tidy_up();
                 self.compare_all();
-                compared_at = Instant::now();
+                compare_at = ticks.next(COMPARE_EVERY);
             }
             self.fill_room();
             self.finish_leaving();

@@ -9,7 +9,12 @@ use arsenal_core::{
 use arsenal_directory::agreement::{Command, RecordKey, Revision};
 use tokio::time::Instant;
 
-use super::{CHILD, DECLARATION, DesiredChild, GROUP, own::Phase, run::Run, siblings::Siblings};
+use super::{
+    CHILD, DECLARATION, DesiredChild, GROUP, SETTING, own::Phase, run::Run, siblings::Siblings,
+};
+
+/// The kinds of the records that the supervisor follows.
+pub(super) const KINDS_READ: &[&str] = &[CHILD, GROUP, DECLARATION, SETTING];
 
 /// A child that should run.
 #[derive(Clone, Debug)]

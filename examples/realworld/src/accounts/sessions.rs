@@ -73,7 +73,7 @@ impl Session {
         Ok(Self { user_id, token })
     }
 
-    fn find(sql: &Connection, token: String) -> Result<Option<Self>> {
+    pub(crate) fn find(sql: &Connection, token: String) -> Result<Option<Self>> {
         let query =
             "SELECT user_id FROM sessions WHERE token_hash = ?1 AND expires_at > unixepoch()";
         let user_id = sql.prepare_cached(query)?.query_one([hash(&token)], |row| row.get(0));

@@ -75,7 +75,7 @@ pub(super) struct SingleArticleResponse {
     get, "/api/articles/{slug}", name = "article.show", access = public, unknown = ignore,
     openapi(id = "GetArticle", tag = "Articles", errors(404, 422)),
 )]
-async fn show(
+pub(super) async fn show(
     #[state] database: Database,
     #[caller] session: Option<Session>,
     /// The slug of the article.

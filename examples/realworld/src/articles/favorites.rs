@@ -10,7 +10,7 @@ use crate::{accounts::Session, database::Database, error::Result};
     post, "/api/articles/{slug}/favorite", name = "article.favorite", unknown = ignore,
     openapi(id = "CreateArticleFavorite", tag = "Favorites", errors(401, 404, 422)),
 )]
-async fn favorite(
+pub(super) async fn favorite(
     #[state] database: Database,
     #[caller] session: Session,
     /// The slug of the article.

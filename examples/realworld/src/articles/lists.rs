@@ -28,31 +28,31 @@ struct Filter {
 }
 
 #[derive(Clone, Copy, Parameters)]
-struct Paging {
+pub(super) struct Paging {
     /// The number of articles to skip.
     #[param(default = 0)]
-    offset: u32,
+    pub(super) offset: u32,
     /// Maximum number of articles.
     #[param(default = 20, range(min = 1, max = 100))]
-    limit: u32,
+    pub(super) limit: u32,
 }
 
 #[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-struct MultipleArticlesResponse {
+pub(super) struct MultipleArticlesResponse {
     articles: Vec<ArticleSummary>,
     /// The number of articles on all pages.
     articles_count: i64,
 }
 
 #[derive(Parameters)]
-struct Search {
+pub(super) struct Search {
     /// Only articles with this tag.
-    tag: Option<String>,
+    pub(super) tag: Option<String>,
     /// Only articles of the user with this name.
-    author: Option<String>,
+    pub(super) author: Option<String>,
     /// Only favorites of the user with this name.
-    favorited: Option<String>,
+    pub(super) favorited: Option<String>,
 }
 
 /// Lists articles, the newest first.
@@ -60,7 +60,7 @@ struct Search {
     get, "/api/articles", name = "article.list", access = public, unknown = ignore,
     openapi(id = "GetArticles", tag = "Articles", errors(401, 422)),
 )]
-async fn list(
+pub(super) async fn list(
     #[state] database: Database,
     #[caller] session: Option<Session>,
     #[param(flatten)] search: Search,

@@ -56,19 +56,19 @@ async fn create(
 
 #[derive(Parameters)]
 #[param(rename_all = "camelCase")]
-struct UpdateArticle {
+pub(super) struct UpdateArticle {
     /// Another title, with which the article gets another slug.
     #[param(length(min = 1, max = 200))]
-    title: Patch<String>,
+    pub(super) title: Patch<String>,
     /// A summary for lists.
     #[param(length(min = 1, max = 1000))]
-    description: Patch<String>,
+    pub(super) description: Patch<String>,
     /// The text, in Markdown.
     #[param(length(min = 1, max = 100_000))]
-    body: Patch<String>,
+    pub(super) body: Patch<String>,
     /// All tags, in place of the present ones.
     #[param(length(max = 20), items(length(min = 1, max = 64)))]
-    tag_list: Patch<Vec<String>>,
+    pub(super) tag_list: Patch<Vec<String>>,
 }
 
 /// Changes an own article. Fields that are left out keep their values.
@@ -76,7 +76,7 @@ struct UpdateArticle {
     put, "/api/articles/{slug}", name = "article.update", unknown = ignore,
     openapi(id = "UpdateArticle", tag = "Articles", errors(401, 403, 404, 422)),
 )]
-async fn update(
+pub(super) async fn update(
     #[state] database: Database,
     #[caller] session: Session,
     /// The slug of the article.

@@ -174,6 +174,26 @@ fn on_a_full_disk_a_change_says_that_it_is_unwritten_or_is_refused() {
     }
 }
 
+/// A pipe that nobody reads stands for the disk: whoever opens it for writing waits for ever.
+#[test]
+#[cfg(target_os = "linux")]
+fn on_a_disk_that_hangs_changes_and_reads_are_still_answered() {
+    let cluster = Cluster::start(1);
+    let admin = cluster.node("a");
+    // After the first entries, a thread of the requests writes the next one.
+    for text in ["first", "second"] {
+        note(admin, text).ok(200);
+    }
+    let file = cluster.folder().join("a/audit/changes-000000000001.jsonl");
+    fs::remove_file(&file).unwrap();
+    assert!(std::process::Command::new("mkfifo").arg(&file).status().unwrap().success());
+    for text in ["meanwhile", "later"] {
+        let answer = note(admin, text);
+        assert_eq!((answer.status, answer.header("arsenal-audit")), (200, "unwritten"));
+    }
+    assert!(admin.get("/api/v1/cluster/findings").text().contains("the disk does not answer"));
+}
+
 /// `ARSENAL_ROUNDS` sets the number of rounds.
 #[test]
 fn no_kill_loses_the_entry_of_an_acknowledged_change() {

@@ -1,8 +1,10 @@
 //! The arguments of a request, as a record of it may show them.
 
 use arsenal_core::{
-    arguments::Arguments, context::NodeContext, registry::Registry,
-    secret::arguments_without_secrets,
+    arguments::Arguments,
+    context::NodeContext,
+    registry::Registry,
+    secret::{arguments_without_secrets, copy_plain_arguments},
 };
 use axum::http::{HeaderMap, HeaderValue};
 use serde_json::{Value, json};
@@ -15,7 +17,62 @@ fn shown(operation: &str, arguments: Arguments<'_>) -> Value {
 }
 
 fn of_json(operation: &str, arguments: &Value) -> String {
-    shown(operation, Arguments::Json(arguments.to_string().as_bytes())).to_string()
+    let json = arguments.to_string();
+    compare_quick_copy(operation, &json);
+    shown(operation, Arguments::Json(json.as_bytes())).to_string()
+}
+
+/// Checks that the quick copy of a body, if there is one, shows what the thorough way shows. Returns true if there is one.
+#[track_caller]
+fn compare_quick_copy(operation: &str, body: &str) -> bool {
+    let spec = Registry::linked().find(|spec| spec.name == operation).unwrap();
+    let headers = HeaderMap::new();
+    let given = Arguments::Http {
+        template: "/",
+        path: "/",
+        query: "",
+        headers: &headers,
+        body: body.as_bytes(),
+    };
+    let mut copy = Vec::new();
+    let is_copied = copy_plain_arguments(spec, given, &mut copy);
+    if is_copied {
+        let copied: Value = serde_json::from_slice(&copy).unwrap();
+        assert_eq!(copied, shown(operation, given), "{operation}: {body}");
+    } else {
+        assert!(copy.is_empty(), "{operation}: {body}");
+    }
+    is_copied
+}
+
+#[test]
+fn the_quick_copy_of_a_body_shows_no_more_than_the_thorough_way() {
+    assert!(compare_quick_copy(
+        "threshold.set",
+        r#" { "critical": 2, "warning": "a \"quote\",\n\u00e9" } "#
+    ));
+    let values = [
+        json!(SECRET),
+        json!(-7.5),
+        json!(null),
+        json!([SECRET, 1]),
+        json!([[SECRET]]),
+        json!({}),
+        login(),
+        json!([login()]),
+        vault(),
+        json!([vault()]),
+    ];
+    let mut copied = 0;
+    for spec in Registry::linked().filter(|spec| !spec.parameters.is_empty()) {
+        for value in &values {
+            let fields = spec.parameters.iter().map(|parameter| json!({ parameter.name: value }));
+            for body in fields.chain([value.clone()]) {
+                copied += usize::from(compare_quick_copy(spec.name, &body.to_string()));
+            }
+        }
+    }
+    assert!(copied > 100, "{copied}");
 }
 
 #[test]

@@ -56,7 +56,8 @@ mod seat;
 use std::{sync::Arc, time::Duration};
 
 use arsenal_core::lean::CollectInserting as _;
-use tokio::time::{sleep, timeout};
+use arsenal_network::ticks::TICK;
+use tokio::time::{sleep, timeout, timeout_at};
 
 #[doc(hidden)]
 pub use self::choice::Choice;
@@ -71,7 +72,7 @@ use super::{Agreed, Agreement, log_facts::LogFacts, voter::Voter};
 use crate::Host;
 
 /// The interval at which a node looks for its next step, if nothing changes.
-const STEP_EVERY: Duration = Duration::from_millis(250);
+const STEP_EVERY: Duration = TICK;
 
 /// The pause after a step, in which the Raft library publishes its effect.
 const NEXT_STEP_AFTER: Duration = Duration::from_millis(20);
@@ -105,8 +106,9 @@ impl Agreement {
             if outcome == Ok(Outcome::Acted) {
                 sleep(NEXT_STEP_AFTER).await;
             } else {
+                let look_at = self.uptime.ticks().next(STEP_EVERY);
                 // The end of the node is noticed elsewhere.
-                let _changed = timeout(STEP_EVERY, changes.changed()).await;
+                let _changed = timeout_at(look_at, changes.changed()).await;
             }
         }
     }

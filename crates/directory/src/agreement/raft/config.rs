@@ -42,7 +42,7 @@ pub(in crate::agreement) fn config() -> Config {
         // No heartbeat is skipped after an append, because the heartbeat is what detects a voter
         // with an old copy.
         heartbeat_min_interval: Some(0),
-        // The clock of the election timeouts.
+        // The clock of the election timeouts. `election.rs` stops it while a leader is heard.
         enable_tick: true,
         // `election.rs` enables elections once a voter may stand.
         enable_elect: false,

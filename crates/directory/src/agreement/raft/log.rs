@@ -257,7 +257,7 @@ impl RaftLogStorage<Types> for Log {
     async fn save_committed(&mut self, committed: Option<LogId>) -> io::Result<()> {
         self.state().committed.clone_from(&committed);
         let committed = committed.map(Position::from);
-        self.disk.write(vec![Change::Meta(COMMITTED, encode(&committed))], Done::Nobody).await;
+        self.disk.postpone(Change::Meta(COMMITTED, encode(&committed)));
         Ok(())
     }
 

@@ -9,7 +9,7 @@ use arsenal_core::lean::CollectInserting as _;
 use redb::{Database, DatabaseError, ReadableTable as _, TableDefinition, WriteTransaction};
 use tokio::task::JoinSet;
 
-use super::{Change, Content, Disk, Done, Opened, gather, new_store};
+use super::{Change, Content, Disk, Opened, gather, new_store};
 
 /// The version of the format. A file with a newer one is refused.
 const FORMAT: u32 = 1;
@@ -73,13 +73,8 @@ pub(super) fn open(folder: &Path, era: u16) -> io::Result<Opened> {
     }
     let (disk, mut jobs) = Disk::new();
     let write = move || {
-        let mut batch = Vec::new();
         while let Some(job) = jobs.blocking_recv() {
-            batch.push(job);
-            if !gather(&mut batch, &mut jobs) {
-                continue;
-            }
-            let (changes, done): (Vec<_>, Vec<Done>) = batch.drain(..).unzip();
+            let (changes, done) = gather(job, &mut jobs);
             let result = save(&mut database, changes)
                 .map_err(|error| named(&path, plain(error)).to_string());
             for done in done {

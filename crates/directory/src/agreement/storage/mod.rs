@@ -10,8 +10,10 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     io,
     path::PathBuf,
+    sync::{Arc, Mutex},
 };
 
+use arsenal_core::locks::IgnorePoison as _;
 use futures_util::FutureExt as _;
 use openraft::storage::IOFlushed;
 use tokio::{
@@ -57,8 +59,6 @@ pub(super) enum Change {
 pub(super) enum Done {
     Log(IOFlushed<Types>),
     Caller(oneshot::Sender<io::Result<()>>),
-    /// No caller waits, so the changes may be written with the next batch.
-    Nobody,
 }
 
 type Job = (Vec<Change>, Done);
@@ -82,7 +82,11 @@ pub(super) struct Opened {
 
 /// Takes changes for the disk. Its writer ends with the last clone.
 #[derive(Clone, Debug)]
-pub(super) struct Disk(mpsc::Sender<Job>);
+pub(super) struct Disk {
+    jobs: mpsc::Sender<Job>,
+    /// A change that waits for the next write.
+    postponed: Arc<Mutex<Option<Change>>>,
+}
 
 /// Maximum number of changes that wait for the disk. Decisions wait for room.
 const JOBS_MAX: usize = 1_024;
@@ -183,15 +187,23 @@ fn new_store() -> io::Result<u64> {
 impl Disk {
     fn new() -> (Self, mpsc::Receiver<Job>) {
         let (jobs, receiver) = mpsc::channel(JOBS_MAX);
-        (Self(jobs), receiver)
+        (Self { jobs, postponed: Arc::default() }, receiver)
     }
 
     /// Passes changes to the disk. If the writer has ended, `done` is never told that they are
     /// durable.
-    pub(super) async fn write(&self, changes: Vec<Change>, done: Done) {
-        if let Err(mpsc::error::SendError((_, done))) = self.0.send((changes, done)).await {
-            done.tell(Err(closed()));
-        }
+    pub(super) async fn write(&self, mut changes: Vec<Change>, done: Done) {
+        let Ok(room) = self.jobs.reserve().await else { return done.tell(Err(closed())) };
+        // Locked until the job is queued, so that the writer gets postponed changes in their order.
+        let mut postponed = self.postponed.lock().ignore_poison();
+        changes.splice(..0, postponed.take());
+        room.send((changes, done));
+    }
+
+    /// Keeps a change for the next write, in place of one that was kept before. By itself, it would cost one more sync and
+    /// one more wake-up of the writer for each decision.
+    pub(super) fn postpone(&self, change: Change) {
+        *self.postponed.lock().ignore_poison() = Some(change);
     }
 
     /// Passes changes to the disk, and waits until they are durable.
@@ -206,13 +218,10 @@ fn closed() -> io::Error {
     io::Error::other("the store of the directory is closed")
 }
 
-/// Adds all waiting jobs to a batch. Returns false if no caller waits for any job of the batch:
-/// written by itself, such a batch would cost one more write for each decision.
-fn gather(batch: &mut Vec<Job>, jobs: &mut mpsc::Receiver<Job>) -> bool {
-    while let Ok(job) = jobs.try_recv() {
-        batch.push(job);
-    }
-    batch.iter().any(|(_, done)| !matches!(done, Done::Nobody))
+/// Returns the changes of a job and of all jobs that wait behind it, and those who are to be told.
+fn gather(first: Job, jobs: &mut mpsc::Receiver<Job>) -> (Vec<Vec<Change>>, Vec<Done>) {
+    let waiting = std::iter::from_fn(|| jobs.try_recv().ok());
+    std::iter::once(first).chain(waiting).unzip()
 }
 
 impl Done {
@@ -223,7 +232,6 @@ impl Done {
                 // The caller may have stopped waiting.
                 let _gone = tell.send(result);
             }
-            Self::Nobody => {}
         }
     }
 }

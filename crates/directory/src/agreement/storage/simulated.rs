@@ -131,13 +131,8 @@ impl SimulatedDisk {
 
     /// Carries out the writes to one store in batches, until the store is closed or a sync fails.
     async fn write(self, era: u16, mut jobs: mpsc::Receiver<Job>) {
-        let mut batch = Vec::new();
         while let Some(job) = jobs.recv().await {
-            batch.push(job);
-            if !gather(&mut batch, &mut jobs) {
-                continue;
-            }
-            let (changes, done): (Vec<_>, Vec<_>) = batch.drain(..).unzip();
+            let (changes, done) = gather(job, &mut jobs);
             let PlannedSync { before_write, after_write, is_written, result } =
                 self.drive().next_sync(era);
             sleep(before_write).await;

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 
 use arsenal_core::membership::Mode;
 use axum::{Extension, Router, extract::ConnectInfo, routing::any};
-use http::{HeaderMap, StatusCode, Version, request::Builder};
+use http::{StatusCode, Version, request::Builder};
 use http_body_util::BodyExt as _;
 use serde_json::Value;
 use tower::ServiceExt as _;

@@ -10,7 +10,7 @@ use axum::body::{Body, Bytes, HttpBody};
 use hyper::body::{Frame, SizeHint};
 use tokio::time::{Sleep, sleep};
 
-use crate::connections::STALL_MAX;
+use crate::stall::STALL_MAX;
 
 /// A body whose reader waits at most [`STALL_MAX`] for its next part. The time that the reader itself takes does not count.
 pub(super) struct PacedBody {

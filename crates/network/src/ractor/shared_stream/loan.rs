@@ -120,12 +120,6 @@ impl Inlet {
     fn loan(&self) -> MutexGuard<'_, LoanState> {
         self.loan.lock().ignore_poison()
     }
-
-    /// Returns true while the borrower reads.
-    #[cfg(test)]
-    pub(super) fn is_lent(&self) -> bool {
-        self.loan().stage == Stage::Lent
-    }
 }
 
 impl AsyncRead for SessionReader {

@@ -192,3 +192,56 @@ async fn a_session_waits_while_the_other_end_does_not_read() {
     drop(a.writer);
     assert_eq!(a.frames.writer.send(b"late", true), Err(SendError::NoPath));
 }
+
+/// A sink that notes the first byte of each frame, and whether the thread `borrower` has delivered it.
+#[derive(Default)]
+struct Readers(Mutex<Vec<(u8, bool)>>);
+
+impl Sink for Readers {
+    fn up(&self, _: &Peer) {}
+    fn frame(&self, _: &PeerId, frame: Bytes) {
+        let is_borrower = std::thread::current().name() == Some("borrower");
+        self.0.lock().ignore_poison().push((frame[0], is_borrower));
+    }
+    fn down(&self, _: &PeerId, _: Down) {}
+    fn datagram(&self, _: SocketAddr, _: Bytes) {}
+}
+
+#[tokio::test]
+async fn a_lent_connection_is_taken_back_from_a_runtime_that_blocks() {
+    let mut builder = tokio::runtime::Builder::new_multi_thread();
+    let borrower = builder.worker_threads(1).thread_name("borrower").build().unwrap();
+    let (a, mut b) = ends(1000);
+    let readers = Arc::new(Readers::default());
+    b.frames.gate.open(Arc::clone(&readers) as _, "a#1".parse().unwrap());
+    let mut session = JoinSet::new();
+    session.spawn(async move { b.reader.read(&mut [0]).await.is_ok() });
+    // Sends a frame, and returns true if the borrower has delivered it.
+    let is_read_by_borrower = async |byte: u8| {
+        let count = readers.0.lock().ignore_poison().len();
+        b.frames.lend(borrower.handle(), &Handle::current());
+        a.frames.writer.send(&[byte], true).unwrap();
+        loop {
+            tokio::task::yield_now().await;
+            if let Some(&(delivered, is_borrower)) = readers.0.lock().ignore_poison().get(count) {
+                assert_eq!(delivered, byte);
+                return is_borrower;
+            }
+        }
+    };
+    let lend_block_and_lend_again = async {
+        while !is_read_by_borrower(1).await {}
+        let (release, released) = std::sync::mpsc::channel::<()>();
+        let (blocks, is_blocked) = tokio::sync::oneshot::channel();
+        borrower.spawn(async move { blocks.send(()).map(|()| released.recv().is_ok()) });
+        is_blocked.await.unwrap();
+        for byte in 2..20 {
+            assert!(!is_read_by_borrower(byte).await);
+        }
+        drop(release);
+        while !is_read_by_borrower(20).await {}
+    };
+    let outcome = timeout(Duration::from_secs(20), lend_block_and_lend_again).await;
+    borrower.shutdown_background();
+    outcome.expect("each frame arrives");
+}

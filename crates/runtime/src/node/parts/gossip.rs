@@ -43,10 +43,10 @@ impl Component for GossipPart {
                 sleep(LOOK_EVERY).await;
             }
         } else {
-            let name = ClusterNode::with(parts).cluster_name.clone();
-            self.0.get_or_init(|| {
-                Chitchat::start_named(&ClusterNode::with(parts).network, CLUSTER, name)
-            });
+            let node = ClusterNode::with(parts);
+            let name = node.cluster_name.clone();
+            let ticks = node.ticks().clone();
+            self.0.get_or_init(|| Chitchat::start_with_ticks(&node.network, CLUSTER, name, ticks));
         }
         Ok(())
     }

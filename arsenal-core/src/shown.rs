@@ -23,7 +23,7 @@ pub(crate) struct Shown {
 
 impl Shown {
     /// Removes the fields with these names, at any depth.
-    pub(super) fn remove_fields(&mut self, names: &[&str]) {
+    pub(crate) fn remove_fields(&mut self, names: &[&str]) {
         if let Some(items) = &mut self.items {
             items.remove_fields(names);
         }
@@ -37,7 +37,7 @@ impl Shown {
 
     /// Appends JSON to a buffer, without its white space. Returns `None` if it is not JSON, or has a part that is not shown;
     /// the buffer may then end with the parts before that one.
-    pub(super) fn copy(&self, json: &[u8], buffer: &mut Vec<u8>) -> Option<()> {
+    pub(crate) fn copy(&self, json: &[u8], buffer: &mut Vec<u8>) -> Option<()> {
         let mut reader = serde_json::Deserializer::from_str(str::from_utf8(json).ok()?);
         Copier { shown: self, buffer }.deserialize(&mut reader).ok()?;
         reader.end().ok()
@@ -67,7 +67,7 @@ fn push_quoted(buffer: &mut Vec<u8>, text: &str) {
 }
 
 /// Ends a list or an object, each of whose parts was followed by a comma.
-pub(super) fn close(buffer: &mut Vec<u8>, bracket: u8) {
+pub(crate) fn close(buffer: &mut Vec<u8>, bracket: u8) {
     buffer.pop_if(|last| *last == b',');
     buffer.push(bracket);
 }
