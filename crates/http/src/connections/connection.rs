@@ -26,7 +26,7 @@ use tower_service::Service;
 use super::{
     large_head, self_wake::PolledAgain, slots::Slot, stream::TimedStream, upgrade::Upgrade,
 };
-use crate::middleware::Shortcut;
+use crate::middleware::{OnlyProbes, Shortcut};
 
 /// Maximum size of each buffer of one connection, for reading and for writing. hyper refuses a request head that does not fit.
 pub const BUFFER_BYTES_MAX: usize = 64 * 1024;
@@ -43,10 +43,6 @@ const LEAVE_MAX: Duration = Duration::from_secs(10);
 /// A client may send a request before it learns that the connection closes. It cannot know whether
 /// the request was received, so a proxy answers a change with an error instead of repeating it.
 const LAST_REQUEST_MAX: Duration = Duration::from_millis(500);
-
-/// Request extension: the connection exceeds the limit and may be used for probes only.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct OnlyProbes;
 
 /// An accepted connection.
 pub(super) struct Connection {

@@ -24,7 +24,6 @@ pub use arsenal_core::limits::HEAD_BYTES_MAX;
 pub use certificate::HttpCertificate;
 #[cfg(feature = "tls")]
 pub use certificate_expiry::expires_at;
-pub(crate) use connection::OnlyProbes;
 pub use connection::{BUFFER_BYTES_MAX, UPLOAD_BUFFER_BYTES_MAX};
 pub use encryption::Encryption;
 #[cfg(not(feature = "tls"))]

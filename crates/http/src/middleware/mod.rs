@@ -14,8 +14,8 @@ mod proxies;
 mod site;
 
 pub use cors::cors_layer;
-pub(crate) use gate::Shortcut;
 pub use gate::{DirectGate, Gate, GateRules};
+pub(crate) use gate::{OnlyProbes, Shortcut};
 pub use headers::{AnsweredBy, ClusterHeader};
 pub use host_name::HostName;
 pub use own_routes::{HttpLayer, OwnRoutes};

@@ -40,10 +40,13 @@ use super::{
     site::MCP_PATH,
 };
 use crate::{
-    connections::OnlyProbes,
     probes::{HEALTH, READINESS},
     sessions::{Denial, Sessions, bearer_token, bearer_token_in},
 };
+
+/// Request extension: the connection exceeds the limit and may be used for probes only.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct OnlyProbes;
 
 /// The paths that are answered even if there are too many connections, because monitoring needs them most then.
 const PROBE_PATHS: [&str; 3] = [HEALTH, READINESS, METRICS_PATH];
