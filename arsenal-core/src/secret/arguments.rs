@@ -29,7 +29,7 @@ pub struct NestedSecrets {
     pub members: fn(&OperationSpec) -> &'static [&'static str],
 }
 
-/// What is known in advance about the secrets in the input of one operation.
+/// The places of the secrets in the input of one operation, found in advance.
 struct InputSecrets {
     secrets: Secrets,
     /// The parameters of the path and the query, each with true if it has a secret.

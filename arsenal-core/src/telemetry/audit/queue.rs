@@ -85,7 +85,7 @@ struct State {
     is_clock_asleep: bool,
 }
 
-/// What the thread has to do besides writing new records. The order matters: a later variant overrules an earlier variant.
+/// The work of the thread besides writing new records. The order matters: a later variant overrules an earlier variant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 enum Demand {
     #[default]

@@ -327,7 +327,8 @@ fn a_wait_for_a_name_ends_with_a_change_of_that_name_alone() {
         nodes.names[1].next_change(&Scope::default(), &name.parse().unwrap()).happened()
     };
     while nodes.carry(0, 1, false) {}
-    let (awaited, other) = (change_of(&nodes, "awaited"), change_of(&nodes, "other"));
+    let awaited = change_of(&nodes, "awaited");
+    let other = change_of(&nodes, "other");
     let version = nodes.names[1].version();
     nodes.register(0, "awaited", 1).unwrap();
     assert!(version.is_current(), "the name has not arrived");
@@ -335,10 +336,12 @@ fn a_wait_for_a_name_ends_with_a_change_of_that_name_alone() {
     assert!(!version.is_current());
     assert_eq!((awaited.now_or_never(), other.now_or_never()), (Some(()), None));
 
-    let (awaited, version) = (change_of(&nodes, "own"), nodes.names[1].version());
+    let awaited = change_of(&nodes, "own");
+    let version = nodes.names[1].version();
     nodes.register(1, "own", 2).unwrap();
     assert_eq!((awaited.now_or_never(), version.is_current()), (Some(()), false));
-    let (awaited, version) = (change_of(&nodes, "own"), nodes.names[1].version());
+    let awaited = change_of(&nodes, "own");
+    let version = nodes.names[1].version();
     nodes.names[1].process_ended(2);
     assert_eq!((awaited.now_or_never(), version.is_current()), (Some(()), false));
 }

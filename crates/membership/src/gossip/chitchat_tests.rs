@@ -174,12 +174,14 @@ async fn gossip_never_begins_anew_as_an_earlier_one() {
 #[tokio::test(start_paused = true)]
 async fn two_nodes_exchange_two_datagrams_in_a_round_and_still_hear_each_other() {
     let plugged = Plugged::default();
-    let (low, high) = (Cable::plug(peer("a", 1), &plugged), Cable::plug(peer("b", 2), &plugged));
+    let low = Cable::plug(peer("a", 1), &plugged);
+    let high = Cable::plug(peer("b", 2), &plugged);
     sleep(TICK / 3).await;
     low.introduce(peer("b", 2).address);
     sleep(TICK * 8).await;
     let heartbeats = async || {
-        let (by_low, by_high) = (low.exchange(own()).await, high.exchange(own()).await);
+        let by_low = low.exchange(own()).await;
+        let by_high = high.exchange(own()).await;
         assert!(by_low[0].is_live && by_high[0].is_live);
         (by_low[0].heartbeat, by_high[0].heartbeat)
     };

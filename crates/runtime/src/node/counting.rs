@@ -123,7 +123,8 @@ impl ClusterNode {
     /// run immediately; the others run on a separate thread.
     pub(super) fn count(self: &Arc<Self>) {
         let state = self.measurements.counting.state();
-        let (last, last_total) = (state.last, state.counts.total);
+        let last = state.last;
+        let last_total = state.counts.total;
         drop(state);
         let instrumented = self.processes.instrumented();
         let are_few = last_total.max(instrumented) <= IN_LOOP_MAX;
