@@ -5,7 +5,7 @@ use std::{error::Error, time::Duration};
 use driver::{Arguments, drive};
 use futures_util::StreamExt as _;
 use kameo::{prelude::*, remote};
-use libp2p::{Multiaddr, SwarmBuilder, noise, tcp, yamux};
+use libp2p::{Multiaddr, SwarmBuilder, noise, swarm::SwarmEvent, tcp, yamux};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
@@ -45,7 +45,14 @@ fn join(port: u16, peer: Option<u16>) -> Result<(), Box<dyn Error>> {
     if let Some(peer) = peer {
         swarm.dial(address(peer))?;
     }
-    tokio::spawn(async move { while swarm.next().await.is_some() {} });
+    tokio::spawn(async move {
+        while let Some(event) = swarm.next().await {
+            // Names are looked up only at peers whose addresses were announced, as discovery would do.
+            if let SwarmEvent::ConnectionEstablished { peer_id, endpoint, .. } = event {
+                swarm.add_peer_address(peer_id, endpoint.get_remote_address().clone());
+            }
+        }
+    });
     Ok(())
 }
 

@@ -1,7 +1,8 @@
 //! The writer of the audit, and what it does while the disk fails.
 //!
-//! It turns batches of records from the queue into entries, and appends them to their chains. Records that cannot be written are dropped and counted. The next successful write
-//! begins with an entry that has their number, so the audit itself shows the gap.
+//! It turns batches of records from the queue into entries, and appends them to their chains. Records that cannot be
+//! written are dropped and counted. The next successful write begins with an entry that has their number, so the audit
+//! itself shows the gap.
 
 use std::{
     io,

@@ -57,7 +57,8 @@ impl Endpoint {
         self.call_as(CallKind { priority, is_work }, to, body, timeout).await
     }
 
-    /// Like an urgent [`call_with`](Self::call_with), for a request that the peer takes in [`Handler::message`](super::Handler::message).
+    /// Like an urgent [`call_with`](Self::call_with), for a request that the peer takes in
+    /// [`Handler::message`](super::Handler::message).
     #[doc(hidden)]
     pub fn send_message(
         &self,

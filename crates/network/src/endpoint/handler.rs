@@ -31,7 +31,8 @@ pub trait Handler: Send + Sync + 'static {
         None
     }
 
-    /// Takes a request that must not wait behind others: the work of the directory. Returns `None` for all other requests, which [`call`](Self::call) then handles.
+    /// Takes a request that must not wait behind others: the work of the directory. Returns `None` for all other
+    /// requests, which [`call`](Self::call) then handles.
     ///
     /// Called during the delivery of frames, in their order, so it must return at once. The future
     /// runs on the runtime that keeps the paths alive, and is dropped when `time_left` has passed.

@@ -37,7 +37,7 @@ pub(super) struct ReadHalf {
 pub(super) struct WriteHalf {
     /// `None` after a change of its state has failed.
     stream: Option<Writable>,
-    /// The runtime that notices that room. It is never busy for long.
+    /// The runtime that notices when a full socket has room again. It is never busy for long.
     home: Handle,
 }
 
