@@ -102,7 +102,7 @@ impl Endpoint {
         handler: Arc<dyn Handler>,
         uptime: Uptime,
     ) -> Arc<Self> {
-        Self::start_apart(network, handler, uptime, Handle::current())
+        Self::start_with(network, handler, uptime, None)
     }
 
     /// Like [`start`](Self::start), but requests of peers run on the runtime `work`, apart from the
@@ -112,6 +112,15 @@ impl Endpoint {
         handler: Arc<dyn Handler>,
         uptime: Uptime,
         work: Handle,
+    ) -> Arc<Self> {
+        Self::start_with(network, handler, uptime, Some(work))
+    }
+
+    fn start_with(
+        network: Arc<dyn Network>,
+        handler: Arc<dyn Handler>,
+        uptime: Uptime,
+        work: Option<Handle>,
     ) -> Arc<Self> {
         let endpoint = Arc::new(Self {
             network,

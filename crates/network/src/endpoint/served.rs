@@ -32,10 +32,10 @@ pub const URGENT_MAX: usize = 4_096;
 pub(super) struct Served {
     peers: Mutex<BTreeMap<PeerId, Arc<ServedPeer>>>,
     streams: Mutex<JoinSet<()>>,
-    /// The runtime for requests and streams. It may differ from the one that reads frames, because
-    /// a request may keep a thread busy.
-    runtime: Handle,
-    /// The runtime for urgent requests.
+    /// The runtime for requests and streams, if they have one apart from that which reads frames. A request may keep a
+    /// thread busy.
+    apart: Option<Handle>,
+    /// The runtime for urgent requests, and for the others if there is none apart.
     urgent: Handle,
     /// Number of usual requests that have begun.
     begun: AtomicU64,
@@ -135,11 +135,11 @@ impl ServedPeer {
 
 impl Served {
     /// Creates the table. Urgent requests run on the current runtime.
-    pub(super) fn new(runtime: Handle) -> Self {
+    pub(super) fn new(apart: Option<Handle>) -> Self {
         let urgent = Handle::current();
         let begun = AtomicU64::new(0);
         let running = Arc::default();
-        Self { peers: Mutex::default(), streams: Mutex::default(), runtime, urgent, begun, running }
+        Self { peers: Mutex::default(), streams: Mutex::default(), apart, urgent, begun, running }
     }
 
     pub(super) fn usual_requests(&self) -> UsualRequests {
@@ -167,7 +167,7 @@ impl Served {
             Priority::Usual => {
                 self.begun.fetch_add(1, Ordering::Relaxed);
                 permit.counted = Some(Arc::clone(&self.running));
-                &self.runtime
+                self.usual_runtime()
             }
             Priority::Urgent => &self.urgent,
         };
@@ -189,15 +189,19 @@ impl Served {
     }
 
     /// Returns the runtime of the usual requests, unless it also keeps the paths alive.
-    pub(super) fn runtime_apart(&self) -> Option<&Handle> {
-        (self.runtime.id() != self.urgent.id()).then_some(&self.runtime)
+    pub(super) const fn runtime_apart(&self) -> Option<&Handle> {
+        self.apart.as_ref()
+    }
+
+    fn usual_runtime(&self) -> &Handle {
+        self.runtime_apart().unwrap_or(&self.urgent)
     }
 
     /// Runs a stream, or any other future that ends by itself.
     pub(super) fn spawn(&self, served: impl Future<Output = ()> + Send + 'static) -> AbortHandle {
         let mut streams = self.streams.lock().ignore_poison();
         while streams.try_join_next().is_some() {}
-        streams.spawn_on(served, &self.runtime)
+        streams.spawn_on(served, self.usual_runtime())
     }
 
     /// Aborts all tasks.
@@ -230,7 +234,7 @@ mod tests {
 
     #[tokio::test]
     async fn places_are_bounded_for_each_peer_and_come_back() {
-        let served = Served::new(Handle::current());
+        let served = Served::new(None);
         let [a, b] = ["a#1", "b#1"].map(|peer| served.of(&peer.parse().unwrap()));
         let usual = |peer: &Arc<ServedPeer>, id| peer.permit(id, Priority::Usual);
         let permits: Vec<_> = (0..SERVED_MAX as u64).map(|id| usual(&a, id).unwrap()).collect();

@@ -14,7 +14,8 @@ use std::{
 use tokio::{
     io::{AsyncRead, AsyncWrite, ReadBuf},
     net::TcpStream,
-    runtime::{self, Handle},
+    runtime::Handle,
+    task,
 };
 
 /// Both directions of a connection.
@@ -29,7 +30,8 @@ pub(super) struct Socket {
 pub(super) struct ReadHalf {
     /// `None` after a move has failed.
     stream: Option<TcpStream>,
-    runtime: runtime::Id,
+    /// The task that has read last. It stands for its runtime, because runtimes have ids only from tokio 1.49 on.
+    reader: Option<task::Id>,
 }
 
 /// The writing half. Dropping it tells the peer that nothing more follows.
@@ -57,7 +59,7 @@ impl Socket {
         let stream = stream.into_std()?;
         let registered = TcpStream::from_std(stream.try_clone()?)?;
         Ok(Self {
-            reading: ReadHalf { stream: Some(registered), runtime: home.id() },
+            reading: ReadHalf { stream: Some(registered), reader: task::try_id() },
             writing: WriteHalf { stream: Some(Writable::Plain(stream)), home },
         })
     }
@@ -69,12 +71,12 @@ impl AsyncRead for ReadHalf {
         cx: &mut Context<'_>,
         buffer: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
-        let current = Handle::current().id();
-        if current != self.runtime
+        let current = task::try_id();
+        if current != self.reader
             && let Some(stream) = self.stream.take()
         {
             self.stream = Some(TcpStream::from_std(stream.into_std()?)?);
-            self.runtime = current;
+            self.reader = current;
         }
         let stream = self.stream.as_mut().ok_or(io::ErrorKind::NotConnected)?;
         Pin::new(stream).poll_read(cx, buffer)

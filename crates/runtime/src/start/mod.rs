@@ -57,22 +57,22 @@ impl Config {
         let _only_once = node.parts.set(Arc::downgrade(&parts));
         let root = start_root(&node).await?;
         let agent = Arc::new(Agent { parts: Arc::clone(&parts), runtime: Arc::clone(&node) });
+        let network = Arc::clone(&node.network);
+        let uptime = node.uptime.clone();
         // Heartbeats must not wait behind requests, so the two can have runtimes of their own.
-        let heartbeat_runtime = self.cluster_runtime.unwrap_or_else(Handle::current);
-        let endpoint = {
-            let request_runtime = Handle::current();
-            let _entered = heartbeat_runtime.enter();
-            Endpoint::start_apart(
-                Arc::clone(&node.network),
-                agent,
-                node.uptime.clone(),
-                request_runtime,
-            )
+        let endpoint = match &self.cluster_runtime {
+            Some(heartbeat_runtime) => {
+                let request_runtime = Handle::current();
+                let _entered = heartbeat_runtime.enter();
+                Endpoint::start_apart(network, agent, uptime, request_runtime)
+            }
+            None => Endpoint::start(network, agent, uptime),
         };
         let _only_once = node.endpoint.set(Arc::downgrade(&endpoint));
         // If a component does not start, dropping this ends all that has started already.
         let running = Running { node, parts, root, endpoint };
         let table = running.node.components();
+        let heartbeat_runtime = self.cluster_runtime.unwrap_or_else(Handle::current);
         table.start(&running.parts, heartbeat_runtime, components, program_components).await?;
         let inspection = running.parts.services.get::<Arc<Inspection>>();
         if let Some(start) = inspection.and_then(|inspection| inspection.program_start()).cloned() {
