@@ -141,6 +141,8 @@ fn taken_over(class: &str, signal: &str) -> Result<f64> {
     cluster.nodes[0].ask(&format!("running {CHILDREN} nowhere"))?;
     let lost: usize = cluster.nodes[0].ask("on c")?.parse()?;
     assert!((60..140).contains(&lost), "{lost} of {CHILDREN} children are on node c");
+    // A new leader waits longer, because its predecessor may have renewed the sessions.
+    sleep(Duration::from_secs(1));
     cluster.nodes[2].signal(signal)?;
     let lost_at = now();
     let running = cluster.nodes[0].ask(&format!("running {CHILDREN} c"))?.parse::<f64>()?;
