@@ -20,8 +20,8 @@ pub enum Defect {
     IgnoredLease,
     /// A message to a process is sent again if its answer was lost.
     RepeatedMessage,
-    /// A leader of the voters that restarts goes on in its term, and uses indexes of its log again.
-    LeaderRestored,
+    /// A voter confirms entries before its disk has synced them.
+    UnsyncedConfirmed,
     /// Of two processes of a child that was moved by hand, neither ends after a partition.
     MovedChildTwice,
     /// A strict child that has just arrived ends, because its new node does not know the move yet.
@@ -57,7 +57,7 @@ impl Defect {
 
     /// The defects that lose or duplicate what was acknowledged.
     pub const OF_DURABILITY: [Self; 5] = [
-        Self::LeaderRestored,
+        Self::UnsyncedConfirmed,
         Self::MovedChildTwice,
         Self::ArrivalEnded,
         Self::LeftChildrenKept,
@@ -101,7 +101,7 @@ impl Defect {
             Self::ForgottenName => "forgotten_name",
             Self::IgnoredLease => "ignored_lease",
             Self::RepeatedMessage => "repeated_message",
-            Self::LeaderRestored => "leader_restored",
+            Self::UnsyncedConfirmed => "unsynced_confirmed",
             Self::MovedChildTwice => "moved_child_twice",
             Self::ArrivalEnded => "arrival_ended",
             Self::LeftChildrenKept => "left_children_kept",

@@ -45,7 +45,8 @@ impl Voter {
         let allowed = |candidacy: Candidacy| {
             let last = candidacy.last.map_or((0, 0), |last| (last.term, last.index));
             let is_allowed = candidacy.is_transfer || self.may_elect(host, last);
-            is_allowed.then(|| candidacy.into()).ok_or("it waits for voters that may know more")
+            let request = candidacy.into_request(self.log.vote());
+            is_allowed.then_some(request).ok_or("it waits for voters that may know more")
         };
         match message {
             ToVoter::Append(append) => self.append(from, append).await.map(VoterAnswer::Append),

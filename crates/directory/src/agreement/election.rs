@@ -59,8 +59,6 @@ impl Agreement {
             let mut look_at = self.uptime.ticks().next(TICK);
             if let Some(voter) = self.voter() {
                 let is_calm = voter.is_calm();
-                // The clock of the library serves only the elections, and would wake the node eleven times a second.
-                voter.raft.runtime_config().tick(!is_calm);
                 let pause = voter.lead_or_stand(host).await;
                 if !is_calm {
                     look_at = Instant::now() + pause;
@@ -87,8 +85,14 @@ impl Voter {
     /// Sends heartbeats, or stands for election if that is due. Returns the time until the next call, for a
     /// voter that is not calm.
     async fn lead_or_stand(&self, host: &dyn Host) -> Duration {
-        let may_stand = self.may_elect(host, self.last_entry());
-        self.raft.runtime_config().elect(may_stand);
+        // If a successor is slow, the library would elect its predecessor again, just before that node ends.
+        let has_stepped_down = self.has_stepped_down.load(Ordering::Relaxed);
+        let may_stand = !has_stepped_down && self.may_elect(host, self.last_entry());
+        let switches = self.raft.runtime_config();
+        // Each use of a switch wakes the library.
+        if switches.is_elect_enabled() != may_stand {
+            switches.elect(may_stand);
+        }
         // The results of the triggers below are dropped: they fail only if the library has stopped,
         // which `keep_membership` handles.
         if self.raft.is_leader() {
@@ -180,6 +184,7 @@ impl Voter {
             *id != self.id && voters.contains(id) && host.peer(&id.node).is_some()
         });
         let Some((successor, _)) = others.max_by_key(|(_, matched)| *matched) else { return };
+        self.has_stepped_down.store(true, Ordering::Relaxed);
         let handed_over = async {
             self.raft.trigger().transfer_leader(successor).await.ok()?;
             let is_other = |leader: &VoterId| *leader != self.id;

@@ -34,7 +34,7 @@ pub(super) const CONFIRMED_LATELY: Duration = ticks::TICK.saturating_add(Duratio
 /// must fit into [`LEADER_LEASE`], which all releases share.
 pub const ROUND_TRIP_MAX: Duration = Duration::from_millis(300);
 
-/// The time for the answer to a heartbeat: a round trip, and a sync that is under way.
+/// The time for the answer to a heartbeat: a round trip, and a margin for a busy voter.
 pub(super) const HEARTBEAT_ANSWERED_WITHIN: Duration = Duration::from_millis(450);
 
 /// The range of the election timeout. The library takes the longest one as the lease of the leader.

@@ -23,6 +23,7 @@ use openraft::{
     errors::{ClientWriteError, RaftError},
 };
 use tokio::{
+    sync::watch,
     task::JoinSet,
     time::{Instant, timeout},
 };
@@ -78,6 +79,8 @@ pub(super) struct Voter {
     pub(super) is_caught_up: AtomicBool,
     /// True while this voter makes the copies equal.
     pub(super) is_repairing: AtomicBool,
+    /// True once this voter has handed its leadership over, because its node ends.
+    pub(super) has_stepped_down: AtomicBool,
     /// The time since which this voter knows that the log of its era is settled.
     settled_at: Mutex<Option<Instant>>,
     /// True once this voter has seen that its log takes clients.
@@ -86,6 +89,8 @@ pub(super) struct Voter {
     paused_until: Mutex<Option<Instant>>,
     /// The version of the list that the group is to have, and the time since which this voter knows it.
     goal: Mutex<(u64, Instant)>,
+    /// Ends the calls to other voters.
+    ending: watch::Sender<()>,
     _writing: JoinSet<()>,
 }
 
@@ -110,11 +115,11 @@ impl Voter {
         let log = Log::open(era, Arc::clone(&shared), opened.disk, &opened.content)?;
         let config = Arc::new(config().validate().map_err(io::Error::other)?);
         let yielded_at = Arc::default();
-        let peers =
-            Peers { host, era, equal_logs: Arc::default(), yielded_at: Arc::clone(&yielded_at) };
+        let (ending, ended) = watch::channel(());
+        let peers = Peers { host, era, yielded_at: Arc::clone(&yielded_at), ended };
         let raft = Raft::new(id.clone(), config, peers, log.clone(), machine.clone());
         let raft = raft.await.map_err(io::Error::other)?;
-        // The only voter waits for nobody.
+        // The only voter waits for no cards of others.
         raft.runtime_config().elect(raft.voter_ids().all(|voter| voter == id));
         let hearing = Mutex::default();
         let incoming = Mutex::default();
@@ -135,10 +140,12 @@ impl Voter {
             started_at: Instant::now(),
             is_caught_up: AtomicBool::new(false),
             is_repairing: AtomicBool::new(false),
+            has_stepped_down: AtomicBool::new(false),
             settled_at: Mutex::default(),
             is_settled: AtomicBool::new(false),
             paused_until: Mutex::default(),
             goal: Mutex::new((0, Instant::now())),
+            ending,
             _writing: opened.writing,
         })
     }
@@ -304,7 +311,7 @@ impl Voter {
         Some(Group {
             is_joint: sets.len() > 1,
             voters: sets.pop()?,
-            learners: membership.membership().learner_ids().collect_inserting(),
+            learners: membership.membership().non_write_voter_ids().collect_inserting(),
             caught_up: caught_up.map(|(id, _)| id.clone()).collect_inserting(),
         })
     }
@@ -344,9 +351,10 @@ impl Voter {
 
     /// Ends the voter. Its store can be opened again afterwards.
     pub(super) async fn end(&self) {
-        if let Err(error) = self.raft.shutdown().await {
+        if let Err(error) = self.raft.try_shutdown().await {
             tracing::warn!(%error, "a voter did not end as it should");
         }
+        self.ending.send_replace(());
     }
 
     /// Returns the term of this voter, if it leads, a quorum confirmed that a moment ago, and it knows

@@ -7,7 +7,6 @@ use arsenal_network::PeerId;
 use bytes::Bytes;
 use futures_util::future::{self, BoxFuture};
 use openraft::{Vote, entry::RaftEntry, raft::AppendEntriesRequest};
-use tokio::sync::watch;
 
 use super::*;
 use crate::{
@@ -20,10 +19,10 @@ use crate::{
     names::LostName,
 };
 
-/// A node that reaches no other.
-struct Alone;
+/// A node whose calls get no answer.
+struct Unanswered;
 
-impl Host for Alone {
+impl Host for Unanswered {
     fn call(
         &self,
         _: &PeerId,
@@ -35,8 +34,8 @@ impl Host for Alone {
     fn peers(&self) -> Vec<PeerId> {
         Vec::new()
     }
-    fn peer(&self, _: &NodeName) -> Option<PeerId> {
-        None
+    fn peer(&self, name: &NodeName) -> Option<PeerId> {
+        Some(PeerId { name: name.clone(), generation: 1 })
     }
     fn voters(&self) -> VoterList {
         VoterList::default()
@@ -53,7 +52,7 @@ impl Host for Alone {
 async fn start(storage: &Storage) -> io::Result<Voter> {
     let node = "a".parse().unwrap();
     let shared = Arc::new(Shared::new());
-    let seat = Seat { node, shared, host: Arc::new(Alone), uptime: Uptime::of_runtime() };
+    let seat = Seat { node, shared, host: Arc::new(Unanswered), uptime: Uptime::of_runtime() };
     Voter::start(FIRST_ERA, storage.open(FIRST_ERA)?, seat).await
 }
 
@@ -74,7 +73,7 @@ async fn append(
         entries: entries.collect(),
         leader_commit: Some(id((term, committed))),
     };
-    voter.raft.append_entries(request).await.is_ok_and(|answer| answer.is_success())
+    voter.raft.append_entries(request).await.is_ok_and(|answer| answer.is_ok())
 }
 
 #[tokio::test(start_paused = true)]
@@ -99,4 +98,20 @@ async fn a_log_whose_committed_entries_are_replaced_gets_no_gap() {
         revision(FIRST_ERA, 40),
         "its decisions wait for the repair"
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_leader_that_ends_lets_go_of_its_log_although_a_call_waits() {
+    let voter = start(&Storage::Simulated(SimulatedDisk::default())).await.unwrap();
+    voter.begin(inserted([voter.id.clone()])).await.unwrap();
+    voter.raft.wait(None).current_leader(voter.id.clone(), "").await.unwrap();
+    voter.raft.client_write(NOTHING).await.unwrap();
+    voter.teach(VoterId::from(2)).await.unwrap();
+    // The clock is paused, so each sleep lasts until all other tasks wait.
+    tokio::time::sleep(Duration::from_millis(1)).await;
+    let state_of_log = Arc::downgrade(&voter.shared);
+    voter.end().await;
+    drop(voter);
+    tokio::time::sleep(Duration::from_millis(1)).await;
+    assert_eq!(state_of_log.strong_count(), 0);
 }

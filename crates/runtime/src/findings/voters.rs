@@ -139,8 +139,9 @@ fn leader_stalled(leader: &NodeName) -> Finding {
     finding.nodes = vec![leader.clone()];
     finding.evidence = String::from("The voters answer it, but a change has waited for seconds");
     finding.meaning = String::from("Strict names, children and sandboxes cannot change.");
-    finding.advice =
-        format!("Stop {leader}, so that another voter leads, and see if its disk hangs.");
+    finding.advice = format!(
+        "See if the disks of the voters hang. If only that of {leader} does, stop {leader}, so that another voter leads."
+    );
     finding.next = vec![next::show_node(leader), next::show_tool("directory")];
     finding
 }

@@ -19,7 +19,7 @@
 //! |---|---|---|
 //! | 1. The old voters decide on the choice. | the old group | opens its store if the list names it |
 //! | 2. The new voters open stores, and learn the log. | the old group | also if its store has the choice, and the choice or the group names it |
-//! | 3. Once they have the choice, Raft makes the group joint. | both groups | the same; a leader that finds a joint group completes it first |
+//! | 3. Once they have the choice, Raft makes the group joint, unless all majorities of the two groups overlap. | both groups | the same; a leader that finds a joint group completes it first |
 //! | 4. Raft drops the old group. | the new group | the same |
 //! | 5. With all new voters that are alive in the group, the leader writes the version of the choice into the facts. | the new group | the same, and adopts the choice as its list |
 //! | 6. The list is saved and spreads. The answer says "done". | the new group | opens its store if the new list names it |

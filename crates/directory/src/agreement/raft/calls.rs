@@ -2,32 +2,33 @@
 
 use std::{
     io,
+    pin::pin,
     sync::{Arc, Mutex},
     time::Duration,
 };
 
 use arsenal_core::locks::IgnorePoison as _;
+use futures_util::future::{Either, select};
 use openraft::{
     EmptyNode, OptionalSend, RaftNetworkFactory, RaftNetworkV2,
     alias::{SnapshotOf, VoteOf},
     errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable},
     network::RPCOption,
     raft::{
-        AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, TransferLeaderRequest,
+        AppendEntriesRequest, AppendResult, SnapshotResponse, TransferLeaderRequest,
         TransferLeaderResponse, VoteRequest, VoteResponse,
     },
 };
-use tokio::time::Instant;
+use tokio::{sync::watch, time::Instant};
 
 use super::{
     decode, encode,
-    format::{SnapshotPart, ToVoter, VoterAnswer},
-    probes::EqualLogs,
+    format::{Appended, SnapshotPart, ToVoter, VoterAnswer},
     type_config::{Types, VoterId},
 };
 use crate::{
     Host,
-    agreement::{Reply, Request},
+    agreement::{Reply, Request, lease::HEARTBEAT_ANSWERED_WITHIN},
     wire,
     wire::AskError,
 };
@@ -35,7 +36,7 @@ use crate::{
 /// The bytes of entries, or of a copy of the state, in one message: half of a frame. A longer entry travels alone.
 pub(in crate::agreement) const MESSAGE_BYTES: usize = 512 << 10;
 
-/// The time for a voter to receive and store entries. The library would allow as much as for a heartbeat, and then send
+/// The time for a voter to receive and store entries. The library suggests as much as for a heartbeat, with which it would send
 /// them to a slow disk again and again.
 const APPENDED_WITHIN: Duration = Duration::from_secs(2);
 
@@ -44,21 +45,29 @@ const APPENDED_WITHIN: Duration = Duration::from_secs(2);
 pub(in crate::agreement) struct Peers {
     pub(in crate::agreement) host: Arc<dyn Host>,
     pub(in crate::agreement) era: u16,
-    pub(in crate::agreement) equal_logs: Arc<Mutex<EqualLogs>>,
     pub(in crate::agreement) yielded_at: Arc<Mutex<Option<Instant>>>,
+    /// Changes when the voter ends. The library would wait for all answers, and keep the store open meanwhile.
+    pub(in crate::agreement) ended: watch::Receiver<()>,
 }
 
 /// The client of one other voter.
 pub(in crate::agreement) struct Peer {
     peers: Peers,
     to: VoterId,
+    /// The time for the answer to entries or to a heartbeat. The library leaves this limit to its client.
+    appended_within: Duration,
 }
 
 impl RaftNetworkFactory<Types> for Peers {
     type Network = Peer;
 
     async fn new_client(&mut self, to: VoterId, _: &EmptyNode) -> Peer {
-        Peer { peers: self.clone(), to }
+        Peer { peers: self.clone(), to, appended_within: APPENDED_WITHIN }
+    }
+
+    /// A voter gets no further heartbeat while one waits for its answer, so this wait is shorter.
+    async fn new_heartbeat_client(&mut self, to: VoterId, _: &EmptyNode) -> Peer {
+        Peer { peers: self.clone(), to, appended_within: HEARTBEAT_ANSWERED_WITHIN }
     }
 }
 
@@ -74,7 +83,13 @@ impl Peer {
         let Some(peer) = host.peer(&self.to.node) else { return Err(unreachable("no path")) };
         let message = encode(message);
         let request = Request::Voter { era: *era, store: self.to.store, message };
-        match wire::ask(&**host, &peer, &request, within).await {
+        let mut ended = self.peers.ended.clone();
+        let asking = pin!(wire::ask(&**host, &peer, &request, within));
+        let reply = match select(pin!(ended.changed()), asking).await {
+            Either::Left(_) => return Err(unreachable("this voter has ended")),
+            Either::Right((reply, _)) => reply,
+        };
+        match reply {
             Ok(Reply::Voter(answer)) => match decode(&answer) {
                 Ok(VoterAnswer::Gone) => Err(unreachable("the node has another store")),
                 Ok(VoterAnswer::Failed(why)) => Err(unreachable(&why)),
@@ -99,14 +114,13 @@ impl RaftNetworkV2<Types> for Peer {
         &mut self,
         request: AppendEntriesRequest<Types>,
         _: RPCOption,
-    ) -> Result<AppendEntriesResponse<Types>, RPCError<Types>> {
-        let term = request.vote.leader_id.term;
+    ) -> Result<AppendResult<Types>, RPCError<Types>> {
+        let previous = request.prev_log_id;
         let last = request.entries.last().map(|entry| entry.log_id);
-        if self.peers.equal_logs.lock().ignore_poison().has(term, &self.to, last, Instant::now()) {
-            return Ok(AppendEntriesResponse::Success);
-        }
-        match self.ask(&ToVoter::Append(request.into()), APPENDED_WITHIN).await? {
-            VoterAnswer::Append(response) => Ok(response.into()),
+        match self.ask(&ToVoter::Append(request.into()), self.appended_within).await? {
+            VoterAnswer::Append(appended) => appended
+                .into_result(previous, last)
+                .ok_or_else(|| unexpected(&VoterAnswer::Append(Appended::Conflict))),
             other => Err(unexpected(&other)),
         }
     }
@@ -116,16 +130,8 @@ impl RaftNetworkV2<Types> for Peer {
         request: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        let term = request.vote.leader_id.term;
-        let own_last = request.last_log_id;
         match self.ask(&ToVoter::Vote(request.into()), option.hard_ttl()).await? {
-            VoterAnswer::Vote(response) => {
-                let response = VoteResponse::from(response);
-                if let Some(last) = own_last.filter(|_| own_last == response.last_log_id) {
-                    self.peers.equal_logs.lock().ignore_poison().note(term, &self.to, last);
-                }
-                Ok(response)
-            }
+            VoterAnswer::Vote(response) => Ok(response.into()),
             other => Err(unexpected(&other)),
         }
     }

@@ -8,6 +8,7 @@ use std::time::Duration;
 use arsenal_core::defect::Defect;
 use openraft::{Config, SnapshotPolicy, StepDownPolicy};
 
+use super::MESSAGE_BYTES;
 use crate::agreement::lease::{ELECTION_MIN, HEARTBEAT_ANSWERED_WITHIN, LEADER_LEASE};
 
 /// Number of decisions between two snapshots.
@@ -24,7 +25,6 @@ fn millis(time: Duration) -> u64 {
 }
 
 /// Returns the configuration of every voter.
-#[expect(deprecated, reason = "a deprecated field has to be named, too")]
 pub(in crate::agreement) fn config() -> Config {
     Config {
         // Used only in the library's logs. Messages are told apart by their era and their store.
@@ -35,23 +35,21 @@ pub(in crate::agreement) fn config() -> Config {
         // also the time for a vote: a round trip and a sync.
         election_timeout_min: millis(ELECTION_MIN),
         election_timeout_max: millis(LEADER_LEASE),
-        // The library also takes this interval as the timeout of a heartbeat, so it has to exceed the round trip.
+        // The library counts a heartbeat as failed after this interval, so it has to exceed the round trip.
         // `election.rs` triggers the heartbeats instead, more often.
         heartbeat_interval: millis(HEARTBEAT_ANSWERED_WITHIN),
         enable_heartbeat: false,
         // No heartbeat is skipped after an append, because the heartbeat is what detects a voter
         // with an old copy.
         heartbeat_min_interval: Some(0),
-        // The clock of the election timeouts. `election.rs` stops it while a leader is heard.
-        enable_tick: true,
+        // The clock of the library's own heartbeats.
+        enable_tick: false,
         // `election.rs` enables elections once a voter may stand.
         enable_elect: false,
         // A voter that was cut off does not depose a leader when it returns.
         enable_pre_vote: Some(true),
-        // A leader sends an entry before it has stored the entry. If it continued its term after a
-        // crash, it would give the same index to another entry, and the copies would differ
-        // forever.
-        enable_leader_restore: Some(Defect::LeaderRestored.is_present()),
+        // A leader that restarts would stand at once, although its store may be an old copy.
+        enable_leader_restore: Some(false),
         // `election.rs` silences a leader without a majority instead. This probe would do so after
         // a single late answer.
         quorum_loss_probe_interval: None,
@@ -72,28 +70,32 @@ pub(in crate::agreement) fn config() -> Config {
         // that sync.
         broadcast_submitted_on_append: Some(true),
         // A voter that is back catches up within half a second.
-        backoff: String::from("50ms 100ms ..400ms"),
+        backoff: Some(String::from("50ms 100ms ..400ms")),
 
         // `voter.rs` also limits the bytes of the log.
         snapshot_policy: SnapshotPolicy::LogsSinceLast(SNAPSHOT_EVERY),
         max_in_snapshot_log_to_keep: KEPT_AFTER_SNAPSHOT,
         // Entries become removable only with a snapshot, all at once.
         purge_batch_size: 1,
-        // Unused: `voter.rs` says when a new voter has caught up. It must exceed the distance between two snapshots.
+        // Unused: `voter.rs` says when a new voter has caught up.
         replication_lag_threshold: SNAPSHOT_EVERY * 2,
         // This applies to each part. The last part includes decoding and storing the whole state.
         install_snapshot_timeout: 20_000,
-        // Both are unused: `calls.rs` splits a snapshot.
-        send_snapshot_timeout: 0,
-        snapshot_max_chunk_size: 0,
+        // Unused: `calls.rs` splits a snapshot.
+        snapshot_max_chunk_size: MESSAGE_BYTES as u64,
+
+        // No read goes through the library: nodes read their own copies.
+        enable_local_lease_read: Some(false),
+        enable_relaxed_read: Some(false),
 
         // Full queues make their senders wait. The defaults take megabytes, and are for thousands of writers.
         api_channel_size: Some(1_024),
         notification_channel_size: Some(1_024),
         state_machine_channel_size: Some(64),
-        api_batch_capacity: ENTRIES_MAX,
+        enable_unbounded_state_machine_buffer: Some(false),
+        api_batch_capacity: Some(ENTRIES_MAX),
         // Commands that arrive during a sync share the next one anyway.
-        api_batch_linger_ms: 0,
+        api_batch_linger_ms: Some(0),
         // For statistics that are not compiled in.
         log_stage_capacity: Some(16),
     }

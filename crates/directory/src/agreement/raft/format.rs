@@ -15,8 +15,8 @@ use arsenal_core::lean::CollectInserting as _;
 use openraft::{
     EntryPayload,
     raft::{
-        AppendEntriesRequest, AppendEntriesResponse, TransferLeaderError, TransferLeaderRequest,
-        VoteRequest, VoteResponse,
+        AppendEntriesRequest, AppendError, AppendResult, TransferLeaderError,
+        TransferLeaderRequest, VoteRequest, VoteResponse,
     },
     vote::leader_id_std::CommittedLeaderId,
 };
@@ -298,37 +298,59 @@ converts!(
     }
 );
 
-converts!(
-    Appended,
-    AppendEntriesResponse<Types>,
-    |response| match response {
-        AppendEntriesResponse::Success => Self::All,
-        AppendEntriesResponse::PartialSuccess(last) => Self::Upto(optional(last)),
-        AppendEntriesResponse::Conflict => Self::Conflict,
-        AppendEntriesResponse::HigherVote(vote) => Self::HigherVote(vote.into()),
-    },
-    |appended| match appended {
-        Appended::All => Self::Success,
-        Appended::Upto(last) => Self::PartialSuccess(optional(last)),
-        Appended::Conflict => Self::Conflict,
-        Appended::HigherVote(vote) => Self::HigherVote(vote.into()),
+impl From<AppendResult<Types>> for Appended {
+    fn from(result: AppendResult<Types>) -> Self {
+        match result {
+            Ok(_last) => Self::All,
+            // The format has no room for the hint, so the leader searches for the last common entry.
+            Err(AppendError::Conflict { log_id: _, hint: _ }) => Self::Conflict,
+            Err(AppendError::HigherVote(vote)) => Self::HigherVote(vote.into()),
+        }
     }
-);
+}
 
-converts!(
-    Candidacy,
-    VoteRequest<Types>,
-    |request| Self {
-        vote: request.vote.into(),
-        last: optional(request.last_log_id),
-        is_transfer: request.leadership_transfer,
-    },
-    |candidacy| Self {
-        vote: candidacy.vote.into(),
-        last_log_id: optional(candidacy.last),
-        leadership_transfer: candidacy.is_transfer,
+impl Appended {
+    /// Converts the answer to a request whose entries follow `previous` and end with `last`. Returns `None` for a conflict
+    /// before the first entry of the log, which no voter reports.
+    pub(super) fn into_result(
+        self,
+        previous: Option<LogId>,
+        last: Option<LogId>,
+    ) -> Option<AppendResult<Types>> {
+        Some(match self {
+            Self::All => Ok(last.or(previous)),
+            Self::Upto(stored) => Ok(optional(stored)),
+            Self::Conflict => Err(AppendError::Conflict { log_id: previous?, hint: None }),
+            Self::HigherVote(vote) => Err(AppendError::HigherVote(vote.into())),
+        })
     }
-);
+}
+
+impl From<VoteRequest<Types>> for Candidacy {
+    fn from(request: VoteRequest<Types>) -> Self {
+        Self {
+            vote: request.vote.into(),
+            last: optional(request.last_log_id),
+            is_transfer: request.leadership_transfer_from.is_some(),
+        }
+    }
+}
+
+impl Candidacy {
+    /// Converts the candidacy for the voter that has cast `own_vote`.
+    ///
+    /// A transfer ends the lease only of the leader that has asked for it, and the format does not name that leader. But a
+    /// successor stands in the next term, and a term has only one leader.
+    pub(in crate::agreement) fn into_request(self, own_vote: Option<Vote>) -> VoteRequest<Types> {
+        let is_predecessor = |vote: &Vote| vote.leader_id.term + 1 == self.vote.term;
+        let predecessor = own_vote.filter(is_predecessor);
+        VoteRequest {
+            vote: self.vote.into(),
+            last_log_id: optional(self.last),
+            leadership_transfer_from: predecessor.filter(|_| self.is_transfer),
+        }
+    }
+}
 
 converts!(
     Voted,

@@ -5,8 +5,8 @@ use std::{collections::BTreeSet, fmt::Debug, fmt::Write as _};
 use openraft::{
     EntryPayload,
     raft::{
-        AppendEntriesRequest, AppendEntriesResponse, TransferLeaderError, TransferLeaderRequest,
-        VoteRequest, VoteResponse,
+        AppendEntriesRequest, AppendError, AppendResult, TransferLeaderError,
+        TransferLeaderRequest, VoteRequest, VoteResponse,
     },
 };
 use serde::{Serialize, de::DeserializeOwned};
@@ -127,12 +127,11 @@ fn messages_keep_their_bytes() {
         leader_commit: Some(id(3)),
     };
     let candidacy = || {
-        let request = VoteRequest::<Types> {
-            vote: vote(),
-            last_log_id: Some(id(4)),
-            leadership_transfer: false,
-        };
-        check(request, "0301026e31010101030400")
+        let request = VoteRequest::<Types>::new(vote(), Some(id(4)));
+        let bytes = encode(&Candidacy::from(request.clone()));
+        assert_eq!(hex(&bytes), "0301026e31010101030400");
+        assert_eq!(decode::<Candidacy>(&bytes).unwrap().into_request(None), request);
+        Candidacy::from(request)
     };
     let transfer = TransferLeaderRequest::<Types>::new(vote(), VoterId::from(2), Some(id(4)));
     let part = SnapshotPart {
@@ -157,11 +156,47 @@ fn messages_keep_their_bytes() {
 }
 
 #[test]
+fn a_transfer_ends_only_the_lease_of_the_leader_that_has_asked_for_it() {
+    let leader = vote();
+    let next_term = leader.leader_id.term + 1;
+    let authorised_by = |predecessor: Option<&Vote>, own_vote: &Vote| {
+        let request = VoteRequest::<Types> {
+            leadership_transfer_from: predecessor.cloned(),
+            ..VoteRequest::new(Vote::new(next_term, 2.into()), None)
+        };
+        let received: Candidacy = decode(&encode(&Candidacy::from(request))).unwrap();
+        received.into_request(Some(own_vote.clone())).leadership_transfer_from
+    };
+    let earlier_leader = Vote::new_committed(next_term - 2, 3.into());
+    let later_leader = Vote::new_committed(next_term, 3.into());
+    assert_eq!(authorised_by(Some(&leader), &leader), Some(leader.clone()));
+    assert_eq!(authorised_by(Some(&leader), &earlier_leader), None);
+    assert_eq!(authorised_by(Some(&leader), &later_leader), None);
+    assert_eq!(authorised_by(None, &leader), None, "an ordinary election");
+}
+
+/// Checks the bytes of the answer to a request with the entries 5 and 6, and that nothing of it is lost on the way back.
+fn check_appended(result: &AppendResult<Types>, golden: &str) -> Appended {
+    let bytes = encode(&Appended::from(result.clone()));
+    assert_eq!(hex(&bytes), golden, "{result:?}");
+    let back = decode::<Appended>(&bytes).unwrap().into_result(Some(id(4)), Some(id(6)));
+    assert_eq!(back.as_ref(), Some(result));
+    result.clone().into()
+}
+
+#[test]
+fn an_answer_to_an_append_gets_its_positions_from_the_request() {
+    assert_eq!(Appended::All.into_result(Some(id(4)), None), Some(Ok(Some(id(4)))), "a heartbeat");
+    let partial = Appended::Upto(Some(id(4).into()));
+    assert_eq!(hex(&encode(&partial)), "01010304");
+    assert_eq!(partial.into_result(Some(id(3)), Some(id(6))), Some(Ok(Some(id(4)))));
+    assert_eq!(Appended::Conflict.into_result(None, Some(id(6))), None);
+}
+
+#[test]
 fn answers_keep_their_bytes() {
-    type Response = AppendEntriesResponse<Types>;
-    check::<Appended, _>(Response::PartialSuccess(Some(id(4))), "01010304");
-    check::<Appended, _>(Response::Conflict, "02");
-    check::<Appended, _>(Response::HigherVote(vote()), "030301026e310101");
+    check_appended(&Err(AppendError::Conflict { log_id: id(4), hint: None }), "02");
+    check_appended(&Err(AppendError::HigherVote(vote())), "030301026e310101");
     let changed = TransferLeaderError::<Types>::VoteChanged {
         expected: vote(),
         actual: Vote::new(4, 2.into()),
@@ -171,7 +206,7 @@ fn answers_keep_their_bytes() {
         TransferLeaderError::<Types>::LogNotFlushed { expected: Some(id(4)), actual: None };
     let voted = VoteResponse::<Types> { vote: vote(), vote_granted: true, last_log_id: None };
     let answers = [
-        VoterAnswer::Append(check(Response::Success, "00")),
+        VoterAnswer::Append(check_appended(&Ok(Some(id(6))), "00")),
         VoterAnswer::Vote(check(voted, "0301026e3101010100")),
         VoterAnswer::Transfer(Err(check(behind, "0101030400"))),
         VoterAnswer::Snapshot(vote().into()),

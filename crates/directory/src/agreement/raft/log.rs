@@ -8,12 +8,13 @@ use std::{
     sync::{Arc, Mutex, MutexGuard},
 };
 
-use arsenal_core::locks::IgnorePoison as _;
+use arsenal_core::{defect::Defect, locks::IgnorePoison as _};
 use openraft::{
     EntryPayload, LogState, OptionalSend, RaftLogReader,
     entry::RaftEntry as _,
     storage::{IOFlushed, RaftLogStorage},
 };
+use tokio::sync::oneshot;
 
 use super::{
     MESSAGE_BYTES, decode, encode,
@@ -179,6 +180,11 @@ impl Log {
         self.state().last()
     }
 
+    /// Returns the last vote of this voter.
+    pub(in crate::agreement) fn vote(&self) -> Option<Vote> {
+        self.state().vote.clone()
+    }
+
     /// Returns true if this voter knows that another leader was elected in the term of `leader`.
     pub(in crate::agreement) fn has_other_leader(&self, leader: &Vote) -> bool {
         self.state().vote.as_ref().is_some_and(|own| {
@@ -231,7 +237,7 @@ impl RaftLogReader<Types> for Log {
     }
 
     async fn read_vote(&mut self) -> io::Result<Option<Vote>> {
-        Ok(self.state().vote.clone())
+        Ok(self.vote())
     }
 }
 
@@ -285,7 +291,12 @@ impl RaftLogStorage<Types> for Log {
                 changes.push(Change::Entry(index, bytes));
             }
         }
-        self.disk.write(changes, Done::Log(flushed)).await;
+        let mut done = Done::Log(flushed);
+        if Defect::UnsyncedConfirmed.is_present() {
+            let nobody = Done::Caller(oneshot::channel().0);
+            std::mem::replace(&mut done, nobody).tell(Ok(()));
+        }
+        self.disk.write(changes, done).await;
         Ok(())
     }
 

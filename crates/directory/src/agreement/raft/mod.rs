@@ -10,7 +10,6 @@ mod format_tests;
 mod fuzz;
 mod log;
 mod machine;
-mod probes;
 mod type_config;
 
 pub(super) use calls::{MESSAGE_BYTES, Peers};

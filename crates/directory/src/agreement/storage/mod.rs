@@ -225,7 +225,7 @@ fn gather(first: Job, jobs: &mut mpsc::Receiver<Job>) -> (Vec<Vec<Change>>, Vec<
 }
 
 impl Done {
-    fn tell(self, result: io::Result<()>) {
+    pub(super) fn tell(self, result: io::Result<()>) {
         match self {
             Self::Log(flushed) => flushed.io_completed(result),
             Self::Caller(tell) => {
