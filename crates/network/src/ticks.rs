@@ -44,6 +44,13 @@ impl Ticks {
         origin + Duration::from_millis(u64::try_from(next_ms).unwrap_or(u64::MAX))
     }
 
+    /// Works like [`next`](Self::next), but returns the tick before that turn if the turn is more than a period away. This
+    /// is for a loop whose turns are counted to measure time; its period has at least two ticks.
+    pub(crate) fn next_within(&self, period: Duration) -> Instant {
+        let turn = self.next(period);
+        if turn > Instant::now() + period { turn - TICK } else { turn }
+    }
+
     /// Waits for the [next turn](Self::next) of a loop with this period.
     pub fn wait(&self, period: Duration) -> Sleep {
         sleep_until(self.next(period))

@@ -36,7 +36,11 @@ use std::{
 };
 
 use arsenal_core::{defect::Defect, envelope::READS_UP_TO, locks::IgnorePoison as _};
-use tokio::{runtime::Handle, task::JoinSet, time::sleep};
+use tokio::{
+    runtime::Handle,
+    task::JoinSet,
+    time::{sleep, sleep_until},
+};
 
 pub(crate) use self::frame::body_of_call;
 pub use self::{
@@ -141,11 +145,14 @@ impl Endpoint {
         endpoint.network.start(Arc::new(Deliver(weak.clone())));
         let ticks = endpoint.uptime.ticks().clone();
         endpoint.beating.lock().ignore_poison().spawn(async move {
+            let mut ping_at = ticks.next_within(PING_EVERY);
             loop {
-                ticks.wait(PING_EVERY).await;
+                sleep_until(ping_at).await;
                 if let Some(endpoint) = weak.upgrade() {
                     endpoint.ping_all();
                 }
+                // Planned before the next wait, which would cost a heartbeat if it ended late.
+                ping_at = ticks.next_within(PING_EVERY);
                 ticks.wait(TICK).await;
                 let Some(endpoint) = weak.upgrade() else { return };
                 endpoint.reset_silent_paths();

@@ -141,6 +141,28 @@ async fn a_silent_peer_is_reset_after_its_beats_and_not_before() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_short_freeze_costs_no_heartbeat() {
+    let step = Duration::from_millis(10);
+    for (steps_before, steps_frozen) in (1..=50).flat_map(|before| [(before, 20), (before, 45)]) {
+        let (_endpoint, wire) = connected();
+        let mut due = Instant::now() + PING_EVERY;
+        for number in 0..200 {
+            if number == steps_before {
+                tokio::time::advance(step * steps_frozen).await;
+                due = due.max(Instant::now());
+            }
+            sleep(step).await;
+            if !wire.sent.lock().unwrap().is_empty() {
+                wire.answer_pings();
+                due = Instant::now() + PING_EVERY;
+            }
+            let is_in_time = Instant::now() <= due + step;
+            assert!(is_in_time, "frozen for {steps_frozen} steps after {steps_before}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_peer_that_answers_stays_and_its_round_trip_is_known() {
     let (endpoint, wire) = connected();
     for _ in 0..100 {
