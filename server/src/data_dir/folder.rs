@@ -14,7 +14,7 @@ use arsenal_service::folders::create;
 #[derive(Debug)]
 pub(crate) struct DataDir {
     path: PathBuf,
-    _lock: File,
+    lock: File,
 }
 
 impl DataDir {
@@ -31,7 +31,7 @@ impl DataDir {
         match lock.try_lock() {
             Ok(()) => {
                 remove_unfinished(path);
-                Ok(Self { path: path.to_owned(), _lock: lock })
+                Ok(Self { path: path.to_owned(), lock })
             }
             Err(TryLockError::WouldBlock) => Err(DataDirError::InUse { path: path.to_owned() }),
             Err(TryLockError::Error(cause)) => Err(failed(cause)),
@@ -41,6 +41,14 @@ impl DataDir {
     /// Returns the path of the folder.
     pub(crate) fn path(&self) -> &Path {
         &self.path
+    }
+}
+
+impl Drop for DataDir {
+    fn drop(&mut self) {
+        // Closing the file is not enough: a child that another thread is starting has a copy of it
+        // for a moment, and the lock would last as long as that copy.
+        drop(self.lock.unlock());
     }
 }
 
@@ -96,6 +104,15 @@ mod tests {
         assert!(matches!(DataDir::open(&path), Err(DataDirError::InUse { .. })));
         drop(first);
         assert_eq!(DataDir::open(&path).unwrap().path(), path);
+    }
+
+    #[test]
+    fn a_copy_of_the_file_does_not_keep_the_folder_locked() {
+        let folder = tempfile::tempdir().unwrap();
+        let first = DataDir::open(folder.path()).unwrap();
+        let _copy_of_a_child = first.lock.try_clone().unwrap();
+        drop(first);
+        assert_eq!(DataDir::open(folder.path()).unwrap().path(), folder.path());
     }
 
     #[test]
