@@ -201,7 +201,10 @@ def name_of(case):
 
 def has_short_deadline(case):
     deadline = str((case.headers or {}).get("Arsenal-Deadline-Ms"))
-    return deadline.isdecimal() and int(deadline) < SHORT_DEADLINE_MS
+    # A list with a window takes that long, as the document says. Only the rest of the deadline is for the answer.
+    window = str((case.query or {}).get("window_ms"))
+    waiting_ms = int(window) if window.isdecimal() else 0
+    return deadline.isdecimal() and int(deadline) - waiting_ms < SHORT_DEADLINE_MS
 
 
 def has_too_many_runs(case, response):
