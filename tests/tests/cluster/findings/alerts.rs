@@ -49,6 +49,7 @@ fn one_alert_for_the_cluster_outlives_the_node_that_raised_it() {
         cluster.start_node_with(node, &further);
     }
     cluster.until_whole();
+    cluster.until_voters_work();
     cluster.kill("d");
     let alert = until("an alert fires on all nodes", || {
         let all = ["a", "b", "c"].map(|node| firing(&cluster, node));
@@ -66,8 +67,9 @@ fn one_alert_for_the_cluster_outlives_the_node_that_raised_it() {
     let path = format!("{ALERTS}/node_down%3Ad/acknowledge");
     cluster.node("b").post(&path, &json!({ "note": "new disk" })).ok(200);
     until("all know who takes care of it", || {
-        let known = |node| firing(&cluster, node)[0]["acknowledged"]["note"] == "new disk";
-        if ["a", "b", "c"].into_iter().all(known) { Ok(()) } else { Err(String::new()) }
+        let all = ["a", "b", "c"].map(|node| firing(&cluster, node));
+        let is_known = |alerts: &Vec<Value>| alerts[0]["acknowledged"]["note"] == "new disk";
+        if all.iter().all(is_known) { Ok(()) } else { Err(json!(all).to_string()) }
     });
     cluster.kill("a");
     until("b and c go on with the same alert, of which there is more to take care", || {
