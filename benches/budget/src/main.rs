@@ -14,9 +14,10 @@ mod pair;
 mod plain;
 mod traced;
 
-use std::{env, error::Error};
+use std::{env, error::Error, time::Duration};
 
 use arsenal_actors::with_waiting_times;
+use arsenal_core::telemetry::finish_log;
 use axum::http::Method;
 use in_process::ask;
 use tokio::runtime::Builder;
@@ -61,6 +62,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
         Ok::<_, Box<dyn Error>>(0)
     })?;
+    // Another thread logs the changes. Without this, chance would decide how many of its lines are counted.
+    finish_log(Duration::MAX);
     println!("{} {sent}", allocations::count());
     Ok(())
 }
