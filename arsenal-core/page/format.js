@@ -1,4 +1,5 @@
 /** Formats numbers, times and names. Unknown values are a dash, never zero. */
+import { cell } from "./view.js";
 
 // The first use of `Intl` loads its data, which would delay the start of a page.
 /** @template T @param {() => T} make */
@@ -46,14 +47,87 @@ export function span(ms) {
   return s < 129_600 ? `${Math.round(s / 3600)} h` : `${Math.round(s / 86_400)} d`;
 }
 
-/** @param {string | number | Date} at */
-export const clock = (at) => new Date(at).toLocaleTimeString("en-GB");
+/** The length in ms of each unit of a typed duration, the longest first. @type {Record<string, number>} */
+export const UNIT_MS = { d: 86_400_000, h: 3_600_000, m: 60_000, s: 1000, ms: 1 };
 
-/** A time of today, or a date with the time. @param {number} at @param {number} from */
-export const when = (at, from) =>
-  Math.abs(at - from) < 43_200_000
-    ? clock(at)
-    : new Date(at).toLocaleString("en-GB", { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" });
+/** Writes a duration exactly, as people type it: `500ms`, `90s`, `7d`. @param {number} ms */
+export function typedDuration(ms) {
+  if (ms === 0) return "0s";
+  const [unit, length] = Object.entries(UNIT_MS).find(([, length]) => ms % length === 0) ?? ["ms", 1];
+  return `${ms / length}${unit}`;
+}
+
+/**
+ * Returns the milliseconds of a duration such as `30s` or `1h 30m`, or `undefined` if the text is no duration. Every
+ * number but a single 0 needs a unit.
+ * @param {string} text
+ */
+export function parseDuration(text) {
+  const PART = /(\d+(?:\.\d+)?) *(ms|s|min|m|h|d) */g;
+  const trimmed = text.trim();
+  if (trimmed === "0") return 0;
+  if (trimmed === "" || trimmed.replace(PART, "") !== "") return undefined;
+  // `span` writes minutes as `min`, so a reader may type that.
+  const lengthOf = (unit = "") => UNIT_MS[unit === "min" ? "m" : unit] ?? 0;
+  const parts = [...trimmed.matchAll(PART)].map(([, amount, unit]) => Number(amount) * lengthOf(unit));
+  return Math.round(parts.reduce((sum, part) => sum + part));
+}
+
+/** @typedef {string | number | Date} Time */
+
+const ZONE_KEY = "arsenal-zone";
+/** True if times are shown in UTC, and false for the zone of the browser. Whatever formats a time reads this cell. */
+export const isUtc = cell(globalThis.document !== undefined && localStorage.getItem(ZONE_KEY) === "utc");
+
+/** Switches between UTC and local time, and stores the choice. */
+export function switchZone() {
+  isUtc.value = !isUtc.peek();
+  localStorage.setItem(ZONE_KEY, isUtc.peek() ? "utc" : "local");
+}
+
+/** Returns the minutes by which the chosen zone is ahead of UTC at a time. @param {Time} at */
+const offsetAt = (at) => (isUtc.value ? 0 : -new Date(at).getTimezoneOffset());
+
+/** Names the chosen zone at a time: `UTC`, `UTC+1`, `UTC-3:30`. @param {Time} at */
+export function zoneAt(at) {
+  const offset = offsetAt(at);
+  if (offset === 0) return "UTC";
+  const hours = Math.floor(Math.abs(offset) / 60);
+  const minutes = Math.abs(offset) % 60;
+  return `UTC${offset < 0 ? "-" : "+"}${hours}${minutes ? `:${String(minutes).padStart(2, "0")}` : ""}`;
+}
+
+/**
+ * Returns the parts of a time in the chosen zone. They are for the ticks of an axis and the cells of a column, whose
+ * head names the zone once.
+ * @param {Time} at
+ */
+export function partsOfTime(at) {
+  // `toJSON` returns null for an invalid date, where `toISOString` would throw.
+  const text = new Date(new Date(at).getTime() + offsetAt(at) * 60_000).toJSON() ?? "";
+  return { date: text.slice(0, 10), minute: text.slice(11, 16), second: text.slice(11, 19), ms: text.slice(11, 23) };
+}
+
+/**
+ * Writes a time with its date and its zone: `2027-01-05 09:30:12 UTC+1`.
+ * @param {Time} at
+ * @param {"minute" | "second" | "ms"} precision
+ */
+export function dateAndTime(at, precision = "second") {
+  const parts = partsOfTime(at);
+  return parts.date ? `${parts.date} ${parts[precision]} ${zoneAt(at)}` : UNKNOWN;
+}
+
+/**
+ * Writes a time like `dateAndTime`, but leaves out the date if it is today's.
+ * @param {Time} at
+ * @param {"minute" | "second" | "ms"} precision
+ */
+export const clock = (at, precision = "second") =>
+  dateAndTime(at, precision).replace(`${partsOfTime(Date.now()).date} `, "");
+
+/** @deprecated Use `clock`. @param {number} at @param {number=} _from */
+export const when = (at, _from) => clock(at);
 
 /** The time since `at`, in whole seconds. @param {string | number | undefined | null} at @param {number} now */
 export const ago = (at, now) =>

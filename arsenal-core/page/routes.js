@@ -1,5 +1,5 @@
-/** Builds a request from an operation and its values. Pure functions. */
-import { textOf } from "./shapes.js";
+/** Builds a request from an operation and its values, and finds both for a request. Pure functions. */
+import { numberOf, parseExactly, resolve, textOf } from "./shapes.js";
 
 /** @typedef {{ id: string, method: string, path: string, tag: string, about: any, others?: string[] }} Operation
  *   `about` is its part of the OpenAPI document, `others` are all paths with its method */
@@ -28,6 +28,9 @@ export const operationsOf = (root) =>
         return { id, method: method.toUpperCase(), path: wholePath, tag: about.tags?.[0] ?? "other", about };
       }),
   );
+
+/** True for an operation of Arsenal, and false for one of the program's own. @param {Operation} operation */
+export const isBuiltIn = ({ about }) => !("x-arsenal-package" in about);
 
 /**
  * The parameters of the operation itself. The headers that all operations accept are references.
@@ -138,6 +141,61 @@ function pathOf(operation, values) {
     return prefix + distinct + suffix;
   });
   return segments.join("/");
+}
+
+/**
+ * Returns the values of the captures, if a path matches a template.
+ * @param {string} template @param {string} path without a query @returns {Record<string, string> | undefined}
+ */
+export function capturesOf(template, path) {
+  const segments = template.split("/");
+  const texts = path.split("/");
+  if (segments.length !== texts.length || !texts.every((text, at) => takes(segments[at] ?? "", text))) return undefined;
+  const captures = segments.flatMap((segment, at) => {
+    const { prefix, name, suffix } = affixesOf(segment);
+    const text = texts[at] ?? "";
+    return name === undefined
+      ? []
+      : [[name, decodeURIComponent(text.slice(prefix.length, text.length - suffix.length))]];
+  });
+  return Object.fromEntries(captures);
+}
+
+/**
+ * Returns the route that takes a request. Like the server, it prefers fixed text to a capture.
+ * @template {{ method: string, path: string }} T
+ * @param {readonly T[]} routes @param {import("./http.js").Request} request
+ */
+export function routeOf(routes, request) {
+  const [path = ""] = request.path.split("?");
+  const matching = routes.filter((route) => route.method === request.method && capturesOf(route.path, path));
+  const fixedLength = (/** @type {T} */ route) => route.path.replace(CAPTURE, "").length;
+  return matching.sort((one, other) => fixedLength(other) - fixedLength(one))[0];
+}
+
+/**
+ * Returns the values from which `requestOf` builds this request.
+ * @param {Operation} operation @param {import("./http.js").Request} request @param {Schema} root
+ * @returns {Record<string, unknown>}
+ */
+export function valuesOf(operation, request, root) {
+  const [path = "", query] = request.path.split(/\?(.*)/s);
+  const captures = capturesOf(operation.path, path) ?? {};
+  const search = new URLSearchParams(query);
+  const parameters = parametersOf(operation).flatMap(({ in: place, name, schema }) => {
+    const texts = place === "query" ? search.getAll(name) : [(place === "path" ? captures : request.headers)?.[name]];
+    const [text] = texts;
+    if (text === undefined) return [];
+    const { type } = resolve(schema, root);
+    if (type === "array") return [[name, texts]];
+    if (type === "boolean") return [[name, text === "true"]];
+    return [[name, type === "integer" || type === "number" ? numberOf(text) : text]];
+  });
+  const { hasFields } = inputOf(operation, (schema) => resolve(schema, root));
+  // Members that are `undefined` are not sent.
+  const body = request.body === undefined ? undefined : parseExactly(JSON.stringify(request.body));
+  const isEmpty = body === undefined || textOf(body) === "{}";
+  return { ...Object.fromEntries(parameters), ...(hasFields || isEmpty ? body : { [BODY]: body }) };
 }
 
 /** The text of a header or a cookie: a list has commas. @param {unknown} value */

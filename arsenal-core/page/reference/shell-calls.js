@@ -1,10 +1,12 @@
 /** Writes the call of an operation for a shell: with curl, and with the program's own command line. Pure functions. */
+import { typedDuration, UNIT_MS } from "../format.js";
 import { curlOf, quoted } from "../http.js";
-import { parametersOf } from "../routes.js";
+import { isBuiltIn, parametersOf } from "../routes.js";
 import { HIDDEN, hiddenIn } from "../secrets.js";
 import { textOf } from "../shapes.js";
 import { effectOf } from "./facts.js";
 import { isOpen } from "./schemes.js";
+import { COMMANDS, DURATION_FLAGS } from "./vocabulary.js";
 
 /** @typedef {import("./calls.js").Call} Call */
 
@@ -69,6 +71,20 @@ const kebabCase = (name) => name.replaceAll("_", "-");
 /** Returns the two words of the command for an operation. @param {string} id */
 const subcommandsOf = (id) => id.split(/\.(.*)/s, 2).map(kebabCase);
 
+/**
+ * Returns the words of the command that runs an operation. Only built-in operations have other words than their names.
+ * @param {import("../routes.js").Operation} operation
+ */
+export const commandWordsOf = (operation) =>
+  (isBuiltIn(operation) ? COMMANDS[operation.id]?.split(" ") : undefined) ?? subcommandsOf(operation.id);
+
+/**
+ * Returns the flag and the unit of a parameter for which the command takes a duration such as `30s`.
+ * @param {import("../routes.js").Operation} operation
+ * @param {string} name
+ */
+const durationFlagOf = (operation, name) => (isBuiltIn(operation) ? DURATION_FLAGS[name] : undefined);
+
 /** Writes a call for the program's own command line, which finds its credentials itself. @param {Call} call */
 export function command(call) {
   const { address, cluster, mode, operation, values, upload, saveAs, names } = call;
@@ -85,14 +101,15 @@ export function command(call) {
   // A positional argument that begins with a dash would be read as a flag, unless it follows `--`.
   const needsSeparator = positional.some((text) => text.startsWith("-"));
   const quotedPositional = positional.map(quoted);
-  const subcommands = subcommandsOf(operation.id);
+  const subcommands = commandWordsOf(operation);
   const invocation = [quoted(call.command), ...subcommands.map(quoted), ...(needsSeparator ? [] : quotedPositional)];
   const parts = [invocation.join(" ")];
   for (const [name, value] of Object.entries(values)) {
     if (pathNames.includes(name) || (hasWholeBody && name === "body")) continue;
     if (value === null) {
-      // The form has null for a required field that is left empty, which needs no flag.
-      if (!call.requiredNames.includes(name))
+      // The form has null for a required field that is left empty, and no built-in operation tells null from an
+      // absent field. Neither needs a flag.
+      if (!call.requiredNames.includes(name) && !isBuiltIn(operation))
         parts.push(`${commonFlag("null")} ${quoted(flagNameOf(operation, name))}`);
     } else if (value !== HIDDEN) parts.push(...flagsOf(call, name, value));
     for (const place of hiddenIn(value, name)) parts.push(`${commonFlag("secret")} ${quoted(place)}`);
@@ -139,6 +156,11 @@ function flagNameOf(operation, name) {
  * @returns {string[]}
  */
 function flagsOf({ operation, kindOf }, name, value) {
+  const duration = durationFlagOf(operation, name);
+  if (duration) {
+    const text = typeof value === "number" ? typedDuration(value * (UNIT_MS[duration.unit] ?? 1)) : textOf(value);
+    return [`--${duration.flag} ${quoted(text)}`];
+  }
   const flag = quoted(`--${flagNameOf(operation, name)}`);
   const files = [value].flat().filter((item) => item instanceof File);
   if (files.length > 0) return files.map((file) => `${flag} ${quoted(pathOf(file.name))}`);

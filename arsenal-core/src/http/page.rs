@@ -70,6 +70,7 @@ files! {
     "reference/text.js",
     "reference/tree.js",
     "reference/type.js",
+    "reference/vocabulary.js",
     "routes.js",
     "schema.js",
     "secrets.js",

@@ -67,7 +67,7 @@ function explanation() {
   return html`
     <div class="trace-page">
       <p class="empty">An experiment injects faults under load, and checks that your program stays correct. Start it from the command line; its report and replay appear here.</p>
-      <dl class="commands">
+      <dl class="how-to">
         <dt>Write an experiment file</dt><dd><code>arsenal new experiment NAME</code></dd>
         ${hasCluster ? html`<dt>Search for a failure in the simulator</dt><dd><code>${command} experiment search FILE</code></dd>` : null}
         <dt>Run it here</dt><dd><code>${command} experiment run FILE</code></dd>

@@ -14,7 +14,12 @@ const securitySchemes = {
 
 /** Writes the call of an operation for callers. @param {string} language @param {object} members @param {Record<string, unknown>} values */
 function written(language, members, values) {
-  const about = { security: [{ Token: [] }], "x-arsenal-audience": "callers", ...members };
+  const about = {
+    security: [{ Token: [] }],
+    "x-arsenal-audience": "callers",
+    "x-arsenal-package": "gallery",
+    ...members,
+  };
   const described = {
     operation: { id: "album.save", method: "POST", path: "/albums", tag: "album", about },
     root: { components: { securitySchemes } },

@@ -179,6 +179,18 @@ test("a command has the spelling of the command line", () => {
   );
 });
 
+test("only a built-in operation has the words and the durations of the vocabulary", () => {
+  /** @param {object} members */
+  const commandOf = (members) => {
+    const parameters = [{ in: "query", name: "duration_ms", schema: integer }];
+    const operation = { id: "fault.create", method: "POST", path: "/f", tag: "", about: { parameters, ...members } };
+    const call = callOf({ operation, root }, { duration_ms: 300_000 }, { address: "http://a/", command: "shop" });
+    return LANGUAGES.Command?.(call).replaceAll(" \\\n ", "");
+  };
+  assert.equal(commandOf({}), "shop fault inject --duration 5m --server http://a");
+  assert.equal(commandOf({ "x-arsenal-package": "shop" }), "shop fault create --duration-ms 300000 --server http://a");
+});
+
 test("a command asks for the values that a form hides", () => {
   assert.match(
     written("Command", { name: "a", "X-Trace": "***", any: { logins: [{ key: "***" }] } }),

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { inputOf, requestOf } from "../../app/routes.js";
+import { inputOf, requestOf, routeOf, valuesOf } from "../../app/routes.js";
 import { resolve } from "../../app/shapes.js";
 
 /** @typedef {import("../../app/routes.js").Operation} Operation */
@@ -32,6 +32,25 @@ test("values are put where the operation expects them, whatever characters they 
   const create = request("sandbox.create", { name: "<b>&x</b>", blueprint: "counter", count: 1 });
   assert.equal(create.method, "POST");
   assert.equal(/** @type {any} */ (create.body).name, "<b>&x</b>");
+});
+
+test("a request leads back to its operation and its values", () => {
+  /** @type {[string, Record<string, unknown>][]} */
+  const all = [
+    ["process.inspect", { pid: "a/../b?c#d" }],
+    ["process.list", { limit: 5, type: "7" }],
+    ["fault.delete", { between: ["a", "b"] }],
+    ["clusters.drift", { built_in: false }],
+    ["sandbox.scale", { id: "s", child: "counter", count: 3 }],
+  ];
+  for (const [id, values] of all) {
+    assert.equal(routeOf(operations, request(id, values))?.id, id);
+    assert.deepEqual(valuesOf(named(id), request(id, values), document), values);
+  }
+  for (const operation of operations) {
+    const path = operation.path.replaceAll(/\{\w+\}/g, "value");
+    assert.equal(routeOf(operations, { method: operation.method, path }), operation);
+  }
 });
 
 test("each operation accepts its parameters, and has them in its path", () => {

@@ -59,7 +59,10 @@ test("the faults that go on are named, each kind once", () => {
   const shares = ["a", "b"].map((node) =>
     share(node, { report: { ...report, faults: [{ kind, node, at: "2026-01-01T00:00:00Z", actors: 1 }] } }),
   );
-  assert.match(faultsInWords({ shares: [...shares, share("c")] }).join(), /^delay on a and b since [\d:]+$/);
+  assert.match(
+    faultsInWords({ shares: [...shares, share("c")] }).join(),
+    /^delay on a and b since [\d-]+ [\d:]+ UTC\S*$/,
+  );
 });
 
 test("a sandbox has an age, or a time that is left", () => {
