@@ -33,6 +33,7 @@ static DROPPED: AtomicU64 = AtomicU64::new(0);
 
 /// The content of a line.
 pub(super) struct Line {
+    pub(super) message: &'static str,
     pub(super) operation: &'static str,
     pub(super) path: String,
     pub(super) by: Arc<str>,
@@ -62,7 +63,7 @@ impl Line {
     }
 
     fn write(self) {
-        let Self { operation, path, by, outcome, request_id, trace } = self;
+        let Self { message, operation, path, by, outcome, request_id, trace } = self;
         tracing::info!(
             target: TARGET,
             parent: None,
@@ -72,7 +73,7 @@ impl Line {
             outcome = &*outcome,
             request_id = request_id.as_str(),
             traceparent = %trace,
-            "mutating request"
+            "{message}"
         );
     }
 }

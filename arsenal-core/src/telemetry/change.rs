@@ -9,6 +9,7 @@ use super::{TraceContext, apart::Line, audit::is_change, tally::Ending};
 use crate::{
     arguments::Arguments,
     context::{NodeContext, NodeParts},
+    effect::Effect,
     request_id::RequestId,
     spec::{Access, OperationSpec},
 };
@@ -85,9 +86,11 @@ impl Change {
             log.changed(ChangeMade { operation: spec.name, path, by, outcome });
         }
         if tracing::enabled!(target: TARGET, Level::INFO) {
+            let is_read = spec.effect() == Effect::Reads;
+            let message = if is_read { "privileged read" } else { "mutating request" };
             let operation = spec.name;
             let outcome = ending.lasting_label();
-            Line { operation, path, by, outcome, request_id, trace }.write_apart();
+            Line { message, operation, path, by, outcome, request_id, trace }.write_apart();
         }
     }
 }
