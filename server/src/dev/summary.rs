@@ -7,13 +7,12 @@ pub(super) fn text(plan: &Plan, page: &str) -> String {
     let token = plan.token().display().to_string();
     let count = plan.nodes.len();
     let nodes = if count == 1 { String::from("1 node runs") } else { format!("{count} nodes run") };
-    let path = shell::quoted(&token);
     let program = shell::quoted(&plan.program.display().to_string());
     let http = plan.nodes.first().map_or_else(String::new, |node| node.http.to_string());
-    let mut fault = String::new();
+    let mut trouble = String::new();
     if demo::IS_LINKED {
-        let request = format!(r#"http://{http}/api/v1/trouble --oauth2-bearer "$(cat {path})""#);
-        fault = format!("  try a fault    curl -s -X POST {request}\n");
+        // The command names its server, because the current context may be another cluster.
+        trouble = format!("  add problems   {program} trouble inject --server http://{http}\n");
     }
     format!(
         "
@@ -21,8 +20,8 @@ pub(super) fn text(plan: &Plan, page: &str) -> String {
 
   token          {token}
   documentation  http://{http}/docs
-  in a terminal  {program} top, {program} cluster findings, {program} --help
-{fault}
+  in a terminal  {program} top, {program} findings, {program} --help
+{trouble}
 Open the dashboard; this address signs you in once:
 
   {page}
@@ -47,19 +46,18 @@ mod tests {
     }
 
     #[test]
-    fn the_post_works_as_pasted_and_the_page_comes_last() {
-        let folder = tempfile::Builder::new().prefix("it's a folder ").tempdir().unwrap();
-        std::fs::write(folder.path().join("token"), "ars_x\n").unwrap();
+    fn the_command_for_problems_works_as_pasted_and_the_page_comes_last() {
+        let folder = tempfile::tempdir().unwrap();
         let flags = Dev::parse_from(["dev"]).flags;
-        let plan = Plan::new(&flags, Path::new("/x"), folder.path()).unwrap();
+        let plan = Plan::new(&flags, Path::new("/it's a folder/x"), folder.path()).unwrap();
         let text = text(&plan, "http://127.0.0.1:4000/#/now?sign-in=1");
         assert_eq!(text.lines().last(), Some("  http://127.0.0.1:4000/#/now?sign-in=1"));
-        let post = text.lines().find_map(|line| line.split_once("curl ")).unwrap().1;
-        let script = format!("curl() {{ printf '%s\\n' \"$@\"; }}; curl {post}");
+        let command = text.lines().find_map(|line| line.strip_prefix("  add problems")).unwrap();
+        let script = format!("printf '%s\\n' {command}");
         let output = Command::new("sh").args(["-c", &script]).output().unwrap();
         let words = String::from_utf8(output.stdout).unwrap();
         let words: Vec<_> = words.lines().collect();
-        assert_eq!(words[3], "http://127.0.0.1:4000/api/v1/trouble");
-        assert_eq!(words[5], "ars_x");
+        let server = "http://127.0.0.1:4000";
+        assert_eq!(words, ["/it's a folder/x", "trouble", "inject", "--server", server]);
     }
 }
