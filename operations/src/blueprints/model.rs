@@ -12,7 +12,7 @@ use serde_json::{Map, Value};
 pub struct BlueprintInfo {
     /// The name of the blueprint.
     pub name: String,
-    /// One sentence about the processes that the blueprint starts.
+    /// One sentence about the actors that the blueprint starts.
     pub summary: String,
     /// The package that defines the blueprint.
     pub package: String,

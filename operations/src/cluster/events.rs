@@ -21,8 +21,8 @@ pub use crate::cluster::released::events::events;
 /// read the stream of each node to compare them. An event id consists of node, generation and event
 /// number. A client that reconnects with the last id receives all later events that the node still
 /// keeps (1,000). If events are missing in between, also after a restart, the first event is
-/// `events_missed` and says why. An unknown node in `node` is refused with `not_found`, because it
-/// would never have events.
+/// `events_missed` and says why. An unknown `node` is refused with `not_found`, because it would
+/// never have events.
 #[operation(get, "/api/v1/cluster/events", name = "cluster.events", stream)]
 pub(crate) async fn watch_events(
     context: NodeContext,
@@ -32,11 +32,11 @@ pub(crate) async fn watch_events(
     /// Only events about this node. Events about verdicts, voters, pauses and activity belong to
     /// the node that reports them.
     node: Option<NodeName>,
-    /// Starts with this many of the last events, if the request has no `Last-Event-ID`.
+    /// Number of past events to send first. Ignored if the request has a `Last-Event-ID`.
     #[param(range(max = 1000), default = 0)]
     replay: u32,
-    /// Includes the activity of users, tools and processes on all nodes, as in
-    /// `/api/v1/cluster/activity`.
+    /// Includes the activity of users, components and actors on all nodes, as `cluster.activity`
+    /// streams it.
     #[param(default = false)]
     include_activity: bool,
 ) -> Result<impl Stream<Item = Result<Event<ClusterEvent>, OperationError>>, OperationError> {

@@ -5,10 +5,11 @@ use arsenal_node::findings::ClusterHealth;
 
 use super::findings::list::call_list_findings;
 
-/// Shows the health as a whole, and of each node.
+/// Shows the overall health, and the health of each node.
 ///
-/// It is derived from the findings: `critical` if the whole does not work, `degraded` if a part does not,
-/// `warning` if somebody should look, and `unknown` if a node does not answer.
+/// The health is derived from the findings. It is `critical` if the system as a whole does not
+/// work, `degraded` if a part does not work, `warning` if something needs attention, and `unknown`
+/// if a node does not answer.
 #[operation(get, "/api/v1/cluster/health", tag = "cluster", timeout = "3s", without_cluster)]
 pub async fn health(context: NodeContext) -> Result<ClusterHealth, OperationError> {
     let findings = call_list_findings(&context, None).await?;

@@ -6,10 +6,10 @@ use arsenal_actors::process::{
 };
 use arsenal_core::prelude::*;
 
-/// Shows what became of messages and calls: their rates, durations, timeouts and losses.
+/// Shows the rates, durations, timeouts and losses of messages.
 ///
-/// There is a row for each type and message. Each kind of problem has its last example. The numbers of handled messages are
-/// a few seconds old.
+/// There is one row for each actor type and message, for casts and for calls. Each kind of problem
+/// comes with its latest example. The numbers of handled messages are a few seconds old.
 #[operation(
     get,
     "/api/v1/cluster/messages",

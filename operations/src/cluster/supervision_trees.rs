@@ -6,13 +6,13 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Shows all supervision trees, with the paths to failures.
+/// Shows all supervision trees, and marks the failing branches.
 ///
-/// `failing` marks an unhealthy process and all its supervisors, even if the unhealthy process
-/// itself is not shown. `failing=true` shows only those paths, and `health` describes the problem.
-/// If there are many processes, the upper levels are shown. `omitted` counts the processes that are
-/// deeper than `depth`, exceed `limit`, or do not fit into one response (0.7 MB per node). To see
-/// lower levels, use `root`.
+/// `failing` marks an unhealthy actor and all its supervisors, even if the unhealthy actor itself
+/// is not shown. `failing=true` shows only those paths, and `health` describes the problem. If
+/// there are many actors, the upper levels are shown. `omitted` counts the actors that are deeper
+/// than `depth`, exceed `limit`, or do not fit into one response (0.7 MB per node). To see lower
+/// levels, use `root`.
 #[operation(
     get,
     "/api/v1/cluster/supervision-trees",
@@ -31,22 +31,22 @@ pub async fn supervisor_trees(
     /// Number of levels to show. The maximum is 60, because JSON parsers limit nesting.
     #[param(range(min = 1, max = 60), default = 8)]
     depth: u32,
-    /// Maximum number of processes per node.
+    /// Maximum number of actors per node.
     #[param(range(min = 1, max = 3000), default = 1000)]
     limit: u32,
-    /// Only paths to processes with a matching name in Arsenal or in ractor: a substring, or the
-    /// whole name with `*` as wildcard.
+    /// Only paths to actors with a matching name in Arsenal or in ractor: a substring, or the whole
+    /// name with `*` as wildcard.
     #[param(length(max = 256))]
     name: Option<String>,
     /// Only paths to actors of a matching type: a substring, or the whole name with `*` as
     /// wildcard.
     #[param(name = "type", length(max = 256))]
     actor_type: Option<String>,
-    /// Only paths to unhealthy processes.
+    /// Only paths to unhealthy actors.
     #[param(default = false)]
     failing: bool,
-    /// Only the tree below this process, given by id, name or `name@node`. Nodes without this
-    /// process return no trees.
+    /// Only the tree below this actor, given by id, name or `name@node`. Nodes without this actor
+    /// return no trees.
     root: Option<ProcessAddress>,
 ) -> Result<SupervisionTrees, OperationError> {
     if let Some(root) = &root {

@@ -14,12 +14,13 @@ use serde::{Deserialize, Serialize};
 struct WithSettings {
     #[serde(flatten)]
     topology: Topology,
-    /// The program's own settings on each node that answered, by flag, without secret ones. Present if they were asked for.
+    /// The program's own settings on each node that answered, by flag, without secrets. Present
+    /// only with `include_settings`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     settings: Option<BTreeMap<NodeName, BTreeMap<String, String>>>,
 }
 
-/// Shows the nodes of the cluster and the connections between them.
+/// Lists the nodes of the cluster, and the connections between them.
 ///
 /// Answered from local data, without calls to other nodes. Data about other nodes may be up to a
 /// second old; `facts_age_ms` is its age. For a large cluster, use `links=broken`: 1,000 nodes have
@@ -27,15 +28,16 @@ struct WithSettings {
 #[operation(get, "/api/v1/cluster/topology", name = "cluster.topology")]
 async fn show_topology(
     node: NodeContext,
-    /// Counts the processes of each node by type.
+    /// Counts the actors of each node by type.
     #[param(default = false)]
     include_processes: bool,
     /// The connections to list. `broken` lists only connections without replies, and omits
-    /// `registry` from all nodes. Links without a connection are not listed: see
-    /// `/api/v1/cluster/partitions?pairs=broken`.
+    /// `registry` from all nodes. Links without a connection are not listed: `cluster.partitions`
+    /// shows them.
     #[param(default = LinkSelection::All)]
     links: LinkSelection,
-    /// The cluster at this moment of the last 15 minutes (RFC 3339). By default, now.
+    /// Shows the cluster as it was at this time, at most 15 minutes ago, such as `5m` or
+    /// `2027-01-05 09:30`. By default, the current state.
     #[param(length(max = 40), example = "2026-11-24T09:00:00Z")]
     at: Option<String>,
     /// Asks each node for the current settings of the program.

@@ -10,9 +10,10 @@ use arsenal_fleet::{
 use arsenal_node::Node;
 use serde_json::{Value, json};
 
-/// Lists the differences from a saved description (`-f FILE`) to a cluster.
+/// Checks a cluster against a saved description.
 ///
-/// The body is an answer of `clusters.describe`. Nothing is changed.
+/// The body is an answer of `clusters.describe`; the command line reads it with `-f FILE`. The
+/// response lists the differences. Nothing is changed.
 #[operation(
     post,
     "/api/v1/clusters/differences",

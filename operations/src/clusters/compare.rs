@@ -10,7 +10,8 @@ use futures_util::future::try_join;
 
 /// Lists the differences between two clusters.
 ///
-/// It compares versions, operations, blueprints, thresholds, rules, children, groups, the number of voters, and settings.
+/// The comparison covers versions, operations, blueprints, thresholds, rules, children, groups, the
+/// number of voters, and settings.
 #[operation(
     get,
     "/api/v1/clusters/{from}/differences/{to}",
@@ -21,13 +22,14 @@ use futures_util::future::try_join;
 )]
 pub async fn compare(
     context: NodeContext,
-    /// The cluster that clients were written for; `here` is this cluster.
+    /// The cluster to compare from, for which the clients were written; `here` is this cluster.
     #[param(length(max = 63), values = "clusters.list", example = "here")]
     from: String,
-    /// The cluster that these clients would use instead.
+    /// The cluster to compare to, which these clients would use instead.
     #[param(length(max = 63), values = "clusters.list", example = "here")]
     to: String,
-    /// Includes Arsenal's built-in operations. Without this, only the version of Arsenal stands for them.
+    /// Also compares Arsenal's built-in operations. Without this, only the version of Arsenal is
+    /// compared.
     #[param(default = false)]
     built_in: bool,
     /// The differences that count as a failure.

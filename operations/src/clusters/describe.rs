@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_fleet::{Fleet, compare::Description};
 
-/// Describes what a cluster is made of, as a file for `clusters.check`.
+/// Exports a description of a cluster, for `clusters.check`.
 #[operation(
     get,
     "/api/v1/clusters/description",
@@ -17,7 +17,8 @@ pub async fn describe(
     /// The name of the cluster; by default, this cluster.
     #[param(length(max = 63), values = "clusters.list")]
     cluster: Option<String>,
-    /// Includes Arsenal's built-in operations. Without this, only the version of Arsenal stands for them.
+    /// Includes Arsenal's built-in operations. Without this, only the version of Arsenal is
+    /// included.
     #[param(default = false)]
     built_in: bool,
 ) -> Result<Description, OperationError> {

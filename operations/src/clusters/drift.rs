@@ -8,7 +8,8 @@ use arsenal_fleet::{
 
 /// Lists the differences between the nodes of this cluster.
 ///
-/// It compares the version, the operations, the blueprints and the settings of each node with those of most nodes.
+/// The version, the operations, the blueprints and the settings of each node are compared with
+/// those that most nodes have.
 #[operation(
     get,
     "/api/v1/clusters/drift",
@@ -19,7 +20,8 @@ use arsenal_fleet::{
 )]
 pub async fn drift(
     context: NodeContext,
-    /// Includes Arsenal's built-in operations. Without this, only the version of Arsenal stands for them.
+    /// Also compares Arsenal's built-in operations. Without this, only the version of Arsenal is
+    /// compared.
     #[param(default = false)]
     built_in: bool,
     /// The differences that count as a failure.

@@ -31,7 +31,9 @@ struct NotedTraceFile {
     metadata: NotedSessions,
 }
 
-/// Exports tracing sessions of several clusters as one file for Perfetto and Chrome.
+/// Exports the traces of several clusters for Perfetto and Chrome.
+///
+/// The tracing sessions are joined in one file.
 #[operation(
     get,
     "/api/v1/clusters/trace/export",

@@ -5,13 +5,16 @@ use std::time::Duration;
 use arsenal_core::prelude::*;
 use arsenal_fleet::{Fleet, overview::AllFindings};
 
-/// Lists the problems of all clusters, the worst first.
+/// Lists the problems of all clusters in the fleet, the worst first.
 ///
-/// Send the `next` requests of a finding with its `cluster` in the header `Arsenal-Cluster`.
+/// To run a step from the `next` of a finding, choose the finding's `cluster` with `--cluster` or
+/// the header `Arsenal-Cluster`. A cluster that does not answer in time is shown with its result of
+/// the last 10 s.
 #[operation(get, "/api/v1/clusters/findings", name = "clusters.findings", without_cluster)]
 pub async fn findings(
     context: NodeContext,
-    /// The longest time to wait. For a slower cluster, a result of the last 10 s is used. With 0, no cluster is asked.
+    /// Maximum time to wait for each cluster (zero asks no cluster, and uses recent results), in
+    /// ms.
     #[param(range(max = 2500), default = 2500)]
     wait_ms: u32,
 ) -> Result<AllFindings, OperationError> {

@@ -12,9 +12,10 @@ use serde_json::json;
 
 use super::selection::ClusterSelection;
 
-/// Merges profiles of several clusters into one, which this node keeps.
+/// Merges the profiles of several clusters into one profile.
 ///
-/// Each stack begins with its cluster. The other clusters are only read.
+/// This node keeps the merged profile. Each stack begins with its cluster. The other clusters are
+/// only read.
 #[operation(post, "/api/v1/clusters/profiles", name = "clusters.merge_profiles", status = 201, partition = any, timeout = "30s", concurrency = 2, rehearse = rehearse, without_cluster)]
 pub async fn merge_profiles(
     context: NodeContext,
@@ -22,7 +23,7 @@ pub async fn merge_profiles(
     /// cluster.
     #[param(length(min = 1, max = 64), items(length(max = 300)))]
     profiles: Option<Vec<String>>,
-    /// A title for lists.
+    /// A title that identifies the merged profile in lists.
     #[param(length(min = 1, max = 100))]
     title: Option<String>,
 ) -> Result<ProfileSummary, OperationError> {

@@ -56,7 +56,7 @@ pub(super) struct NotedSessions {
 /// Adds the field `notes` of [`NotedSessions`] to the schema of [`JoinedSessions`].
 fn with_notes(schema: &mut Schema) {
     if let Some(fields) = schema.get_mut("properties").and_then(Value::as_object_mut) {
-        let description = "Remarks for people, such as which clusters have no session.";
+        let description = "Notes about the result, such as which clusters have no session.";
         let notes =
             json!({ "description": description, "type": "array", "items": { "type": "string" } });
         fields.insert(String::from("notes"), notes);
@@ -72,7 +72,8 @@ pub struct JoinedSession {
     pub id: String,
     /// True if the session is still recording.
     pub is_running: bool,
-    /// The time by which the clock of the cluster is ahead; 0 if that is less than can be measured.
+    /// The time by which the clock of that cluster is ahead, in microseconds; 0 if the difference
+    /// is too small to measure.
     pub clock_ahead_us: i64,
 }
 
@@ -154,7 +155,7 @@ fn parse_trace_id(text: &str) -> Result<String, OperationError> {
     if text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
         return Ok(text.to_ascii_lowercase());
     }
-    let detail = format!("a trace id has 32 hexadecimal digits, which `{text}` does not have");
+    let detail = format!("a trace id has 32 hexadecimal digits, but this is `{text}`");
     Err(OperationError::new(Code::InvalidInput, detail))
 }
 

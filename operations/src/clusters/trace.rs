@@ -39,9 +39,10 @@ pub struct JoinedEvent {
     pub event: TraceEvent,
 }
 
-/// Shows tracing sessions of several clusters as one.
+/// Shows the tracing sessions of several clusters as one trace.
 ///
-/// If a handler has called another cluster with its `traceparent`, the message there appears as sent by that handler.
+/// If a handler has called another cluster with its `traceparent`, the message there appears as
+/// sent by that handler.
 #[operation(
     get,
     "/api/v1/clusters/trace",

@@ -16,11 +16,11 @@ pub use crate::health::released::{MeasurementHistory, SeriesHistory, history};
 /// The time range if a request has none, in seconds.
 const LAST: u32 = 15 * 60;
 
-/// Shows how measurements have changed.
+/// Shows the history of measurements.
 ///
-/// Samples of the last 15 minutes are kept for each second, those of the last six hours in steps of ten seconds,
-/// and those of the last seven days in steps of a minute. A node that nobody watches measures itself every ten
-/// seconds.
+/// Samples of the last 15 minutes are kept for each second, those of the last six hours in steps of
+/// ten seconds, and those of the last seven days in steps of a minute. While no client is watching
+/// and nothing is wrong, a node takes a sample only every ten seconds.
 #[operation(
     get,
     "/api/v1/health/history",
@@ -31,19 +31,20 @@ const LAST: u32 = 15 * 60;
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 pub(crate) async fn show_history(
     context: NodeContext,
-    /// A series. May be repeated. `health.metrics` shows which there are.
+    /// The name of a series to show. May be repeated. `health.metrics` shows the available series.
     #[param(length(max = 32))]
     series: Option<Vec<Series>>,
-    /// The beginning of the range (RFC 3339). By default, 15 minutes before its end.
+    /// The start of the range, such as `2h` or `2027-01-05 09:30`. By default, 15 minutes before
+    /// its end.
     #[param(length(max = 40), example = "2026-11-24T09:00:00Z")]
     from: Option<String>,
-    /// The end of the range (RFC 3339). By default, now.
+    /// The end of the range, such as `1h` or `2027-01-05 10:30`. By default, now.
     #[param(length(max = 40), example = "2026-11-24T10:00:00Z")]
     to: Option<String>,
-    /// Maximum number of steps.
+    /// Maximum number of points in each series.
     #[param(range(min = 1, max = 1000), default = 300)]
     points: u32,
-    /// The number that stands for the values of one step.
+    /// The function that combines the samples of one step into one point.
     #[param(default = Aggregate::Mean)]
     aggregate: Aggregate,
     /// Only this node.

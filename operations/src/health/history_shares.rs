@@ -26,11 +26,11 @@ pub(crate) async fn history_of_node(
     node: Option<NodeName>,
     /// The series.
     series: Vec<Series>,
-    /// The number that stands for the values of one step.
+    /// The function that combines the samples of one step into one point.
     aggregate: Aggregate,
     /// The first second, since 1970.
     from: u32,
-    /// Length of a step in seconds.
+    /// Length of a step, in seconds.
     #[param(range(min = 1))]
     step: u32,
     /// Number of steps.

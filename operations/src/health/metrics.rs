@@ -3,11 +3,12 @@
 use arsenal_core::prelude::*;
 use arsenal_node::health::{Monitor, NodeMeasurements};
 
-/// Shows the last measurements of each node: machine, runtime, actors, operations and network.
+/// Shows the latest measurements of each node.
 ///
-/// While somebody asks, and while something is wrong, nodes measure themselves each second, otherwise every ten
-/// seconds; `sampling` has the rate. Unknown values are absent. `health.history` has the values of the last seven
-/// days.
+/// The measurements cover the machine, the runtime, actors, operations and the network. While a
+/// client is watching or something is wrong, a node takes a sample each second, and otherwise every
+/// ten seconds; `sampling` has the rate. Unknown values are absent. `health.history` has the values
+/// of the last seven days.
 #[operation(get, "/api/v1/health/metrics", tag = "health", target = all_nodes(node), call, without_cluster)]
 pub async fn metrics(
     context: NodeContext,

@@ -7,9 +7,10 @@ use arsenal_actors::{
 use arsenal_core::prelude::*;
 use arsenal_node::findings::Inspection;
 
-/// Lists the first ten actors, now or at a moment of the last 15 minutes.
+/// Lists the ten busiest actors, or those with the fullest mailboxes.
 ///
-/// `process.list` has more orders and filters, for the actors of now.
+/// The list is available for any moment of the last 15 minutes. For the current actors,
+/// `process.list` has more sort orders and filters.
 #[operation(
     get,
     "/api/v1/health/top",
@@ -21,10 +22,11 @@ use arsenal_node::findings::Inspection;
 )]
 pub async fn top(
     context: NodeContext,
-    /// The order.
+    /// The metric to sort by.
     #[param(default = TopBy::MailboxDepth)]
     by: TopBy,
-    /// The moment (RFC 3339). By default, now.
+    /// Shows the actors as they were at this time, at most 15 minutes ago, such as `5m` or
+    /// `2027-01-05 09:30`. By default, the current actors.
     #[param(length(max = 40), example = "2026-11-24T09:00:00Z")]
     at: Option<String>,
 ) -> Result<NodeRanking, OperationError> {

@@ -4,7 +4,7 @@ use arsenal_core::prelude::*;
 
 use super::OperationDetail;
 
-/// Shows an operation with the schemas of its parameters and its response.
+/// Shows an operation with its parameters and its response.
 #[operation(get, "/api/v1/operations/{name}", tag = "operation", without_cluster)]
 pub async fn inspect_operation(
     context: NodeContext,

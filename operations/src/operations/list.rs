@@ -12,7 +12,7 @@ use arsenal_core::{
 
 use super::OperationInfo;
 
-/// Lists the operations of this node, and those that only other nodes have.
+/// Lists the operations of this node and of the other nodes.
 ///
 /// Rows are sorted by name. With `search`, the best match comes first; a match in the name of an
 /// operation counts more than a match in its description.

@@ -29,9 +29,9 @@ pub struct OperationInfo {
     pub summary: String,
     /// The required role: `read`, `operate` or `admin`.
     pub access: String,
-    /// The place of execution: `here`, `all_nodes`, `node`, `owner` or `any`.
+    /// The nodes on which the operation runs: `here`, `all_nodes`, `node`, `owner` or `any`.
     pub target: String,
-    /// The timeout in ms.
+    /// The timeout, in ms.
     pub timeout_ms: u64,
     /// True if only other nodes call the operation.
     pub internal: bool,
@@ -63,12 +63,12 @@ pub struct OperationLimits {
     pub rate: Option<OperationRate>,
 }
 
-/// A rate limit: a number of calls per time.
+/// A rate limit: a number of calls per period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct OperationRate {
     /// Number of calls.
     pub count: u32,
-    /// The time in ms.
+    /// The length of the period, in ms.
     pub per_ms: u64,
 }
 

@@ -6,10 +6,11 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Shows the last messages and log lines of an actor, also after its end.
+/// Shows the last messages and log lines of an actor.
 ///
-/// The last 1,000 actors that failed are remembered, and as many that ended otherwise. A message has its content only if a
-/// trace with payloads was running, and its type has `#[message(show)]`.
+/// This also works after the actor has ended: the last 1,000 actors that failed are remembered, and
+/// so are the last 1,000 that ended in another way. The content of a message is shown only if a
+/// trace with payloads was running, and the message type has `#[message(show)]`.
 #[operation(
     get,
     "/api/v1/processes/{pid}/history",

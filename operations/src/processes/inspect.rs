@@ -6,13 +6,13 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Shows all known details of a process.
+/// Shows all known details of an actor.
 ///
-/// For a process that is not instrumented, only ractor's data is known; other fields are absent.
+/// For an actor that is not instrumented, only ractor's data is known; other fields are absent.
 #[operation(get, "/api/v1/processes/{pid}", tag = "process", target = owner(pid), without_cluster)]
 pub async fn inspect_process(
     context: NodeContext,
-    /// The id or name of the process; `name@node` if several nodes have the name.
+    /// The id or name of the actor; `name@node` if several nodes have the name.
     pid: ProcessAddress,
 ) -> Result<ProcessDetail, OperationError> {
     let detail = detail(&context, &pid).await?;

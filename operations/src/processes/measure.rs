@@ -6,7 +6,7 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Measures all messages of a process, or only samples.
+/// Sets whether all messages of an actor are measured, or samples.
 ///
 /// A sample is one of 64 messages, and the first message in each tenth of a second. Samples are
 /// enough for busy time and quantiles. Measuring all messages costs up to a quarter more time per
@@ -21,9 +21,9 @@ use arsenal_core::prelude::*;
 )]
 pub async fn measure_process(
     context: NodeContext,
-    /// The id or name of the process; `name@node` if several nodes have the name.
+    /// The id or name of the actor; `name@node` if several nodes have the name.
     pid: ProcessAddress,
-    /// The selection of messages to measure.
+    /// Measures all messages, or only samples.
     mode: MeasureMode,
 ) -> Result<ProcessMeasure, OperationError> {
     measure(&context, &pid, mode)

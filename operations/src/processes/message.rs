@@ -8,9 +8,9 @@ use arsenal_cluster::process::{
 };
 use arsenal_core::prelude::*;
 
-/// Sends a message to a process, and returns its reply if there is one.
+/// Sends a message to an actor, and returns the reply if there is one.
 ///
-/// `process.inspect` lists the messages that a process accepts, with their schema, for example
+/// `process.inspect` lists the messages that an actor accepts, with their schema, for example
 /// `"get"` or `{"add": 5}`. The message type must derive `ArsenalMessage` with `#[message(json)]`.
 /// The actor need not be instrumented.
 #[operation(
@@ -23,11 +23,12 @@ use arsenal_core::prelude::*;
 )]
 pub async fn message_process(
     context: NodeContext,
-    /// The id or name of the process; `name@node` if several nodes have the name.
+    /// The id or name of the actor; `name@node` if several nodes have the name.
     pid: ProcessAddress,
-    /// The message.
+    /// The message, as JSON.
     message: AnyJson,
-    /// Sends only, or waits for the reply. By default, waits if the message has a reply.
+    /// Only sends the message, or also waits for the reply. By default, waits if the message has a
+    /// reply.
     mode: Option<MessageMode>,
     /// Time to wait for the reply, in ms.
     #[param(range(min = 1, max = 30_000), default = 4000)]

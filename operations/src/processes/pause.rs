@@ -8,19 +8,18 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Pauses the message handling of a process for a limited time.
+/// Pauses the message handling of an actor for a limited time.
 ///
-/// A running handler is not interrupted. Messages queue up during the pause. The state of the
-/// process can be read, and `process.stop` ends it in each mode. But once a message is waiting, the
-/// process does not handle the failures of its children, and a stop by its supervisor or program
-/// takes effect only after the pause. The pause ends by itself. Only instrumented processes can be
-/// paused.
+/// A running handler is not interrupted. Messages queue up during the pause. The state of the actor
+/// can be read, and `process.stop` stops it in every mode. But once a message is waiting, the actor
+/// does not handle the failures of its children, and a stop by its supervisor or program takes
+/// effect only after the pause. The pause ends by itself. Only instrumented actors can be paused.
 #[operation(post, "/api/v1/processes/{pid}/pause", tag = "process", target = owner(pid), idempotent, without_cluster)]
 pub async fn pause_process(
     context: NodeContext,
-    /// The id or name of the process; `name@node` if several nodes have the name.
+    /// The id or name of the actor; `name@node` if several nodes have the name.
     pid: ProcessAddress,
-    /// Duration in ms. If the process is already paused, the time starts again.
+    /// Time until the actor resumes (counted from now, even if it is already paused), in ms.
     #[param(range(min = 1, max = 3_600_000), default = 60_000)]
     duration_ms: u32,
 ) -> Result<ProcessPause, OperationError> {

@@ -6,13 +6,13 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Resumes a paused process.
+/// Resumes a paused actor.
 ///
-/// If the process was not paused, nothing changes and `was_paused` is false.
+/// If the actor was not paused, nothing changes and `was_paused` is false.
 #[operation(post, "/api/v1/processes/{pid}/resume", tag = "process", target = owner(pid), idempotent, without_cluster)]
 pub async fn resume_process(
     context: NodeContext,
-    /// The id or name of the process; `name@node` if several nodes have the name.
+    /// The id or name of the actor; `name@node` if several nodes have the name.
     pid: ProcessAddress,
 ) -> Result<ProcessPause, OperationError> {
     resume(&context, &pid)

@@ -9,15 +9,15 @@ use crate::cluster::nodes::{
     process_plans::call_plan_process_on, processes::call_start_process_on,
 };
 
-/// Starts a process from a blueprint.
+/// Starts an actor from a blueprint.
 ///
-/// The process runs on `node`. If that is absent, it runs on the node of its supervisor, or else on
+/// The actor runs on `node`. If that is absent, it runs on the node of its supervisor, or else on
 /// the node that receives the request. If `supervisor` is absent, the root supervisor of the node
-/// supervises it. `blueprint.list` lists the available blueprints. A process that is to outlive its
-/// node is a child of the cluster: `supervisor.start_child`.
+/// supervises it. `blueprint.list` lists the available blueprints. For an actor that must survive
+/// the loss of its node, use `supervisor.start_child`.
 ///
-/// A dry run returns the node. It is refused if the start would be refused, as far as that is known
-/// before the actor's own start.
+/// A dry run returns the node. The dry run fails if the start would be refused, but it cannot
+/// foresee an error in the actor's own startup code.
 #[operation(
     post,
     "/api/v1/processes",
@@ -29,10 +29,10 @@ use crate::cluster::nodes::{
 )]
 pub async fn start_process(
     context: NodeContext,
-    /// The process to start.
+    /// The actor to start.
     #[param(flatten)]
     process: StartRequest,
-    /// The node that runs the process.
+    /// The node that runs the actor.
     node: Option<NodeName>,
 ) -> Result<ProcessStart, OperationError> {
     #[cfg(feature = "supervisor")]

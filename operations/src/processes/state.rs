@@ -5,10 +5,10 @@ use std::time::Duration;
 use arsenal_cluster::process::{ProcessAddress, ProcessState, state};
 use arsenal_core::prelude::*;
 
-/// Shows the state of a process, as it is between two messages.
+/// Shows the state of an actor, as it is between two messages.
 ///
 /// The actor must be instrumented, and the type of its state must derive `ArsenalState`. A paused
-/// process responds. If a handler is running, the process responds when the handler has finished.
+/// actor responds. If a handler is running, the actor responds when the handler has finished.
 #[operation(
     get,
     "/api/v1/processes/{pid}/state",
@@ -18,7 +18,7 @@ use arsenal_core::prelude::*;
 )]
 pub async fn process_state(
     context: NodeContext,
-    /// The id or name of the process; `name@node` if several nodes have the name.
+    /// The id or name of the actor; `name@node` if several nodes have the name.
     pid: ProcessAddress,
     /// Time to wait for a running handler, in ms.
     #[param(range(min = 1, max = 30_000), default = 2000)]

@@ -8,13 +8,14 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Stops a process.
+/// Stops an actor.
 ///
-/// `stop` lets the running handler finish and discards waiting messages. `drain` handles the
-/// waiting messages first. `kill` cancels the handler at its next await point; a handler that never
-/// awaits cannot be cancelled. The supervisor of the process may start it again; that of the cluster
-/// does, until `supervisor.terminate_child` removes the child. If the response has `ended: false`,
-/// it says why the process has not ended yet; the process will still end.
+/// The mode `stop` lets the running handler finish and discards waiting messages. With `drain`, the
+/// actor stops after its waiting messages. `kill` cancels the handler at its next await point; a
+/// handler that never awaits cannot be cancelled. The supervisor of the actor may start it again. A
+/// child of the cluster is always started again, until `supervisor.terminate_child` removes the
+/// child. If the response has `ended: false`, it says why the actor has not ended yet; the actor
+/// will still end.
 #[operation(
     delete,
     "/api/v1/processes/{pid}",
@@ -26,14 +27,14 @@ use arsenal_core::prelude::*;
 )]
 pub async fn stop_process(
     context: NodeContext,
-    /// The id or name of the process; `name@node` if several nodes have the name.
+    /// The id or name of the actor; `name@node` if several nodes have the name.
     pid: ProcessAddress,
-    /// The way to end the process; `stop` by default.
+    /// The way to stop the actor; `stop` by default.
     mode: Option<EndMode>,
-    /// The reason, which is sent to the supervisor with `mode=stop`.
+    /// The reason for stopping. With the mode `stop`, it is sent to the supervisor.
     #[param(length(max = 256))]
     reason: Option<String>,
-    /// Time to wait for the end of the process, in ms.
+    /// Time to wait for the actor to stop, in ms.
     #[param(range(min = 1, max = 60_000), default = 4000)]
     timeout_ms: u32,
 ) -> Result<ProcessEnd, OperationError> {

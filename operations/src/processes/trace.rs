@@ -8,21 +8,21 @@ use arsenal_core::prelude::*;
 
 use crate::traces::{TraceOnNodes, TraceOptions, start_from};
 
-/// Traces the messages of a process.
+/// Traces the messages of an actor.
 ///
-/// Records each message that the process receives, its waiting time, the result of its handler, and
+/// Records each message that the actor receives, its waiting time, the result of its handler, and
 /// the messages that the handler sends. With `follow`, each received message begins a request (or
 /// continues the request of its `traceparent`), and all messages that result from it are traced on
-/// all nodes. The session then runs on all nodes, otherwise only on the node of the process. The
+/// all nodes. The session then runs on all nodes, otherwise only on the node of the actor. The
 /// session ends on each node when its time is over, when it has its maximum number of events, or on
 /// `trace.delete`. Follow it with `trace.events`, and read it with `trace.inspect`. Without
-/// `follow`, the session also ends with its process: a restarted process is a new process.
+/// `follow`, the session also ends with its actor: a restarted actor is a new actor.
 ///
 /// Up to 8 sessions can follow the same request. If a session is full on one node, that node
 /// records no further events for it, but the nodes that the request reaches later do.
 ///
-/// A process that is not instrumented is refused (409), and so are Arsenal's internal processes
-/// (403). Protected processes can be traced, because tracing changes nothing.
+/// An actor that is not instrumented is refused (409), and so are Arsenal's internal actors (403).
+/// Protected actors can be traced, because tracing changes nothing.
 #[operation(
     post,
     "/api/v1/processes/{pid}/trace",
@@ -34,7 +34,7 @@ use crate::traces::{TraceOnNodes, TraceOptions, start_from};
 )]
 pub async fn trace_process(
     context: NodeContext,
-    /// The id or name of the process; `name@node` if several nodes have the name.
+    /// The id or name of the actor; `name@node` if several nodes have the name.
     pid: ProcessAddress,
     /// Also traces the messages that result from the received ones, on all nodes.
     #[param(default = false)]

@@ -20,7 +20,7 @@ use super::list::RegisteredName;
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum NameChange {
-    /// Takes the name from its process.
+    /// Removes the name from its actor.
     Unregister,
     /// Sets the value.
     SetValue(AnyJson),
@@ -70,19 +70,21 @@ fn check_change(
         return Err(OperationError::forbidden(detail));
     }
     if matches!(change, NameChange::Unregister) && entry.class == NameClass::Local {
-        let detail = format!("process `{}` got the name when it was started", entry.process);
-        return Err(
-            OperationError::conflict(detail).suggest("end the process, or start it without it")
+        let detail = format!(
+            "actor `{}` got this name when it was started, and keeps it until it stops",
+            entry.process
         );
+        return Err(OperationError::conflict(detail)
+            .suggest("stop the actor, or start it without the name"));
     }
     Ok(())
 }
 
 fn nobody(name: &ProcessName) -> OperationError {
-    OperationError::not_found(format!("no process has the name `{name}`"))
+    OperationError::not_found(format!("no actor has the name `{name}`"))
 }
 
-/// Changes a name of a process of one node.
+/// Changes a registered name of an actor on one node.
 ///
 /// Used between nodes.
 #[operation(
@@ -96,10 +98,10 @@ fn nobody(name: &ProcessName) -> OperationError {
 )]
 pub async fn change_registry(
     context: NodeContext,
-    /// The node of the process.
+    /// The node of the actor.
     #[expect(unused_variables, reason = "used by the target")]
     node: NodeName,
-    /// The set of names.
+    /// The scope (namespace) of the name.
     scope: Scope,
     /// The name.
     name: ProcessName,

@@ -16,23 +16,24 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
-/// A name and its process.
+/// A name and its actor.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["name", "pid", "node", "class", "value"]))]
 pub struct RegisteredName {
     /// The name.
     pub name: String,
-    /// The process with this name.
+    /// The actor with this name.
     pub pid: ProcessId,
-    /// The node that runs the process.
+    /// The node that runs the actor.
     pub node: NodeName,
-    /// The rule for the uniqueness of the name.
+    /// The class of the name, which says how its uniqueness is enforced.
     #[serde(default)]
     pub class: NameClass,
     /// The value of the name, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub value: Option<AnyJson>,
-    /// The epoch of a strict name. Whatever its process writes to can refuse smaller ones.
+    /// The epoch of a strict name. A system that the actor writes to can refuse writes with a
+    /// smaller epoch.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub epoch: Option<u64>,
 }
@@ -60,9 +61,9 @@ impl From<NameEntry> for RegisteredName {
     }
 }
 
-/// Lists the registered names of processes on all nodes.
+/// Lists the registered names of actors on all nodes.
 ///
-/// `registry.members` shows how far each node knows the names of the others.
+/// `registry.list_members` shows whether a node is up to date with the names of the other nodes.
 #[operation(
     get,
     "/api/v1/horde/registry",
@@ -83,9 +84,10 @@ pub async fn list_registry(
     /// Only names whose value contains this text.
     #[param(length(max = 256))]
     value: Option<String>,
-    /// The set of names. By default, the names that operations take in place of a process id.
+    /// Only names in this scope (namespace). By default, the names that operations accept in place
+    /// of an actor id.
     scope: Option<Scope>,
-    /// Only names of processes on this node.
+    /// Only names of actors on this node.
     #[expect(unused_variables, reason = "used by the target")]
     node: Option<NodeName>,
     /// Maximum number of rows over all nodes.

@@ -10,11 +10,12 @@ use arsenal_runtime::node::ClusterNode;
 
 use super::list::RegisteredName;
 
-/// Gives a running process a further name, unique in the cluster.
+/// Registers an additional, cluster-wide name for a running actor.
 ///
-/// An `eventual` name works on both sides of a network partition; if both have a process with the name, the
-/// younger one ends afterwards. A `strict` name has one process at any moment: the voters decide on it, and the
-/// process ends when its node loses contact with them. The name ends with its process.
+/// An `eventual` name works on both sides of a network partition; if both have an actor with the
+/// name, the younger actor is stopped when the partition ends. A `strict` name has one actor at any
+/// moment: the voters assign the name, and the actor is stopped when its node loses contact with
+/// them. The name is released when its actor ends.
 #[operation(
     post,
     "/api/v1/processes/{pid}/names",
@@ -26,16 +27,16 @@ use super::list::RegisteredName;
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 pub async fn register(
     context: NodeContext,
-    /// The id or name of the process.
+    /// The id or name of the actor.
     pid: ProcessAddress,
     /// The new name.
     name: ProcessName,
-    /// The rule for the uniqueness of the name.
+    /// The class of the name, which says how its uniqueness is enforced.
     #[param(default = NameClass::Eventual)]
     class: NameClass,
     /// A value that every node can read together with the name.
     value: Option<AnyJson>,
-    /// The set of names.
+    /// The scope (namespace) of the name.
     scope: Option<Scope>,
 ) -> Result<RegisteredName, OperationError> {
     let runtime = context.runtime()?;

@@ -11,7 +11,9 @@ use super::{
     list::RegisteredName,
 };
 
-/// Sets the value of a name, which every node can read together with the name.
+/// Sets the value that is stored with a registered name.
+///
+/// Every node can read the value together with the name.
 #[operation(
     put,
     "/api/v1/registry/{name}/value",
@@ -22,11 +24,11 @@ use super::{
 )]
 pub async fn set_value(
     context: NodeContext,
-    /// The name.
+    /// The registered name.
     name: ProcessName,
     /// The value: any JSON, at most 16 KiB.
     value: AnyJson,
-    /// The set of names.
+    /// The scope (namespace) of the name.
     scope: Option<Scope>,
 ) -> Result<RegisteredName, OperationError> {
     let scope = scope.unwrap_or_default();

@@ -8,11 +8,9 @@ use super::{
     list::RegisteredName,
 };
 
-/// Takes a name from its process.
+/// Removes a registered name from its actor.
 ///
-/// The process goes on.
-///
-/// A name that the process got when it was started stays until its end.
+/// The actor keeps running. A name that the actor got when it was started cannot be removed.
 #[operation(
     delete,
     "/api/v1/registry/{name}",
@@ -23,9 +21,9 @@ use super::{
 )]
 pub async fn unregister(
     context: NodeContext,
-    /// The name.
+    /// The name to remove.
     name: ProcessName,
-    /// The set of names.
+    /// The scope (namespace) of the name.
     scope: Option<Scope>,
 ) -> Result<RegisteredName, OperationError> {
     let scope = scope.unwrap_or_default();

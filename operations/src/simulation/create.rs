@@ -10,8 +10,7 @@ use arsenal_core::prelude::*;
 ///
 /// Its nodes `a`, `b`, `c`, … run in this process on virtual time, and have the operations of this
 /// program. Requests still go to the real cluster. To address the simulated one, use the header
-/// `Arsenal-Mode: simulated` or `POST /api/v1/cluster/mode`. A node has at most one simulated
-/// cluster.
+/// `Arsenal-Mode: simulated` or `cluster.set_mode`. A node has at most one simulated cluster.
 #[operation(
     post,
     "/api/v1/simulation",

@@ -6,9 +6,9 @@ use arsenal_cluster::{
 };
 use arsenal_core::prelude::*;
 
-/// Ends the simulated cluster and all its processes.
+/// Deletes the simulated cluster with all its actors.
 ///
-/// Requests then go to the real cluster. The response lists what was ended.
+/// Requests then go to the real cluster. The response lists what was deleted.
 #[operation(delete, "/api/v1/simulation", tag = "simulation", timeout = "30s", rehearse = rehearse)]
 pub async fn delete_simulation(context: NodeContext) -> Result<EndedSimulation, OperationError> {
     Ok(context.runtime()?.simulations().end().await?)

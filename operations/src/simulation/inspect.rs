@@ -10,7 +10,7 @@ use crate::cluster::mode::ClusterMode;
 /// The simulated cluster of a node, if there is one.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct SimulationReport {
-    /// The addressed cluster, with a flag for the existence of a simulated one.
+    /// The cluster that answers requests, and whether a simulated cluster exists.
     #[serde(flatten)]
     pub mode: ClusterMode,
     /// The simulated cluster; absent if there is none.
@@ -18,7 +18,7 @@ pub struct SimulationReport {
     pub simulation: Option<SimulationStatus>,
 }
 
-/// Shows the nodes, clock and broken links of the simulated cluster, if there is one.
+/// Shows the nodes, clock and faulty links of the simulated cluster.
 #[operation(get, "/api/v1/simulation", tag = "simulation")]
 pub async fn inspect_simulation(context: NodeContext) -> Result<SimulationReport, OperationError> {
     let runtime = context.runtime()?;

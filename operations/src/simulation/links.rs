@@ -14,10 +14,10 @@ const DELAY_MS_MAX: u32 = 10_000;
 /// The behaviour of a link. Absent values are the defaults.
 #[derive(Clone, Copy, Debug, Parameters)]
 pub struct LinkParameters {
-    /// Minimum delay in ms; 2 by default.
+    /// Minimum delay (by default 2 ms), in ms.
     #[param(range(min = 2, max = DELAY_MS_MAX))]
     pub delay_ms: Option<u32>,
-    /// Maximum additional delay in ms; 6 by default.
+    /// Maximum random delay on top of the minimum (by default 6 ms), in ms.
     #[param(range(min = 0, max = DELAY_MS_MAX))]
     pub jitter_ms: Option<u32>,
     /// The fraction of datagrams that are lost. On connections, the same fraction of the data
@@ -27,7 +27,7 @@ pub struct LinkParameters {
     /// The fraction of datagrams that arrive twice.
     #[param(range(min = 0.0, max = 1.0))]
     pub duplication: Option<f64>,
-    /// The fraction of datagrams that later ones overtake.
+    /// The fraction of datagrams that are overtaken by later datagrams.
     #[param(range(min = 0.0, max = 1.0))]
     pub reordering: Option<f64>,
 }
@@ -47,7 +47,7 @@ impl LinkParameters {
     }
 }
 
-/// Sets delay, loss, duplication and reordering of links between simulated nodes.
+/// Sets the delay, loss, duplication and reordering of simulated links.
 ///
 /// Absent values are reset to their defaults, so a request without values resets all links. Links
 /// that are cut stay cut.
@@ -83,7 +83,7 @@ fn checked_pair<'a>(
 ) -> Result<Option<(&'a NodeName, &'a NodeName)>, OperationError> {
     let pair = match between {
         Some([one, other]) if one == other => {
-            let message = format!("repeats node `{one}` from /between/0");
+            let message = format!("is node `{one}` again; name two different nodes");
             return Err(OperationError::invalid_input([of_pair(1, message)]));
         }
         Some([one, other]) => Some((one, other)),

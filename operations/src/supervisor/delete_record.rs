@@ -4,9 +4,10 @@ use arsenal_cluster::node::RuntimeExt as _;
 use arsenal_core::prelude::*;
 use arsenal_runtime::voters::BackupRecord;
 
-/// Removes an invalid record of the voters, which the operation for its kind may be unable to name or to read.
+/// Deletes an invalid record that the voters keep.
 ///
-/// Valid records are refused. The response shows the record as it was.
+/// Use this operation if the usual operation for that kind of record cannot name or read the
+/// record. Valid records are refused. The response shows the record as it was.
 #[operation(
     delete,
     "/api/v1/supervisor/records",

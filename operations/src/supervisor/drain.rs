@@ -3,9 +3,10 @@
 use arsenal_cluster::{node::RuntimeExt as _, supervisor::Redistribution};
 use arsenal_core::prelude::*;
 
-/// Moves all children away from a node, and lets none run there until it is undrained.
+/// Moves all children off a node, which stays in the cluster.
 ///
-/// The node stays in the cluster. To end it, use `node.drain`, which also moves its children first.
+/// No child runs on the node until `supervisor.undrain`. To make a node leave the cluster, use
+/// `node.drain`, which also moves its children first.
 #[operation(
     post,
     "/api/v1/supervisor/nodes/{node}/drain",
@@ -16,7 +17,7 @@ use arsenal_core::prelude::*;
 )]
 pub async fn drain(
     context: NodeContext,
-    /// The node.
+    /// The node to drain.
     node: NodeName,
 ) -> Result<Redistribution, OperationError> {
     ensure_is_member(&context, &node)?;

@@ -5,7 +5,7 @@ use arsenal_supervisor::{EntitiesOfNode, Supervisor};
 
 /// Counts the entities of each blueprint on each node.
 ///
-/// `process.list` with a `name` such as `cart/*` lists the single ones.
+/// `process.list` with a `name` such as `cart/*` lists the individual entities.
 #[operation(get, "/api/v1/supervisor/entities", tag = "supervisor", target = all_nodes, gather = by_blueprint)]
 async fn list_entities(context: NodeContext) -> Result<Vec<EntitiesOfNode>, OperationError> {
     Ok(Supervisor::of(&context)?.entities())

@@ -3,7 +3,7 @@
 use arsenal_cluster::{node::RuntimeExt as _, supervisor::Redistribution};
 use arsenal_core::prelude::*;
 
-/// Stops all moves of children that are not necessary.
+/// Pauses all optional moves of children between nodes.
 ///
 /// Children of a lost or drained node still move.
 #[operation(post, "/api/v1/supervisor/pause", tag = "supervisor", access = admin, idempotent)]

@@ -6,9 +6,10 @@ use arsenal_cluster::{
 };
 use arsenal_core::prelude::*;
 
-/// Moves each child to the node that its placement prefers, a few at a time.
+/// Moves each child to the node that its placement prefers.
 ///
-/// The response lists the moves. `supervisor.what_if` shows them without moving anything.
+/// The children move a few at a time. The response lists the moves. `supervisor.what_if` shows them
+/// without moving anything.
 #[operation(
     post,
     "/api/v1/supervisor/rebalance",

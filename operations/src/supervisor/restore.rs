@@ -21,10 +21,11 @@ struct RestoreOutcome {
     valid_tokens: Vec<String>,
 }
 
-/// Writes the children, sandboxes and settings of a backup.
+/// Restores the children, sandboxes and settings from a backup.
 ///
-/// If any record is invalid, nothing is written; a dry run checks them, too. Records that exist stay as they are, unless
-/// `replace` is set, so a request can be repeated. A large backup can be sent in parts, in the order of its records.
+/// If any record is invalid, nothing is written; a dry run checks the records, too. Records that
+/// exist stay as they are, unless `replace` is set, so a request can be repeated. A large backup
+/// can be sent in parts, in the order of its records.
 #[operation(
     post,
     "/api/v1/supervisor/restore",

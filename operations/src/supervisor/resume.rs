@@ -3,11 +3,12 @@
 use arsenal_cluster::{node::RuntimeExt as _, supervisor::Redistribution};
 use arsenal_core::prelude::*;
 
-/// Allows children to move between nodes again.
+/// Resumes the moves of children after `supervisor.pause`.
 #[operation(post, "/api/v1/supervisor/resume", tag = "supervisor", access = admin, idempotent)]
 pub async fn resume(
     context: NodeContext,
-    /// Lets children move to nodes that join, as far as their placement prefers them. Unchanged if absent.
+    /// Lets children move to nodes that join, if their placement prefers those nodes. Unchanged if
+    /// absent.
     on_join: Option<bool>,
 ) -> Result<Redistribution, OperationError> {
     let resume = |settings: &mut Redistribution| {

@@ -6,9 +6,10 @@ use arsenal_cluster::node::RuntimeExt as _;
 use arsenal_core::prelude::*;
 use arsenal_runtime::voters::Backup;
 
-/// Returns a backup from the copy of this node, which may be out of date.
+/// Creates a backup from this node's copy, which may be out of date.
 ///
-/// Unlike `supervisor.backup`, it works without a majority of the voters. `supervisor.show` has the revision of the copy.
+/// Unlike `supervisor.backup`, it works without a majority of the voters. `supervisor.show` has the
+/// revision of the copy.
 #[operation(get, "/api/v1/supervisor/salvage", tag = "supervisor", access = admin, timeout = "30s")]
 pub async fn salvage(context: NodeContext) -> Result<Backup, OperationError> {
     let runtime = Arc::clone(context.runtime()?);

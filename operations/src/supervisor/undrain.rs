@@ -5,7 +5,7 @@ use arsenal_core::prelude::*;
 
 /// Lets a drained node run children again.
 ///
-/// Children that left it come back with `supervisor.rebalance`.
+/// `supervisor.rebalance` moves the node's former children back.
 #[operation(
     post,
     "/api/v1/supervisor/nodes/{node}/undrain",
@@ -15,7 +15,7 @@ use arsenal_core::prelude::*;
 )]
 pub async fn undrain(
     context: NodeContext,
-    /// The node.
+    /// The node that may run children again.
     node: NodeName,
 ) -> Result<Redistribution, OperationError> {
     let remove = |settings: &mut Redistribution| {

@@ -4,13 +4,15 @@ use arsenal_cluster::supervisor::PlannedMove;
 use arsenal_core::{frozen, prelude::*};
 use arsenal_supervisor::{Supervisor, open};
 
-/// Shows which children would move if nodes stopped, or if all children were rebalanced.
+/// Shows which children would move if nodes stop, or on a rebalance.
 ///
-/// Nothing changes. `obstacle` says if a state is too large to move; entities are listed only then.
+/// Nothing changes. `obstacle` reports a state that is too large to move. Entities are listed only
+/// if they have an obstacle.
 #[operation(get, "/api/v1/supervisor/what-if", name = "supervisor.what_if")]
 async fn foresee(
     context: NodeContext,
-    /// The nodes that would stop. Without any, the moves of `supervisor.rebalance`.
+    /// The nodes that would stop. If none is given, the response shows the moves that
+    /// `supervisor.rebalance` would make.
     #[param(length(max = 1000), default = Vec::new())]
     without: Vec<NodeName>,
 ) -> Result<Vec<open::PlannedMove>, OperationError> {

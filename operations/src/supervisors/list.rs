@@ -8,10 +8,10 @@ use arsenal_core::prelude::*;
 
 /// Lists all supervisors.
 ///
-/// The rows have the same format as in `/api/v1/cluster/processes`. Sort by `children` to see the
-/// largest supervisors, by `children_failed` to see those with the most failures below them, and by
+/// The rows have the same format as in `process.list`. Sort by `children` to see the largest
+/// supervisors, by `children_failed` to see those with the most failures below them, and by
 /// `restarts` to see those that restart most often themselves. To see the tree below a supervisor,
-/// use `/api/v1/cluster/supervision-trees?root=…`.
+/// use `supervisor.trees` with `root`.
 #[operation(
     get,
     "/api/v1/supervisors",
@@ -38,10 +38,10 @@ pub async fn list_supervisors(
     actor_type: Option<String>,
     /// Only supervisors with this lifecycle status.
     status: Option<ProcessStatus>,
-    /// Includes the internal processes of Arsenal and of ractor_cluster.
+    /// Includes the internal actors of Arsenal and of ractor_cluster.
     #[param(default = false)]
     include_internal: bool,
-    /// The metric to sort by. Without it, rows are in the order of nodes and starts.
+    /// The metric to sort by. Without it, rows are sorted by node and start time.
     sort: Option<SortKey>,
     /// The sort order.
     order: Option<Order>,

@@ -5,8 +5,8 @@ use arsenal_node::{Node, component::ComponentStatus};
 
 /// Restarts a component of one node, and waits until it runs again.
 ///
-/// Requests that wait for the component fail with `distributed_exit`. Also starts a component that has
-/// failed too often to be restarted by itself.
+/// Requests that wait for the component fail with `distributed_exit`. The operation also starts a
+/// component that has failed too often to be restarted automatically.
 #[operation(
     post,
     "/api/v1/tools/{name}/restart",

@@ -5,7 +5,7 @@ use arsenal_node::{Node, component::ComponentStatus};
 
 use super::of_all;
 
-/// Shows one component, wherever it runs.
+/// Shows one component on every node that runs it.
 #[operation(
     get,
     "/api/v1/tools/{name}",

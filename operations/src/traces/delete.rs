@@ -8,13 +8,13 @@ use super::{
     finding::{end, find},
 };
 
-/// Ends a tracing session before its time is over.
+/// Stops a tracing session before its time is over.
 ///
 /// Its events stay available for at most ten minutes; see `trace.create`.
 #[operation(delete, "/api/v1/traces/{id}", tag = "trace", partition = any, rehearse = rehearse, without_cluster)]
 pub async fn delete_trace(
     context: NodeContext,
-    /// The session.
+    /// The id of the tracing session.
     id: SessionId,
 ) -> Result<TraceOnNodes, OperationError> {
     TraceOnNodes::of(end(&context, id).await?)

@@ -21,7 +21,7 @@ use super::finding::find;
 #[operation(get, "/api/v1/traces/{id}/events", tag = "trace", target = all_nodes, stream, without_cluster)]
 pub async fn trace_events(
     context: NodeContext,
-    /// The session.
+    /// The id of the tracing session.
     id: SessionId,
 ) -> Result<impl Stream<Item = Result<Event<TraceEvent>, OperationError>>, OperationError> {
     let after = context.last_event_id().map_or(Ok(0), str::parse).map_err(|_not_a_number| {

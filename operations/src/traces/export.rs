@@ -85,12 +85,12 @@ struct TraceFile {
 )]
 pub async fn export_trace(
     context: NodeContext,
-    /// The session.
+    /// The id of the tracing session.
     id: SessionId,
     /// The file format.
     format: Option<TraceFormat>,
-    /// Maximum number of events over all nodes. Contains the first events of each node, distributed
-    /// as evenly as possible.
+    /// Maximum number of events over all nodes. The file has the first events of each node,
+    /// distributed as evenly as possible.
     #[param(range(min = 0, max = EVENTS_EXPORTED_MAX), default = EVENTS_EXPORTED_MAX)]
     limit: u32,
 ) -> Result<Encoded<TraceExport>, OperationError> {

@@ -19,7 +19,7 @@ const EVENTS_SHOWN_MAX: u32 = 10_000;
 struct WithSummary {
     #[serde(flatten)]
     read: TraceEvents,
-    /// The events summed up by handler and sender, if that was asked for. `events` is then empty.
+    /// A summary of the events by handler and sender, if it was requested. `events` is then empty.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     summary: Option<Vec<TracedHandler>>,
 }
@@ -38,13 +38,14 @@ struct WithSummary {
 )]
 async fn show_trace(
     context: NodeContext,
-    /// The session.
+    /// The id of the tracing session.
     id: SessionId,
-    /// Maximum number of events over all nodes. Contains the first events of each node, distributed
-    /// as evenly as possible.
+    /// Maximum number of events over all nodes. The response has the first events of each node,
+    /// distributed as evenly as possible.
     #[param(range(min = 0, max = EVENTS_SHOWN_MAX), default = 1_000)]
     limit: u32,
-    /// Sums the events up by handler, in place of listing them. This is the default in tables and for agents.
+    /// Summarizes the events by handler instead of listing them. This is the default in tables and
+    /// for agents.
     #[param(default = false)]
     summary: bool,
 ) -> Result<Encoded<WithSummary>, OperationError> {

@@ -20,7 +20,7 @@ pub(super) fn lost(shares: &[SessionShare], failures: &[Failure]) -> Option<Fail
         return None;
     }
     let detail = format!(
-        "node `{node}`, which runs the process, no longer has its part of the session: the node \
+        "node `{node}`, which runs the actor, no longer has its part of the session: the node \
          was restarted, or the session has expired there"
     );
     Some(Failure::of_error(node.clone(), &OperationError::new(Code::Gone, detail)))

@@ -10,13 +10,13 @@ use serde::Serialize;
 /// The limits and filters of a tracing session.
 #[derive(Clone, Debug, Serialize, Parameters)]
 pub struct TraceOptions {
-    /// Time in ms after which the session ends on each node; at most 10 minutes.
+    /// Time until the session stops on each node (at most 10 minutes), in ms.
     #[param(range(min = 1, max = DURATION_MS_MAX), default = DURATION_MS_DEFAULT)]
     pub duration_ms: u32,
-    /// Number of events after which the session ends on a node.
+    /// Number of events after which the session stops on a node.
     #[param(range(min = 1, max = EVENTS_MAX), default = EVENTS_DEFAULT)]
     pub max_events: u32,
-    /// The fraction of messages to trace: 1 for all, 0.01 for one of 100; at least one of a
+    /// The fraction of messages to trace: 1 for all, 0.01 for one in 100, and at least one in a
     /// million. All messages of a request are traced, or none.
     #[param(range(min = SAMPLING_MIN, max = 1.0), default = 1.0)]
     pub sampling: f64,

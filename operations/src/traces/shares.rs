@@ -30,7 +30,7 @@ pub(super) const PAGE_MAX: u32 = 1_000;
 )]
 pub async fn start_shares(
     context: NodeContext,
-    /// The session.
+    /// The id of the tracing session.
     id: SessionId,
     /// The actors whose messages are traced.
     on: Traced,
@@ -60,15 +60,15 @@ fn of_all(answers: Vec<NodeAnswer<SessionShare>>) -> Vec<SessionShare> {
 )]
 pub async fn find_shares(
     context: NodeContext,
-    /// The session.
+    /// The id of the tracing session.
     id: SessionId,
 ) -> Result<Option<SessionShare>, OperationError> {
     Ok(traces(&context)?.find(id))
 }
 
-/// Ends a tracing session on every node that has it.
+/// Stops a tracing session on every node that has it.
 ///
-/// Used between nodes. To end a session, use `trace.delete`.
+/// Used between nodes. To stop a session, use `trace.delete`.
 #[operation(
     delete,
     "/api/v1/traces/{id}/shares",
@@ -82,7 +82,7 @@ pub async fn find_shares(
 )]
 pub async fn end_shares(
     context: NodeContext,
-    /// The session.
+    /// The id of the tracing session.
     id: SessionId,
 ) -> Result<Option<SessionShare>, OperationError> {
     Ok(traces(&context)?.end(id))
@@ -106,7 +106,7 @@ fn of_some(answers: Vec<NodeAnswer<Option<SessionShare>>>) -> Vec<SessionShare> 
 )]
 pub async fn read_share(
     context: NodeContext,
-    /// The session.
+    /// The id of the tracing session.
     id: SessionId,
     /// The node.
     #[expect(unused_variables, reason = "used by the target")]

@@ -22,7 +22,7 @@ use super::{
 pub struct TraceOnNodes {
     /// The session.
     pub session: TraceSession,
-    /// The nodes on which the session did not start, or could not be ended.
+    /// The nodes on which the session did not start, or could not be stopped.
     #[schemars(transform = Shortfall::Unanswered)]
     pub failures: Vec<Failure>,
 }

@@ -3,7 +3,10 @@
 use arsenal_core::prelude::*;
 use arsenal_experiments::{Experiments, report::ExperimentComparison};
 
-/// Compares two runs: the times to detect and to recover, and what the load saw.
+/// Compares two runs of experiments.
+///
+/// The comparison covers the time to detect each fault, the time to recover from it, and the
+/// results of the load.
 #[operation(
     get,
     "/api/v1/cluster/experiments/{id}/comparison",
@@ -14,7 +17,7 @@ use arsenal_experiments::{Experiments, report::ExperimentComparison};
 )]
 pub async fn compare(
     context: NodeContext,
-    /// The id of the run.
+    /// The id of the experiment's run.
     #[param(length(max = 200), values = "experiment.list")]
     id: String,
     /// The id of the run to compare with.

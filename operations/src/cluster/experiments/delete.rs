@@ -3,14 +3,14 @@
 use arsenal_core::prelude::*;
 use arsenal_experiments::Experiments;
 
-/// Deletes a run, and stops it if it is still running.
+/// Deletes a run of an experiment, and stops it if it is running.
 ///
-/// Deleting needs neither the runner nor a majority. A node that does not answer keeps its report. The answer names the
-/// nodes that had the run.
+/// Deleting needs neither the node that ran the experiment nor a majority of the voters. A node
+/// that does not answer keeps its report. The answer names the nodes that had the run.
 #[operation(delete, "/api/v1/cluster/experiments/{id}", name = "experiment.delete", partition = any, rehearse = rehearse, without_cluster)]
 pub async fn delete(
     context: NodeContext,
-    /// The id of the run.
+    /// The id of the experiment's run.
     #[param(length(max = 200), values = "experiment.list")]
     id: String,
 ) -> Result<FanOut<Vec<NodeName>>, OperationError> {

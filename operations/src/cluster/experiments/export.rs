@@ -10,7 +10,7 @@ use arsenal_experiments::{
 #[operation(get, "/api/v1/cluster/experiments/{id}/export", name = "experiment.export", rehearse = rehearse, without_cluster)]
 pub async fn export(
     context: NodeContext,
-    /// The id of the run.
+    /// The id of the experiment's run.
     #[param(length(max = 200), values = "experiment.list")]
     id: String,
     /// The format of the file.

@@ -6,9 +6,10 @@ use arsenal_experiments::{
     report::{CallCounts, ExperimentReplay, ExperimentReport, ExperimentSummary, ReplayEvent},
 };
 
-/// Imports a run of `experiment search` or from elsewhere, under a new id.
+/// Imports a run from `experiment search` or from another cluster.
 ///
-/// The body is a replay: the file `NAME.replay.json` of a search, or the answer of `experiment.replay`.
+/// The run gets a new id. The body is a replay: the file `NAME.replay.json` of a search, or the
+/// answer of `experiment.replay`.
 #[operation(post, "/api/v1/cluster/experiment-imports", name = "experiment.import", status = 201, partition = any, without_cluster)]
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 pub async fn import(
@@ -22,7 +23,7 @@ pub async fn import(
     events: Vec<ReplayEvent>,
     /// Number of changes that were left out.
     omitted: u64,
-    /// The length of each of the `slices`.
+    /// The length of each of the `slices`, in ms.
     #[param(range(min = 1))]
     slice_ms: u64,
     /// The calls of all loads, by the time at which they were sent.

@@ -3,11 +3,11 @@
 use arsenal_core::prelude::*;
 use arsenal_experiments::{Experiments, report::ExperimentReport};
 
-/// Shows the report of a run: its verdict, and what each fault did.
+/// Shows the verdict of a run, and what each fault did.
 #[operation(get, "/api/v1/cluster/experiments/{id}", name = "experiment.inspect", rehearse = rehearse, without_cluster)]
 pub async fn inspect(
     context: NodeContext,
-    /// The id of the run.
+    /// The id of the experiment's run.
     #[param(length(max = 200), values = "experiment.list")]
     id: String,
 ) -> Result<ExperimentReport, OperationError> {

@@ -3,9 +3,9 @@
 use arsenal_core::prelude::*;
 use arsenal_experiments::{ExperimentPlan, Experiments, file::ExperimentFile};
 
-/// Checks an experiment, and shows its faults, its blast radius and the node that can run it.
+/// Checks an experiment and shows its plan, without running it.
 ///
-/// Nothing runs.
+/// The plan has the faults, the blast radius, and the node that can run the experiment.
 #[operation(
     post,
     "/api/v1/cluster/experiment-plans",

@@ -3,11 +3,11 @@
 use arsenal_core::prelude::*;
 use arsenal_experiments::{Experiments, report::ExperimentReplay};
 
-/// Returns a run with all that its nodes saw, as `experiment.import` takes it.
+/// Exports a run with all its events, for `experiment.import`.
 #[operation(get, "/api/v1/cluster/experiments/{id}/replay", name = "experiment.replay", rehearse = rehearse, without_cluster)]
 pub async fn replay(
     context: NodeContext,
-    /// The id of the run.
+    /// The id of the experiment's run.
     #[param(length(max = 200), values = "experiment.list")]
     id: String,
 ) -> Result<ExperimentReplay, OperationError> {

@@ -5,10 +5,11 @@ use arsenal_experiments::{Experiments, file::ExperimentFile, report::ExperimentR
 
 /// Runs a chaos experiment with real faults, and returns its report.
 ///
-/// Faults must be allowed, with `--allow-faults` or `ARSENAL_ALLOW_FAULTS`. Setup, load and cleanup change real data, as the caller; the dry run shows them with
-/// the targets and the blast radius. No fault begins unless all checks hold. The run ends early if an `always` check
-/// fails, if something breaks outside of its targets, or on `experiment.stop`. If this node is lost, all faults end
-/// within ten seconds.
+/// Faults must be allowed, with `--allow-faults` or `ARSENAL_ALLOW_FAULTS`. Setup, load and cleanup
+/// change real data, as the caller; the dry run shows them with the targets and the blast radius.
+/// No fault is injected unless all checks hold. The run ends early if an `always` check fails, if
+/// something breaks outside of its targets, or on `experiment.stop`. If this node is lost, all
+/// faults end within ten seconds.
 #[operation(post, "/api/v1/cluster/experiments", name = "experiment.run", access = admin, long, timeout = "4h", rehearse = rehearse, without_cluster)]
 pub async fn run(
     context: NodeContext,

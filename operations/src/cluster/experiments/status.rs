@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_experiments::{Experiments, RunningExperiment};
 
-/// Shows the running experiment with its active faults, as each node knows it.
+/// Shows the running experiment and its active faults on each node.
 #[operation(get, "/api/v1/cluster/running-experiment", name = "experiment.status", target = all_nodes, gather = of_all, timeout = "1s", without_cluster)]
 pub async fn status(context: NodeContext) -> Result<Vec<RunningExperiment>, OperationError> {
     Ok(Experiments::of(&context)?.status().into_iter().collect())

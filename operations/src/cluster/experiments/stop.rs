@@ -5,7 +5,7 @@ use arsenal_experiments::{Experiments, RunningExperiment};
 
 /// Stops the running experiment, and ends all its faults.
 ///
-/// Any node takes the request, also one that the experiment has cut off.
+/// Any node accepts the request, even a node that the experiment has cut off.
 #[operation(delete, "/api/v1/cluster/running-experiment", name = "experiment.stop", partition = any, without_cluster)]
 pub async fn stop(context: NodeContext) -> Result<FanOut<Vec<RunningExperiment>>, OperationError> {
     Experiments::stop_all(&context).await

@@ -5,12 +5,12 @@ use arsenal_cluster::faults::{
 };
 use arsenal_core::{error::Violation, prelude::*};
 
-/// Cuts the link between two nodes for a limited time, to test the cluster.
+/// Injects a fault: cuts the link between two nodes for a while.
 ///
 /// All messages between the two nodes are lost, as behind a broken switch; no node is notified. The
-/// cut begins after half a second. It ends when its time is over, on `DELETE`, or when one of the
-/// two nodes restarts. Both nodes must run with `--allow-faults`, which `arsenal dev` sets. With
-/// the header `Arsenal-Mode: simulated`, the cut affects nodes of a simulated cluster.
+/// cut begins after half a second. It ends when its time is over, on `fault.delete`, or when one of
+/// the two nodes restarts. Both nodes must run with `--allow-faults`, which `arsenal dev` sets.
+/// With the header `Arsenal-Mode: simulated`, the cut affects nodes of a simulated cluster.
 #[operation(
     post,
     "/api/v1/cluster/faults",
@@ -29,7 +29,7 @@ pub async fn create_fault(
     /// The two nodes at the ends of the link.
     #[param(length(min = 2, max = 2), example = vec!["b", "c"])]
     between: Vec<NodeName>,
-    /// Duration in ms.
+    /// Time until the fault ends, in ms.
     #[param(range(min = CUT_MS_MIN, max = CUT_MS_MAX), default = CUT_MS_DEFAULT)]
     duration_ms: u32,
 ) -> Result<Fault, OperationError> {
@@ -54,7 +54,7 @@ fn ends<'a>(
 ) -> Result<[&'a NodeName; 2], OperationError> {
     let [one, other] = between else { return Err(OperationError::internal()) };
     if one == other {
-        let message = format!("repeats node `{one}` from /between/0");
+        let message = format!("is node `{one}` again; name two different nodes");
         return Err(OperationError::invalid_input([of_end(1, message)]));
     }
     let view = context.membership();

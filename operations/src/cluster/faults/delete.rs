@@ -3,10 +3,11 @@
 use arsenal_cluster::faults::{HealedLinks, end_faults};
 use arsenal_core::prelude::*;
 
-/// Ends all faults that operators started, or the cut of one link.
+/// Ends all injected faults, or the cut of one link.
 ///
 /// If this node cannot reach a node behind a cut, another node that can reach it forwards the
-/// request. If there is none, the links of that node stay cut until their time is over. A running experiment is stopped in any case.
+/// request. If there is none, the links of that node stay cut until their time is over. A running
+/// experiment is stopped in any case.
 #[operation(
     delete,
     "/api/v1/cluster/faults",
@@ -17,7 +18,7 @@ use arsenal_core::prelude::*;
 )]
 pub async fn delete_faults(
     context: NodeContext,
-    /// Only the cut between these two nodes.
+    /// Ends only the cut between these two nodes.
     #[param(length(min = 2, max = 2), example = vec!["b", "c"])]
     between: Option<Vec<NodeName>>,
 ) -> Result<HealedLinks, OperationError> {

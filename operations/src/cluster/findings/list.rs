@@ -5,12 +5,13 @@ use arsenal_node::findings::{Findings, Inspection};
 
 pub use crate::cluster::released::{call_findings, findings};
 
-/// Lists the current problems, with their duration and suggested actions.
+/// Lists the current problems, the worst first, with next steps.
 ///
-/// The most severe problem comes first. Each finding has a code, numbers, and operations with their
-/// arguments filled in that show details or help. Processes of one type with the same problem are
-/// one finding, regardless of their nodes. An empty list means that no problem was found on the
-/// nodes in `looked_at`. For a `missing` node, only the observations of other nodes are known.
+/// Each finding has a code, the time for which it has lasted, and its measurements. It suggests
+/// operations, with their arguments filled in, that show details or solve the problem. Actors of
+/// one type with the same problem are one finding, regardless of their nodes. An empty list means
+/// that no problem was found on the nodes in `looked_at`. For a `missing` node, only the
+/// observations of other nodes are known.
 #[operation(
     get,
     "/api/v1/cluster/findings",
@@ -21,7 +22,8 @@ pub use crate::cluster::released::{call_findings, findings};
 )]
 pub(crate) async fn list_findings(
     context: NodeContext,
-    /// The problems at this moment of the last 15 minutes (RFC 3339). By default, those of now.
+    /// Shows the problems as they were at this time, at most 15 minutes ago, such as `5m` or
+    /// `2027-01-05 09:30`. By default, the current problems.
     #[param(length(max = 40), example = "2026-11-24T09:00:00Z")]
     at: Option<String>,
 ) -> Result<Findings, OperationError> {

@@ -9,7 +9,8 @@ use futures_util::{Stream, StreamExt as _};
 
 /// Streams log lines as they are written.
 ///
-/// Beyond 500 lines in a quarter of a second, or if the reader is too slow, a line with `missed` stands for those that were skipped.
+/// Lines are skipped if more than 500 are written in a quarter of a second, or if the client reads
+/// too slowly. A line with `missed` then reports the gap.
 #[operation(
     get,
     "/api/v1/cluster/logs/events",
@@ -26,7 +27,8 @@ async fn follow_logs(
     /// Only lines of this node.
     #[expect(unused_variables, reason = "used by the target")]
     node: Option<NodeName>,
-    /// Starts with this many of the last lines of each node, if the request has no `Last-Event-ID`.
+    /// Number of past lines of each node to send first. Ignored if the request has a
+    /// `Last-Event-ID`.
     #[param(range(max = 1000), default = 10)]
     replay: u16,
 ) -> Result<impl Stream<Item = Result<Event<LogLine>, OperationError>>, OperationError> {

@@ -11,9 +11,10 @@ use arsenal_core::{error::Violation, prelude::*};
 /// The longest time for which a level is raised.
 const RAISED_FOR_MAX: Duration = Duration::from_secs(3_600);
 
-/// Keeps more log lines of one type or one actor for a while.
+/// Raises the log level of one actor or actor type for a while.
 ///
-/// The further lines are only for `log.search` and `log.follow`: the output of the program stays as it is.
+/// The additional lines appear only in `log.search` and `log.follow`. The program's own log output
+/// does not change.
 #[operation(
     put,
     "/api/v1/cluster/logs/levels",
@@ -25,16 +26,17 @@ const RAISED_FOR_MAX: Duration = Duration::from_secs(3_600);
 )]
 async fn raise_level(
     context: NodeContext,
-    /// The actors of a matching type: a substring, or the whole name with `*` as wildcard.
+    /// Raises the level for the actors of a matching type: a substring, or the whole name with `*`
+    /// as wildcard.
     #[param(name = "type", length(min = 1, max = 256), example = "Cart")]
     actor_type: Option<String>,
-    /// One actor: its id, or its whole name with `*` as wildcard.
+    /// Raises the level for one actor: its id, or its whole name with `*` as wildcard.
     #[param(length(min = 1, max = 512))]
     actor: Option<String>,
-    /// The most verbose level that is kept.
+    /// The most verbose level to keep.
     #[param(default = LogLevel::Debug)]
     level: LogLevel,
-    /// The time after which the level ends, at most `1h`.
+    /// Time until the level returns to normal, at most `1h`.
     #[param(length(max = 16), default = String::from("10m"))]
     duration: String,
 ) -> Result<Vec<RaisedLevel>, OperationError> {
@@ -57,7 +59,7 @@ async fn list_levels(context: NodeContext) -> Result<Vec<RaisedLevel>, Operation
     Ok(ProcessTable::of(&context)?.raised_log_levels())
 }
 
-/// Ends all raised log levels, and lists them.
+/// Resets all raised log levels, and lists those that were reset.
 #[operation(
     delete,
     "/api/v1/cluster/logs/levels",
@@ -79,7 +81,8 @@ fn check(has_actors: bool, duration: &str) -> Result<Duration, OperationError> {
         .filter(|time| (Duration::from_secs(1)..=RAISED_FOR_MAX).contains(time));
     let violations = [
         (!has_actors).then(|| Violation::of_body("type", "is required, unless `actor` is given")),
-        time.is_none().then(|| Violation::of_body("duration", "must be a time from `1s` to `1h`")),
+        time.is_none()
+            .then(|| Violation::of_body("duration", "must be a duration from `1s` to `1h`")),
     ];
     time.filter(|_| has_actors)
         .ok_or_else(|| OperationError::invalid_input(violations.into_iter().flatten()))

@@ -6,10 +6,11 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Searches the last log lines.
+/// Searches the recent log lines.
 ///
-/// Each line has the actor, the message and the request that it belongs to. Lines are kept in memory until newer ones
-/// displace them, which `gaps` reports, and warnings and errors have room of their own.
+/// Each line has the actor, the message and the request that it belongs to. Lines are kept in
+/// memory until newer lines displace them; `gaps` reports such losses. Warnings and errors are kept
+/// separately, so other lines do not displace them.
 #[operation(
     get,
     "/api/v1/cluster/logs",
@@ -28,10 +29,11 @@ async fn search_logs(
     /// Only lines of this node.
     #[expect(unused_variables, reason = "used by the target")]
     node: Option<NodeName>,
-    /// Shows only the last line of each statement, with the number of such lines.
+    /// Groups the lines by the log statement that wrote them, and shows the last line and the
+    /// number of lines of each group.
     #[param(default = false)]
     grouped: bool,
-    /// Maximum number of lines. The last ones are shown.
+    /// Maximum number of lines. The newest lines are shown.
     #[param(range(min = 1, max = 1000), default = 50)]
     limit: u16,
 ) -> Result<LogShare, OperationError> {

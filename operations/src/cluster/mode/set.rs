@@ -5,7 +5,7 @@ use arsenal_core::{error::Violation, membership::Mode, prelude::*};
 
 use super::ClusterMode;
 
-/// Selects the cluster that answers the requests to this node: real or simulated.
+/// Sends this node's requests to the real or the simulated cluster.
 ///
 /// Both clusters keep running, and switching loses nothing. In the mode `simulated`, which requires
 /// a simulated cluster, a simulated node answers the operations. Some requests always go to the

@@ -5,7 +5,7 @@ use arsenal_core::prelude::*;
 
 use super::ClusterMode;
 
-/// Shows the cluster that answers the requests to this node: real or simulated.
+/// Shows whether the real or the simulated cluster answers requests.
 #[operation(get, "/api/v1/cluster/mode", tag = "cluster")]
 pub async fn show_mode(context: NodeContext) -> Result<ClusterMode, OperationError> {
     Ok(ClusterMode::of(context.runtime()?))

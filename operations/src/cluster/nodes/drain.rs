@@ -8,12 +8,13 @@ use arsenal_core::prelude::*;
 /// The longest grace period that a request may set, so that the response still arrives in time.
 const GRACE_MS_MAX: u32 = 50_000;
 
-/// Takes a node out of the cluster gracefully, as SIGTERM does.
+/// Makes a node leave the cluster gracefully, as SIGTERM does.
 ///
-/// The node refuses mutating requests and names another node for them; `/readyz` returns 503. The
-/// children of the cluster move to other nodes with their state, and the other processes stop,
-/// children before their supervisors. Then the node announces its departure, and the other nodes
-/// continue without a pause. It answers reads until its operating system process ends.
+/// The node refuses requests that change something, and names another node for them; `/readyz`
+/// returns 503. The children of the cluster move to other nodes with their state, and the other
+/// actors stop, children before their supervisors. Then the node announces its departure, and the
+/// other nodes continue without a pause. The node answers reads until its operating system process
+/// ends. To move the children off a node that stays in the cluster, use `supervisor.drain`.
 #[operation(
     post,
     "/api/v1/cluster/nodes/{node}/drain",
@@ -25,11 +26,11 @@ const GRACE_MS_MAX: u32 = 50_000;
 )]
 pub async fn drain_node(
     context: NodeContext,
-    /// The node to take out.
+    /// The node that leaves.
     #[param(values = "cluster.topology")]
     #[expect(unused_variables, reason = "used by the target")]
     node: NodeName,
-    /// Time in ms for the node's processes to stop. After it, the remaining processes are killed.
+    /// Time that the node's actors get to stop before they are killed, in ms.
     #[param(range(min = 0, max = GRACE_MS_MAX), default = 10_000)]
     grace_ms: u32,
 ) -> Result<Drained, OperationError> {

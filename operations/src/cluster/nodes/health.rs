@@ -7,7 +7,7 @@ use crate::{cluster::findings::list::call_list_findings, health::metrics::call_m
 
 pub use crate::cluster::released::{NodeHealth, node_health};
 
-/// Shows the health of one node, with its problems and its last measurements.
+/// Shows the health, problems and latest measurements of one node.
 #[operation(
     get,
     "/api/v1/cluster/nodes/{node}/health",

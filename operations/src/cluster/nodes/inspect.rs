@@ -48,7 +48,7 @@ pub struct NodeDetail {
 /// A node, as another node sees it.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct SeenNode {
-    /// The node with this view.
+    /// The node whose view this is.
     pub by: NodeName,
     /// The status that the other node sees.
     pub status: NodeStatus,

@@ -5,7 +5,7 @@
 use arsenal_cluster::process::{ProcessPlan, StartRequest, plan_start};
 use arsenal_core::prelude::*;
 
-/// Returns the process that `process.start_on` would start on one node, without starting it.
+/// Returns the actor that `process.start_on` would start on one node, without starting it.
 ///
 /// Used between nodes, for dry runs of `process.start`.
 #[operation(
@@ -18,10 +18,10 @@ use arsenal_core::prelude::*;
 )]
 pub async fn plan_process_on(
     context: NodeContext,
-    /// The node that would run the process.
+    /// The node that would run the actor.
     #[expect(unused_variables, reason = "used by the target")]
     node: NodeName,
-    /// The process to plan.
+    /// The actor to plan.
     #[param(flatten)]
     process: StartRequest,
 ) -> Result<ProcessPlan, OperationError> {

@@ -4,9 +4,9 @@
 use arsenal_cluster::process::{ProcessStart, StartRequest, start};
 use arsenal_core::prelude::*;
 
-/// Starts a process from a blueprint on one node.
+/// Starts an actor from a blueprint on one node.
 ///
-/// Used between nodes. To start a process, use `process.start`, which selects the node.
+/// Used between nodes. To start an actor, use `process.start`, which selects the node.
 #[operation(
     post,
     "/api/v1/cluster/nodes/{node}/processes",
@@ -20,10 +20,10 @@ use arsenal_core::prelude::*;
 )]
 pub async fn start_process_on(
     context: NodeContext,
-    /// The node that runs the process.
+    /// The node that runs the actor.
     #[expect(unused_variables, reason = "used by the target")]
     node: NodeName,
-    /// The process to start.
+    /// The actor to start.
     #[param(flatten)]
     process: StartRequest,
 ) -> Result<ProcessStart, OperationError> {

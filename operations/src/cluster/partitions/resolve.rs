@@ -19,11 +19,11 @@ const ANSWERED_WITHIN: Duration = Duration::from_millis(500);
 
 /// Replaces the voter list of the cluster.
 ///
-/// Use it to add or remove voters, after a split brain, or if voters are lost for good. Without
-/// `confirm`, nothing changes, and the response shows the result that the change would have. With
+/// Use this operation to add or remove voters, after a split brain, or if voters are lost for good.
+/// Without `confirm`, nothing changes, and the response shows what the change would do. With
 /// `confirm`, the response comes once the new voters have the log, and lists the nodes that have
-/// adopted the list. Run it on one side of a network partition only: this node cannot know if
-/// nodes that it does not see still decide by the old list.
+/// adopted the list. Run it on one side of a network partition only: this node cannot know if nodes
+/// that it does not see still decide by the old list.
 #[operation(
     post,
     "/api/v1/cluster/partitions/resolve",
@@ -38,7 +38,7 @@ pub async fn resolve_partition(
     /// The new voters. Decisions require a majority of them. Three or five voters are usual.
     #[param(length(min = 1, max = VOTERS_MAX), example = ["a", "b", "c"])]
     voters: Vec<NodeName>,
-    /// Applies the change. Without it, the response only shows the result.
+    /// Applies the change. Without this, the response only shows what the change would do.
     #[param(default = false)]
     confirm: bool,
     /// Applies the change only if the new list gets this version: the `after.version` of an earlier
@@ -58,9 +58,9 @@ pub async fn resolve_partition(
     let why = resolution.warnings.first().map_or("", String::as_str);
     if node.electorate().version > resolution.after.version {
         return Err(OperationError::conflict("another request has chosen other voters meanwhile")
-            .suggest("`cluster.status` shows them"));
+            .suggest("`cluster.status` shows the current voters"));
     }
-    let detail = format!("the voters {} do not decide yet: {why}", NodeName::listed(&chosen));
+    let detail = format!("the voters {} cannot decide yet: {why}", NodeName::listed(&chosen));
     Err(OperationError::new(Code::DistributedTimeout, detail).suggest(
         "`cluster.status` shows the voters, and `cluster.findings` what is wrong; it is safe to repeat the request",
     ))

@@ -6,11 +6,11 @@ use arsenal_cluster::{
 };
 use arsenal_core::prelude::*;
 
-/// Shows the reachability between nodes, and their quorum verdicts.
+/// Shows which nodes reach each other, and their quorum verdicts.
 ///
 /// Answered from local data, without calls to other nodes: the current state of this node's own
-/// paths, and the last reports of the other nodes about theirs. If an action is necessary, the
-/// response suggests it.
+/// connections, and the last reports of the other nodes about theirs. If an action is necessary,
+/// the response suggests it.
 #[operation(get, "/api/v1/cluster/partitions", tag = "cluster")]
 pub async fn partitions(
     node: NodeContext,

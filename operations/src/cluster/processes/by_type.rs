@@ -3,9 +3,10 @@
 use arsenal_actors::process::{ProcessTable, ProcessType, merge_types};
 use arsenal_core::prelude::*;
 
-/// Counts the observed actors of each type: those that run, that are unhealthy, and that have failed.
+/// Counts the running, unhealthy and failed actors of each type.
 ///
-/// The numbers are a few seconds old, or up to a minute with very many actors.
+/// Only instrumented actors are counted. The numbers are a few seconds old, or up to a minute old
+/// if there are very many actors.
 #[operation(
     get,
     "/api/v1/cluster/process-types",

@@ -11,23 +11,24 @@ use arsenal_actors::{
 };
 use arsenal_core::prelude::*;
 
-/// Lists processes, optionally sorted by a metric.
+/// Lists actors, optionally sorted by a metric.
 ///
-/// Without `sort`, rows are in the order of nodes and starts. With `sort`, each node selects its
-/// first rows, and the response has the first rows of all nodes. Processes without a known value
-/// are omitted unless `include_unranked` is set: of processes that are not instrumented, only the number of children is known. In
-/// each row, `rank` has the value and unit of the metric, and `health.reasons` has the problems.
-/// `window_ms` sorts by the change of the metric: `sort=handled&window_ms=1000` lists the busiest
-/// processes of one second. Entities come last, unless their metric is above zero.
+/// Without `sort`, rows are sorted by node and start time. With `sort`, each node selects its first
+/// rows, and the response has the first rows of all nodes. Actors without a known value are omitted
+/// unless `include_unranked` is set: for an actor that is not instrumented, only the number of
+/// children is known. In each row, `rank` has the value and unit of the metric, and
+/// `health.reasons` has the problems. `window_ms` sorts by the change of the metric:
+/// `sort=handled&window_ms=1000` lists the busiest actors of one second. Entities come last, unless
+/// their metric is above zero.
 ///
-/// The cursor is the position of the last row, so processes that start or end do not shift other
-/// rows. If processes end between two requests, a page may have fewer rows than `limit`, or none.
-/// Only the last page has no `next_cursor`. A process whose metric changes between two pages may
-/// appear twice or not at all. This does not apply to ages, because they are sorted by the time at
-/// which they began.
+/// The cursor is the position of the last row, so actors that start or end do not shift other rows.
+/// If actors end between two requests, a page may have fewer rows than `limit`, or none. Only the
+/// last page has no `next_cursor`. An actor whose metric changes between two pages may appear twice
+/// or not at all. This does not apply to ages, because they are sorted by the time at which they
+/// began.
 ///
-/// `total` and `totals_by_health` count all processes that match the filters, on every page and in
-/// every order. On a node with more than 2,000 processes, the count of processes that are not
+/// `total` and `totals_by_health` count all actors that match the filters, on every page and in
+/// every order. On a node with more than 2,000 actors, the count of actors that are not
 /// instrumented may be some seconds old.
 #[operation(
     get,
@@ -42,16 +43,15 @@ use arsenal_core::prelude::*;
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 async fn rank_processes(
     context: NodeContext,
-    /// Only processes of this node.
+    /// Only actors of this node.
     #[expect(unused_variables, reason = "used by the target")]
     node: Option<NodeName>,
-    /// Only processes of this kind. `internal` selects the processes of Arsenal and of
-    /// ractor_cluster.
+    /// Only actors of this kind. `internal` selects the actors of Arsenal and of ractor_cluster.
     kind: Option<ProcessKind>,
-    /// Includes the internal processes of Arsenal and of ractor_cluster.
+    /// Includes the internal actors of Arsenal and of ractor_cluster.
     #[param(default = false)]
     include_internal: bool,
-    /// Only processes with a matching name in Arsenal or in ractor: a substring, or the whole name
+    /// Only actors with a matching name in Arsenal or in ractor: a substring, or the whole name
     /// with `*` as wildcard.
     #[param(length(max = 256))]
     name: Option<String>,
@@ -59,21 +59,21 @@ async fn rank_processes(
     /// Case-sensitive.
     #[param(name = "type", length(max = 256))]
     actor_type: Option<String>,
-    /// Only processes with this lifecycle status.
+    /// Only actors with this lifecycle status.
     status: Option<ProcessStatus>,
-    /// Only children of this process, given by id, name or `name@node`.
+    /// Only children of this actor, given by id, name or `name@node`.
     supervisor: Option<ProcessAddress>,
-    /// Only instrumented processes (`true`), or only others (`false`).
+    /// Only instrumented actors (`true`), or only others (`false`).
     instrumented: Option<bool>,
-    /// Only processes with this health; `health.reasons` explains it. Known for instrumented
-    /// processes only.
+    /// Only actors with this health; `health.reasons` explains it. Known for instrumented actors
+    /// only.
     health: Option<HealthStatus>,
     /// The metric to sort by.
     sort: Option<SortKey>,
     /// The sort order.
     order: Option<Order>,
-    /// Sorts by the change of the metric during this time, in ms. The request takes as long. Rates
-    /// are measured over the same time.
+    /// Sorts by the change of the metric during a window of this length (the request takes as long,
+    /// and rates are measured over the same window), in ms.
     #[param(range(min = 100, max = 10_000))]
     window_ms: Option<u32>,
     /// Maximum number of rows over all nodes.
@@ -81,8 +81,9 @@ async fn rank_processes(
     limit: u32,
     /// The `next_cursor` of the previous page.
     cursor: Option<Cursor>,
-    /// With `sort`, also lists the processes that lack the metric. They come last, with those whose metric is zero, the
-    /// unhealthy ones first. This is the default in tables and for agents.
+    /// With `sort`, also lists the actors that lack the metric. They come last, together with the
+    /// actors whose metric is zero; among these, unhealthy actors come first. This is the default
+    /// in tables and for agents.
     #[param(default = false)]
     include_unranked: bool,
 ) -> Result<NodeRanking, OperationError> {

@@ -64,7 +64,7 @@ impl ProfileSides {
     }
 }
 
-/// Compares a profile with another profile, or one of its nodes with another node.
+/// Compares two profiles, or two nodes within one profile.
 ///
 /// The shares of actors and functions are compared, so duration and load may differ.
 #[operation(

@@ -7,10 +7,11 @@ use arsenal_profiler::{
     profile::{FUNCTIONS_SHOWN, ProfileReport, ProfileView},
 };
 
-/// Records where the CPU time, the waits or the allocations go, and returns the top functions.
+/// Records a profile of CPU time, waits or allocations.
 ///
-/// Each stack begins with its node, the type of its actor and the message. A node that cannot take the profile, or ends
-/// meanwhile, is listed under `failures`. The node that receives the request keeps its last 16 profiles in memory.
+/// The response lists the top functions. Each stack begins with its node, the type of its actor and
+/// the message. A node that cannot take the profile, or that stops meanwhile, is listed under
+/// `failures`. The node that receives the request keeps its last 16 profiles in memory.
 #[operation(
     post,
     "/api/v1/cluster/profiles",
@@ -30,7 +31,7 @@ pub async fn create_profile(
     /// Only these nodes; by default, all.
     #[param(length(min = 1, max = 1000))]
     nodes: Option<Vec<NodeName>>,
-    /// A title for lists, such as `before the fix`.
+    /// A title that identifies the profile in lists, such as `before the fix`.
     #[param(length(min = 1, max = 100))]
     title: Option<String>,
 ) -> Result<ProfileReport, OperationError> {

@@ -6,10 +6,11 @@ use arsenal_profiler::{
     profile::{Frame, Profile, ProfileStack, ProfileSummary},
 };
 
-/// Imports a profile from the JSON that `profile.stacks` returns, and gives it a new id.
+/// Imports a profile from the JSON that `profile.stacks` returns.
 ///
-/// A profile from before a restart, or from another cluster, can then be the baseline of a comparison. The files of
-/// `profile.export` (SVG, folded stacks and pprof) cannot be imported.
+/// The profile gets a new id. A profile from before a restart, or from another cluster, can then be
+/// the baseline of a comparison. The files of `profile.export` (SVG, folded stacks and pprof)
+/// cannot be imported.
 #[operation(
     post,
     "/api/v1/cluster/profile-imports",

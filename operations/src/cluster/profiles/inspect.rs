@@ -7,7 +7,7 @@ use arsenal_profiler::{
     profile::{ProfileReport, ProfileView},
 };
 
-/// Shows the actors and the functions with the largest shares in a profile.
+/// Shows the top actors and functions of a profile.
 #[operation(
     get,
     "/api/v1/cluster/profiles/{id}",

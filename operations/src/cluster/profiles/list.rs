@@ -3,7 +3,7 @@
 use arsenal_core::{lean::SharedSort as _, prelude::*};
 use arsenal_profiler::{Profiler, profile::ProfileSummary};
 
-/// Lists the profiles that are kept, the newest first.
+/// Lists the stored profiles, the newest first.
 #[operation(get, "/api/v1/cluster/profiles", tag = "profile", target = all_nodes, gather = newest_first, without_cluster)]
 pub async fn list_profiles(context: NodeContext) -> Result<Vec<ProfileSummary>, OperationError> {
     Ok(Profiler::of(&context)?.list())

@@ -6,9 +6,9 @@ use arsenal_profiler::{Profiler, profile::Profile};
 
 use crate::traces::Encoded;
 
-/// Returns a whole profile as JSON, which `profile.import` reads again.
+/// Returns a whole profile as JSON, for `profile.import`.
 ///
-/// The answer may have megabytes. `profile.inspect` shows only the top functions.
+/// The answer may be several megabytes long. `profile.inspect` shows only the top functions.
 #[operation(
     get,
     "/api/v1/cluster/profiles/{id}/stacks",

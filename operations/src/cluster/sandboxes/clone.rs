@@ -18,10 +18,10 @@ use super::parse_id;
 )]
 pub async fn clone_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
-    /// The name of the new sandbox; that of the existing one if absent.
+    /// The name of the new sandbox. By default, the name of the existing sandbox.
     #[param(length(min = 1, max = 64), pattern = r"^[^\x00-\x1f\x7f-\x9f]+$")]
     name: Option<String>,
 ) -> Result<Sandbox, OperationError> {

@@ -5,11 +5,12 @@ use arsenal_cluster::sandbox::{
 };
 use arsenal_core::prelude::*;
 
-/// Creates a sandbox: processes on several nodes that start and end together.
+/// Creates a sandbox: actors that start and stop together.
 ///
-/// If one node cannot start its share, the other nodes end theirs, unless `best_effort` is set. The voters keep the
-/// definition, so any node can change or delete the sandbox, and it outlives them all. A repeated request with the same
-/// `Idempotency-Key` to the same node does not create another sandbox.
+/// The actors may run on several nodes. If one node cannot start its actors, the other nodes stop
+/// theirs, unless `best_effort` is set. The voters keep the definition, so any node can change or
+/// delete the sandbox, and the sandbox survives a restart of all nodes. A repeated request with the
+/// same `Idempotency-Key` to the same node does not create another sandbox.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes",
@@ -26,8 +27,8 @@ pub async fn create_sandbox(
     /// The sandbox to create.
     #[param(flatten)]
     definition: SandboxDefinition,
-    /// Starts what can be started now. The state of the sandbox says what is missing; it starts as soon as that is
-    /// possible.
+    /// Starts the actors that can start now, even if others cannot. The state of the sandbox says
+    /// which actors are missing; they start as soon as they can.
     #[param(default = false)]
     best_effort: bool,
 ) -> Result<Sandbox, OperationError> {

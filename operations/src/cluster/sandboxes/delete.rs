@@ -19,10 +19,10 @@ use super::{parse_id, rehearse_on_sandbox};
 /// The kind of the records of sandboxes, as backups and `supervisor.delete_record` name it.
 const SANDBOX_RECORD: &str = "sandbox";
 
-/// Deletes a sandbox and ends its processes on every node, from the leaves up.
+/// Deletes a sandbox, and stops its actors on every node.
 ///
-/// A node that does not respond is listed as pending, and its processes end as soon as it responds. `reasons` names
-/// processes that do not end.
+/// Children stop before their supervisors. A node that does not respond is listed as pending, and
+/// its actors stop as soon as it responds. `reasons` names the actors that do not stop.
 #[operation(
     delete,
     "/api/v1/cluster/sandboxes/{id}",
@@ -34,10 +34,10 @@ const SANDBOX_RECORD: &str = "sandbox";
 )]
 pub async fn delete_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
-    /// Time in ms for running handlers to finish. What has not stopped by then is killed.
+    /// Time that running handlers get to finish before their actors are killed, in ms.
     #[param(range(max = 25_000), default = 2_000)]
     stop_ms: u32,
 ) -> Result<SandboxDeleted, OperationError> {

@@ -12,14 +12,17 @@ use super::parse_id;
 
 pub use crate::cluster::released::events::sandbox_events;
 
-/// Streams what happens to a sandbox: changes, lost nodes, failed and restarted processes.
+/// Streams the events of a sandbox.
+///
+/// The events report changes, lost nodes, and actors that fail or restart.
 #[operation(get, "/api/v1/cluster/sandboxes/{id}/events", name = "sandbox.events", stream)]
 pub(crate) async fn watch_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
-    /// Starts with those among this many of the last events of the cluster, if the request has no `Last-Event-ID`.
+    /// Number of past events of the cluster to search first; those about this sandbox are sent.
+    /// Ignored if the request has a `Last-Event-ID`.
     #[param(range(max = 1000), default = 0)]
     replay: u32,
 ) -> Result<impl Stream<Item = Result<Event<ClusterEvent>, OperationError>>, OperationError> {

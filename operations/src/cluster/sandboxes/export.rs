@@ -5,13 +5,14 @@ use arsenal_core::prelude::*;
 
 use super::parse_id;
 
-/// Returns the definition of a sandbox, which `sandbox.create` takes, also on another cluster.
+/// Exports the definition of a sandbox, for `sandbox.create`.
 ///
-/// `arsenal sandbox export ID > FILE` writes a file for `arsenal sandbox create --file`.
+/// The definition also works on another cluster. `arsenal sandbox export ID > FILE` writes a file
+/// for `arsenal sandbox create --file`.
 #[operation(get, "/api/v1/cluster/sandboxes/{id}/definition", tag = "sandbox")]
 pub async fn export_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<SandboxDefinition, OperationError> {

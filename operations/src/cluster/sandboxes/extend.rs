@@ -5,7 +5,7 @@ use arsenal_core::{error::Violation, prelude::*};
 
 use super::{parse_id, rehearse_on_sandbox};
 
-/// Changes the time for which a sandbox lives, counted from now.
+/// Sets a new time to live for a sandbox, counted from now.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes/{id}/extend",
@@ -17,13 +17,13 @@ use super::{parse_id, rehearse_on_sandbox};
 )]
 pub async fn extend_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
-    /// Time in seconds after which it is deleted.
+    /// Time from now until the sandbox is deleted, in seconds.
     #[param(range(min = 1, max = TIME_TO_LIVE_MAX), example = 3600)]
     time_to_live_s: Option<u32>,
-    /// Lets it live until it is deleted by hand, instead of a time.
+    /// Keeps the sandbox until somebody deletes it, instead of for a limited time.
     #[param(default = false)]
     forever: bool,
 ) -> Result<Sandbox, OperationError> {
@@ -45,7 +45,7 @@ async fn rehearse(
 /// Refuses a request that has both a time and `forever`, or neither.
 fn check_lifetime(time_to_live_s: Option<u32>, forever: bool) -> Result<(), OperationError> {
     if forever == time_to_live_s.is_some() {
-        let message = "give either a time or `forever`";
+        let message = "give either a time to live or `forever`";
         return Err(OperationError::invalid_input([Violation::of_body("time_to_live_s", message)]));
     }
     Ok(())

@@ -5,10 +5,11 @@ use arsenal_core::prelude::*;
 
 use super::{parse_id, rehearse_on_sandbox};
 
-/// Begins a fault that concerns the processes of one sandbox alone.
+/// Injects a fault into one sandbox.
 ///
-/// `kill` ends processes, `delay` and `drop` concern the messages of instrumented actors, and `cut` a link between nodes
-/// of a simulated cluster. All but `kill` end by themselves.
+/// The fault affects only the actors of this sandbox. `kill` kills actors. `delay` and `drop`
+/// affect the messages of instrumented actors. `cut` cuts a link between nodes of a simulated
+/// cluster. All faults except `kill` end by themselves.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes/{id}/faults",
@@ -19,7 +20,7 @@ use super::{parse_id, rehearse_on_sandbox};
 )]
 pub async fn fault_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
     /// The fault.
@@ -40,7 +41,7 @@ async fn rehearse_fault(
 
 /// Ends all faults in a sandbox.
 ///
-/// Returns those that went on. Cuts between nodes end by themselves.
+/// The response lists the faults that were still active. Cuts between nodes end by themselves.
 #[operation(
     delete,
     "/api/v1/cluster/sandboxes/{id}/faults",
@@ -50,7 +51,7 @@ async fn rehearse_fault(
 )]
 pub async fn end_faults_in_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<SandboxFaultResult, OperationError> {

@@ -5,13 +5,14 @@ use arsenal_core::prelude::*;
 
 use super::parse_id;
 
-/// Shows a sandbox: its definition, its state, and the reports of its nodes.
+/// Shows the definition and the state of a sandbox on each node.
 ///
-/// `shares` has the wanted and the running processes of each node, their restarts, errors and resources.
+/// For each node, `shares` has the actors that should run and those that do, with their restarts,
+/// errors and resource use.
 #[operation(get, "/api/v1/cluster/sandboxes/{id}", tag = "sandbox")]
 pub async fn inspect_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<Sandbox, OperationError> {

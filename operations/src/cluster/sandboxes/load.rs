@@ -5,10 +5,10 @@ use arsenal_core::prelude::*;
 
 use super::{parse_id, rehearse_on_sandbox};
 
-/// Sends messages to processes of a sandbox, to test them.
+/// Starts a load of test messages on the actors of a sandbox.
 ///
-/// The response is the first report. `sandbox.report` has the latencies and failures, and compares runs. Each node sends
-/// to its own processes, at this rate whether they reply or not.
+/// The response is the first report. `sandbox.report` has the latencies and failures, and compares
+/// runs. Each node sends to its own actors, and keeps to the rate whether they reply or not.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes/{id}/load",
@@ -19,7 +19,7 @@ use super::{parse_id, rehearse_on_sandbox};
 )]
 pub async fn load_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
     /// The messages.
@@ -38,9 +38,9 @@ async fn rehearse_load(
     rehearse_on_sandbox(context, id).await
 }
 
-/// Ends the loads on a sandbox.
+/// Stops all loads on a sandbox.
 ///
-/// Returns the report of the last one.
+/// The response is the report of the last load.
 #[operation(
     delete,
     "/api/v1/cluster/sandboxes/{id}/load",
@@ -50,7 +50,7 @@ async fn rehearse_load(
 )]
 pub async fn stop_load_on_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<RunReport, OperationError> {

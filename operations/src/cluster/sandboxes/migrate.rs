@@ -5,10 +5,10 @@ use arsenal_core::prelude::*;
 
 use super::parse_id;
 
-/// Moves processes of a sandbox to another node, with their state.
+/// Moves actors of a sandbox to another node, with their state.
 ///
-/// The state travels if its type derives `ArsenalState` and the blueprint reads it. Otherwise, the processes start
-/// anew.
+/// An actor keeps its state if the state's type derives `ArsenalState` and the blueprint reads it.
+/// Otherwise, the actor starts with a new state.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes/{id}/migrate",
@@ -21,17 +21,17 @@ use super::parse_id;
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 pub async fn migrate_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
-    /// The node that they are on.
+    /// The node from which the actors move.
     from: NodeName,
-    /// The node that they move to.
+    /// The node to which the actors move.
     to: NodeName,
-    /// Only processes of this blueprint.
+    /// Only actors of this blueprint.
     #[param(length(min = 1, max = 64))]
     blueprint: Option<String>,
-    /// Maximum number of processes; all if absent.
+    /// Maximum number of actors to move. By default, all.
     #[param(range(min = 1))]
     count: Option<u32>,
 ) -> Result<Sandbox, OperationError> {

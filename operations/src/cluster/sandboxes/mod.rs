@@ -39,7 +39,7 @@ async fn parse_id(context: &NodeContext, text: &str) -> Result<SandboxId, Operat
         [] => Err(OperationError::not_found(format!("no sandbox `{text}`"))),
         [first, second, ..] => {
             let detail = format!("{} sandboxes are called `{text}`", named.len());
-            let advice = format!("name one by its id, such as `{first}` or `{second}`");
+            let advice = format!("choose one of them by its id, such as `{first}` or `{second}`");
             Err(OperationError::conflict(detail).suggest(advice))
         }
     }

@@ -5,9 +5,10 @@ use arsenal_core::prelude::*;
 
 use super::{parse_id, rehearse_on_sandbox};
 
-/// Pauses all actors of a sandbox: messages wait until it is resumed.
+/// Pauses all actors of a sandbox.
 ///
-/// Only instrumented actors can be paused; `not_paused` in the reports counts the others.
+/// Messages wait until `sandbox.resume`. Only instrumented actors can be paused; `not_paused` in
+/// the reports counts the others.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes/{id}/pause",
@@ -19,7 +20,7 @@ use super::{parse_id, rehearse_on_sandbox};
 )]
 pub async fn pause_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<Sandbox, OperationError> {

@@ -5,10 +5,11 @@ use arsenal_core::{error::Violation, prelude::*};
 
 use super::parse_id;
 
-/// Lets a sandbox run another program, or the previous one again.
+/// Switches a sandbox to another program, or back to the previous one.
 ///
-/// For sandboxes with `isolation` = `process`. The new program starts beside the old one, which ends as soon as the
-/// processes of the new one run. If they do not start on all nodes, the old program stays.
+/// The sandbox must run in processes of its own (`isolation` = `process`). The new program starts
+/// beside the old one, which ends as soon as the actors of the new one run. If they do not start on
+/// all nodes, the old program stays.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes/{id}/reload",
@@ -20,12 +21,12 @@ use super::parse_id;
 )]
 pub async fn reload_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
-    /// The new program; that of the nodes if absent.
+    /// The new program. By default, the program that the nodes run.
     program: Option<SandboxProgram>,
-    /// Returns to the program before the last reload instead.
+    /// Returns to the program that ran before the last reload.
     #[param(default = false)]
     rollback: bool,
 ) -> Result<Sandbox, OperationError> {

@@ -5,10 +5,11 @@ use arsenal_core::prelude::*;
 
 use super::parse_id;
 
-/// Restarts processes of a sandbox: all, or those on one node, of one blueprint, or with one name.
+/// Restarts all actors of a sandbox, or some of them.
 ///
-/// A sandbox that has failed starts again as a whole, on the nodes that are there. Processes whose node is not in the
-/// cluster start on other nodes.
+/// The actors can be selected by node, by blueprint or by name. A sandbox that has failed starts
+/// again as a whole, on the nodes that are available. Actors whose node is not in the cluster start
+/// on other nodes.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes/{id}/restart",
@@ -20,12 +21,12 @@ use super::parse_id;
 )]
 pub async fn restart_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
-    /// Only processes on this node.
+    /// Only actors on this node.
     node: Option<NodeName>,
-    /// Only processes of this blueprint, or the one with this name.
+    /// Only actors of this blueprint, or the actor with this name.
     #[param(length(min = 1, max = 256))]
     only: Option<String>,
 ) -> Result<Sandbox, OperationError> {

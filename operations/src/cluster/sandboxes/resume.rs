@@ -5,7 +5,7 @@ use arsenal_core::prelude::*;
 
 use super::{parse_id, rehearse_on_sandbox};
 
-/// Lets the actors of a paused sandbox continue.
+/// Resumes the actors of a paused sandbox.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes/{id}/resume",
@@ -17,7 +17,7 @@ use super::{parse_id, rehearse_on_sandbox};
 )]
 pub async fn resume_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
 ) -> Result<Sandbox, OperationError> {

@@ -5,9 +5,9 @@ use arsenal_core::prelude::*;
 
 use super::parse_id;
 
-/// Changes the number of processes of one child.
+/// Changes the number of actors of one child of a sandbox.
 ///
-/// Processes that run already stay where they are, as far as they are wanted.
+/// Running actors that are still needed stay on their nodes.
 #[operation(
     post,
     "/api/v1/cluster/sandboxes/{id}/scale",
@@ -19,13 +19,14 @@ use super::parse_id;
 )]
 pub async fn scale_sandbox(
     context: NodeContext,
-    /// The id from the response to `sandbox.create`.
+    /// The id or the name of the sandbox.
     #[param(values = "sandbox.list")]
     id: String,
-    /// The blueprint of the child; its position in `children`, from zero, if several have the same.
+    /// The child to scale: the name of its blueprint or, if several children have that blueprint,
+    /// its position in `children`, counted from zero.
     #[param(length(min = 1, max = 64), example = "0")]
     child: String,
-    /// The new number of processes.
+    /// The new number of actors.
     count: Count,
 ) -> Result<Sandbox, OperationError> {
     scale(&context, &parse_id(&context, &id).await?, &child, count).await

@@ -23,11 +23,11 @@ pub async fn list_held(
     Ok(Page::take(rows, limit, |row| Cursor::new(row.id.clone())))
 }
 
-/// Puts records that a repair or a recovery has held back into effect.
+/// Restores records that a repair or a recovery has held back.
 ///
 /// The records are checked like the records of a backup. If another version of a record is in
-/// effect, the held version stays held back, unless `replace` is set. A held deletion stays held
-/// back, too; with `replace`, its record is deleted.
+/// effect, the held version is not restored, unless `replace` is set. A deletion that was held back
+/// also needs `replace`, and then deletes its record.
 #[operation(
     post,
     "/api/v1/cluster/voters/held/keep",
@@ -39,10 +39,10 @@ pub async fn list_held(
 )]
 pub async fn keep_held(
     context: NodeContext,
-    /// The ids of the records.
+    /// The ids of the records to restore.
     #[param(length(min = 1, max = 1000))]
     ids: Option<Vec<String>>,
-    /// All records that are held back.
+    /// Restores all records that are held back.
     #[param(default = false)]
     all: bool,
     /// Replaces the versions that are in effect.
@@ -63,7 +63,9 @@ async fn rehearse_keep(
     Ok(vec![context.node().clone()])
 }
 
-/// Permanently drops records that a repair or a recovery has held back.
+/// Deletes records that a repair or a recovery has held back.
+///
+/// The records cannot be restored afterwards.
 #[operation(
     post,
     "/api/v1/cluster/voters/held/drop",
@@ -75,10 +77,10 @@ async fn rehearse_keep(
 )]
 pub async fn drop_held(
     context: NodeContext,
-    /// The ids of the records.
+    /// The ids of the records to delete.
     #[param(length(min = 1, max = 1000))]
     ids: Option<Vec<String>>,
-    /// All records that are held back.
+    /// Deletes all records that are held back.
     #[param(default = false)]
     all: bool,
 ) -> Result<HeldOutcome, OperationError> {

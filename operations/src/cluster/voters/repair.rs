@@ -3,11 +3,13 @@
 use arsenal_cluster::{node::RuntimeExt as _, voters::Repair};
 use arsenal_core::prelude::*;
 
-/// Makes the copies of the voters equal again.
+/// Repairs differences between the voters' copies of the records.
 ///
-/// Use it for the finding `copies_differ`. Without `confirm`, nothing changes, and the response lists the records that
-/// are missing somewhere or differ. With `confirm`, they are held back, because they may have been lost or deleted on
-/// purpose: `voter.keep_held` and `voter.drop_held` decide. All voters must answer. Other changes wait for a few seconds.
+/// Use this operation for the finding `copies_differ`. Without `confirm`, nothing changes, and the
+/// response lists the records that are missing somewhere or differ. With `confirm`, these records
+/// are held back, because each may have been either lost or deleted on purpose. Restore them with
+/// `voter.keep_held`, or delete them with `voter.drop_held`. All voters must answer. Other changes
+/// wait for a few seconds.
 #[operation(
     post,
     "/api/v1/cluster/voters/repair",
@@ -19,7 +21,7 @@ use arsenal_core::prelude::*;
 )]
 pub async fn repair(
     context: NodeContext,
-    /// Applies the repair. Without it, the response only shows the differences.
+    /// Applies the repair. Without this, the response only shows the differences.
     #[param(default = false)]
     confirm: bool,
 ) -> Result<Repair, OperationError> {

@@ -3,10 +3,11 @@
 use arsenal_core::prelude::*;
 use arsenal_runtime::voters::{VoterReplacement, plan_replacement, replace_voter};
 
-/// Gives the vote of a lost node to a spare node.
+/// Replaces a lost voter with a spare node.
 ///
-/// The spare catches up first, and then takes the vote in one change. It needs a majority of the voters, and every node
-/// that answers must see the voter as down or left. The dry run shows the spare. If the request is interrupted, repeat it.
+/// The spare catches up first, and then becomes a voter in a single change. The replacement needs a
+/// majority of the voters, and every node that answers must see the voter as down or left. The dry
+/// run shows the spare. If the request is interrupted, repeat it.
 #[operation(
     post,
     "/api/v1/cluster/nodes/{node}/replace-voter",

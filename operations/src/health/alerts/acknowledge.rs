@@ -5,9 +5,9 @@ use arsenal_node::alerts::{Alert, Alerts, call_share_alerts};
 
 pub use crate::health::released::acknowledge_alert;
 
-/// Tells others that somebody takes care of an alert.
+/// Acknowledges an alert, to show that somebody is handling it.
 ///
-/// Nobody is notified of it any more until it ends.
+/// No further notifications about the alert are sent until it ends.
 #[operation(
     post,
     "/api/v1/health/alerts/{alert}/acknowledge",
@@ -21,7 +21,7 @@ pub(crate) async fn acknowledge(
     /// The id of the alert.
     #[param(length(max = 300))]
     alert: String,
-    /// A note for others.
+    /// A note that others see with the alert.
     #[param(length(max = 1000))]
     note: Option<String>,
 ) -> Result<Alert, OperationError> {
@@ -41,7 +41,7 @@ async fn rehearse(
 ) -> Result<Vec<NodeName>, OperationError> {
     if !Alerts::of(&context)?.firing().iter().any(|firing| firing.id == alert) {
         let error = OperationError::not_found(format!("no alert `{alert}` fires"));
-        return Err(error.suggest("GET /api/v1/health/alerts lists those that do"));
+        return Err(error.suggest("`alert.list` lists the alerts that are firing"));
     }
     Ok(vec![context.node().clone()])
 }

@@ -18,7 +18,7 @@ pub use crate::health::released::watch_alerts;
 #[operation(get, "/api/v1/health/alerts/events", name = "alert.watch", stream, without_cluster)]
 pub(crate) async fn watch(
     context: NodeContext,
-    /// Starts with the alerts that fire now, if the request has no `Last-Event-ID`.
+    /// Sends the alerts that are firing first. Ignored if the request has a `Last-Event-ID`.
     #[param(default = true)]
     include_firing: bool,
 ) -> Result<impl Stream<Item = Result<Event<Alert>, OperationError>>, OperationError> {

@@ -7,12 +7,13 @@ pub use crate::health::released::{Alerts, list_alerts};
 
 /// Lists the alerts: findings that have lasted.
 ///
-/// There is one alert for each finding, whichever node raised it. The thresholds `alert_after_s` and
-/// `alert_ends_after_s` say how long a finding has to last, and to be gone.
+/// There is one alert for each finding, whichever node raised it. The threshold `alert_after_s`
+/// sets how long a finding must last to become an alert. The threshold `alert_ends_after_s` sets
+/// how long the finding must be gone before its alert ends.
 #[operation(get, "/api/v1/health/alerts", name = "alert.list", without_cluster)]
 pub(crate) async fn list(
     context: NodeContext,
-    /// Maximum number of ended alerts.
+    /// Maximum number of ended alerts to list.
     #[param(range(max = 1000), default = 100)]
     ended: u32,
 ) -> Result<AlertList, OperationError> {

@@ -3,11 +3,12 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyAttempt};
 
-/// Approves a proposal, and makes the proposed call.
+/// Approves a remedy's proposal, and runs the proposed operation.
 ///
-/// The caller needs the right to that call, which may restart a process or make another change. The finding is read
-/// again first: if the finding is gone, or its process has been replaced, the answer is `conflict`. The response is the attempt,
-/// with an `error` if the call has failed. `remedy.attempt` shows later whether the attempt has helped.
+/// The caller needs the right to run that operation, which may restart an actor or make another
+/// change. The finding is read again first: if the finding is gone, or its actor has been replaced,
+/// the answer is `conflict`. The response is the attempt, with an `error` if the call has failed.
+/// `remedy.attempt` shows later whether the attempt has helped.
 #[operation(
     post,
     "/api/v1/health/remedy-proposals/{id}/approve",

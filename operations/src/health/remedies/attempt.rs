@@ -3,7 +3,9 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyAttempt};
 
-/// Shows an attempt or a proposal, with the evidence that was saved before the call.
+/// Shows an attempt or a proposal of a remedy, with its evidence.
+///
+/// The evidence was saved before the remedy called its operation.
 #[operation(get, "/api/v1/health/remedy-attempts/{id}", name = "remedy.attempt", without_cluster)]
 pub async fn attempt(
     context: NodeContext,

@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyRow};
 
-/// Removes a rule, or the changes of a built-in rule.
+/// Deletes a remedy rule, or resets a built-in rule to its defaults.
 ///
 /// A pending `undo` of the rule still runs.
 #[operation(

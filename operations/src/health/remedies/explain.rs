@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyExplanation};
 
-/// Explains what the rules do about an alert, or why they do nothing.
+/// Explains what the remedies do about an alert, or why they do not.
 #[operation(
     get,
     "/api/v1/health/alerts/{alert}/remedies",

@@ -3,11 +3,12 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyAttempt};
 
-/// Lists what the rules did, proposed or would have done, the newest first.
+/// Lists what remedies did, proposed or would have done, newest first.
 #[operation(get, "/api/v1/health/remedy-attempts", name = "remedy.history", without_cluster)]
 pub async fn history(
     context: NodeContext,
-    /// Lists only the entries of this rule. A name that neither a rule nor an entry has is refused.
+    /// Lists only the entries of this rule. The name must belong to an existing rule, or appear in
+    /// the history.
     #[param(length(max = 64))]
     rule: Option<String>,
     /// Maximum number of entries.

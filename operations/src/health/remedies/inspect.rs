@@ -3,7 +3,9 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyRule};
 
-/// Shows a rule in the form that `remedy.set` and `remedy.replay` take.
+/// Shows a remedy rule.
+///
+/// The rule has the format that `remedy.set` and `remedy.replay` accept.
 #[operation(get, "/api/v1/health/remedies/{name}", name = "remedy.inspect", without_cluster)]
 pub async fn inspect(
     context: NodeContext,

@@ -3,7 +3,9 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyOverview};
 
-/// Lists the rules of self-healing, with what each rule did or would have done in the last seven days.
+/// Lists the remedy rules, with their recent activity.
+///
+/// Each rule shows what it did, or would have done, in the last seven days.
 #[operation(get, "/api/v1/health/remedies", name = "remedy.list", without_cluster)]
 pub async fn list(context: NodeContext) -> Result<RemedyOverview, OperationError> {
     Ok(Remedies::of(&context)?.overview(&context))

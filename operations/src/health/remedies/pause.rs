@@ -3,9 +3,9 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyPause};
 
-/// Stops all remedies until `remedy.resume`.
+/// Pauses all remedies until `remedy.resume`.
 ///
-/// A call that has begun runs to its end.
+/// An operation that a remedy has already started runs to its end.
 #[operation(
     put,
     "/api/v1/health/remedy-pause",

@@ -3,9 +3,9 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyAttempt};
 
-/// Rejects a proposal.
+/// Rejects a remedy's proposal.
 ///
-/// The rule makes no other proposal for the same alert and process.
+/// The rule makes no other proposal for the same alert and actor.
 #[operation(
     post,
     "/api/v1/health/remedy-proposals/{id}/reject",

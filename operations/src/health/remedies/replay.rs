@@ -3,9 +3,9 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyReplay, RemedyRule};
 
-/// Shows when a rule would have acted on the alerts of the last seven days.
+/// Shows when a rule would have acted in the last seven days.
 ///
-/// Nothing is stored or called.
+/// The rule is tested against the past alerts. It is not saved, and no operation is called.
 #[operation(
     post,
     "/api/v1/health/remedy-replays",

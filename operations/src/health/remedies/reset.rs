@@ -3,9 +3,10 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::Remedies;
 
-/// Restores the budget of a rule, which ends `remedy_exhausted`.
+/// Resets the budget of a rule, so that the rule can act again.
 ///
-/// The response lists the targets that were reset. The hourly budget of all rules stays unchanged.
+/// This ends the finding `remedy_exhausted`. The response lists the targets that were reset. The
+/// hourly budget of all rules stays unchanged.
 #[operation(
     post,
     "/api/v1/health/remedies/{name}/reset",

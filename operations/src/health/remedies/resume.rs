@@ -3,7 +3,7 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyOverview};
 
-/// Ends the pause of all remedies.
+/// Resumes all remedies after `remedy.pause`.
 #[operation(
     delete,
     "/api/v1/health/remedy-pause",

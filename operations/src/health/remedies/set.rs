@@ -3,10 +3,10 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyRow, RemedyRule};
 
-/// Creates or replaces a rule that answers alerts with operations.
+/// Creates or replaces a rule that responds to alerts with operations.
 ///
-/// The rule acts with the rights of the caller. If the caller uses a named token, the rule stops when that token is
-/// revoked or expires. A dry run checks the rule without saving it.
+/// The rule acts with the rights of the caller. If the caller uses a named token, the rule stops
+/// when that token is revoked or expires. A dry run checks the rule without saving it.
 #[operation(
     put,
     "/api/v1/health/remedies/{name}",

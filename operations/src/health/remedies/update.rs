@@ -3,10 +3,11 @@
 use arsenal_core::prelude::*;
 use arsenal_remedies::{Remedies, RemedyChange, RemedyRow};
 
-/// Changes the mode or the limits of a rule, also of a built-in rule.
+/// Changes the mode or the limits of a remedy rule.
 ///
-/// Values that the request does not name stay unchanged, also within `budget`.
-/// The caller becomes the author of the rule, and the rule acts with the caller's rights.
+/// Built-in rules can be changed, too. Values that the request omits stay unchanged, including
+/// those within `budget`. The caller becomes the author of the rule, and the rule acts with the
+/// caller's rights.
 #[operation(
     patch,
     "/api/v1/health/remedies/{name}",

@@ -14,8 +14,9 @@ pub use crate::health::released::create_silence;
 
 /// Silences alerts for a while, for example during a planned restart.
 ///
-/// They are still listed, but nobody is notified of them. Without `alert`, `code` and `node`, all alerts are silenced;
-/// for that, a named token needs the role `admin` or the scope `silence.all`.
+/// Silenced alerts are still listed, but no notifications are sent about them. Without `alert`,
+/// `code` and `node`, all alerts are silenced; for that, a named token needs the role `admin` or
+/// the scope `silence.all`.
 #[operation(
     post,
     "/api/v1/health/silences",
@@ -33,14 +34,14 @@ pub(crate) async fn create(
     /// Only the alert with this id.
     #[param(length(max = Silence::ALERT_MAX))]
     alert: Option<String>,
-    /// Only alerts of this kind.
+    /// Only alerts with this finding code.
     code: Option<FindingCode>,
     /// Only alerts that concern this node.
     node: Option<NodeName>,
-    /// The time until it ends, in minutes; at most 30 days.
+    /// Time until the silence ends (at most 30 days), in minutes.
     #[param(range(min = 1, max = Silence::MINUTES_MAX), default = 60)]
     minutes: u32,
-    /// The reason, for others.
+    /// The reason for the silence, which others see with it.
     #[param(length(max = Silence::REASON_MAX))]
     reason: Option<String>,
 ) -> Result<Silence, OperationError> {
@@ -86,7 +87,7 @@ fn check_subject(
         && view.member(node.as_str()).is_none()
     {
         let names: Vec<NodeName> = view.members.iter().map(|member| member.name.clone()).collect();
-        let message = format!("no node `{node}`; there are {}", NodeName::listed(&names));
+        let message = format!("no node `{node}`; the nodes are {}", NodeName::listed(&names));
         return Err(OperationError::invalid_input([Violation::of_body("node", message)]));
     }
     Ok(())
@@ -100,5 +101,5 @@ fn check_alert(id: &str) -> Result<(), OperationError> {
     }
     let message = "is not the id of an alert, which begins with its code, as in `node_down:c`";
     let error = OperationError::invalid_input([Violation::of_body("alert", message)]);
-    Err(error.suggest("GET /api/v1/health/alerts lists the alerts with their ids"))
+    Err(error.suggest("`alert.list` lists the alerts with their ids"))
 }

@@ -5,7 +5,7 @@ use arsenal_node::health::{Monitor, ThresholdKey, ThresholdName, ThresholdRow};
 
 pub use crate::health::released::reset_threshold;
 
-/// Restores the default values of a threshold, in general or for one type.
+/// Resets a threshold to its default, in general or for one type.
 #[operation(
     delete,
     "/api/v1/health/thresholds/{name}",
@@ -19,7 +19,7 @@ pub use crate::health::released::reset_threshold;
 )]
 pub(crate) async fn reset(
     context: NodeContext,
-    /// The threshold.
+    /// The name of the threshold.
     name: ThresholdName,
     /// The type for which the threshold was set.
     #[param(name = "type", example = "Worker")]

@@ -8,9 +8,10 @@ pub use crate::health::released::set_threshold;
 /// The largest value of the format `int64`, which the schema declares. A larger one means "never" just as well.
 const VALUE_MAX: u64 = i64::MAX.unsigned_abs();
 
-/// Sets the values from which on something is a problem, in general or for one type.
+/// Sets a threshold, in general or for one type.
 ///
-/// They hold from then on, and outlive restarts. A program without a data directory keeps them until it ends.
+/// The new values apply at once, and survive restarts. A program without a data directory keeps
+/// them only until it ends.
 #[operation(
     put,
     "/api/v1/health/thresholds/{name}",
@@ -24,16 +25,17 @@ const VALUE_MAX: u64 = i64::MAX.unsigned_abs();
 )]
 pub(crate) async fn set(
     context: NodeContext,
-    /// The threshold.
+    /// The name of the threshold.
     name: ThresholdName,
-    /// The type of the actors, such as `Worker`; for `handling_ms` also one of its messages, such as `Worker.Import`; for
-    /// the thresholds of operations, an operation.
+    /// Sets the threshold only for this actor type, such as `Worker`. For `handling_ms`, this may
+    /// also be one message of a type, such as `Worker.Import`. For the thresholds of operations, it
+    /// is the name of an operation.
     #[param(query, name = "type", example = "Worker")]
     actor_type: Option<String>,
-    /// The value from which on it is a warning.
+    /// The value at which the measurement becomes a warning.
     #[param(example = 100)]
     warning: u64,
-    /// The value from which on it is critical.
+    /// The value at which the measurement becomes critical.
     #[param(example = 1000)]
     critical: u64,
 ) -> Result<ThresholdRow, OperationError> {

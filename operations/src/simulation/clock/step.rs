@@ -7,9 +7,10 @@ use arsenal_core::prelude::*;
 
 use crate::simulation::current;
 
-/// Advances the paused clock of the simulated cluster, as fast as possible.
+/// Advances the paused clock of the simulated cluster.
 ///
-/// The response comes when the time has passed. The step completes even if the client disconnects.
+/// The virtual time passes as fast as possible. The response comes when the time has passed. The
+/// step completes even if the client disconnects.
 #[operation(
     post,
     "/api/v1/simulation/clock/step",

@@ -5,7 +5,7 @@ use arsenal_core::prelude::*;
 
 use crate::simulation::{current, rehearse_on_node};
 
-/// Ends a simulated node as `kill -9` does, even if it is frozen.
+/// Kills a simulated node as `kill -9` does, even if it is frozen.
 ///
 /// The other nodes see its connections close. Failing a failed node changes nothing.
 #[operation(post, "/api/v1/simulation/nodes/{node}/fail", tag = "simulation", rehearse = rehearse)]

@@ -7,7 +7,7 @@ use crate::simulation::{current, rehearse_on_node};
 
 /// Restarts a failed simulated node, with a new generation.
 ///
-/// Its memory is lost, as after any restart. A running node is not changed. To continue a frozen
+/// Its memory is lost, as after any restart. A running node is not changed. To resume a frozen
 /// node, use `simulation.thaw_node`.
 #[operation(
     post,

@@ -5,7 +5,7 @@ use arsenal_core::prelude::*;
 
 use crate::simulation::{current, rehearse_on_node};
 
-/// Continues a frozen simulated node, as `kill -CONT` does.
+/// Resumes a frozen simulated node, as `kill -CONT` does.
 ///
 /// Its clock jumps first, then the node reads the data that has arrived. A running node is not
 /// changed. To restart a failed node, use `simulation.recover_node`.

@@ -5,11 +5,11 @@ use arsenal_core::prelude::*;
 
 use crate::simulation::{SimulatedLinks, current};
 
-/// Cuts links between simulated nodes, without notifying them.
+/// Injects a network partition between simulated nodes.
 ///
-/// With `groups`, the groups do not reach each other, a node without a group is isolated, and
-/// earlier cuts are replaced. With `from` and `to`, one direction is cut in addition to earlier
-/// cuts.
+/// The links are cut without notifying the nodes. With `groups`, the groups do not reach each
+/// other, a node without a group is isolated, and earlier cuts are replaced. With `from` and `to`,
+/// one direction is cut in addition to earlier cuts.
 #[operation(post, "/api/v1/simulation/partitions", tag = "simulation", rehearse = rehearse)]
 pub async fn create_partition(
     context: NodeContext,

@@ -4,9 +4,9 @@ use arsenal_core::prelude::*;
 
 use crate::simulation::{SimulatedLinks, current, rehearse_on_simulation};
 
-/// Restores all links between simulated nodes that are cut.
+/// Ends all partitions of the simulated cluster.
 ///
-/// Delay, loss and other settings of the links stay.
+/// Every cut link works again. Delay, loss and the other settings of the links do not change.
 #[operation(
     delete,
     "/api/v1/simulation/partitions",

@@ -6,9 +6,10 @@ use arsenal_cluster::{
 };
 use arsenal_core::prelude::*;
 
-/// Lists the children that the cluster runs, and how they do.
+/// Lists the children of the cluster, with their state.
 ///
-/// `why_not_running` says why a child does not run. Every node knows all children, so no other node is asked.
+/// `why_not_running` says why a child does not run. Every node knows all children, so no other node
+/// is asked.
 #[operation(get, "/api/v1/supervisor/children", tag = "supervisor")]
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 pub async fn list_children(

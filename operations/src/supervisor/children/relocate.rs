@@ -10,8 +10,9 @@ use arsenal_runtime::node::ClusterNode;
 
 /// Moves a child to another node, with its state.
 ///
-/// The state travels if its type derives `ArsenalState` and the blueprint reads it. Messages that arrive meanwhile
-/// are passed on. The child stays on the node for as long as that can run it.
+/// The child keeps its state if the state's type derives `ArsenalState` and the blueprint reads it.
+/// Messages that arrive meanwhile are forwarded. The child stays on the new node for as long as
+/// that node can run it.
 #[operation(
     post,
     "/api/v1/supervisor/children/{name}/move",
@@ -25,7 +26,8 @@ pub async fn relocate_child(
     /// The name of the child.
     #[param(values = "supervisor.list_children")]
     name: ProcessName,
-    /// The node to run it on. If absent, the child stays where it is, and no longer returns to the node it was moved to.
+    /// The node to which the child moves. If absent, the child stays where it is, and loses its tie
+    /// to the node of an earlier move.
     node: Option<NodeName>,
 ) -> Result<ChildRow, OperationError> {
     let runtime = context.runtime()?;

@@ -3,7 +3,9 @@
 use arsenal_cluster::{node::RuntimeExt as _, process::ProcessName, supervisor::ChildRow};
 use arsenal_core::prelude::*;
 
-/// Restarts the process of a child, also if the child was given up after too many restarts.
+/// Restarts the actor of a child.
+///
+/// This also starts a child that the cluster has given up on after too many restarts.
 #[operation(
     post,
     "/api/v1/supervisor/children/{name}/restart",

@@ -7,15 +7,16 @@ use arsenal_cluster::{
     node::RuntimeExt as _,
     supervisor::{ChildRow, DesiredChild, Placement, Strategy, check_child_size, new_child_name},
 };
-use arsenal_core::{address::address, lean::CollectInserting as _, prelude::*};
+use arsenal_core::{lean::CollectInserting as _, prelude::*};
 
 use super::has_child;
 
-/// Starts a child that the cluster keeps running: if its node is lost, another one takes over.
+/// Starts a child: an actor that the cluster keeps running.
 ///
-/// The response says on which node it runs. Without a majority of the voters, only `eventual` children can be
-/// started: the node stores such a child, answers with `is_unconfirmed`, and hands it to the voters later. A child
-/// outlives a restart of all nodes if they have data folders.
+/// If the child's node is lost, another node takes over. The response says on which node the child
+/// runs. Without a majority of the voters, only `eventual` children can be started: the node stores
+/// such a child, answers with `is_unconfirmed`, and hands it to the voters later. A child survives
+/// a restart of all nodes if they have data directories.
 #[operation(
     post,
     "/api/v1/supervisor/children",
@@ -61,9 +62,8 @@ async fn rehearse_start(
     check_child_size(&desired)?;
     if has_child(&context, &name)? {
         let error = OperationError::conflict(format!("there is another child `{name}`"));
-        return Err(
-            error.suggest(address("end it first: DELETE /api/v1/supervisor/children/{}", &[&name]))
-        );
+        let advice = "choose another name, or delete that child with `supervisor.terminate_child`";
+        return Err(error.suggest(advice));
     }
     Ok(runtime.node_for_child(&name, &desired).into_iter().collect())
 }

@@ -5,9 +5,7 @@ use arsenal_core::prelude::*;
 use arsenal_supervisor::Supervisor;
 use serde_json::{from_value, json};
 
-/// Removes a child from the cluster.
-///
-/// Its process is stopped, wherever it runs.
+/// Deletes a child of the cluster, and stops its actor.
 ///
 /// The response shows the child as it was.
 #[operation(

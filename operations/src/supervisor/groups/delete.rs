@@ -5,7 +5,7 @@ use arsenal_supervisor::{GroupRow, Supervisor};
 
 /// Deletes a group of children.
 ///
-/// The children keep running, and from now on each restarts alone.
+/// The children keep running, and each of them then restarts on its own.
 #[operation(
     delete,
     "/api/v1/supervisor/groups/{name}",

@@ -3,10 +3,11 @@
 use arsenal_core::{prelude::*, process::ProcessName};
 use arsenal_supervisor::{ChildGroup, GroupRow, Supervisor};
 
-/// Lets children restart together, on whichever nodes they run.
+/// Creates or replaces a group of children that restart together.
 ///
-/// When a child that has failed or was lost with its node runs again, the strategy says which other
-/// children restart. A move or a requested restart of a child restarts no other child.
+/// The children may run on different nodes. When a child that has failed or was lost with its node
+/// runs again, the strategy says which other children restart. A move or a requested restart of a
+/// child restarts no other child.
 #[operation(
     put,
     "/api/v1/supervisor/groups/{name}",
