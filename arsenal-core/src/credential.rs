@@ -56,7 +56,7 @@ impl TokenRole {
 pub struct Grant {
     /// The role of the token or of the person.
     pub role: TokenRole,
-    /// The tags and operations that may be called; empty for all that the role usually has.
+    /// The tags and operations that may be called; empty if the role alone decides.
     #[schemars(extend("x-arsenal-empty-means" = "all"))]
     pub scopes: Vec<String>,
 }

@@ -76,7 +76,7 @@ fn read<T: DeserializeOwned>(item: Emitted) -> Result<Followed<T>, OperationErro
         Emitted::Failed(failure) => return Ok(Followed::Failed(failure)),
     };
     let data = read_answer(&event.data).map_err(|error| {
-        OperationError::internal().because(format!("an event of another type: {error}"))
+        OperationError::internal().because(format!("cannot decode an event: {error}"))
     })?;
     Ok(Followed::Event { id: event.id, data })
 }

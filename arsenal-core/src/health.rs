@@ -6,12 +6,12 @@ use serde::{Deserialize, Serialize};
 /// Maximum number of processes that a report lists of each group, and that a finding names.
 pub const PROCESSES_NAMED_MAX: usize = 10;
 
-/// The health of a process.
+/// The health of an actor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Health {
     /// The worst status among the reasons.
     pub status: HealthStatus,
-    /// The reasons, as text for people; empty if the process is healthy.
+    /// The reasons for the status, as readable text; empty if the actor is healthy.
     pub reasons: Vec<String>,
 }
 
@@ -32,7 +32,7 @@ impl Health {
     }
 }
 
-/// The health status of a process.
+/// The health status of an actor.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
 )]
@@ -40,18 +40,18 @@ impl Health {
 pub enum HealthStatus {
     /// No problem is known.
     Ok,
-    /// Needs attention.
+    /// There is a problem that needs attention.
     Warning,
-    /// Does not do its work.
+    /// There is a problem that keeps work from being done.
     Critical,
 }
 
-/// The values from which on a number counts as a problem.
+/// The values at which a measurement counts as a problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Threshold {
-    /// Needs attention.
+    /// The value at which the measurement needs attention.
     pub warning: u64,
-    /// Something does not do its work.
+    /// The value at which the measurement is critical.
     pub critical: u64,
 }
 

@@ -171,7 +171,7 @@ pub enum NodeStatus {
     Down,
     /// Other nodes can reach the node, but this node cannot.
     Partitioned,
-    /// The node left on purpose.
+    /// The node has left the cluster gracefully.
     Left,
 }
 
@@ -200,19 +200,19 @@ impl NodeStatus {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// The node is alone by configuration: everything is allowed.
+    /// The node is configured to run alone, so it needs no quorum.
     Solo,
-    /// No quorum has been seen since the start.
+    /// The node has not reached a majority of the voters since it started.
     Forming,
     /// All voters answer.
     Whole,
-    /// More than half of the voters answer, for long enough.
+    /// More than half of the voters answer, and have done so for long enough.
     Majority,
     /// At most half of the voters answer.
     Minority,
     /// More than half of the voters answer, but not yet for long enough.
     Unstable,
-    /// Two authorities were seen.
+    /// Two groups of nodes, with different voter lists, claim to decide for the cluster.
     SplitBrain,
 }
 
@@ -230,8 +230,8 @@ impl fmt::Display for Verdict {
     }
 }
 
-/// The quorum verdict and the voters that it is based on. Problems of a cluster contain it as
-/// `cluster`.
+/// The quorum verdict and the voters that it is based on. Errors that the quorum causes contain it
+/// in the member `cluster`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Quorum {
     /// The verdict.

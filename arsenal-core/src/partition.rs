@@ -49,7 +49,7 @@ fn reason(verdict: Verdict) -> Option<(Code, &'static str, &'static str)> {
         Verdict::Solo | Verdict::Whole | Verdict::Majority => None,
         Verdict::Forming => Some((
             Code::ClusterForming,
-            "too few voters were seen since start",
+            "this node has not reached a majority of the voters since it started",
             "start the missing voters, or check the flags --join and --voters",
         )),
         Verdict::Minority => Some((
@@ -64,8 +64,8 @@ fn reason(verdict: Verdict) -> Option<(Code, &'static str, &'static str)> {
         )),
         Verdict::SplitBrain => Some((
             Code::SplitBrain,
-            "two authorities were seen",
-            "choose the voters that decide: POST /api/v1/cluster/partitions/resolve first shows what it would do",
+            "two groups of nodes claim to decide for the cluster (split brain)",
+            "choose the voters with `cluster.resolve_partition`; without `confirm`, it only shows what it would do",
         )),
     }
 }

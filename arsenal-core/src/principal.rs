@@ -320,7 +320,7 @@ pub struct Caller {
     /// End of the sign-in (RFC 3339), if the caller signed in with a browser.
     #[schemars(extend("x-arsenal-unit" = "time"))]
     pub signed_in_until: Option<String>,
-    /// The role and the scopes of a named token or of single sign-on. They narrow `role`.
+    /// The role and the scopes of a named token or of single sign-on. They restrict `role` further.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limited_to: Option<Grant>,
 }

@@ -50,7 +50,11 @@ impl CallArguments {
                 self.begin_member();
                 self.0.extend_from_slice(members);
             }
-            _ => return Err(OperationError::internal().because("a flattened value is no object")),
+            _ => {
+                return Err(
+                    OperationError::internal().because("a flattened value is not an object")
+                );
+            }
         }
         Ok(())
     }

@@ -71,7 +71,7 @@ async fn dispatch_in_time(
     if Instant::now() >= start_deadline {
         return Err(OperationError::new(
             Code::Overloaded,
-            "the operation did not run, because the node could not begin it in time",
+            "the operation did not run, because the node could not start it in time",
         ));
     }
     let is_movable = !spec.is_built_in() && matches!(spec.target, Target::Here | Target::Any);

@@ -27,10 +27,11 @@ pub(crate) struct CommandLine {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Runs a cluster of several node processes on this machine, with a demo workload
+    /// Runs a demo cluster on this machine
     ///
-    /// Prints the HTTP address of each node, and commands to try. The nodes are ordinary `arsenal
-    /// serve` processes. They end with this process, except for nodes that you restart yourself.
+    /// Starts several nodes with a demo workload. Prints the HTTP address of each node, and
+    /// commands to try. The nodes are ordinary `arsenal serve` processes. They end with this
+    /// process, except for nodes that you restart yourself.
     Dev(DevFlags),
 
     /// Runs one node
@@ -41,11 +42,11 @@ enum Command {
     /// creates the secret of the cluster.
     Serve(ServeFlags),
 
-    /// Creates certificates to encrypt the connections between nodes
+    /// Creates certificates that encrypt the connections between nodes
     #[command(subcommand)]
     Certs(CertsCommand),
 
-    /// Offers the operations of a cluster to agents (MCP) over standard input and output
+    /// Serves the operations to AI agents (MCP) on standard input and output
     Mcp(McpFlags),
 }
 

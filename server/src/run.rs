@@ -362,7 +362,7 @@ fn with_launcher(
 ) -> anyhow::Result<NodeBuilder> {
     anyhow::ensure!(
         config.sandbox_programs.is_empty() && env::var_os("ARSENAL_SANDBOX").is_none(),
-        "a program needs the feature `sandboxes` to use --sandbox-program, or to be one"
+        "a program needs the feature `sandboxes` to use --sandbox-program, or to run as the program of a sandbox"
     );
     Ok(builder)
 }
@@ -384,7 +384,7 @@ async fn simulate(runtime: &NodeRuntime, count: usize) -> anyhow::Result<()> {
         nodes = count,
         seed,
         "requests go to a simulated cluster; to address the real one, use \
-         `POST /api/v1/cluster/mode` or the header `Arsenal-Mode: cluster`"
+         `arsenal cluster set-mode` or the header `Arsenal-Mode: cluster`"
     );
     Ok(())
 }

@@ -9,7 +9,8 @@ use crate::{error::Failure, name::NodeName};
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "FanOutOf{T}")]
 pub struct FanOut<T> {
-    /// The answers, gathered. Without a gathering function, one answer for each node, by name.
+    /// The combined answers of the nodes. If the operation does not combine them, a list with one
+    /// answer for each node, sorted by node name.
     pub data: T,
     /// Number of nodes that were asked, and number of nodes that answered.
     pub nodes: NodeCount,
@@ -23,11 +24,11 @@ pub struct FanOut<T> {
 /// Number of nodes that took part in an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct NodeCount {
-    /// Number of members that the operation addressed. For a page, only members that were asked for
-    /// this page or an earlier one, or that cannot be asked: a short page may be full before all
-    /// members were asked.
+    /// Number of nodes that were asked. For a page of a list, this counts only the nodes that were
+    /// asked for this page or an earlier one, and those that cannot be asked: a short page may be
+    /// full before all nodes are asked.
     pub asked: usize,
-    /// Number of members that answered.
+    /// Number of nodes that answered.
     pub answered: usize,
 }
 

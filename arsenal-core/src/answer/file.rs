@@ -73,7 +73,10 @@ fn read_chunk(mut file: File, range: Range<u64>) -> io::Result<(Bytes, (File, Ra
     file.seek(SeekFrom::Start(range.start))?;
     (&file).take(length).read_to_end(&mut chunk)?;
     if (chunk.len() as u64) < length {
-        return Err(io::Error::new(ErrorKind::UnexpectedEof, "the file has become shorter"));
+        return Err(io::Error::new(
+            ErrorKind::UnexpectedEof,
+            "the file became shorter while it was being sent",
+        ));
     }
     Ok((chunk.into(), (file, range.start + length..range.end)))
 }

@@ -72,7 +72,9 @@ impl<'de> Deserialize<'de> for Cursor {
             .and_then(|bytes| String::from_utf8(bytes).ok())
             .map(Self)
             .ok_or_else(|| {
-                D::Error::custom("is not a cursor from an answer; omit it for the first page")
+                D::Error::custom(
+                    "is not the `next_cursor` of an earlier answer; omit it for the first page",
+                )
             })
     }
 }
@@ -85,6 +87,6 @@ impl JsonSchema for Cursor {
         "Cursor".into()
     }
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        json_schema!({ "type": "string", "description": "Opaque: the previous `next_cursor`." })
+        json_schema!({ "type": "string", "description": "The `next_cursor` of the previous page." })
     }
 }

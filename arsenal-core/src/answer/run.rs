@@ -21,12 +21,12 @@ pub const RUNS_PATH: &str = "/api/v1/operations/runs";
 pub struct Run {
     /// The id, for `operation.inspect_run` and `operation.cancel_run`.
     pub id: String,
-    /// The operation; absent if the run is lost.
+    /// The name of the operation; absent if the run is lost.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
-    /// The state.
+    /// The state of the run.
     pub state: RunState,
-    /// Says whether the function ran; absent until the run has ended.
+    /// Says whether the operation ran; absent until the run has ended.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ran: Option<Ran>,
     /// The caller that started the run; absent if the run is lost.
@@ -35,13 +35,14 @@ pub struct Run {
     /// The time of the start (RFC 3339); absent if the run is lost.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub started_at: Option<String>,
-    /// The time from the start until now, or until the end; absent if the run is lost.
+    /// The time from the start until now, or until the end of the run, in ms; absent if the run is
+    /// lost.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub elapsed_ms: Option<u64>,
-    /// The last report of the function.
+    /// The last progress that the operation reported.
     #[serde(default)]
     pub progress: Progress,
-    /// The answer of the function, once it has returned one. A cancelled run may have one, too.
+    /// The answer of the operation, once it has returned one. A cancelled run may have one, too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<Value>")]
     pub result: Option<Box<RawValue>>,
@@ -55,17 +56,17 @@ pub struct Run {
 #[serde(rename_all = "snake_case")]
 #[schemars(rename = "OperationRunState")]
 pub enum RunState {
-    /// The function runs.
+    /// The operation is running.
     Running,
-    /// The function was asked to stop, and still runs.
+    /// The operation was asked to stop, and is still running.
     Cancelling,
-    /// The function has returned its result.
+    /// The operation has returned its result.
     Succeeded,
-    /// The function has returned an error, has panicked or has reached its time limit.
+    /// The operation has returned an error, has panicked or has reached its time limit.
     Failed,
-    /// The function has stopped early, because it was asked to.
+    /// The operation has stopped early, because it was asked to.
     Cancelled,
-    /// The server that had the run has ended or does not answer, so the outcome is unknown.
+    /// The server that ran the operation has stopped or does not answer, so the outcome is unknown.
     Lost,
 }
 
@@ -81,13 +82,13 @@ impl RunState {
 #[schemars(rename = "OperationRunProgress")]
 #[non_exhaustive]
 pub struct Progress {
-    /// Number of parts of the work that are done.
+    /// Number of units of work that are done.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub done: Option<u64>,
-    /// Number of all parts, if it is known.
+    /// Total number of units of work, if it is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub total: Option<u64>,
-    /// The current step, for people.
+    /// A description of the current step.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub step: Option<String>,
 }

@@ -102,7 +102,7 @@ impl<const STATUS: u16> IntoReply for Redirect<STATUS> {
             description: "The answer is at another address.",
             headers: &[AnswerHeader {
                 name: "Location",
-                description: "The address.",
+                description: "The address to which the client is redirected.",
                 schema: Some(SchemaGenerator::subschema_for::<String>),
                 is_required: true,
             }],

@@ -78,7 +78,7 @@ pub fn authorize_route(
             "`{name}` needs the role `read`, and `{caller}` has `monitor`"
         ))),
         Some(grant) if !is_unscoped(grant) => Err(OperationError::forbidden(format!(
-            "`{name}` is no operation, so none of the scopes of `{caller}` allows it"
+            "`{name}` is not an operation, so none of the scopes of `{caller}` allows it"
         ))),
         Some(_) | None => Ok(()),
     }

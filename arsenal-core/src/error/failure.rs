@@ -12,7 +12,7 @@ use crate::{
     name::NodeName,
 };
 
-/// A call to a node that did not answer.
+/// A node on which a call failed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Failure {
     /// The node.
@@ -21,7 +21,7 @@ pub struct Failure {
     pub code: String,
     /// Indicates whether the operation ran on the node.
     pub ran: Ran,
-    /// Description of the failure, for people.
+    /// A readable description of the failure.
     pub detail: String,
     /// The HTTP status of the code. The highest status determines that of the whole answer.
     #[serde(skip)]
@@ -30,8 +30,8 @@ pub struct Failure {
     /// answer.
     #[serde(skip)]
     pub(crate) retry_after_s: Option<u64>,
-    /// Further details from the node, if any. Those of the most severe failure apply to the whole
-    /// answer.
+    /// Further details from the node, if any. The details of the most severe failure apply to the
+    /// whole answer.
     #[serde(skip)]
     pub(crate) said: Option<Box<Said>>,
 }

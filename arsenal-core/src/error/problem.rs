@@ -22,11 +22,11 @@ pub struct Problem {
     /// A URI that names the kind of problem: `urn:arsenal:problem:<code>`.
     #[serde(rename = "type")]
     pub kind: String,
-    /// The kind of problem, for people; the same for every occurrence.
+    /// A readable name for the kind of problem. It is the same for every occurrence.
     pub title: String,
     /// The HTTP status.
     pub status: u16,
-    /// Description of this occurrence, for people.
+    /// A readable description of this occurrence.
     pub detail: String,
     /// The kind of problem, for programs.
     pub code: String,

@@ -43,9 +43,10 @@ pub struct Violation {
 /// Adds the members that a violation has in a problem document only.
 fn describe_rule(schema: &mut Schema) {
     let Some(Value::Object(properties)) = schema.get_mut("properties") else { return };
-    let rule = "The rule that the value breaks: `required`, `type`, `unknown`, `duplicate`, `minimum`, `maximum`, \
-                `min_length`, `max_length` or `pattern`. Absent for a rule that the operation has checked itself.";
-    let limit = "The bound of the range or of the length that the value is beyond.";
+    let rule = "The rule that the value breaks: `required`, `type`, `unknown`, `duplicate`, \
+                `minimum`, `maximum`, `min_length`, `max_length` or `pattern`. Absent for a rule \
+                that the operation checks in its own code.";
+    let limit = "The limit of the range or the length that the value violates.";
     properties.insert(String::from("rule"), json!({ "type": "string", "description": rule }));
     properties.insert(String::from("limit"), json!({ "type": "number", "description": limit }));
     let empty = "True if a value that breaks `min_length` is empty.";

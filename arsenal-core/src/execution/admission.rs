@@ -138,5 +138,6 @@ pub(crate) fn count_attempt(spec: &'static OperationSpec, context: &NodeContext)
 fn crowded(spec: &OperationSpec, place: &str) -> OperationError {
     let count = spec.limits.concurrency.unwrap_or_default();
     let detail = format!("`{}` runs at most {count} times at once on {place}", spec.name);
-    OperationError::new(Code::Overloaded, detail).suggest("try again when some of them have ended")
+    OperationError::new(Code::Overloaded, detail)
+        .suggest("try again when one of these calls has finished")
 }

@@ -44,7 +44,7 @@ impl StreamPermits {
     /// Takes a permit; fails with `overloaded` if the maximum number of streams is open.
     pub(crate) fn take(&self) -> Result<StreamPermit, OperationError> {
         Arc::clone(&self.0).try_acquire_owned().map(StreamPermit).map_err(|_full| {
-            let detail = format!("the maximum of {STREAMS_MAX} streams is open");
+            let detail = format!("the limit of {STREAMS_MAX} open streams is reached");
             OperationError::new(Code::Overloaded, detail)
                 .suggest("try again later, or use another server")
         })

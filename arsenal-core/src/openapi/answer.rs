@@ -27,8 +27,8 @@ const EVENTS_OF_ALL: &str = "Server-sent events of all nodes, as they happen. A 
     document as `data`: the client then closes the connection. A client reconnects only if neither \
     arrived.";
 
-const RUN: &str = "The run, which goes on. `GET /api/v1/operations/runs/{id}` has its progress, and in \
-    the end its `result` or its `error`.";
+const RUN: &str = "The run, which is still in progress. `GET /api/v1/operations/runs/{id}` \
+                   returns its progress, and finally its `result` or its `error`.";
 
 /// Returns the response object.
 pub(super) fn response(spec: &'static OperationSpec, schemas: &mut Schemas) -> Value {

@@ -50,7 +50,7 @@ fn conditional_responses(possible: &[PossibleResponse]) -> Vec<PossibleResponse>
         }
     }
     if has_validator && possible.iter().all(|response| response.status != 304) {
-        let description = "The client has the current answer already.";
+        let description = "The client's copy of the answer is up to date.";
         responses.push(PossibleResponse {
             status: 304,
             description,

@@ -44,7 +44,8 @@ impl PagePlaces {
         let parsed = serde_json::from_value::<Cursor>(serde_json::Value::String(encoded))
             .and_then(|cursor| from_json(cursor.as_str()));
         parsed.map_err(|_not_ours| {
-            let message = "is not a cursor from an answer; omit it for the first page";
+            let message =
+                "is not the `next_cursor` of an earlier answer; omit it for the first page";
             OperationError::invalid_input([Violation::of(ViolationPlace::Query, "cursor", message)])
         })
     }

@@ -20,7 +20,7 @@ use crate::{
 /// `mail` on node `home`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProcessAddress {
-    /// The id of the process, which is never reused.
+    /// The id of the actor, which is never reused.
     Id(ProcessId),
     /// The name of the process, on any node.
     Name(ProcessName),
@@ -37,7 +37,7 @@ impl fmt::Display for InvalidProcessAddress {
         let Self(as_name) = self;
         write!(
             formatter,
-            "is neither a process id, `<node>.<generation>.<local>`, nor a name: {as_name}"
+            "is neither an actor id, `<node>.<generation>.<local>`, nor a name: {as_name}"
         )
     }
 }
@@ -144,7 +144,7 @@ mod tests {
         assert_eq!(read(&format!("{name}@{node}")), format!("<{name}> {node}"));
         for bad in ["", "a\nb", &format!("{name}x"), &format!("{name}x@a"), "a\n@b"] {
             let error = bad.parse::<ProcessAddress>().unwrap_err().to_string();
-            assert!(error.starts_with("is neither a process id"), "{error}");
+            assert!(error.starts_with("is neither an actor id"), "{error}");
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::{extensions::CHECKS_ITSELF, name::NodeName};
 /// The id of a process, `<node>.<generation>.<local>`, which is never reused.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ProcessId {
-    /// The node that the process runs on.
+    /// The node that the actor runs on.
     pub node: NodeName,
     /// The generation of the node: each start of the node has its own.
     pub generation: u64,
@@ -24,7 +24,7 @@ pub struct InvalidProcessId;
 
 impl fmt::Display for InvalidProcessId {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str("is not a process id, `<node>.<generation>.<local>`")
+        formatter.write_str("is not an actor id, `<node>.<generation>.<local>`")
     }
 }
 

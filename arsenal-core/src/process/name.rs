@@ -47,7 +47,7 @@ impl fmt::Display for InvalidProcessName {
         formatter.write_str(match self {
             Self::Length => "a name must have 1 to 256 bytes",
             Self::Control => "a name must not contain control characters",
-            Self::ProcessId => "a name must not have the form of a process id",
+            Self::ProcessId => "a name must not have the form of an actor id",
             Self::Dots => "a name must not be `.` or `..`: HTTP clients remove them from a path",
         })
     }

@@ -172,7 +172,7 @@ fn scheme_problem(
     };
     if !is_name(scheme.name()) || place.is_some_and(|name| !is_name(name)) {
         return Some(String::from(
-            "has a name with other characters than letters, digits, `.`, `_` and `-`",
+            "has a name with characters other than letters, digits, `.`, `_` and `-`",
         ));
     }
     let is_taken = earlier.iter().any(|other| other.name() == scheme.name() && *other != scheme);
@@ -190,7 +190,7 @@ fn scheme_problem(
     (needs_pointer && !scheme.issued_at.is_empty() && !scheme.issued_at.starts_with('/')).then(
         || {
             format!(
-                "is issued at `{}`, which is no JSON pointer such as `/user/token`",
+                "is issued at `{}`, which is not a JSON pointer such as `/user/token`",
                 scheme.issued_at
             )
         },

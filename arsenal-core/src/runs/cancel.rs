@@ -14,8 +14,9 @@ use crate::{
 
 /// Cancels a long operation, and waits until it has stopped.
 ///
-/// An operator also needs the role of that operation; a user of the program cancels only their own runs. What the function has done by then stays done. If the
-/// run ends by itself first, the answer is a conflict.
+/// Work that the operation has already done is not undone. If the run finishes first, the request
+/// fails with `conflict`. An operator also needs the role that the cancelled operation needs. Users
+/// of the program can cancel only their own runs.
 #[operation(
     post,
     "/api/v1/operations/runs/{id}/cancel",
@@ -70,6 +71,7 @@ async fn rehearse(context: NodeContext, id: String) -> Result<Vec<NodeName>, Ope
 
 /// Returns the refusal to cancel a run that has succeeded or failed.
 fn ended_by_itself(id: &str) -> OperationError {
-    let error = OperationError::conflict(format!("run `{id}` has ended by itself"));
-    error.suggest("`operation.inspect_run` has its outcome")
+    let error =
+        OperationError::conflict(format!("run `{id}` has ended before it could be cancelled"));
+    error.suggest("`operation.inspect_run` shows its outcome")
 }

@@ -45,7 +45,7 @@ pub(super) enum RemoteAnswer {
 pub(super) fn find(context: &NodeContext, text: &str) -> Result<RunLocation, OperationError> {
     let unknown = || {
         let error = OperationError::not_found(format!("there is no run `{text}`"));
-        error.suggest("`operation.list_runs` has the ids")
+        error.suggest("`operation.list_runs` lists the runs with their ids")
     };
     let id = RunId::parse(text).ok_or_else(unknown)?;
     if id.node != *context.node() {
@@ -77,7 +77,7 @@ pub(super) fn find(context: &NodeContext, text: &str) -> Result<RunLocation, Ope
         Err(MissingRun::Forgotten) => {
             let kept = humantime::format_duration(RUN_KEPT);
             let detail = format!(
-                "run `{text}` has ended and is no longer kept: only the latest runs are, for at most {kept}"
+                "run `{text}` has ended and is no longer kept: only the latest runs are kept, for at most {kept}"
             );
             Err(OperationError::new(Code::Gone, detail))
         }
@@ -120,8 +120,9 @@ fn is_transport_failure(error: &OperationError) -> bool {
 /// Returns the error for a run on a node that is down or does not answer.
 fn unreachable(member: &Member) -> OperationError {
     let condition = if member.status == NodeStatus::Down { "is down" } else { "does not answer" };
-    lost(&format!("node `{}` {condition}", member.name))
-        .suggest("if the node is only cut off, the run goes on, and is found again later")
+    lost(&format!("node `{}` {condition}", member.name)).suggest(
+        "if the node is only cut off, the run continues; ask again when the node is reachable",
+    )
 }
 
 /// Returns the error for a run whose outcome is unknown, for this cause.

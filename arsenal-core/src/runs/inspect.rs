@@ -10,10 +10,11 @@ use crate::{
     answer::Run, context::NodeContext, duration::milliseconds, error::OperationError, operation,
 };
 
-/// Shows the progress of a long operation, and its result once it has one.
+/// Shows the progress of a long operation, and finally its result.
 ///
-/// An operator needs the role of that operation; a user of the program sees only their own runs. To follow a run, repeat the request with `wait_ms`
-/// until its state is neither `running` nor `cancelling`.
+/// To follow a run, repeat the request with `wait_ms` until the state is neither `running` nor
+/// `cancelling`. An operator needs the role that the long operation needs. Users of the program see
+/// only their own runs.
 #[operation(
     get,
     "/api/v1/operations/runs/{id}",
@@ -27,7 +28,7 @@ async fn inspect_run(
     /// The id of the run.
     #[param(length(max = 128), values = "operation.list_runs")]
     id: String,
-    /// The longest time to wait for the end of the run.
+    /// Maximum time to wait for the end of the run, in ms.
     #[param(default = 0, range(max = 30_000))]
     wait_ms: u64,
 ) -> Result<Run, OperationError> {

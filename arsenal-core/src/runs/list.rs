@@ -26,15 +26,16 @@ struct Runs {
     items: Vec<Run>,
     /// Number of all runs that match.
     total: usize,
-    /// The servers that did not answer, so that their runs are missing.
+    /// The servers that did not answer. Their runs are missing from the list.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(transform = Shortfall::Unanswered)]
     unanswered: Vec<String>,
 }
 
-/// Lists the long operations that run, and those that have ended in the last hour.
+/// Lists current long operations, and those of the last hour.
 ///
-/// The list has only the runs of operations that the caller may start. A user of the program sees only their own runs.
+/// The list has only the runs of operations that the caller may start. A user of the program sees
+/// only their own runs.
 #[operation(
     get,
     "/api/v1/operations/runs",

@@ -39,11 +39,11 @@ pub(crate) fn closed_by(node: &NodeName, is_standalone: bool) -> OperationError 
     if is_standalone {
         let detail = "this server is shutting down and ends its streams";
         return OperationError::new(Code::DistributedExit, detail)
-            .suggest("continue once it is back");
+            .suggest("reconnect once the server is back");
     }
     let detail = format!("node `{node}` is shutting down and ends its streams");
     let error = OperationError::new(Code::DistributedExit, detail)
-        .suggest("continue at another node, or at this one once it is back");
+        .suggest("reconnect to another node, or to this node once it is back");
     let failure = Failure::of_error(node.clone(), &error);
     error.with_failures(vec![failure])
 }

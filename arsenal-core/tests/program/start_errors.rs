@@ -109,14 +109,14 @@ fn callers_and_schemes_have_names_of_their_own() {
     assert_refused(&["user.show", "namesake.show"], "need different names");
     assert_refused(&["user.show", "rival.show"], "has the name of another scheme");
     assert_refused(&["usurper.show"], "choose its name with `.named(…)`");
-    assert_refused(&["spaced.show"], "has a name with other characters");
+    assert_refused(&["spaced.show"], "has a name with characters other than");
 }
 
 #[test]
 fn a_caller_can_sign_in() {
     assert_refused(&["silent.show"], "has no `SCHEMES`");
     assert_refused(&["orphan.show"], "the operation `user.login`, which does not exist");
-    assert_refused(&["dotted.show", "user.show"], "`user.token`, which is no JSON pointer");
+    assert_refused(&["dotted.show", "user.show"], "`user.token`, which is not a JSON pointer");
     assert_refused(&["writer.show"], "has no scope `write`");
 }
 

@@ -188,7 +188,7 @@ fn detect_blocked_runtime(
                 summary: String::from(
                     "Not measured: whether the runtime of the program is blocked",
                 ),
-                advice: String::from("Call `arsenal::observe()` inside of that runtime."),
+                advice: String::from("Call `arsenal::observe()` inside that runtime."),
             });
         }
         let Some(blocked_ms) = report.blocked_ms else { continue };
@@ -197,7 +197,8 @@ fn detect_blocked_runtime(
         finding.summary = String::from("The runtime of the program is blocked");
         finding.nodes = vec![node];
         finding.evidence = format!("A new task has waited for {}", span(blocked_ms));
-        finding.meaning = String::from("No actor, timer or connection on it makes progress.");
+        finding.meaning =
+            String::from("No actor, timer or connection on this runtime makes progress.");
         finding.advice = advice_for_blocked_runtime(&findings.findings);
         finding.number("blocked_ms", blocked_ms);
         findings.findings.push(finding);
@@ -214,8 +215,11 @@ fn advice_for_blocked_runtime(earlier_findings: &[Finding]) -> String {
         .collect();
     if blocking_types.is_empty() {
         return String::from(
-            "No observed actor blocks it: look for a task or an actor that computes or blocks without an `.await`.",
+            "No observed actor blocks the runtime: look for a task or an actor that computes or blocks without an `.await`.",
         );
     }
-    format!("It is blocked by {}: move that work to `spawn_blocking`.", blocking_types.join(", "))
+    format!(
+        "The runtime is blocked by {}: move that work to `spawn_blocking`.",
+        blocking_types.join(", ")
+    )
 }

@@ -58,7 +58,7 @@ impl Site for SingleNodeSite {
         match self.hold_lock(data_folder) {
             Ok(()) => None,
             Err(error) if error.kind() == ErrorKind::WouldBlock => Some(String::from(
-                "another copy of the program has the remedies of this data directory",
+                "another copy of the program already runs the remedies of this data directory",
             )),
             Err(error) => Some(format!("cannot lock {LOCK_FILE} in the data directory: {error}")),
         }

@@ -40,7 +40,7 @@ pub(super) fn unused_settings(
         Unused {
             keys: &["http", "http-cert", "http-key", "http-connections"],
             applies: served_by == ServedBy::Program,
-            reason: "the server of the program has the routes",
+            reason: "the program's own server serves the routes",
         },
         Unused {
             keys: &["audit-mib"],

@@ -30,35 +30,37 @@ struct Subject {
 const INVESTIGATIONS: [Investigation; 3] = [
     Investigation {
         name: "find_stuck_process",
-        description: "Finds out which process does not make progress, and why.",
+        description: "Finds out which actor does not make progress, and why.",
         needs: "process.inspect",
         argument: Some(Subject {
             name: "process",
-            description: "Name or id of a process, if one is suspected.",
+            description: "Name or id of an actor, if one is suspected.",
             is_required: false,
         }),
-        text: "Find out which process of the cluster is stuck, and why. Suspected: {}.\n\
+        text: "Find out which actor of the cluster is stuck, and why. Suspected: {}.\n\
                1. Call `diagnose` and look for `stuck_handler`, `deadlock` and `mailbox_growth`.\n\
-               2. For each process in these findings, read `process.inspect`: what does its handler \
-               wait for, and how many messages wait?\n\
-               3. If it waits for the reply of another process, continue with that one.\n\
-               4. Report the cause with its evidence. Suggest `process.restart` only if nothing else \
-               helps, and do not run it before I agree.",
-        otherwise: "no process in particular",
+               2. For each actor in these findings, read `process.inspect`: what does its \
+               handler wait for, and how many messages wait?\n\
+               3. If it waits for the reply of another actor, continue with that one.\n\
+               4. Report the cause with its evidence. Suggest `process.restart` only if nothing \
+               else helps, and do not run it before I agree.",
+        otherwise: "no actor in particular",
     },
     Investigation {
         name: "find_partition",
-        description: "Finds out which nodes do not reach each other, and which side may decide.",
+        description: "Finds out which nodes do not reach each other, and which side has the quorum.",
         needs: "cluster.partitions",
         argument: None,
         text: "Find out whether the cluster is partitioned.\n\
                1. Call `diagnose` and look at the verdict, and at `partition`, `link_cut`, \
                `node_cut_off` and `node_down`.\n\
-               2. Read `cluster.partitions` and `cluster.connections`: which nodes reach each other, \
-               and since when do they not?\n\
-               3. Say which side has the majority, what the other side cannot do now, and whether the \
-               cause is the network, a node, or a fault that an operator started (`fault.list`).\n\
-               4. Do not run `cluster.resolve_partition`: only a person knows which side is right.",
+               2. Read `cluster.partitions` and `cluster.connections`: which nodes reach each \
+               other, and since when have the others been cut off?\n\
+               3. Say which side has the majority, what the other side cannot do now, and \
+               whether the cause is the network, a node, or a fault that an operator injected \
+               (`fault.list`).\n\
+               4. Do not run `cluster.resolve_partition`: only a person knows which side is \
+               right.",
         otherwise: "",
     },
     Investigation {
@@ -138,7 +140,7 @@ mod tests {
         let node = serde_json::json!({ "node": "b" });
         assert!(text("move_work_off_node", &node).unwrap().contains("off node `b`, so"));
         let none = serde_json::json!({ "process": " " });
-        assert!(text("find_stuck_process", &none).unwrap().contains("no process in particular"));
+        assert!(text("find_stuck_process", &none).unwrap().contains("no actor in particular"));
         assert!(text("move_work_off_node", &none).unwrap_err().message.contains("`node`"));
         let catalogue = Catalogue::new(&arsenal_core::registry::Registry::from_linked().unwrap());
         for name in ["find_bugs", "find_partition"] {

@@ -28,7 +28,7 @@ pub(crate) fn list(catalogue: &Catalogue) -> Vec<Resource> {
             "The nodes of the cluster and the connections between them.",
         ),
         resource(FINDINGS, "findings", "The problems of the cluster, the worst first."),
-        resource(OPERATIONS, "operations", "All operations, with a sentence each."),
+        resource(OPERATIONS, "operations", "All operations, each with its summary."),
     ];
     all.retain(|resource| catalogue.has_cluster || resource.uri == OPERATIONS);
     all

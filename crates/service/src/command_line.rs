@@ -105,7 +105,7 @@ mod commands {
     pub(super) fn run(title: Title, table: Table, is_serve: bool) -> Option<ExitCode> {
         let program = arsenal_cli::standalone(Command::new(title.name))
             .version(title.version)
-            .about("Serves its operations, and calls them")
+            .about("Serves the operations of this program, and calls them as commands")
             .subcommand(Command::new(SERVE).about(ABOUT).args(table.arguments()));
         #[cfg(feature = "mcp")]
         let program = program.subcommand(crate::mcp::command());

@@ -13,7 +13,7 @@ use crate::{StartError, exit::on_runtime, settings::ConfigError};
 /// The server and the tools that an agent gets.
 #[derive(Clone, Debug, Args)]
 pub struct McpFlags {
-    /// Groups of operations that become tools of their own, with commas between them
+    /// Tags whose operations each become a separate tool, separated by commas
     #[arg(long, value_name = "GROUPS", value_delimiter = ',')]
     tags: Vec<String>,
     /// Offers only operations that need at most this role
@@ -28,7 +28,7 @@ pub struct McpFlags {
 pub(crate) fn command() -> Command {
     McpFlags::augment_args(Command::new("mcp"))
         .mut_arg("simulated", |flag| flag.hide(true))
-        .about("Offers the operations to agents (MCP) over standard input and output")
+        .about("Serves the operations to AI agents (MCP) on standard input and output")
 }
 
 /// Runs the command `mcp`, given the parsed command line of the whole program.

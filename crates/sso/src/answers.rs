@@ -81,7 +81,7 @@ pub(crate) fn normalise(response: &HttpResponse) -> Result<HttpResponse, SsoErro
         let Some(answer) = answer else {
             // The body is not repeated, because it may contain tokens.
             return Err(SsoError(format!(
-                "the provider answered {status}, but with no JSON object"
+                "the provider answered {status}, but not with a JSON object"
             )));
         };
         let is_device_authorization = answer.get("device_code").is_some();

@@ -135,8 +135,9 @@ impl Issuer {
     /// Fetches a public JSON object, whatever media type the provider gives it.
     pub(crate) async fn get_json(&self, address: &str) -> Result<Value, FetchError> {
         let body = self.get(address, None).await?;
-        json_object(&body)
-            .ok_or_else(|| SsoError(format!("{address:.200}: the answer is no JSON object")).into())
+        json_object(&body).ok_or_else(|| {
+            SsoError(format!("{address:.200}: the answer is not a JSON object")).into()
+        })
     }
 
     /// Returns the body of a successful answer to `GET`.

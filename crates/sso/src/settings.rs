@@ -44,7 +44,7 @@ impl SsoSettings {
         let groups = self.group_roles.iter().map(|rule| &rule.group);
         let warning = |group| {
             format!(
-                "--oidc-role: `*` is no wildcard; the rule matches only a group that is called `{group}`"
+                "--oidc-role: `*` is not a wildcard; the rule matches only a group that is called `{group}`"
             )
         };
         groups.filter(|group| group.contains('*')).map(warning).collect()

@@ -76,7 +76,7 @@ impl UserinfoRequest<'_> {
         metadata: &ProviderMetadata,
     ) -> Result<Value, SsoError> {
         let unreadable =
-            |reason: &str| SsoError(format!("its answer is no JSON object, and {reason}"));
+            |reason: &str| SsoError(format!("its answer is not a JSON object, and {reason}"));
         let header =
             accepted_header(token, self.algorithms).map_err(|error| unreadable(error.detail()))?;
         signed_claims(token, &header, &metadata.keys)

@@ -61,7 +61,7 @@ async fn create_note(
     database.run(move |connection| Ok(connection.query_row(query, (title, text), note)?)).await
 }
 
-/// Changes a note. What is left out stays as it is.
+/// Changes a note. Fields that are left out keep their values.
 #[operation(patch, "/api/v1/notes/{id}", name = "note.change")]
 async fn change_note(
     #[state] database: Database,

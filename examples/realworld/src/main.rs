@@ -21,7 +21,8 @@ use crate::{
 /// The settings beside those of Arsenal. Each is a flag, a variable, and a key of the configuration file.
 #[derive(Clone, Parameters)]
 struct Settings {
-    /// The file of the database, which nodes on one machine may share. By default, it is `conduit.db` in the data folder.
+    /// The file of the database, which nodes on one machine may share. By default, it is
+    /// `conduit.db` in the data directory.
     database: Option<PathBuf>,
 }
 

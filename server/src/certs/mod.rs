@@ -54,7 +54,7 @@ fn check_names(nodes: &[NodeName]) -> Result<(), ConfigError> {
         let mistake = if !ClusterTls::can_name(node) {
             TlsError::Name(node.clone()).to_string()
         } else if node.as_str() == AUTHORITY {
-            format!("a node `{AUTHORITY}` would overwrite the files of the authority")
+            format!("a node named `{AUTHORITY}` would overwrite the files of the authority")
         } else if nodes.iter().take(index).any(|earlier| earlier == node) {
             format!("`{node}` is listed twice")
         } else {

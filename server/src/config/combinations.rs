@@ -73,8 +73,8 @@ impl ServeConfig {
         }
         Err(ConfigError::new(format!(
             "--observer: an observer cannot vote, but {} is in the voter list that an operator \
-             chose ({}); start the node without --observer, or choose other voters first: \
-             `POST /api/v1/cluster/partitions/resolve`",
+             chose ({}); start the node without --observer, or choose other voters first with \
+             `arsenal cluster resolve-partition`",
             self.name,
             file.display()
         )))

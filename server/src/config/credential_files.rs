@@ -31,8 +31,8 @@ impl CredentialFiles {
         Setting::one(
             "accept-secret-file",
             "FILE",
-            "File with a second secret whose gossip is accepted, too, while the secret is being \
-             changed",
+            "File with a second secret that is also accepted for gossip while the secret is \
+             being changed",
         ),
         Setting::one(
             "cluster-cert",

@@ -183,8 +183,8 @@ serve_settings! {
         flags: &[Setting::one(
             "zone",
             "NAME",
-            "Zone of this node, such as a data center or a rack (eu-west-1a); shown to users and \
-             tools",
+            "Zone of this node, such as a data center or a rack (eu-west-1a); shown in the list \
+             of nodes",
         )],
         read: settings.one("zone", ZONE, |text| text.parse().ok()),
     }

@@ -7,7 +7,9 @@ pub(super) const NODE_NAME: &str =
     "a node name: 1 to 63 of a-z, 0-9 and `-`, not starting or ending with `-`";
 pub(super) const ZONE: &str = "a zone: 1 to 63 letters, digits, `-`, `_` and `.`, with a letter or digit \
                               at both ends";
-pub(super) const LABEL: &str = "a label, such as disk=ssd: key and value are like those of a zone";
+pub(super) const LABEL: &str = "a label, such as disk=ssd: key and value each have 1 to 63 \
+                                letters, digits, `-`, `_` and `.`, with a letter or digit at both \
+                                ends";
 
 /// Parses the name of a cluster.
 ///

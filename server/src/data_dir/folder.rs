@@ -68,7 +68,7 @@ fn remove_unfinished(folder: &Path) {
 pub(crate) enum DataDirError {
     /// Another running process uses the folder.
     #[error(
-        "the data folder {path} is in use by another running node; set another one with --data-dir"
+        "the data directory {path} is in use by another running node; set another one with --data-dir"
     )]
     InUse {
         /// The folder.

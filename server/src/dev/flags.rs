@@ -16,7 +16,7 @@ pub(crate) struct DevFlags {
           value_parser = value_parser!(u16).range(1..=NODES_MAX))]
     pub(crate) nodes: u16,
 
-    /// Number of clusters, which know each other; their names are one, two, …
+    /// Number of clusters to run as a fleet; their names are one, two, …
     #[arg(long, default_value_t = 1, value_name = "COUNT", conflicts_with = "cluster_name",
           value_parser = value_parser!(u16).range(1..=5))]
     pub(crate) clusters: u16,
@@ -48,8 +48,8 @@ pub(crate) struct DevFlags {
     #[arg(long)]
     pub(crate) no_demo: bool,
 
-    /// Also start problems to find: a growing mailbox, a hanging handler, a crash loop and a cut
-    /// link; in the last cluster
+    /// Also inject sample problems: a growing mailbox, a hanging handler, a crash loop and a cut
+    /// link (with several clusters, in the last one)
     #[arg(long)]
     pub(crate) trouble: bool,
 

@@ -65,7 +65,7 @@ async fn watch(plans: &[Plan], clusters: &mut [Cluster], flags: &DevFlags) -> an
     let (plan, first) = plans.first().zip(firsts.first()).context("there is no cluster")?;
     if plans.len() > 1 {
         say(format_args!(
-            "\n{} clusters run. The lines below are about `one`, whose page Clusters shows all.",
+            "\n{} clusters run. The lines below are about `one`, whose page Fleet shows all clusters.",
             plans.len()
         ));
     }
@@ -102,7 +102,7 @@ async fn prepare<'a>(
         && has_trouble
         && let Err(error) = demo::make_trouble(first, &token).await
     {
-        say(format_args!("cannot start the problems of --trouble: {error:#}"));
+        say(format_args!("cannot inject the problems of --trouble: {error:#}"));
     }
     Ok(first)
 }

@@ -32,7 +32,7 @@ const CUT_MS: u32 = 599_317;
 /// The time that the processes get to stop.
 const STOP_MS: u32 = 2_000;
 
-/// The problems that were started.
+/// The problems that were injected.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub(super) struct Trouble {
     /// The sandbox with a growing mailbox, a hanging handler, and an actor that fails repeatedly.
@@ -52,20 +52,20 @@ pub(super) struct EndedTrouble {
     pub(super) sandboxes: Vec<SandboxId>,
 }
 
-/// Starts processes with problems, for trying out the dashboard.
+/// Injects sample problems, for trying out the dashboard.
 ///
 /// The problems are a growing mailbox, a hanging handler, and an actor that fails repeatedly. If
 /// the nodes allow faults, the link between two of them is cut, too. For an `admin`, a remedy
-/// proposes to restart the hanging actor. `DELETE` ends all of them.
+/// proposes to restart the hanging actor. `trouble.delete` ends all these problems.
 #[operation(post, "/api/v1/trouble", tag = "trouble", status = 201, timeout = "40s")]
 pub(super) async fn create_trouble(context: NodeContext) -> Result<Trouble, OperationError> {
     if !sandboxes(&context).await?.is_empty() {
-        let error = OperationError::conflict("the problems were already started");
-        return Err(error.suggest("`DELETE /api/v1/trouble` ends them"));
+        let error = OperationError::conflict("the sample problems are already injected");
+        return Err(error.suggest("`trouble.delete` ends them"));
     }
     let [leaky, stuck, crashing] = BLUEPRINTS;
     if context.runtime()?.blueprints().get(leaky).is_none() {
-        let error = OperationError::conflict("this node does not offer processes with problems");
+        let error = OperationError::conflict("this node does not offer the sample problems");
         return Err(error.suggest("use `arsenal dev`, or start the nodes with `--allow-faults`"));
     }
     let children = json!([
@@ -87,7 +87,7 @@ pub(super) async fn create_trouble(context: NodeContext) -> Result<Trouble, Oper
     Ok(Trouble { sandbox: id, cut_between, not_cut })
 }
 
-/// Ends the problems that `POST` started.
+/// Ends the sample problems that `trouble.create` injected.
 #[operation(delete, "/api/v1/trouble", tag = "trouble", timeout = "40s")]
 pub(super) async fn delete_trouble(context: NodeContext) -> Result<EndedTrouble, OperationError> {
     let mut ended = Vec::new();

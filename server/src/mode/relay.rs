@@ -151,8 +151,8 @@ impl Reading {
         if self.bonds.simulation.upgrade().is_some_and(|simulation| simulation.is_alive()) {
             return Err(io::Error::new(io::ErrorKind::ConnectionAborted, "the node has failed"));
         }
-        let error = OperationError::new(Code::Gone, "the simulated cluster was ended")
-            .suggest("`POST /api/v1/simulation` creates a new one");
+        let error = OperationError::new(Code::Gone, "the simulated cluster was deleted")
+            .suggest("`simulation.create` creates a new one");
         self.last(&error)
     }
 

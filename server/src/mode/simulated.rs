@@ -10,7 +10,6 @@ use arsenal_cluster::{
     simulation::live::{Obstacle, Simulation},
 };
 use arsenal_core::{
-    address::address,
     authorize::access_ended,
     context::NodeParts,
     error::{Code, Failure, OperationError},
@@ -165,14 +164,12 @@ impl Waiting {
         let (why, way_out) = match obstacle {
             Obstacle::ClockStands => (
                 "needs virtual time to answer, but the clock is paused",
-                "advance the clock with `POST /api/v1/simulation/clock/step`, or resume it with \
-                 `POST /api/v1/simulation/clock/resume`"
-                    .to_owned(),
+                "advance the clock with `simulation.step_clock`, or resume it with \
+                 `simulation.resume_clock`",
             ),
-            Obstacle::Frozen => (
-                "was frozen before it answered",
-                address("continue it with `POST /api/v1/simulation/nodes/{}/thaw`", &[&node]),
-            ),
+            Obstacle::Frozen => {
+                ("was frozen before it answered", "resume the node with `simulation.thaw_node`")
+            }
         };
         let detail = format!("the simulated node `{node}` {why}");
         OperationError::new(Code::DistributedTimeout, detail).suggest(way_out)
@@ -184,7 +181,7 @@ impl Waiting {
             self.node,
             ANSWER_MAX.as_secs()
         );
-        let way_out = "speed up virtual time with `POST /api/v1/simulation/clock/speed`";
+        let way_out = "speed up virtual time with `simulation.set_speed`";
         OperationError::new(Code::DistributedTimeout, detail).suggest(way_out)
     }
 }

@@ -6,17 +6,19 @@ use arsenal_experiments::file::SEED_MAX;
 use arsenal_service::logs::LogFilter;
 use clap::{Parser, value_parser};
 
-/// Searches for a seed with which an experiment fails, on simulated nodes of this program
+/// Searches for a seed with which an experiment fails in simulation
 ///
-/// The search needs no cluster. A failing seed is run again to prove that it repeats, and is shrunk to a file with the fewest
-/// faults. The exit code is 0 if the experiment passes, 1 if it does not, and 2 if its file has mistakes.
+/// The search runs simulated nodes of this program, and needs no cluster. A failing seed is run
+/// again to prove that it repeats, and is then shrunk to an experiment file with as few faults as
+/// possible. The exit code is 0 if the experiment passes, 1 if it does not, and 2 if its file has
+/// mistakes.
 #[derive(Clone, Debug, Parser)]
 #[command(name = "search")]
 pub(super) struct SearchFlags {
     /// The experiment (TOML, YAML or JSON); `new experiment` writes one
     pub(super) file: PathBuf,
 
-    /// Number of seeds
+    /// Number of seeds to try
     #[arg(long, value_name = "COUNT", default_value_t = 100, value_parser = value_parser!(u64).range(1..=100_000))]
     pub(super) seeds: u64,
 
@@ -24,11 +26,11 @@ pub(super) struct SearchFlags {
     #[arg(long, value_parser = value_parser!(u64).range(..=SEED_MAX))]
     pub(super) seed: Option<u64>,
 
-    /// Folder for the replay and the shrunk file
+    /// Folder for the replay and the shrunk experiment
     #[arg(long, value_name = "FOLDER", default_value = "experiment-results")]
     pub(super) out: PathBuf,
 
-    /// Writes a test case for each seed, as the XML that CI servers read
+    /// File for a JUnit XML report with one test case for each seed
     #[arg(long, value_name = "FILE")]
     pub(super) junit: Option<PathBuf>,
 
@@ -36,7 +38,7 @@ pub(super) struct SearchFlags {
     #[arg(long)]
     pub(super) keep_going: bool,
 
-    /// Runs one of so many passing seeds twice, to prove that it repeats
+    /// Runs every Nth passing seed twice, to prove that it repeats
     #[arg(long, value_name = "COUNT", default_value_t = 20, value_parser = value_parser!(u64).range(1..))]
     pub(super) repeat_every: u64,
 
@@ -48,7 +50,7 @@ pub(super) struct SearchFlags {
     #[arg(long, value_name = "TIME", default_value = "20s", value_parser = humantime::parse_duration)]
     pub(super) hung_after: Duration,
 
-    /// Number of seeds at a time [default: one for each processor]
+    /// Number of seeds to run in parallel [default: one for each processor]
     #[arg(long, short, value_name = "COUNT", value_parser = value_parser!(u16).range(1..=1024))]
     pub(super) jobs: Option<u16>,
 

@@ -224,11 +224,16 @@ fn easy_to_guess() -> OperationError {
 }
 
 fn full() -> OperationError {
-    let detail = "too many requests with an Idempotency-Key run at once";
-    OperationError::new(Code::Overloaded, detail).suggest("try again when some of them have ended")
+    let detail = "too many requests with an Idempotency-Key are running at once";
+    OperationError::new(Code::Overloaded, detail)
+        .suggest("try again when one of these requests has finished")
 }
 
 #[cold]
 fn lost() -> OperationError {
-    OperationError::new(Code::DistributedExit, "the operation was lost while it ran").after_run()
+    OperationError::new(
+        Code::DistributedExit,
+        "the operation was interrupted, so its outcome is unknown",
+    )
+    .after_run()
 }

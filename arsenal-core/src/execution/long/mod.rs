@@ -221,7 +221,7 @@ impl Drop for RunTask {
 /// Returns the error for a result of this size, which a run cannot keep.
 fn too_large(bytes: usize) -> OperationError {
     let detail = format!(
-        "the function has finished, but its result has {bytes} bytes, and a run keeps at most {RUN_RESULT_BYTES_MAX}"
+        "the operation has finished, but its result has {bytes} bytes, and a run keeps at most {RUN_RESULT_BYTES_MAX}"
     );
     OperationError::new(Code::Internal, detail)
 }

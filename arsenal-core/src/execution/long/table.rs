@@ -75,7 +75,9 @@ impl RunTable {
         if running_count >= RUNS_MAX {
             let detail = format!("at most {RUNS_MAX} long operations run at once on {}", place());
             let error = OperationError::new(Code::Overloaded, detail);
-            return Err(error.suggest("wait for one of them, or cancel it"));
+            return Err(error.suggest(
+                "wait until one of these runs has ended, or cancel one with `operation.cancel_run`",
+            ));
         }
         let epoch = *table.epoch.get_or_insert_with(|| context.node.wall_clock_ms());
         table.latest += 1;

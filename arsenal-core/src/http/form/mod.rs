@@ -120,10 +120,12 @@ impl BodyReader {
     fn admit<'a>(&self, context: &'a NodeContext) -> Result<SemaphorePermit<'a>, OperationError> {
         check_rate(self.spec, context)?;
         context.node.uploads.try_acquire().map_err(|_none| {
-            let detail =
-                format!("at most {UPLOADS_MAX} uploads arrive at once on {}", context.node.place());
+            let detail = format!(
+                "at most {UPLOADS_MAX} uploads can be received at once on {}",
+                context.node.place()
+            );
             OperationError::new(Code::Overloaded, detail)
-                .suggest("try again when some of them have ended")
+                .suggest("try again when one of these uploads has finished")
         })
     }
 

@@ -44,7 +44,7 @@ pub enum Log {
     /// A change that ran, or may have run.
     #[serde(rename = "change")]
     Changes,
-    /// A request without the right to it, or a change that did not run.
+    /// A request that lacked the necessary rights, or a change that did not run.
     #[serde(rename = "refusal")]
     Refusals,
     /// The beginning or the end of a session.

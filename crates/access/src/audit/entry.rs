@@ -35,7 +35,8 @@ pub struct AuditEntry {
     /// The address of the client.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub address: Option<String>,
-    /// The surface through which the request came: `http`, `cli`, `browser`, `live`, `mcp` or `node`.
+    /// The interface through which the request came: `http`, `cli`, `browser`, `live`, `mcp` or
+    /// `node`.
     pub surface: String,
     /// The name of the operation; absent if the request was refused before its operation was known.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -123,7 +123,7 @@ fn a_changed_or_missing_line_is_found_wherever_it_is() {
     let repeated = problems_after(|lines| lines.insert(2, lines[1].clone()));
     assert_eq!(repeated, ["entry 2 follows entry 2"]);
     let inserted = problems_after(|lines| lines.insert(2, "{}\n".into()));
-    assert_eq!(inserted, ["the line after entry 2 is no entry"]);
+    assert_eq!(inserted, ["the line after entry 2 is not a valid entry"]);
 }
 
 #[test]

@@ -115,7 +115,10 @@ impl Verifier<'_> {
     /// Checks one line, which includes its line break, against the line before it.
     fn check_line(&mut self, line: &[u8]) {
         let Some(parsed) = line.strip_suffix(b"\n").and_then(ParsedLine::parse) else {
-            self.report(format!("the line after entry {} is no entry", self.previous.sequence));
+            self.report(format!(
+                "the line after entry {} is not a valid entry",
+                self.previous.sequence
+            ));
             return;
         };
         if let Some(problem) = link_problem(&self.previous, &parsed) {

@@ -132,7 +132,7 @@ impl NamedTokens {
             let root_id = self.first_below_admin(&ancestors).unwrap_or(&credential.id);
             if self.valid_tokens_in_family_of(root_id, now_ms) >= FAMILY_TOKENS_MAX {
                 let detail = format!(
-                    "`{}` cannot create another token: with its ancestors below `admin` and all their descendants, it has {FAMILY_TOKENS_MAX} valid tokens, which is the limit",
+                    "`{}` cannot create another token: together with its ancestors below `admin` and all their descendants, it has {FAMILY_TOKENS_MAX} valid tokens, which is the limit",
                     creator.name()
                 );
                 return Err(OperationError::conflict(detail)

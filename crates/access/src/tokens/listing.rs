@@ -16,7 +16,8 @@ pub struct NamedToken {
     pub id: String,
     /// The role of the token.
     pub role: TokenRole,
-    /// The tags and operations to which the token is restricted; empty if it may call all that its role allows.
+    /// The tags and operations to which the token is restricted; empty if it may call everything
+    /// that its role allows.
     #[schemars(extend("x-arsenal-empty-means" = "all"))]
     pub scopes: Vec<String>,
     /// The state of the token. Only a valid token is accepted.

@@ -104,8 +104,9 @@ fn check_values(
     let lifetime = draft.ttl.as_deref().map_or(Some(Lifetime::Default), Lifetime::parse);
     if lifetime.is_none() {
         let ttl = draft.ttl.as_deref().unwrap_or_default();
-        let message =
-            format!("must be a time from 1s to 10y, such as 12h or 30d, or `never`, not `{ttl}`");
+        let message = format!(
+            "must be a duration from 1s to 10y, such as 12h or 30d, or `never`, not `{ttl}`"
+        );
         violations.push(Violation::of_body("ttl", message));
     }
     for scope in &draft.grant.scopes {
@@ -206,7 +207,7 @@ impl Escalation<'_> {
             Self::UnmanagedCreator => String::from("is neither an admin nor a named token"),
         };
         OperationError::forbidden(format!(
-            "a token cannot have more than its creator, and `{}` {shortcoming}",
+            "a token cannot have more rights than its creator, and `{}` {shortcoming}",
             creator.name()
         ))
     }

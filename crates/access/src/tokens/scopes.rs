@@ -43,7 +43,7 @@ impl KnownScopes<'_> {
         let candidates =
             operations.flat_map(|spec| [spec.tag, spec.name]).chain([METRICS, SILENCE_ALL]);
         let hint = if scope.eq_ignore_ascii_case("all") {
-            format!("; write `{EVERYTHING}` for all that the role allows")
+            format!("; write `{EVERYTHING}` for everything that the role allows")
         } else if scope.eq_ignore_ascii_case("none") {
             // The word is no misspelling of the tag `node`, which would allow much more.
             String::from("; the scope `caller` allows only what every token may do")

@@ -125,7 +125,10 @@ async fn read_file(headers: &HeaderMap, body: Body) -> Result<Bytes, OperationEr
         if is_too_long(&error) {
             return too_large(&format!("more than {FILE_BYTES_MAX} bytes"));
         }
-        OperationError::new(Code::Internal, "the operation ran, but its file broke off")
+        OperationError::new(
+            Code::Internal,
+            "the operation ran, but the transfer of its file was interrupted",
+        )
     })
 }
 

@@ -98,7 +98,7 @@ async fn a_long_list_loses_fields_before_it_loses_items() {
     let long = program.call("file_list", json!({ "count": 500 })).await;
     assert_eq!(long["answer"][499], json!({ "name": "499", "size": 499 }));
     assert!(
-        long["notes"][0].as_str().unwrap().contains("lack `content`, `read_ms`"),
+        long["notes"][0].as_str().unwrap().contains("omit `content`, `read_ms`"),
         "{}",
         long["notes"]
     );

@@ -43,7 +43,7 @@ fn with_cluster(mut tool: Tool) -> Tool {
     if let Some(Value::Object(properties)) =
         Arc::make_mut(&mut tool.input_schema).get_mut("properties")
     {
-        let about = "Another cluster, as `diagnose` names it.";
+        let about = "The name of another cluster of the fleet, as `diagnose` shows it.";
         properties
             .insert(String::from("cluster"), json!({ "type": "string", "description": about }));
     }
@@ -54,10 +54,11 @@ fn diagnose() -> Tool {
     reading(
         DIAGNOSE,
         "Diagnose the cluster",
-        "Call this first. Shows whether the cluster works: the quorum verdict, and all problems, the \
-         worst first, each with its evidence, its meaning and the next operations. Run these with \
-         `read_operation` or `call_operation`. An empty list of findings means that no problem was \
-         found on the nodes in `looked_at`. If there are several clusters, it covers all: pass on the `cluster` of a finding.",
+        "Call this first. Shows whether the cluster works: the quorum verdict, and all problems, \
+         the worst first, each with its evidence, its meaning and the next operations. Run these \
+         with `read_operation` or `call_operation`. An empty list of findings means that no \
+         problem was found on the nodes in `looked_at`. If there are several clusters, all of \
+         them are covered: pass the `cluster` of a finding to its next operations.",
         json!({}),
         &json!({
             "type": "object",
@@ -73,9 +74,9 @@ fn diagnose() -> Tool {
 
 fn search(has_cluster: bool) -> Tool {
     let description = if has_cluster {
-        "Finds operations of the cluster by words, such as `restart process`. There are operations for \
-         nodes, processes, supervisors, health, alerts, traces, sandboxes and simulations, and those of \
-         the program itself."
+        "Finds operations of the cluster by words, such as `restart actor`. There are operations \
+         for nodes, actors, supervisors, health, alerts, traces, sandboxes and simulations, and \
+         those of the program itself."
     } else {
         "Finds operations of the program by words."
     };
@@ -114,7 +115,7 @@ fn read(has_cluster: bool) -> Tool {
     reading(
         READ,
         "Run an operation that only reads",
-        "Runs an operation that changes nothing. Of a stream, it returns the events of a few seconds.",
+        "Runs an operation that changes nothing. For a stream, it returns the events of a few seconds.",
         properties.into(),
         &json!({}),
     )
@@ -131,7 +132,7 @@ fn call(has_cluster: bool) -> Tool {
                         Only for operations that are `idempotent` with a key.",
     });
     properties.insert(String::from("idempotency_key"), key);
-    let description = "Runs any operation, also one that changes or removes something. Use \
+    let description = "Runs any operation, including one that changes or removes something. Use \
                        `read_operation` for operations that only read.";
     let hints = ToolAnnotations::new().read_only(false).destructive(true).idempotent(false);
     tool(CALL, description, properties.into(), &json!({}))

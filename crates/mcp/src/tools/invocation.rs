@@ -44,7 +44,7 @@ pub(super) fn requested_call(
     let operation = operation_of(catalogue, &invocation.operation)?;
     // `read_operation` is marked as read-only, so clients may run it without asking the user.
     if tool == READ && operation.effect() != Effect::Reads {
-        let message = format!("`{}` does not only read; use `{CALL}`", operation.name);
+        let message = format!("`{}` may change something; use `{CALL}`", operation.name);
         return Err(invalid_argument("operation", message));
     }
     // Some clients send an empty text for each option that they do not use.

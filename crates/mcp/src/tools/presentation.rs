@@ -18,7 +18,7 @@ pub(super) fn keep_columns(value: &mut Value, schema: &SchemaView<'_>) -> Option
         return None;
     }
     let names = names.join(", ");
-    Some(format!("shortened: the items of lists lack {names}. A shorter list has all fields"))
+    Some(format!("shortened: the items of lists omit {names}. A shorter list has all fields"))
 }
 
 /// Removes the fields that are no columns from all lists in a value, and adds their names to `removed`.

@@ -24,7 +24,7 @@ pub const IDLE_DEFAULT: Duration = Duration::from_secs(75);
 /// The description of a valid `--http-connections`, for errors.
 const CONNECTIONS: &str = "a number of connections from 16 to 100000";
 /// The description of a valid `--http-idle`, for errors.
-const IDLE: &str = "a time from 1s to 1h, such as 75s";
+const IDLE: &str = "a duration from 1s to 1h, such as 75s";
 /// The description of a valid `--http-trust`, for errors.
 const NETWORK: &str = "an address or a network, such as 10.0.0.7 or 10.0.0.0/8";
 

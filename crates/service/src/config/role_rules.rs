@@ -23,8 +23,8 @@ pub(super) fn parse_group_role(text: &str) -> Result<GroupRole, String> {
     match split_at_role(text) {
         Some((group, role)) => Ok(GroupRole { group: group.to_owned(), role }),
         None => Err(format!(
-            "`{text}` is not GROUP=ROLE, {ROLES}; a group with commas that is no LDAP name needs a list in the \
-             configuration file"
+            "`{text}` is not GROUP=ROLE, {ROLES}; a group with commas that is not an LDAP name \
+             needs a list in the configuration file"
         )),
     }
 }
@@ -34,8 +34,11 @@ pub(super) fn parse_email_role(text: &str) -> Result<EmailRole, String> {
     let invalid = || format!("`{text}` is not ADDRESS=ROLE or @DOMAIN=ROLE, {ROLES}");
     let (addresses, role) = split_at_role(text).ok_or_else(invalid)?;
     let Some(pattern) = EmailPattern::parse(addresses) else {
-        let hint =
-            if addresses.contains('*') { "; `*` is no wildcard, except in `*@DOMAIN`" } else { "" };
+        let hint = if addresses.contains('*') {
+            "; `*` is not a wildcard, except in `*@DOMAIN`"
+        } else {
+            ""
+        };
         return Err(invalid() + hint);
     };
     Ok(EmailRole { pattern, role })
@@ -114,7 +117,7 @@ mod tests {
         {
             assert!(parse_email_role(wrong).is_err(), "{wrong}");
         }
-        assert!(parse_email_role("ops-*@example.org=read").unwrap_err().contains("no wildcard"));
+        assert!(parse_email_role("ops-*@example.org=read").unwrap_err().contains("not a wildcard"));
         let domain = EmailPattern::Domain(String::from("example.org"));
         assert_eq!(parse_email_role("*@example.org = read").unwrap().pattern, domain);
     }

@@ -27,7 +27,7 @@ const STANDARD_SCOPES: [&str; 3] = ["openid", "profile", "email"];
 pub(super) fn parse(settings: &mut Settings) -> Option<SsoSettings> {
     let issuer = settings.one_explained("oidc-issuer", issuer);
     let scopes = scopes(settings);
-    let session_lifetime = settings.one("oidc-session", "a time from 1m to 12h", |text| {
+    let session_lifetime = settings.one("oidc-session", "a duration from 1m to 12h", |text| {
         duration(text).filter(|time| (Duration::from_secs(60)..=SESSION_LIFETIME).contains(time))
     });
     let sso = SsoSettings {

@@ -8,31 +8,32 @@ pub const TABLE: Table = Table(&[SETTINGS]);
 /// The setting `--always-profile`, for programs that have a profiler.
 pub const ALWAYS_PROFILE: Setting = Setting::switch(
     "always-profile",
-    "Sample the CPU time 19 times a second, so that a profile can show a moment of the last 15 minutes",
+    "Sample the CPU time 19 times a second, so that a profile is available for any moment of the last 15 minutes",
 );
 
 /// The setting `--allow-faults`, for programs that have actors.
 pub const ALLOW_FAULTS: Setting = Setting::switch(
     "allow-faults",
-    "Allow operators to run experiments on this node, to cut its links temporarily, and to start blueprints \
-     that hang, leak and crash; for tests",
+    "Allow operators to run experiments on this node, to inject faults into its links, and to \
+     start blueprints that hang, leak and crash; for tests",
 );
 
 /// The setting `--thresholds`, for programs that have findings.
 pub const THRESHOLDS: Setting = Setting::repeated(
     "thresholds",
     "NAME=WARNING/CRITICAL",
-    "Default of a threshold, such as `mailbox_depth=5000/50000`, or for one type `handling_ms:Worker=60000/300000`; \
-     may be given several times, or with commas. Set the same on all nodes",
+    "Default of a threshold, such as `mailbox_depth=5000/50000`, or for one type \
+     `handling_ms:Worker=60000/300000`; may be given several times, or with commas. Set the same \
+     values on all nodes",
 );
 
 /// The setting `--clusters`, for programs that can read other clusters.
 pub const CLUSTERS: Setting = Setting::repeated(
     "clusters",
     "NAME.KEY=VALUE",
-    "Setting of another cluster, such as `eu.servers=https://eu.example`; may be given several times, or \
-     with semicolons. The keys are servers, token-file, ca-file, changes, watch and insecure; in the file, \
-     they form the table `[clusters.eu]`",
+    "Setting of another cluster in the fleet, such as `eu.servers=https://eu.example`; may be \
+     given several times, or with semicolons. The keys are servers, token-file, ca-file, \
+     changes, watch and insecure; in the file, they form the table `[clusters.eu]`",
 );
 
 /// The settings that every program has.
@@ -59,7 +60,7 @@ pub const SETTINGS: &[Setting] = &[
     ),
     Setting::switch(
         "no-local-reads",
-        "Require the token for reads from this machine, too; behind a proxy",
+        "Require the token for reads from this machine, too; set this behind a proxy",
     ),
     Setting::one(
         "http-cert",
@@ -101,13 +102,13 @@ pub const SETTINGS: &[Setting] = &[
     Setting::one(
         "audit",
         "MODE",
-        "on: record changes, refusals and sign-ins in the data folder; strict: also refuse changes \
-         that cannot be recorded first; off [default: on]",
+        "on: record changes, refusals and sign-ins in the data directory; strict: also refuse \
+         changes that cannot be recorded first; off [default: on]",
     ),
     Setting::one(
         "audit-mib",
         "NUMBER",
-        "Size of the recorded changes, in MiB; the oldest are removed [default: 256]",
+        "Maximum size of the audit's record of changes, in MiB; the oldest entries are removed [default: 256]",
     ),
     // This setting also exists without the feature `sso`, so that a program refuses to start instead of ignoring the
     // provider.
@@ -134,13 +135,13 @@ pub const SETTINGS: &[Setting] = &[
     Setting::one(
         "oidc-client-id",
         "ID",
-        "Client at the provider, with which the dashboard and `login` sign in",
+        "Client id at the provider, with which the dashboard and `login` sign in",
     ),
     #[cfg(feature = "sso")]
     Setting::one(
         "oidc-client-secret-file",
         "FILE",
-        "File with the secret of that client, if the provider demands a secret",
+        "File with the secret of the OpenID Connect client, if the provider requires a secret",
     ),
     #[cfg(feature = "sso")]
     Setting::list(
@@ -152,7 +153,7 @@ pub const SETTINGS: &[Setting] = &[
     Setting::one(
         "oidc-public-url",
         "URL",
-        "Address at which people reach this server, behind a proxy [default: that of the request]",
+        "Address at which people reach this server, behind a proxy [default: the address of the request]",
     ),
     #[cfg(feature = "sso")]
     Setting::one(
@@ -176,18 +177,18 @@ pub const SETTINGS: &[Setting] = &[
     Setting::one(
         "oidc-session",
         "TIME",
-        "Duration of a single sign-on, from 1m to 12h [default: 12h]",
+        "Time for which a single sign-on stays valid, from 1m to 12h [default: 12h]",
     ),
     #[cfg(feature = "sso")]
     Setting::one(
         "oidc-ca-file",
         "FILE",
-        "Further authorities for the certificate of the provider (PEM)",
+        "Additional certificate authorities to trust for the provider (PEM)",
     ),
     Setting::one(
         "data-dir",
         "FOLDER",
-        "Folder for data that must survive a restart [default: arsenal/<name> in your state \
+        "Directory for data that must survive a restart [default: arsenal/<name> in your state \
          folder]",
     ),
     Setting::one(

@@ -53,8 +53,9 @@ async fn create(
     name: String,
     /// The role of the token.
     role: TokenRole,
-    /// The tags and operations that the token may call, such as `trace` or `process.stop`; `metrics` for `/metrics`.
-    /// Without scopes, or with `*`, the token may call all that its role allows.
+    /// The tags and operations that the token may call, such as `trace` or `process.stop`;
+    /// `metrics` for `/metrics`. Without scopes, or with `*`, the token may call everything that
+    /// its role allows.
     #[param(length(max = SCOPES_MAX), default = Vec::new())]
     scopes: Vec<String>,
     /// The time until the token expires, such as `12h` or `30d`, or `never`. The default is 90 days, or less if the

@@ -118,7 +118,7 @@ impl<'a> PersonClaims<'a> {
         let in_token = format!("the token of `{name}` has no claim `{claim}`");
         match self.userinfo {
             None => in_token,
-            Some(Ok(_)) => format!("{in_token}, nor has the userinfo endpoint"),
+            Some(Ok(_)) => format!("{in_token}, and neither has the userinfo endpoint"),
             Some(Err(error)) => format!("{in_token}, and asking for userinfo failed: {error}"),
         }
     }

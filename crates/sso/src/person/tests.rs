@@ -40,7 +40,7 @@ fn a_star_in_a_group_is_no_wildcard_and_gets_a_warning() {
     assert_eq!(role_of(&json!({ "groups": ["ops"] }), &settings), None);
     assert_eq!(
         settings.warnings(),
-        ["--oidc-role: `*` is no wildcard; the rule matches only a group that is called `*`"]
+        ["--oidc-role: `*` is not a wildcard; the rule matches only a group that is called `*`"]
     );
 }
 

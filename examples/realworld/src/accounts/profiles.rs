@@ -59,7 +59,7 @@ async fn show(
     database.read(move |sql| load(sql, viewer, &username)).await
 }
 
-/// Adds the articles of a user to the own feed.
+/// Adds the articles of a user to the caller's feed.
 #[operation(
     post, "/api/profiles/{username}/follow", name = "user.follow", unknown = ignore,
     openapi(id = "FollowUserByUsername", tag = "Profile", errors(401, 404, 422)),
@@ -79,7 +79,7 @@ async fn follow(
     following.await
 }
 
-/// Removes the articles of a user from the own feed.
+/// Removes the articles of a user from the caller's feed.
 #[operation(
     delete, "/api/profiles/{username}/follow", name = "user.unfollow",
     effect = changes, unknown = ignore,

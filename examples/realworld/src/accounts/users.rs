@@ -11,7 +11,7 @@ use crate::{
     error::{ConduitError, Result},
 };
 
-/// The own account.
+/// The caller's account.
 #[derive(Serialize, JsonSchema)]
 struct User {
     username: String,
@@ -113,7 +113,7 @@ async fn login(
     Ok(UserResponse { user: signing_in.await? })
 }
 
-/// Shows the own account.
+/// Shows the caller's account.
 #[operation(
     get, "/api/user", name = "user.show", unknown = ignore,
     openapi(id = "GetCurrentUser", tag = "User and Authentication", errors(401, 422)),
@@ -137,7 +137,7 @@ struct UpdateUser {
     image: Patch<Option<String>>,
 }
 
-/// Changes the own account. Fields that are left out keep their values.
+/// Changes the caller's account. Fields that are left out keep their values.
 #[operation(
     put, "/api/user", name = "user.update", rate = "60/m per caller", unknown = ignore,
     openapi(id = "UpdateCurrentUser", tag = "User and Authentication", errors(401, 422)),

@@ -111,7 +111,7 @@ async fn create(
     Ok(SingleCommentResponse { comment: commenting.await? })
 }
 
-/// Deletes an own comment.
+/// Deletes one of the caller's comments.
 #[operation(
     delete, "/api/articles/{slug}/comments/{id}", name = "comment.delete", status = 204,
     unknown = ignore,

@@ -5,7 +5,7 @@ use arsenal::prelude::*;
 use super::article::{ArticleId, SingleArticleResponse};
 use crate::{accounts::Session, database::Database, error::Result};
 
-/// Adds an article to the own favorites.
+/// Adds an article to the caller's favorites.
 #[operation(
     post, "/api/articles/{slug}/favorite", name = "article.favorite", unknown = ignore,
     openapi(id = "CreateArticleFavorite", tag = "Favorites", errors(401, 404, 422)),
@@ -20,7 +20,7 @@ pub(super) async fn favorite(
     change_favorite(&database, session, slug, insert).await
 }
 
-/// Removes an article from the own favorites.
+/// Removes an article from the caller's favorites.
 #[operation(
     delete, "/api/articles/{slug}/favorite", name = "article.unfavorite",
     effect = changes, unknown = ignore,

@@ -71,7 +71,7 @@ pub(super) struct UpdateArticle {
     pub(super) tag_list: Patch<Vec<String>>,
 }
 
-/// Changes an own article. Fields that are left out keep their values.
+/// Changes one of the caller's articles. Fields that are left out keep their values.
 #[operation(
     put, "/api/articles/{slug}", name = "article.update", unknown = ignore,
     openapi(id = "UpdateArticle", tag = "Articles", errors(401, 403, 404, 422)),
@@ -99,7 +99,7 @@ pub(super) async fn update(
     updating.await
 }
 
-/// Deletes an own article, with its comments.
+/// Deletes one of the caller's articles, with its comments.
 #[operation(
     delete, "/api/articles/{slug}", name = "article.delete", status = 204, unknown = ignore,
     openapi(id = "DeleteArticle", tag = "Articles", errors(401, 403, 404, 422)),

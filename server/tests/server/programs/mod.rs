@@ -131,7 +131,7 @@ fn certificates_are_made_once() {
         ("A B", "'--nodes <NAMES>'"),
         ("a,,b", "'--nodes <NAMES>'"),
         ("d,d", "--nodes: `d` is listed twice; no files were created"),
-        ("a,ca", "--nodes: a node `ca` would overwrite the files of the authority"),
+        ("a,ca", "--nodes: a node named `ca` would overwrite the files of the authority"),
         ("a,1", "--nodes: no certificate can carry the name `1`"),
     ];
     for (nodes, expected) in refused {

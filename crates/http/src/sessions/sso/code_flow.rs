@@ -101,8 +101,8 @@ fn find_attempt(request: &Parts, server: &PublicUrl) -> Result<Attempt, Operatio
     Attempt::find(&request.headers, &state).ok_or_else(|| {
         let minutes = ATTEMPT_LIFETIME.as_secs() / 60;
         unauthenticated(format!(
-            "this browser has not begun this sign-in at {server} in the last {minutes} minutes, or has already \
-             finished it"
+            "this browser has not started this sign-in at {server} in the last {minutes} \
+             minutes, or has already finished it"
         ))
         .suggest("if people open this server under another address, set --oidc-public-url to that address")
     })

@@ -45,15 +45,16 @@ struct AuditShare {
     positions: ChainPositions,
 }
 
-/// Searches the record of changes, refusals and sign-ins, the newest first.
+/// Searches the audit of changes, refusals and sign-ins, newest first.
 #[operation(get, "/api/v1/access/audit", name = "audit.list", access = admin, target = all_nodes(node), gather = merge_entries, timeout = "30s", concurrency = 8)]
 #[expect(clippy::too_many_arguments, reason = "each is a parameter of the request")]
 async fn list(
     context: NodeContext,
     /// Only entries of this kind.
     kind: Option<Log>,
-    /// Only callers whose name contains this text, in any case. `token:NAME` selects only that token, and
-    /// `=NAME` only callers with that whole name, with or without a prefix such as `token:`.
+    /// Only callers whose name contains this text, ignoring case. `token:NAME` selects only that
+    /// token, and `=NAME` only callers with that whole name, with or without a prefix such as
+    /// `token:`.
     #[param(length(max = 200))]
     by: Option<String>,
     /// Only this operation, or the operations with this tag. The spelling of its command works, too.
@@ -62,7 +63,8 @@ async fn list(
     /// Only this outcome, such as `ok` or `forbidden`.
     #[param(length(max = 200))]
     outcome: Option<String>,
-    /// Only entries with this text anywhere, in the same case: a name, an address, the id of a request.
+    /// Only entries that contain this text, such as a name, an address or a request id.
+    /// Case-sensitive.
     #[param(length(max = 200))]
     text: Option<String>,
     /// Only entries from this time on: a date and time (UTC, unless it has an offset), Unix time, or a duration

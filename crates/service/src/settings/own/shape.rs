@@ -57,7 +57,7 @@ impl Shape {
             Self::Duration => duration(text)
                 .or_else(|| serde_json::from_str(text).ok())
                 .map(|time| json!({ "secs": time.as_secs(), "nanos": time.subsec_nanos() }))
-                .ok_or("a time, such as 500ms, 75s or 2h"),
+                .ok_or("a duration, such as 500ms, 75s or 2h"),
             Self::Json if text.starts_with(['{', '[']) => {
                 serde_json::from_str(text).map_err(|_syntax| "valid JSON")
             }
