@@ -23,7 +23,7 @@ pub struct Connections {
     pub node: NodeName,
     /// The address at which the node serves other nodes.
     pub address: SocketAddr,
-    /// Its paths to other nodes, by name.
+    /// The node's paths (two-way connections) to other nodes, sorted by name.
     pub paths: Vec<PathInfo>,
     /// The addresses that the node tries to reach without success, with the reasons.
     pub failures: Vec<DialFailure>,
@@ -43,7 +43,7 @@ pub struct Connections {
     pub updated_at: String,
 }
 
-/// A path that is up.
+/// A working path: the connection to another node, in both directions.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
     "node", "status", "address", "round_trip_ms", "missed", "Age=up_since",

@@ -17,18 +17,18 @@ use crate::{
     topology::{NodeInfo, Topology},
 };
 
-/// The distribution of a cluster's processes over its nodes.
+/// The distribution of a cluster's actors over its nodes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct Distribution {
-    /// All members, including those that run no processes or are gone.
+    /// All members, including those that run no actors or are gone.
     pub nodes: Vec<NodeLoad>,
     /// All reported types, the most frequent first.
     pub types: Vec<TypeSpread>,
-    /// Number of processes on all nodes that answer. Arsenal's internal processes count here, in
-    /// shares, in skew and among the types only if they are requested.
+    /// Number of actors on all nodes that answer. Arsenal's internal actors count here, in shares,
+    /// in skew and among the types only if they are requested.
     pub total: usize,
-    /// The largest number of processes on one node, divided by the mean of the nodes that answer: 1
-    /// if all nodes run the same number. Absent if there are no processes.
+    /// The largest number of actors on one node, divided by the mean of the nodes that answer: 1 if
+    /// all nodes run the same number. Absent if there are no actors.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub skew: Option<f64>,
     /// The load of the busiest node, divided by the mean of the nodes that report their load: 1 if
@@ -39,7 +39,7 @@ pub struct Distribution {
     pub updated_at: String,
 }
 
-/// The processes of one node.
+/// The actors of one node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
     "node", "status", "role", "Processes=processes.total", "share", "Busy=processes.busy_share",
@@ -50,15 +50,15 @@ pub struct NodeLoad {
     /// The status of the node, as the node that answered sees it. Only nodes that answer (`up`,
     /// `suspect`) count in totals, shares and skew.
     pub status: NodeStatus,
-    /// The role of the node in quorum decisions. An observer runs processes like any other node.
+    /// The role of the node in quorum decisions. An observer runs actors like any other node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role: Option<Role>,
-    /// The number of its processes, their types, and the thread time that they use. Arsenal's
-    /// internal processes count only if they are requested. Absent if the node does not answer.
+    /// The number of the node's actors, their types, and the thread time that they use. Arsenal's
+    /// internal actors count only if they are requested. Absent if the node does not answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub processes: Option<ProcessCounts>,
-    /// The node's share of all processes, from 0 to 1; absent if the node does not answer or there
-    /// are no processes.
+    /// The node's share of all actors, from 0 to 1; absent if the node does not answer or there are
+    /// no actors.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub share: Option<f64>,
     /// Age of the counts in ms.
@@ -66,22 +66,21 @@ pub struct NodeLoad {
     pub facts_age_ms: Option<u64>,
 }
 
-/// The distribution of the processes of one type.
+/// The distribution of the actors of one type.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["type", "total", "skew", "nodes"]))]
 pub struct TypeSpread {
     /// The type.
     #[serde(rename = "type")]
     pub kind: String,
-    /// Number of processes of the type. A node reports at most 50 types, so rare ones may be
-    /// missing.
+    /// Number of actors of the type. A node reports at most 50 types, so rare ones may be missing.
     pub total: usize,
-    /// Number of processes on each node that answers; zero if a node reports none.
+    /// Number of actors on each node that answers; zero if a node reports none.
     pub nodes: BTreeMap<NodeName, usize>,
     /// The largest number on one node, divided by the mean of the nodes that answer.
     pub skew: f64,
-    /// The thread time that the processes used recently, divided by wall time, for each node that
-    /// reports it: 1 is one thread all the time.
+    /// The thread time that the actors used recently, divided by wall time, for each node that
+    /// reports it: 1 means that they keep one thread fully busy.
     pub busy: BTreeMap<NodeName, f64>,
     /// The largest of these values, divided by their mean; absent if all are zero.
     #[serde(default, skip_serializing_if = "Option::is_none")]

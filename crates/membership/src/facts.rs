@@ -25,7 +25,7 @@ pub struct NodeFacts {
     pub generation: u64,
     /// Version, addresses and other facts that do not change while the node runs.
     pub node: NodeCard,
-    /// The numbers of processes on the node.
+    /// The numbers of actors on the node.
     pub processes: ProcessCounts,
     /// The resources that the node uses.
     pub resources: Resources,
@@ -123,7 +123,7 @@ pub struct Resources {
     /// CPU time divided by wall time over the last sample, in percent of one core.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cpu_percent: Option<f32>,
-    /// Resident memory of the process in bytes.
+    /// Resident memory of the node's process in bytes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub memory_bytes: Option<u64>,
     /// Load average of the machine over one minute.

@@ -221,7 +221,7 @@ impl MemberState {
     pub fn reason(&self) -> &'static str {
         match (self.status, self.lost) {
             (NodeStatus::Up, _) => "it answers",
-            (NodeStatus::Suspect, _) if self.path.is_some() => "its last pings have no answer",
+            (NodeStatus::Suspect, _) if self.path.is_some() => "its last pings were not answered",
             (NodeStatus::Suspect, _) => "it was just discovered, and no path to it is up yet",
             (NodeStatus::Partitioned, _) => "other nodes reach it, but there is no path from here",
             (NodeStatus::Left, _) => "it left the cluster",

@@ -73,7 +73,7 @@ frozen! {
         },
         /// The split brain is resolved.
         SplitBrainResolved,
-        /// Another process claimed the name of a live node and was refused.
+        /// Another operating system process claimed the name of a live node and was refused.
         NameRefused {
             /// The name.
             node: NodeName,
@@ -82,13 +82,13 @@ frozen! {
             /// The generation that holds the name.
             holder: u64,
         },
-        /// Other nodes refuse this node because another process with its name is alive. This node
-        /// decides nothing.
+        /// Other nodes refuse this node because another operating system process with its name is
+        /// alive. This node takes no part in decisions.
         NameHeld {
             /// The generation that holds the name.
             holder: u64,
         },
-        /// This node was paused. It confirms its paths before it decides anything.
+        /// This node was frozen for a while. It checks its connections before it decides anything.
         Paused {
             /// Length of the pause in milliseconds.
             for_ms: u64,
@@ -117,13 +117,13 @@ frozen! {
             /// them.
             times: u32,
         },
-        /// A process failed.
+        /// An actor failed.
         ProcessFailed {
-            /// The process id.
+            /// The id of the actor.
             pid: String,
-            /// The process name, if it had one.
+            /// The name of the actor, if it had one.
             name: Option<String>,
-            /// The type of its actor.
+            /// The type of the actor.
             actor_type: String,
             /// The error message.
             error: String,
@@ -131,13 +131,13 @@ frozen! {
             /// them.
             times: u32,
         } later { message, lost_messages },
-        /// A process was started to replace a failed one.
+        /// An actor was started to replace a failed one.
         ProcessRestarted {
-            /// The process id.
+            /// The id of the actor.
             pid: String,
-            /// The type of its actor.
+            /// The type of the actor.
             actor_type: String,
-            /// Number of processes of this kind that have replaced failed ones, including this one.
+            /// Number of actors of this kind that have replaced failed ones, including this one.
             restarts: u32,
             /// Number of such restarts since the last report. The other fields describe the first of
             /// them.
@@ -167,9 +167,9 @@ frozen! {
         LinkCut {
             /// The other node.
             node: NodeName,
-            /// The operator who requested the cut.
+            /// The caller who injected the fault.
             by: String,
-            /// The time at which the link heals by itself (RFC 3339).
+            /// The time at which the cut ends by itself (RFC 3339).
             until: String,
         },
         /// The link to another node is no longer cut. Both ends report it.

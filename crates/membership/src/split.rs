@@ -21,10 +21,10 @@ pub enum Evidence {
         ours: BTreeSet<NodeName>,
         /// The other node.
         node: NodeName,
-        /// Its voters.
+        /// The voters of the other node.
         theirs: BTreeSet<NodeName>,
     },
-    /// Two live processes have the same name. Each of them has a path to a part of the cluster, or
+    /// Two running nodes have the same name. Each of them has a path to a part of the cluster, or
     /// decides alone.
     DuplicateName {
         /// The name.

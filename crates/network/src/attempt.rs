@@ -50,7 +50,7 @@ pub enum DialError {
     )]
     OtherSecret(PeerId),
     /// The other side knows the secret, but is not an Arsenal node.
-    #[error("knows the secret, but is not an Arsenal node")]
+    #[error("the peer knows the secret, but is not an Arsenal node")]
     NoAgent,
     /// The operating system of this node provided no random numbers. Without them, other nodes
     /// could send on the path.
@@ -83,7 +83,7 @@ pub enum DialError {
     #[error("the certificate of {0} names another node")]
     CertificateName(PeerId),
     /// An operator cut the link to inject a fault, so the address is not dialled.
-    #[error("an operator cut the link: see cluster/faults")]
+    #[error("the link is cut on purpose: `fault.list` shows the fault")]
     Cut,
     /// The other side knows the secret, but belongs to a cluster with another name.
     #[error(

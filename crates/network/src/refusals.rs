@@ -30,7 +30,7 @@ pub struct RefusedConnections {
     /// of the connections is ended.
     #[serde(default)]
     pub unproved: u64,
-    /// The other end left again without proving that it knows the secret of this cluster, and no
+    /// The other end disconnected without proving that it knows the secret of this cluster, and no
     /// node with its name has proved it since.
     pub other_secret: u64,
     /// The other end knows the secret, but its certificate names another node.

@@ -46,7 +46,7 @@ impl RecordKind for Sandboxes {
             |range: &Assigned| range.child as usize >= children || range.count > COUNT_MAX;
         for (index, share) in sandbox.shares.iter().enumerate() {
             if share.plan.iter().any(is_invalid) {
-                let message = "has processes that `children` does not have";
+                let message = "has actors that `children` does not have";
                 mistakes.add(&format!("/value/shares/{index}/plan"), message);
             }
         }

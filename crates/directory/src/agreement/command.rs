@@ -144,9 +144,9 @@ impl Command {
     pub(super) fn check_length(&self) -> Result<(), String> {
         match self.bytes() {
             ..=COMMAND_BYTES_MAX => Ok(()),
-            bytes => {
-                Err(format!("a record of {bytes} bytes is too large; {COMMAND_BYTES_MAX} fit"))
-            }
+            bytes => Err(format!(
+                "a record of {bytes} bytes is too large; the maximum is {COMMAND_BYTES_MAX}"
+            )),
         }
     }
 }

@@ -136,12 +136,12 @@ impl From<Undecided> for OperationError {
         let (code, next) = if undecided.ran == Ran::No {
             (
                 Code::ClusterUnstable,
-                "try again in a few seconds; `cluster/findings` says what is wrong",
+                "try again in a few seconds; `cluster.findings` says what is wrong",
             )
         } else {
             (
                 Code::DistributedTimeout,
-                "the change may still take effect: look, or repeat the request",
+                "the change may still take effect: check whether it has, or repeat the request",
             )
         };
         Self::new(code, undecided.to_string()).suggest(next)

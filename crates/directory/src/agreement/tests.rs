@@ -128,5 +128,5 @@ async fn a_file_with_a_changed_byte_is_refused_with_the_way_out() {
     }
     std::fs::write(&path, bytes).unwrap();
     let refused = store(folder.path()).await.err().unwrap();
-    assert!(refused.contains("1.redb") && refused.contains("Move it away"), "{refused}");
+    assert!(refused.contains("1.redb") && refused.contains("Move the file away"), "{refused}");
 }

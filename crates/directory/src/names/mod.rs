@@ -82,7 +82,7 @@ pub struct NewName {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NameRefused {
     /// Another process has the name.
-    #[error("the name `{}` belongs to process `{}`", .0.name, .0.process)]
+    #[error("the name `{}` belongs to the actor `{}`", .0.name, .0.process)]
     Taken(Box<NameEntry>),
     /// The value is too long.
     #[error("the value of a name has at most {VALUE_BYTES_MAX} bytes")]

@@ -33,14 +33,14 @@ pub const VALUE_BYTES_MAX: usize = 16 << 10;
 )]
 #[serde(rename_all = "snake_case")]
 pub enum NameClass {
-    /// Unique on its node: other nodes may use the same name for other processes.
+    /// Unique on its node: other nodes may use the same name for other actors.
     #[default]
     Local,
-    /// Unique in the cluster. During a network partition, each side may have a process with the name;
-    /// afterwards the older one keeps it, and the other one ends.
+    /// Unique in the cluster. During a network partition, each side may have an actor with the
+    /// name; afterwards the older actor keeps the name, and the other one ends.
     Eventual,
-    /// Unique in the cluster at any moment. Nothing changes on the side of a partition that has no
-    /// majority of the voters, and a process there stops before the other side has a new one.
+    /// Unique in the cluster at any moment. On the side of a partition without a majority of the
+    /// voters, no name changes, and an actor stops before the other side starts its replacement.
     Strict,
 }
 
@@ -97,7 +97,7 @@ pub(super) fn by_precedence(a: Contender<'_>, b: Contender<'_>) -> Ordering {
     by_class.then(by_stamp).then(a.node.cmp(b.node)).then(a.local.cmp(&b.local))
 }
 
-/// A name and its process.
+/// A name and its actor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NameEntry {
     /// The set of names.
@@ -106,7 +106,7 @@ pub struct NameEntry {
     pub name: ProcessName,
     /// The rule for its uniqueness.
     pub class: NameClass,
-    /// The process.
+    /// The actor.
     pub process: ProcessId,
     /// The place in the order of claims. For a strict name in the table, it is the revision that
     /// [`Agreement::epoch`](crate::agreement::Agreement::epoch) turns into its epoch.

@@ -71,7 +71,7 @@ fn a_name_is_found_at_once_at_home_and_soon_everywhere() {
     nodes.settle();
     assert_eq!(nodes.listed(2), ["clock=a.1.7"]);
     let taken = nodes.register(2, "clock", 1).unwrap_err();
-    assert_eq!(taken.to_string(), "the name `clock` belongs to process `a.1.7`");
+    assert_eq!(taken.to_string(), "the name `clock` belongs to the actor `a.1.7`");
     let again = nodes.register(0, "clock", 7).unwrap();
     assert_eq!(again.process.local, 7, "a repeated claim changes nothing");
     nodes.names[0].process_ended(7);

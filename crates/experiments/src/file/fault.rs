@@ -43,7 +43,7 @@ pub enum ExperimentFaultKind {
     Kill,
     /// A `node` leaves the cluster gracefully, and starts again when the fault ends.
     Restart,
-    /// A `node` stands still. Its connections stay open.
+    /// A `node` is frozen. Its connections stay open.
     Freeze,
     /// A `node` reaches no other node.
     Isolate,
@@ -55,17 +55,19 @@ pub enum ExperimentFaultKind {
     Cut,
     /// Nothing passes from the first node of `between` to the second.
     CutOneWay,
-    /// Everything `between` two nodes has a `delay`.
+    /// All traffic `between` two nodes is slowed by a `delay`.
     SlowLink,
-    /// Packets `between` two nodes have a varying `delay`; `percent` are lost, doubled or overtaken. In the simulator only.
+    /// Packets `between` two nodes have a varying `delay`; `percent` of them are lost, duplicated
+    /// or reordered. In the simulator only.
     FlakyLink,
-    /// Connections from the first node of `between` stand still, while gossip passes. In the simulator only.
+    /// Connections from the first node of `between` stall, while gossip passes. In the simulator
+    /// only.
     Stall,
     /// The connection `between` two nodes breaks once. In the simulator only.
     Reset,
     /// Some `actors` are killed once.
     KillActors,
-    /// Some `actors` take no messages.
+    /// Some `actors` are paused, and handle no messages.
     PauseActors,
     /// Each message to some `actors` has a `delay`.
     DelayMessages,
@@ -117,7 +119,7 @@ pub struct ExperimentFault {
     #[param(range(min = 1, max = 100))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub percent: Option<u32>,
-    /// The time at which the fault begins, from the start of the load.
+    /// The time at which the fault is injected, from the start of the load.
     pub at: Span,
     /// The duration of the fault; 10s by default.
     #[param(name = "for")]

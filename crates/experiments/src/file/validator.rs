@@ -252,7 +252,7 @@ impl<'a> Validator<'a> {
         if is_baseline && has_faults {
             self.add(
                 "/baseline",
-                "means a run without faults; remove it, or `faults` and `random`",
+                "means a run without faults; remove either `baseline`, or `faults` and `random`",
             );
         }
     }
@@ -362,7 +362,10 @@ impl CallList {
             && spec.supplement().audience != Audience::Public
         {
             // The report shows the values of a check to every caller with the role `read`.
-            Some("needs more than the role `read`, with which reports are read")
+            Some(
+                "needs more than the role `read`, but every caller with that role can read its \
+                 values in the report",
+            )
         } else {
             None
         }

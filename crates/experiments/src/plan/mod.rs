@@ -38,8 +38,8 @@ const REJOIN_MS: u64 = 2000;
 const DRAWS_MAX: usize = 100;
 
 /// The advice for an experiment that has no fault.
-pub(crate) const NO_FAULT_ADVICE: &str =
-    "add `faults` or `random`, or set `baseline = true` if it is meant to have none";
+pub(crate) const NO_FAULT_ADVICE: &str = "add `faults` or `random`, or set `baseline = true` if the \
+    experiment is meant to have no faults";
 
 /// The period that contains every moment of a run.
 const WHOLE_RUN: Range<u64> = 0..u64::MAX;
@@ -182,7 +182,8 @@ impl Plan {
         let allowed = (existing * self.experiment.limits.actors_percent / 100).max(1);
         if affected > allowed {
             return Err(format!(
-                "would take {affected} of {existing} actors `{pattern}`, and `limits.actors_percent` allows {allowed}"
+                "would affect {affected} of {existing} actors `{pattern}`, but \
+                 `limits.actors_percent` allows {allowed}"
             ));
         }
         Ok(())
@@ -196,17 +197,19 @@ impl Plan {
         if !limits.may_lose_majority && !self.stage.is_majority(connected_voters) {
             let voters = self.stage.voters.len();
             reasons.push(format!(
-                "would take the majority: {connected_voters} of {voters} voters stay connected (`limits.may_lose_majority` allows it)"
+                "would leave no majority: {connected_voters} of {voters} voters stay connected \
+                 (set `limits.may_lose_majority` to allow this)"
             ));
         }
         if lost_nodes > limits.nodes {
             let allowed = limits.nodes;
             reasons.push(format!(
-                "would make {lost_nodes} nodes lost at a time or within 2s (`limits.nodes` is {allowed})"
+                "would take down or cut off {lost_nodes} nodes at once or within 2s \
+                 (`limits.nodes` is {allowed})"
             ));
         }
         if self.runner.is_some_and(|runner| !self.can_run_on(runner, damage)) {
-            reasons.push(String::from("would take the node that runs the experiment"));
+            reasons.push(String::from("would affect the node that runs the experiment"));
         }
         if reasons.is_empty() { Ok(()) } else { Err(reasons.join(", and ")) }
     }

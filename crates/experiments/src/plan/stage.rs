@@ -84,7 +84,9 @@ impl Stage {
 
         let Some(real) = &self.real else { return Ok(()) };
         if fault.kind.needs_simulator() {
-            return Err(format!("only the simulator has `{kind}`: use `experiment search`"));
+            return Err(format!(
+                "only the simulator has `{kind}`: use `arsenal experiment search`"
+            ));
         }
         if self.lacks_process_control(fault) {
             return Err(format!(

@@ -35,10 +35,10 @@ pub enum ExperimentVerdict {
     Passed,
     /// A check failed.
     Failed,
-    /// The run was stopped, or something broke outside of its targets.
+    /// The run was stopped, or there was a problem that no fault explains.
     Aborted,
-    /// The run has not done its whole job: the setup or the cleanup failed, there was no steady state or no fault, a
-    /// fault had no target, or a check had no answer.
+    /// The run proves nothing: the setup or the cleanup failed, there was no steady state or no
+    /// fault, a fault had no target, or a check had no answer.
     Inconclusive,
 }
 
@@ -97,7 +97,7 @@ pub struct ExperimentReport {
     pub failed_at_ms: Option<u64>,
     /// Remarks that do not change the verdict.
     pub notes: Vec<String>,
-    /// The faults that began.
+    /// The faults that were injected.
     pub faults: Vec<FaultReport>,
     /// The results of the checks.
     pub checks: Vec<CheckReport>,
@@ -118,7 +118,7 @@ pub struct FaultReport {
     pub kind: ExperimentFaultKind,
     /// The nodes that the fault was aimed at.
     pub nodes: Vec<NodeName>,
-    /// The time at which the fault began, from the start of the load.
+    /// The time at which the fault was injected, from the start of the load.
     #[schemars(transform = Unit::Milliseconds)]
     pub at_ms: u64,
     /// The duration of the fault.
@@ -126,7 +126,7 @@ pub struct FaultReport {
     /// Number of actors that had the fault.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub actors: Option<usize>,
-    /// The time until a node noticed trouble at the targets of the fault; absent if no node did.
+    /// The time until a node noticed a problem at the targets of the fault; absent if no node did.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub detect_ms: Option<u64>,
     /// The time from the end of the fault until members, findings, checks and load were as before; absent if they
@@ -209,7 +209,7 @@ pub struct LoadReport {
     pub errors: BTreeMap<String, u64>,
 }
 
-/// A run with all that its nodes saw.
+/// A run with everything that its nodes observed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(extend("x-arsenal-document" = true))]
 pub struct ExperimentReplay {

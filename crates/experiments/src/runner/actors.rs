@@ -77,13 +77,13 @@ impl Runner {
         if running >= expected {
             return None;
         }
-        let detail = format!("{running} of {expected} actors that match `{pattern}` run");
+        let detail = format!("{running} of {expected} actors that match `{pattern}` are running");
         let mut counts = self.peers.iter().filter_map(|peer| peer.actor_counts.as_ref());
         Some(if counts.all(|of_node| of_node.contains_key(pattern)) {
             CheckReading { state: CheckState::Failed, detail }
         } else {
             CheckReading::unknown(format!(
-                "{detail}, but the nodes that allow no faults count none"
+                "{detail}, but nodes that do not allow faults do not count their actors"
             ))
         })
     }

@@ -96,7 +96,7 @@ impl Runner {
         }
         self.plan.check_node_limits(&damage).map_err(|reason| {
             let down_nodes = self.plan.stage.names_of(self.down_nodes.iter().copied());
-            format!("did not begin: with {} down, it {reason}", NodeName::listed(&down_nodes))
+            format!("was not injected: with {} down, it {reason}", NodeName::listed(&down_nodes))
         })
     }
 

@@ -47,7 +47,7 @@ impl Runner {
                 .find(|finding| !self.is_explained_by_fault(Trouble::Finding, &finding.nodes))
         {
             let finding = describe(unexplained);
-            let problem = format!("Something broke outside of the targets: {finding}.");
+            let problem = format!("There is a critical finding that no fault explains: {finding}.");
             self.end(Verdict::Aborted, problem);
         }
     }

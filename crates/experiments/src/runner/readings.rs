@@ -203,7 +203,10 @@ impl Runner {
         });
         let may_lose_majority = self.plan.experiment.limits.may_lose_majority;
         if origin.can_abort && quorum == Quorum::Minority && !may_lose_majority {
-            let problem = format!("The runner {} has lost the majority.", origin.node);
+            let problem = format!(
+                "The runner {} has lost contact with the majority of the voters.",
+                origin.node
+            );
             self.end(Verdict::Aborted, problem);
         }
     }

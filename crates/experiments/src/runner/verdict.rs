@@ -165,7 +165,7 @@ impl Runner {
         if unnamed_count == 0 {
             format!("after {names}")
         } else {
-            format!("after {} faults that end with {names}", faults.len())
+            format!("after {} faults, most recently {names}", faults.len())
         }
     }
 }

@@ -14,6 +14,7 @@ use arsenal_core::{
     locks::IgnorePoison as _,
     name::NodeName,
 };
+use arsenal_node::findings::wording::caller;
 use futures_util::FutureExt as _;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -62,7 +63,8 @@ impl Experiments {
                 return participant.reply();
             }
             if participant.is_active() {
-                let reason = format!("Node {} is in the run `{run_id}`.", self.node.name());
+                let reason =
+                    format!("Node {} already takes part in the run `{run_id}`.", self.node.name());
                 return RenewalReply { end_reason: Some(reason), ..RenewalReply::default() };
             }
         }
@@ -94,8 +96,9 @@ impl Experiments {
         {
             // Readers prefer the runner's own report to this one, if the runner ever answers again.
             let mut replay = ExperimentReplay::empty(run.clone(), *seed, nodes.clone());
-            let problem =
-                format!("Node {own_name} lost the runner {runner}, and ended its faults.");
+            let problem = format!(
+                "Node {own_name} lost contact with the runner {runner}, and ended its faults."
+            );
             replay.conclude(ExperimentVerdict::Aborted, problem);
             // A report that cannot be written stays in memory, and nobody waits for this task.
             drop(self.store_replay(replay).await);
@@ -150,7 +153,7 @@ impl Experiments {
     /// Stops the run that this node takes part in or leads, and returns it.
     pub(super) async fn stop(&self, context: &NodeContext) -> Option<RunningExperiment> {
         let running = self.status()?;
-        let reason = format!("The run was stopped by {}.", context.principal().name());
+        let reason = format!("The run was stopped by {}.", caller(context.principal().name()));
         if let Some(led_run) = self.led_run().as_mut() {
             led_run.runner.end(ExperimentVerdict::Aborted, reason.clone());
         }

@@ -35,7 +35,7 @@ const NODES_MAX: usize = 64;
 pub struct ExperimentPlan {
     /// The name of the experiment.
     pub name: String,
-    /// The node that has to get `experiment.run`, because no fault hits that node.
+    /// The node to send `experiment.run` to, because no fault affects that node.
     pub runner: NodeName,
     /// The time during which the load runs and faults are injected.
     pub duration_ms: u64,
@@ -53,7 +53,7 @@ pub struct ExperimentPlan {
 pub struct PlannedFault {
     /// The kind and the target of the fault.
     pub fault: String,
-    /// The time at which the fault begins, from the start of the load.
+    /// The time at which the fault is injected, from the start of the load.
     #[schemars(transform = Unit::Milliseconds)]
     pub at_ms: u64,
     /// The duration of the fault.
@@ -334,7 +334,7 @@ fn describe_blast_radius(plan: &Plan) -> String {
     }
     let BlastRadius { lost_nodes, connected_voters } = plan.blast_radius();
     if plan.stage.nodes.len() == 1 && plan.faults.iter().all(|fault| fault.actors.is_some()) {
-        return String::from("only actors are hit");
+        return String::from("only actors are affected");
     }
     if lost_nodes == 0 {
         return String::from("no node is lost");
@@ -342,6 +342,7 @@ fn describe_blast_radius(plan: &Plan) -> String {
     let nodes = plan.stage.nodes.len();
     let voters = plan.stage.voters.len();
     format!(
-        "{lost_nodes} of {nodes} nodes at a time; {connected_voters} of {voters} voters stay connected"
+        "{lost_nodes} of {nodes} nodes are lost at a time; {connected_voters} of {voters} voters \
+         stay connected"
     )
 }

@@ -130,7 +130,7 @@ impl Experiments {
             last_tick_at = Instant::now();
             let commands = self.with_runner(|runner| {
                 if pause > STALL_MAX {
-                    let problem = format!("The runner stood still for {}s.", pause.as_secs());
+                    let problem = format!("The runner was frozen for {}s.", pause.as_secs());
                     runner.end(Aborted, problem);
                 }
                 // The time advances first, because the runner dates a reply by its own clock.

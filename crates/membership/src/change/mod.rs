@@ -68,7 +68,7 @@ pub enum Change {
     },
     /// The split brain is resolved.
     SplitBrainResolved,
-    /// Another process claimed the name of a live node and was refused.
+    /// Another operating system process claimed the name of a live node and was refused.
     #[non_exhaustive]
     NameRefused {
         /// The name.
@@ -78,14 +78,14 @@ pub enum Change {
         /// The generation that holds the name.
         holder: u64,
     },
-    /// Other nodes refuse this node because another process with its name is alive. This node
-    /// decides nothing.
+    /// Other nodes refuse this node because another operating system process with its name is
+    /// alive. This node takes no part in decisions.
     #[non_exhaustive]
     NameHeld {
         /// The generation that holds the name.
         holder: u64,
     },
-    /// This node was paused. It confirms its paths before it decides anything.
+    /// This node was frozen for a while. It checks its connections before it decides anything.
     #[non_exhaustive]
     Paused {
         /// Length of the pause in milliseconds.
@@ -118,38 +118,38 @@ pub enum Change {
         /// them.
         times: u32,
     },
-    /// A process failed.
+    /// An actor failed.
     #[non_exhaustive]
     ProcessFailed {
-        /// The process id.
+        /// The id of the actor.
         pid: String,
-        /// The process name, if it had one.
+        /// The name of the actor, if it had one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         name: Option<String>,
-        /// The type of its actor.
+        /// The type of the actor.
         #[serde(rename = "type")]
         actor_type: String,
         /// The error message.
         error: String,
-        /// The message that it was handling, or the callback that was running.
+        /// The message that the actor was handling, or the callback that was running.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         message: Option<String>,
-        /// Number of messages that were left in its mailbox, if they were counted.
+        /// Number of messages that were left in the actor's mailbox, if they were counted.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         lost_messages: Option<u64>,
         /// Number of such failures since the last report. The other fields describe the first of
         /// them.
         times: u32,
     },
-    /// A process was started to replace a failed one.
+    /// An actor was started to replace a failed one.
     #[non_exhaustive]
     ProcessRestarted {
-        /// The process id.
+        /// The id of the actor.
         pid: String,
-        /// The type of its actor.
+        /// The type of the actor.
         #[serde(rename = "type")]
         actor_type: String,
-        /// Number of processes of this kind that have replaced failed ones, including this one.
+        /// Number of actors of this kind that have replaced failed ones, including this one.
         restarts: u32,
         /// Number of such restarts since the last report. The other fields describe the first of
         /// them.
@@ -182,9 +182,9 @@ pub enum Change {
     LinkCut {
         /// The other node.
         node: NodeName,
-        /// The operator who requested the cut.
+        /// The caller who injected the fault.
         by: String,
-        /// The time at which the link heals by itself (RFC 3339).
+        /// The time at which the cut ends by itself (RFC 3339).
         until: String,
     },
     /// The link to another node is no longer cut. Both ends report it.
@@ -196,9 +196,9 @@ pub enum Change {
     /// The node has started.
     #[non_exhaustive]
     NodeStarted {
-        /// The name and the version of its program.
+        /// The name and the version of the node's program.
         program: String,
-        /// The same for its previous start, if that differs.
+        /// The name and the version of the program at the node's previous start, if they differ.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         previous_program: Option<String>,
         /// The settings of the program that differ from its previous start, each in a few words.
@@ -208,13 +208,13 @@ pub enum Change {
     /// A step in the life of a child or an entity.
     #[non_exhaustive]
     Child {
-        /// Its name.
+        /// The name of the child or entity.
         name: String,
         /// The step.
         step: ChildStep,
         /// The step in a sentence, with its reason.
         summary: String,
-        /// True if its state survived; absent if it has none that could.
+        /// True if the actor's state survived; absent if the actor has no state that can move.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         state_kept: Option<bool>,
         /// Number of such steps of the same blueprint since the last report. The other fields describe the first of them.
@@ -243,12 +243,13 @@ pub enum Change {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Missed {
-    /// The node was restarted since the last event. Its events since then follow, as far as they
+    /// The node was restarted since the last event. Its events since the restart follow, if they
     /// are still in its log.
     Restarted,
-    /// The last event came from another node, whose numbers mean nothing here. New events follow.
+    /// The last event came from another node, whose event numbers do not apply to this node. New
+    /// events follow.
     OtherNode,
-    /// The log no longer holds all of them. The events that it still holds follow.
+    /// The log no longer holds all of the missed events. The events that it still holds follow.
     Forgotten,
 }
 

@@ -12,15 +12,15 @@ use super::Change;
 pub enum ChildStep {
     /// A child has started for the first time. The starts of entities are only counted.
     Started,
-    /// It has moved to the node that reports this.
+    /// The actor has moved to the node that reports this.
     Moved,
-    /// It has started on that node, because its own is gone.
+    /// The actor has started on the node that reports this, because its previous node is gone.
     TakenOver,
-    /// A move has failed, and it goes on where it was.
+    /// A move has failed, and the actor continues on its previous node.
     NotMoved,
-    /// It has not moved, and has ended with its node.
+    /// The actor has not moved, and has ended with its node.
     EndedWithNode,
-    /// It was ended, because another process has its name.
+    /// The actor was ended, because another actor has its name.
     Discarded,
 }
 
@@ -29,13 +29,13 @@ pub enum ChildStep {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum AlertStep {
-    /// It has begun to fire.
+    /// The alert has begun to fire.
     Fired,
-    /// It has become critical.
+    /// The alert has become critical.
     Worsened,
     /// A remedy waits for approval.
     Proposed,
-    /// It has ended.
+    /// The alert has ended.
     Ended,
 }
 

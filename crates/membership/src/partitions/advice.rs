@@ -8,11 +8,11 @@ use arsenal_core::{
 
 use crate::Evidence;
 
-/// The request that chooses the voters.
-const RESOLVE: &str = "POST /api/v1/cluster/partitions/resolve";
+/// The operation that chooses the voters.
+const RESOLVE: &str = "`cluster.resolve_partition`";
 
 /// Explains how to find out why a running voter is missing.
-const WHY: &str = "if they run, `GET /api/v1/cluster/connections` shows why they are unreachable";
+const WHY: &str = "if they run, `cluster.connections` shows why they are unreachable";
 
 /// Returns the next step for the operator of a node; `None` if nothing needs to be done. `members`
 /// counts the known members, including the node itself. `held` is the name of the node if another
@@ -33,8 +33,8 @@ pub fn advice(
     let text = match quorum.verdict {
         Verdict::SplitBrain => split_brain(evidence),
         Verdict::Forming if quorum.expected.is_empty() => String::from(
-            "no voters are known: `GET /api/v1/cluster/connections` shows why no node with a \
-             voter list is reachable. For a new cluster, start all nodes with the same --voters",
+            "no voters are known: `cluster.connections` shows why no node with a voter list is \
+             reachable. For a new cluster, start all nodes with the same --voters",
         ),
         Verdict::Forming => format!(
             "start the missing voters ({missing}); {WHY}. Only if they are lost for good, choose \
@@ -45,14 +45,14 @@ pub fn advice(
              Only if they are lost for good, choose other voters with {RESOLVE}"
         ),
         Verdict::Unstable => String::from(
-            "a voter has just come or gone: changes are possible again in a few seconds",
+            "a voter has just joined or been lost: changes are possible again in a few seconds",
         ),
         Verdict::Majority => format!(
             "bring the missing voters ({missing}) back; {WHY}. Only if they are lost for good, \
              choose other voters with {RESOLVE}"
         ),
         Verdict::Solo | Verdict::Whole if quorum.expected.len() == 1 && members > 1 => format!(
-            "one node alone decides ({}): choose more voters, three or five, with {RESOLVE}",
+            "the cluster has only one voter ({}): choose three or five voters with {RESOLVE}",
             NodeName::listed(&quorum.expected)
         ),
         Verdict::Solo | Verdict::Whole => return None,
@@ -67,8 +67,8 @@ fn split_brain(evidence: &[Evidence]) -> String {
     });
     match duplicate {
         Some((node, generations)) => format!(
-            "{} processes have the name {node}: stop all but one of them, then choose the voters \
-             with {RESOLVE}",
+            "{} running nodes have the name {node}: stop all but one of them, then choose the \
+             voters with {RESOLVE}",
             generations.len()
         ),
         None => format!(
@@ -104,7 +104,7 @@ mod tests {
             (Majority, "a b c", "c", 3, Some("(c) back")),
             (Unstable, "a b c", "c", 3, Some("few seconds")),
             (SplitBrain, "a", "", 2, Some(RESOLVE)),
-            (Whole, "a", "", 2, Some("one node alone decides (a)")),
+            (Whole, "a", "", 2, Some("only one voter (a)")),
             (Whole, "a b c", "", 3, None),
             (Solo, "a", "", 1, None),
         ] {
@@ -121,7 +121,7 @@ mod tests {
         let node = "b".parse().unwrap();
         let twice = Evidence::DuplicateName { node, generations: [1, 2].into() };
         let text = advice(&quorum(Verdict::SplitBrain, "a b c", ""), &[twice], 3, None).unwrap();
-        assert!(text.starts_with("2 processes have the name b: stop all but one"), "{text}");
+        assert!(text.starts_with("2 running nodes have the name b: stop all but one"), "{text}");
     }
 
     #[test]

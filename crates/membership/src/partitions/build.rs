@@ -130,7 +130,7 @@ fn reason(quorum: &Quorum) -> String {
         }
         Verdict::Forming if expected == 0 => String::from("no voters are known"),
         Verdict::Forming => {
-            format!("{of_voters}, without a stable majority since the start")
+            format!("{of_voters}, and this node has had no stable majority since it started")
         }
         Verdict::Unstable => format!("{of_voters}, but not for long enough yet"),
         Verdict::Solo | Verdict::Whole | Verdict::Majority | Verdict::Minority => of_voters,

@@ -68,8 +68,9 @@ pub struct Pair {
 pub struct Look {
     /// The reachability.
     pub sight: Reachability,
-    /// The time since which it holds (RFC 3339). For the node that answered it is measured; for
-    /// other nodes it is the time at which that node received their report. Absent if unknown.
+    /// The time of the last change of the reachability (RFC 3339). For the node that answered, it
+    /// is measured; for other nodes, it is the time at which that node received their report.
+    /// Absent if unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(transform = Unit::Time)]
     pub since: Option<String>,

@@ -39,7 +39,7 @@ pub enum Reachability {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum LinkSelection {
-    /// All links: half a million for 1,000 nodes.
+    /// All links. A cluster of 1,000 nodes has half a million.
     #[default]
     All,
     /// Only links on which a node does not reach the other one, or gets no answer.

@@ -11,8 +11,8 @@ use crate::{Electorate, partitions::PartitionSide};
 /// The plan or the result of choosing voters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Resolution {
-    /// True if the new voters have the log and decide. If false, this is a plan: send the same request
-    /// with `confirm: true`.
+    /// True if the new voters have taken over. If false, this is a plan: to apply it, send the same
+    /// request with `confirm`.
     pub is_done: bool,
     /// The node that answered, and that sends the list to the other nodes.
     pub node: NodeName,

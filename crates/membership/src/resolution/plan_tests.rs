@@ -95,7 +95,7 @@ fn two_solo_nodes_that_met_become_one_cluster() {
     assert_eq!((plan.before.version, plan.after.version), (1, 2));
     assert_eq!((plan.asked.clone(), plan.unreached.clone()), (names("a b"), names("")));
     assert_eq!((side(&plan).unwrap().as_str(), plan.decides_here), ("a b", true));
-    assert!(warns(&plan, "an even number"), "{plan:?}");
+    assert!(warns(&plan, "prefer an odd number"), "{plan:?}");
     assert!(!warns(&plan, "unreachable"), "{plan:?}");
     // Choosing the same list again is a change, too: it replaces the list of the other side.
     assert_eq!(scene.plan("a").after.version, 2);
@@ -147,7 +147,7 @@ fn a_change_that_is_under_way_is_repeated_or_replaced() {
     assert_eq!(scene.plan("b").after.version, 2);
     let back = scene.plan("a");
     assert_eq!(back.after.version, 3);
-    assert!(warns(&back, "a change to b that has not finished"), "{back:?}");
+    assert!(warns(&back, "an unfinished change to the voters b"), "{back:?}");
 }
 
 #[test]
@@ -157,14 +157,14 @@ fn the_other_side_may_be_the_one_that_decides() {
     (b.path, b.status) = (None, NodeStatus::Partitioned);
     let plan = scene.plan("b");
     assert_eq!((side(&plan).unwrap().as_str(), plan.decides_here), ("b", false));
-    assert!(warns(&plan, "b alone decides"), "{plan:?}");
+    assert!(warns(&plan, "b is the only voter"), "{plan:?}");
 }
 
 #[test]
 fn a_name_that_two_processes_have_must_be_free_first() {
     let mut scene = scene(Verdict::SplitBrain, "a b", "b", "");
     scene.duplicates = [(name("b"), [3, 4].into())].into();
-    assert!(warns(&scene.plan("a b"), "2 processes have the name b"));
+    assert!(warns(&scene.plan("a b"), "2 running nodes have the name b"));
 }
 
 #[test]

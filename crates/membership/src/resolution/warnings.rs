@@ -16,7 +16,8 @@ pub(super) fn effects(
 ) -> Vec<String> {
     if plan.way() == Way::Unchanged {
         return vec![String::from(
-            "nothing: these voters decide already, and no reachable node uses another list",
+            "nothing changes: these nodes are already the voters, and no reachable node uses \
+             another list",
         )];
     }
     let decides = match deciding_side {
@@ -31,15 +32,16 @@ pub(super) fn effects(
         None => String::from("no node can decide until more than half of these voters connect"),
     };
     let records = if plan.is_stuck {
-        "a new log begins, which needs all of these voters, from the best copy that any reachable node \
-         has; what other copies have more is held back; strict processes start again"
+        "a new log of decisions starts from the best copy on any reachable node, and needs all of \
+         these voters. Records that only other copies have are held back. Strict actors start \
+         again"
     } else if plan.may_need_new_log() {
-        "if the sides kept logs of their own, a new log begins, which needs all of these voters, and \
-         strict processes start again. It continues the log that most of these voters have. The records of \
-         a separate cluster are merged; those whose names are taken, and those of a side that split off, \
-         are held back"
+        "if each side kept its own log of decisions, a new log starts, which needs all of these \
+         voters, and strict actors start again. The new log continues the log that most of these \
+         voters have. The records of a separate cluster are merged. Records whose names are \
+         taken, and the records of a side that split off, are held back"
     } else {
-        "the present voters decide until the new ones have the log; nothing is lost"
+        "the current voters decide until the new voters have the log of decisions; nothing is lost"
     };
     vec![
         format!(
@@ -69,8 +71,8 @@ pub(super) fn warnings(
         .iter()
         .map(|(node, generations)| {
             format!(
-                "{} processes have the name {node}: stop all but one of them first, the voters \
-                 cannot be changed before",
+                "{} running nodes have the name {node}: the voters cannot be changed until you \
+                 stop all but one of them",
                 generations.len()
             )
         })
@@ -78,8 +80,7 @@ pub(super) fn warnings(
     warnings.extend(plan.obstacle().map(|obstacle| format!("refused for now: {obstacle}")));
     if let Some(pending) = plan.pending.filter(|pending| pending.voters != *plan.voters) {
         let voters = NodeName::listed(&pending.voters);
-        warnings
-            .push(format!("this takes the place of a change to {voters} that has not finished"));
+        warnings.push(format!("this replaces an unfinished change to the voters {voters}"));
     }
     let unreached: BTreeSet<NodeName> = before.difference(asked).cloned().collect_inserting();
     if plan.way() == Way::Recovery && unreached.len() * 2 > before.len() {
@@ -107,10 +108,10 @@ pub(super) fn warnings(
         ));
     }
     if let (1, Some(one)) = (plan.voters.len(), plan.voters.first()) {
-        warnings.push(format!("{one} alone decides: without it nothing can be changed"));
+        warnings.push(format!("{one} is the only voter: while it is down, nothing can be changed"));
     } else if plan.voters.len().is_multiple_of(2) {
         warnings.push(format!(
-            "{} voters: an even number tolerates no more failures than one voter fewer",
+            "{} voters tolerate no more failures than one voter fewer would: prefer an odd number",
             plan.voters.len()
         ));
     }

@@ -56,7 +56,7 @@ impl Plan<'_> {
         let absent: BTreeSet<NodeName> =
             self.voters.difference(&present).cloned().collect_inserting();
         let way_out =
-            format!("start {}, or choose voters that are there", NodeName::listed(&absent));
+            format!("start {}, or choose voters that are running", NodeName::listed(&absent));
         if self.may_need_new_log() && !absent.is_empty() {
             return Some(format!("a new log needs all of the chosen voters: {way_out}"));
         }
@@ -67,8 +67,8 @@ impl Plan<'_> {
         let has_leader = present.iter().any(|voter| self.could_lead(voter, &present));
         (!has_leader).then(|| {
             String::from(
-                "none of the chosen voters reaches most of the others: mend the links that `cluster.partitions` \
-                 shows, or choose other voters",
+                "none of the chosen voters reaches most of the others: repair the links that \
+                 `cluster.partitions` shows as cut, or choose other voters",
             )
         })
     }

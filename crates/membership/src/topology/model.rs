@@ -48,7 +48,7 @@ pub struct NodeInfo {
     /// The role of the node in quorum decisions.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role: Option<Role>,
-    /// The sandbox that the node runs, if another node has started it for that alone.
+    /// The sandbox that the node runs, if another node has started it only for that sandbox.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<SandboxId>,
     /// The zone of the node, set with `--zone`.
@@ -72,7 +72,7 @@ pub struct NodeInfo {
     /// The start time of the node (RFC 3339).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub started_at: Option<String>,
-    /// The numbers of processes on the node.
+    /// The numbers of actors on the node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub processes: Option<ProcessCounts>,
     /// The resources that the node uses.

@@ -76,7 +76,7 @@ impl Activity {
     /// Remembers that another node has begun to shut down. Its moves can cause a problem before it has left.
     #[doc(hidden)]
     pub fn note_shutdown(&self, node: &NodeName) {
-        let summary = format!("{node} began to shut down");
+        let summary = format!("{node} began to leave the cluster");
         self.node.note_change(&summary, &|| summary.clone());
     }
 

@@ -17,14 +17,14 @@ const RELEASED_KINDS: [EventKind; 7] = [
     EventKind::LinkHealed,
 ];
 
-/// Streams the activity of users, tools and processes on all nodes.
+/// Streams the activity of users, components and actors on all nodes.
 ///
 /// Activity events are: mutating requests, with their caller and outcome; failures and restarts of
-/// instrumented processes; starts of nodes; starts, moves and takeovers of children; alerts and proposals;
-/// sandboxes; links that operators cut. They never contain bodies or
-/// credentials. Repeated events are combined into one, and `times` counts them. Each node keeps its
-/// last 1,000 events. `/api/v1/cluster/events?include_activity=true` combines this stream with the
-/// cluster events that one node sees.
+/// instrumented actors; starts of nodes; starts, moves and takeovers of children; alerts and
+/// proposals; sandboxes; links that operators cut. They never contain bodies or credentials.
+/// Repeated events are combined into one, and `times` counts them. Each node keeps its last 1,000
+/// events. With `include_activity`, `cluster.events` combines this stream with the cluster events
+/// that one node sees.
 #[operation(
     get,
     "/api/v1/cluster/activity",

@@ -31,7 +31,7 @@ const RELAYS_MAX: usize = 3;
 pub struct HealedLinks {
     /// The faults that were ended.
     pub ended: Vec<Fault>,
-    /// The nodes that could not be reached. Their links stay cut until the time is over.
+    /// The nodes that could not be reached. Their links stay cut until the fault ends by itself.
     #[schemars(transform = Shortfall::Unanswered)]
     pub unreached: Vec<NodeName>,
 }

@@ -70,8 +70,8 @@ pub fn faulty(node: &ClusterNode) -> Result<&Arc<FaultyNetwork>, OperationError>
     node.faulty.as_ref().ok_or_else(|| {
         let detail = format!("node `{}` does not allow faults", node.me.id.name);
         OperationError::forbidden(detail).suggest(
-            "start it with --allow-faults (or ARSENAL_ALLOW_FAULTS=true), or try the fault in a \
-                 simulated cluster: POST /api/v1/simulation",
+            "start the node with --allow-faults (or ARSENAL_ALLOW_FAULTS=true), or try the fault \
+             in a simulated cluster, which `simulation.create` starts",
         )
     })
 }

@@ -28,7 +28,7 @@ pub enum FaultKind {
     Cut,
 }
 
-/// A fault that an operator requested.
+/// A fault that an operator injected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["kind", "between", "by", "Age=begins_at", "ends_at"]))]
 pub struct Fault {
@@ -36,7 +36,7 @@ pub struct Fault {
     pub kind: FaultKind,
     /// The two ends of the link, sorted by name.
     pub between: Vec<NodeName>,
-    /// The operator who requested the fault.
+    /// The caller who injected the fault.
     pub by: String,
     /// The start time (RFC 3339).
     pub begins_at: String,
@@ -44,7 +44,8 @@ pub struct Fault {
     pub ends_at: String,
     /// Remaining time in ms until the fault ends by itself.
     pub ends_in_ms: u64,
-    /// The nodes that report the fault. During a cut, perhaps only one end can be asked.
+    /// The nodes that report the fault. During a cut, one of its two ends may be unreachable and
+    /// missing here.
     pub said_by: Vec<NodeName>,
 }
 

@@ -29,10 +29,11 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
 /// Describes two sides that both claim the quorum.
 fn split_brain(quorum: &Quorum) -> Finding {
     let mut finding = Finding::new(FindingCode::SplitBrain, FindingLevel::Critical, "");
-    finding.summary = String::from("Split brain: two sides claim to decide");
+    finding.summary = String::from("Split brain: two sides of the cluster claim the quorum");
     finding.meaning = String::from("Changes are refused until an operator chooses the voters.");
     finding.advice = String::from(
-        "Choose one list of voters for both sides. Their records are merged, or held back for you. You see the effect first.",
+        "Choose one list of voters for both sides; a preview shows the effect first. The records \
+         of the two sides are merged, or held back for you to review.",
     );
     // The suggested voters are the live ones, because a new log needs all of its voters to start.
     let voters = if quorum.live.is_empty() { &quorum.expected } else { &quorum.live };
@@ -58,13 +59,19 @@ fn voters_left(facts: &Facts) -> Option<Finding> {
         Finding::new(FindingCode::VoterMissing, FindingLevel::Warning, first.as_str());
     finding.summary = format!("{noun} {} {verb} left", list(&gone));
     finding.since = Some(quorum.since.clone());
-    finding.evidence = format!("{live} of {expected} voters are there");
+    finding.evidence = format!("{live} of {expected} voters answer");
     finding.meaning = match spare_voters {
-        0 => String::from("If one more voter fails, nothing can be decided."),
-        spare_voters => format!("The cluster bears the loss of {spare_voters} more."),
+        0 => String::from(
+            "If one more voter fails, the cluster loses its quorum and refuses changes.",
+        ),
+        spare_voters => format!(
+            "The cluster can lose {spare_voters} more of its voters and still keep its quorum."
+        ),
     };
     finding.advice = String::from(
-        "Start it again. If it already runs, it has not found this cluster: check its `--join` and `--voters`. If it is not to come back, choose the voters without it.",
+        "Start the node again. If it already runs, it has not found this cluster: check its \
+         `--join` and `--voters`. If the node is gone for good, choose a list of voters without \
+         it.",
     );
     finding.next = vec![next::show_node(first), next::plan_voters(&quorum.live)];
     finding.number("voters_live", live);
@@ -76,10 +83,13 @@ fn voters_left(facts: &Facts) -> Option<Finding> {
 /// Describes a side that lacks a majority of the voters.
 fn minority(quorum: &Quorum) -> Finding {
     let mut finding = Finding::new(FindingCode::Minority, FindingLevel::Critical, "");
-    finding.summary = String::from("This side has no majority");
-    finding.meaning = String::from("Changes are refused on this side, and its reads may be stale.");
+    finding.summary = String::from("This side of the cluster has no majority of the voters");
+    finding.meaning = String::from(
+        "The nodes on this side refuse changes, and their answers may be out of date.",
+    );
     finding.advice = String::from(
-        "Restore the missing voters, or the network to them. Only if they are lost for good, choose other voters (`cluster resolve-partition`).",
+        "Start the missing voters, or repair the network to them. Only if they are lost for good, \
+         choose other voters with `cluster.resolve_partition`.",
     );
     finding.next = vec![next::show_connections(), next::show_partitions()];
     if !quorum.live.is_empty() {

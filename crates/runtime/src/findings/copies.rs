@@ -25,18 +25,19 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
     let nodes: Vec<NodeName> = differing.iter().map(|(node, _)| (*node).clone()).collect();
     let Some(first_differing) = nodes.first() else { return Vec::new() };
     let (advice, next_step) = if differing.iter().any(|(_, report)| votes(report)) {
-        let advice = "Repair them. You see the differences first, and no record is dropped before you say so.";
+        let advice = "Repair the copies. A preview shows the differences first, and no record is \
+                      dropped until you say so.";
         (advice, next::plan_repair())
     } else {
         (
-            "Restart these nodes. They do not vote, and get a new copy at their start.",
+            "Restart these nodes. They do not vote, and get a new copy when they start.",
             next::show_node(first_differing),
         )
     };
     let mut finding = Finding::new(FindingCode::CopiesDiffer, FindingLevel::Critical, "");
-    finding.summary = String::from("The copies of what the voters decided differ");
+    finding.summary = String::from("The nodes have different copies of the voters' decisions");
     finding.evidence = format!(
-        "After the same decisions, the copy of {reference_node} is not that of {}",
+        "After the same decisions, the copy on {reference_node} differs from the copy on {}",
         list(&nodes)
     );
     finding.meaning = String::from(

@@ -62,9 +62,13 @@ fn describe(center: &NodeName, pairs: &[&Pair]) -> Finding {
             && pair.other_sees_one.sight == Reachability::Cut
     };
     let evidence = if pairs.iter().all(|pair| is_mutual(pair)) {
-        String::from("Both ends report that there is no path; other nodes reach both")
+        String::from(
+            "Both ends report that they have no connection to each other; other nodes reach both",
+        )
     } else {
-        String::from("One end reports that there is no path; other nodes reach both")
+        String::from(
+            "One end reports that it has no connection to the other; other nodes reach both",
+        )
     };
     let subject = format!("{center}-{}", others.first().map_or("", |name| name.as_str()));
     let since = pairs.iter().filter_map(|pair| cut_since(pair)).min();
@@ -72,9 +76,11 @@ fn describe(center: &NodeName, pairs: &[&Pair]) -> Finding {
     found.summary = format!("{center} does not reach {}", list(&others));
     found.since = since.filter(|since| !since.is_empty()).map(str::to_owned);
     found.evidence = evidence;
-    found.meaning = String::from("Requests to one of them through the other fail.");
+    found.meaning =
+        String::from("A request fails if one of these nodes has to forward it to the other.");
     found.advice = String::from(
-        "Check the network between them, not the nodes. Until it is repaired, send requests to a third node.",
+        "Check the network between these nodes; the nodes themselves work. Until the network is \
+         repaired, send requests to a third node.",
     );
     found.next = vec![next::show_partitions(), next::show_node(center)];
     found.number("links", pairs.len());

@@ -118,7 +118,11 @@ fn name_holders(evidence: &Evidence, findings: &mut Findings) -> Result<(), Oper
         let name = largest.name.clone().unwrap_or_else(|| largest.pid.to_string());
         let [own, all] =
             [largest.state_bytes, sizes.total_bytes].map(|bytes| amount(bytes as f64, Unit::Bytes));
-        finding.add_evidence(&format!("The largest state on {node} is that of {} `{name}`: at least {own} as JSON, of {all} in all states", largest.actor_type));
+        finding.add_evidence(&format!(
+            "The largest state on {node} belongs to the {} actor `{name}`: at least {own} as \
+             JSON, out of {all} for all states",
+            largest.actor_type
+        ));
     }
     Ok(())
 }

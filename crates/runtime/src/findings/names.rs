@@ -14,13 +14,13 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
 fn describe(facts: &Facts, process: &NamelessProcess) -> Finding {
     let NamelessProcess { name, pid, kept_by, for_ms } = process;
     let mut finding = Finding::new(FindingCode::NamesInConflict, FindingLevel::Critical, name);
-    finding.summary = format!("Two processes have the name {name}");
+    finding.summary = format!("Two actors have the name {name}");
     finding.nodes = vec![pid.node.clone(), kept_by.node.clone()];
     finding.since = Some(before(&facts.at, *for_ms));
     finding.evidence =
-        format!("It belongs to {kept_by}. {pid} should have ended {} ago", span(*for_ms));
+        format!("The name belongs to {kept_by}. {pid} should have ended {} ago", span(*for_ms));
     finding.measure = Some(String::from("late_ms"));
-    finding.meaning = String::from("Both do the work that only one should do.");
+    finding.meaning = String::from("Both actors do work that only one of them should do.");
     finding.advice = format!("{pid} is still handling a message. Kill it if it does not end.");
     finding.next = vec![next::show_process(pid), next::kill_process(pid)];
     finding.number("late_ms", *for_ms);

@@ -35,7 +35,7 @@ pub(super) fn end_cuts(faults: &[&Fault]) -> NextOperation {
         }
         _ => String::from("/cluster/faults"),
     };
-    NextOperation::new("End the cut", "fault.delete", "DELETE", &path, None)
+    NextOperation::new("End the fault", "fault.delete", "DELETE", &path, None)
 }
 
 /// Returns the operation that previews the choice of these voters. With `confirm`, the operation
@@ -64,7 +64,7 @@ pub(super) fn plan_repair() -> NextOperation {
 }
 
 pub(super) fn list_held_records() -> NextOperation {
-    NextOperation::get("Show the records", "voter.list_held", "/cluster/voters/held")
+    NextOperation::get("Show the held records", "voter.list_held", "/cluster/voters/held")
 }
 
 pub(super) fn delete_record(kind: &str, name: &str) -> NextOperation {
@@ -73,5 +73,5 @@ pub(super) fn delete_record(kind: &str, name: &str) -> NextOperation {
 }
 
 pub(super) fn show_round_trips() -> NextOperation {
-    NextOperation::get("Show the round trips", "cluster.topology", "/cluster/topology")
+    NextOperation::get("Show the round-trip times", "cluster.topology", "/cluster/topology")
 }

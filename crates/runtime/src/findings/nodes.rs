@@ -67,7 +67,7 @@ fn describe(code: FindingCode, reason: &str, nodes: &[&NodeInfo]) -> Option<Find
     let (noun, verb) = if nodes.len() == 1 { ("Node", "is") } else { ("Nodes", "are") };
     let ended = match ran {
         0 => String::new(),
-        ran => format!("; {} ran there", many(ran as u64, "process")),
+        ran => format!("; {} ran there", many(ran as u64, "actor")),
     };
     let mut found = Finding::new(code, level, first.name.as_str());
     found.summary = format!("{noun} {} {verb} {state}", list(&names));
@@ -92,9 +92,11 @@ type Words = (FindingLevel, &'static str, &'static str, &'static str);
 const fn words_for_stranger() -> Words {
     (
         FindingLevel::Critical,
-        "missing: not started, or in a cluster of its own",
-        "This cluster lacks its vote and its share of the work.",
-        "If it runs, ask that node for `cluster topology`. In a cluster of its own, it runs each singleton a second time: restart it with the `--join` and `--voters` of this one.",
+        "missing: not started, or in a separate cluster",
+        "This cluster has to do without the node's vote and its share of the work.",
+        "If the node runs, check with `cluster.topology` on that node whether it has formed a \
+         separate cluster. If so, it runs each singleton a second time: restart it with the \
+         `--join` and `--voters` of this cluster.",
     )
 }
 
@@ -104,27 +106,38 @@ fn words(code: FindingCode, nodes: usize, reason: &str) -> Words {
             FindingLevel::Warning,
             "silent",
             "Within seconds, the node either answers again or counts as down.",
-            "Wait a few seconds. A node on an overloaded machine is silent, too.",
+            "Wait a few seconds. If this happens often, check whether the node's machine is \
+             overloaded.",
         );
     }
     if code == FindingCode::NodeCutOff {
         return (
             FindingLevel::Critical,
             "cut off",
-            "Other nodes reach it, but there is no path from here.",
-            "Check the network between them, not the node.",
+            "Other nodes reach the node, but the node that reports this has no connection to it.",
+            "Check the network between the two nodes; the nodes themselves work.",
         );
     }
     // Only a process that ends closes its connections.
     let has_ended = reason == REASON_CLOSED;
     let advice = match (has_ended, nodes) {
-        (true, _) => "The process has probably ended. Its log says why. Start it again.",
+        (true, _) => {
+            "The node's process has probably ended. Look for the reason in its log, and start the \
+             node again."
+        }
         (false, 1) => {
-            "See if its process runs. If it is frozen or overloaded, let it go on. If it works, check the network."
+            "Check whether the node's process runs. If the process is frozen, resume it, and if \
+             its machine is overloaded, reduce the load. Otherwise, check the network."
         }
         (false, _) => {
-            "Several nodes at once: check the network and the machine first, and restart nothing."
+            "Several nodes stopped answering at once. Check the network and the machines before \
+             you restart anything."
         }
     };
-    (FindingLevel::Critical, "down", "What ran there has ended or cannot be reached.", advice)
+    (
+        FindingLevel::Critical,
+        "down",
+        "The actors that ran there have ended or cannot be reached.",
+        advice,
+    )
 }

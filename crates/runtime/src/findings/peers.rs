@@ -61,7 +61,7 @@ fn outliers(facts: &Facts, series: Series, excess_min: f64) -> Vec<Finding> {
         finding.summary = format!("Node {node} differs from the others");
         finding.nodes = vec![node.clone()];
         finding.evidence = format!(
-            "{}: {}, others {}",
+            "{}: {}, compared with {} on the other nodes",
             series.title(),
             amount(outlier.seen, series.unit()),
             amount(outlier.expected, series.unit())
@@ -70,7 +70,8 @@ fn outliers(facts: &Facts, series: Series, excess_min: f64) -> Vec<Finding> {
         finding.meaning =
             String::from("The work is not spread evenly, or something slows the node down.");
         finding.advice = String::from(
-            "Look what runs there and nowhere else. If it is nothing of the cluster, look at the machine.",
+            "Check which actors run only on this node. If they do not explain the difference, \
+             check what else runs on its machine.",
         );
         finding.next = vec![next::show_history(name, None), next::show_node(node)];
         finding.float(name, outlier.seen);
@@ -110,7 +111,8 @@ fn clocks(facts: &Facts) -> Vec<Finding> {
         } else {
             format!("The clock of node {node} is wrong")
         };
-        found.evidence = format!("{node} is {} {direction} the others", span(apart));
+        found.evidence =
+            format!("The clock of {node} is {} {direction} the other clocks", span(apart));
         found.measure = Some(String::from("apart_ms"));
         found.meaning = String::from(if refuses_gossip(clock.abs_diff(usual), uncertain) {
             "The nodes refuse each other's gossip, and times in their logs and findings cannot be compared."
@@ -118,7 +120,7 @@ fn clocks(facts: &Facts) -> Vec<Finding> {
             "Times in logs, events and findings of these nodes cannot be compared."
         });
         found.advice = String::from(
-            "See if the time service (chrony, systemd-timesyncd) runs on the machine.",
+            "Check whether the time service (chrony, systemd-timesyncd) runs on the machine.",
         );
         found.next = vec![next::show_node(node), next::show_connections()];
         found.nodes = nodes;
@@ -204,7 +206,8 @@ fn unheard(facts: &Facts, clocks: &[Finding]) -> Option<Finding> {
     found.evidence =
         format!("{} work over TCP, but not over UDP", many(pairs.len() as u64, "connection"));
     found.meaning = String::from(
-        "Processes and versions of these nodes are not known, and a failure is noticed late.",
+        "The actors and versions of these nodes are not known, and a failure of these nodes is \
+         noticed late.",
     );
     found.advice = String::from(if pairs.iter().all(is_skewed) {
         "Correct the clocks: nodes refuse the gossip of a node whose clock differs by more than a minute."

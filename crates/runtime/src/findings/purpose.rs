@@ -1,7 +1,7 @@
 //! Links that an operator has cut on purpose. Nothing is wrong with the network there.
 
 use arsenal_membership::partitions::Pair;
-use arsenal_node::findings::wording::span;
+use arsenal_node::findings::wording::{caller, span};
 
 use super::{Facts, Finding, next};
 use crate::faults::Fault;
@@ -11,11 +11,19 @@ pub(super) fn told(mut found: Finding, facts: &Facts, pairs: &[&Pair]) -> Findin
     let faults: Option<Vec<&Fault>> = pairs.iter().map(|pair| fault_of(facts, pair)).collect();
     let faults = faults.unwrap_or_default();
     let Some(last) = faults.iter().max_by_key(|fault| fault.ends_in_ms) else { return found };
-    found.evidence =
-        format!("Cut on purpose by {}; the cut ends in {}", last.by, span(last.ends_in_ms));
-    found.advice = String::from("End the cut, or wait until it ends by itself.");
+    let origin = describe_origin(&last.by);
+    found.evidence = format!("Cut on purpose {origin}; the cut ends in {}", span(last.ends_in_ms));
+    found.advice = String::from("End the fault, or wait until it ends by itself.");
     found.next = vec![next::show_partitions(), next::end_cuts(&faults)];
     found
+}
+
+/// Says who injected a fault. If only the credential is known, it names that instead.
+fn describe_origin(caller_name: &str) -> String {
+    match caller_name {
+        "token" | "session" => format!("with {}", caller(caller_name)),
+        _ => format!("by {caller_name}"),
+    }
 }
 
 fn fault_of<'a>(facts: &'a Facts, pair: &Pair) -> Option<&'a Fault> {

@@ -38,9 +38,11 @@ fn describe(UnreadableRecord { kind, name, why }: &UnreadableRecord) -> Finding 
     );
     finding.summary = format!("The record of the {kind} `{name}` cannot be read");
     finding.evidence.clone_from(why);
-    finding.meaning = String::from("It has no effect, and its name is not free.");
+    finding.meaning =
+        String::from("The record has no effect, but its name cannot be used for another one.");
     finding.advice = String::from(
-        "If a later release wrote it, upgrade these nodes. Otherwise delete it, and create it again.",
+        "If a later release wrote the record, upgrade these nodes. Otherwise, delete the record \
+         and create it again.",
     );
     finding.next = vec![next::delete_record(kind, name)];
     finding
@@ -49,12 +51,17 @@ fn describe(UnreadableRecord { kind, name, why }: &UnreadableRecord) -> Finding 
 /// Describes the records that wait for the decision of an operator.
 fn held_back(count: u64) -> Finding {
     let mut finding = Finding::new(FindingCode::RecordsHeld, FindingLevel::Warning, "");
-    finding.summary = format!("The voters hold {} back", many(count, "record"));
-    finding.evidence =
-        String::from("A repair or a recovery found them in some copies only, or with other values");
-    finding.meaning = String::from("Children and sandboxes among them do not run.");
+    finding.summary = format!("The voters hold back {} for review", many(count, "record"));
+    finding.evidence = String::from(
+        "A repair or a recovery found that these records were missing or different on some voters",
+    );
+    finding.meaning = String::from(
+        "Held records have no effect, so the children and sandboxes that they describe do not run.",
+    );
     finding.advice = String::from(
-        "Keep those that should be in effect (`voter keep-held`, with `--replace` for a deletion or another version), and drop the rest (`voter drop-held`).",
+        "Keep the records that should take effect with `voter.keep_held`, and drop the rest with \
+         `voter.drop_held`. To keep a deletion or another version of an existing record, add \
+         `--replace`.",
     );
     finding.next = vec![next::list_held_records()];
     finding.number("records", count);

@@ -14,14 +14,16 @@ use super::{inspector::Facts, next};
 pub(super) fn advice_for(failure: &DialFailure) -> Option<&'static str> {
     Some(match failure.code.as_str() {
         "other_secret" => {
-            "Give all nodes the same secret (--secret-file), and restart the one that differs."
+            "Give all nodes the same secret (--secret-file), and restart the node whose secret \
+             differed."
         }
         "other_cluster" => {
-            "Give all nodes the same --cluster-name, or correct the address to join."
+            "Give all nodes the same --cluster-name, or correct the address in --join."
         }
         "no_tls" => "Give certificates to all nodes, or to none.",
         "certificate_invalid" | "certificate_refused" | "certificate_name" => {
-            "See if each certificate is valid, names its node, and comes from the authority that the other nodes trust."
+            "Check that each certificate is valid, names its node, and is signed by the authority \
+             that the other nodes trust."
         }
         _ => return None,
     })
@@ -71,7 +73,7 @@ fn of_outsider(me: &NodeName, refusal: &DialFailure) -> Finding {
     finding.since = Some(refusal.failed_since.clone());
     finding.evidence = describe(refusal);
     finding.meaning = String::from(
-        "It takes no changes, and knows nothing about the other nodes and their actors.",
+        "The node accepts no changes, and knows nothing about the other nodes and their actors.",
     );
     advice_for(refusal).unwrap_or_default().clone_into(&mut finding.advice);
     finding.next = vec![next::show_connections()];

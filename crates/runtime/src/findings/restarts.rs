@@ -17,14 +17,16 @@ fn describe(node: &NodeName, restarts: usize) -> Finding {
     let mut finding =
         Finding::new(FindingCode::NodeRestarting, FindingLevel::Warning, node.as_str());
     let minutes = COUNTED_FOR_MS / 60_000;
-    finding.summary = format!("Node {node} crashes again and again");
+    finding.summary = format!("Node {node} crashes repeatedly");
     finding.nodes = vec![node.clone()];
     finding.evidence = format!(
-        "In {minutes} minutes, it has started {restarts} times without having left the cluster"
+        "In the last {minutes} minutes, the node has started {restarts} times after a crash or a \
+         kill"
     );
-    finding.meaning = String::from("Its processes lose their state each time.");
+    finding.meaning = String::from("The actors on the node lose their state in each crash.");
     finding.advice = String::from(
-        "Read the end of its log before each start. If that says nothing, see if the system kills it for its memory, or a probe does.",
+        "Read the last lines of the node's log before each start. If they show no error, check \
+         whether the system kills the node for lack of memory, or because a liveness probe fails.",
     );
     finding.next = vec![next::show_node(node), next::show_history("memory_bytes", Some(node))];
     finding.number("restarts", restarts);

@@ -18,7 +18,8 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
     finding.evidence = side_names.join(" | ");
     finding.meaning = String::from("Nodes on different sides run, but do not reach each other.");
     finding.advice = String::from(
-        "Repair the network between them. Do not restart nodes: that loses their state.",
+        "Repair the network between the sides. Do not restart the nodes, because their actors \
+         would lose their state.",
     );
     finding.next = vec![next::show_partitions(), next::show_connections()];
     finding.number("sides", sides.len());

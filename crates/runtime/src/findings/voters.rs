@@ -39,11 +39,14 @@ fn copy_trouble(node: &NodeName, copy: &CopyCondition, leader: &NodeName) -> Opt
     match copy.trouble? {
         CopyTrouble::Uncommitted => Some(leader_stalled(node)),
         CopyTrouble::Leaderless => {
-            Some(behind(node, format!("It does not hear the leader {leader}")))
+            Some(behind(node, format!("The node receives nothing from the leader {leader}")))
         }
         CopyTrouble::Behind => Some(behind(
             node,
-            format!("It hears the leader {leader}, but does not get or store its decisions"),
+            format!(
+                "The node is in contact with the leader {leader}, but does not receive or store \
+                 its decisions"
+            ),
         )),
         // The module `copies` reports this as `copies_differ`.
         CopyTrouble::Ahead => None,
@@ -83,10 +86,13 @@ fn no_voters(facts: &Facts) -> Finding {
     let mut finding = Finding::new(FindingCode::NoLeader, FindingLevel::Critical, "");
     finding.summary = String::from("This node has found no voters");
     finding.nodes = facts.shares.keys().cloned().collect();
-    finding.evidence = String::from("It has no list of voters, and has met no node that has one");
-    finding.meaning = String::from("It belongs to no cluster, and refuses changes.");
-    finding.advice =
-        String::from("Check the addresses to join, the secret and the name of the cluster.");
+    finding.evidence =
+        String::from("The node has no list of voters, and has reached no other node that has one");
+    finding.meaning = String::from("The node belongs to no cluster, and refuses changes.");
+    finding.advice = String::from(
+        "Check the addresses in --join, the secret (--secret-file) and the name of the \
+         cluster (--cluster-name).",
+    );
     finding.next = vec![next::show_connections()];
     finding
 }
@@ -111,21 +117,25 @@ fn no_leader(facts: &Facts) -> Finding {
     // The suggested voters are the live ones, because a new log needs all of its voters to start.
     if is_new_cluster && !missing.is_empty() {
         finding.evidence =
-            String::from("A new cluster begins to decide once all its voters are there");
-        finding.advice = format!("Start {}, or choose the voters that are there.", list(&missing));
+            String::from("A new cluster elects its first leader only when all its voters are up");
+        finding.advice =
+            format!("Start {}, or choose only the running nodes as voters.", list(&missing));
         finding.next = vec![next::show_connections(), next::plan_voters(&quorum.live)];
     } else if failing_stores.is_empty() {
-        finding.evidence =
-            String::from("They reach each other, but have decided on nothing for seconds");
+        finding.evidence = String::from(
+            "The voters reach each other, but have made no decision for several seconds",
+        );
         finding.advice = String::from(
-            "If most voters are lost or have lost their data directories, choose those that are there: the best \
-             copy that is left is kept. Otherwise, see if their disks hang.",
+            "If most voters are lost or have lost their data directories, choose the remaining \
+             nodes as voters; the best remaining copy of the decisions is kept. Otherwise, check \
+             whether the disks of the voters hang.",
         );
         finding.next = vec![next::plan_voters(&quorum.live), next::show_partitions()];
     } else {
-        finding.evidence = format!("The store of {} does not work", list(&failing_stores));
+        finding.evidence = format!("The decisions cannot be stored on {}", list(&failing_stores));
         finding.advice = String::from(
-            "Make room on these disks, or repair them. The voters go on by themselves.",
+            "Free space on the disks of these nodes, or repair the disks. The voters then \
+             continue by themselves.",
         );
         finding.next = vec![next::show_tool("directory")];
     }
@@ -135,12 +145,15 @@ fn no_leader(facts: &Facts) -> Finding {
 /// Describes a leader that is answered by the voters, but cannot commit a change.
 fn leader_stalled(leader: &NodeName) -> Finding {
     let mut finding = Finding::new(FindingCode::LeaderStalled, FindingLevel::Critical, "");
-    finding.summary = format!("The leader {leader} cannot commit");
+    finding.summary = format!("The leader {leader} cannot commit changes");
     finding.nodes = vec![leader.clone()];
-    finding.evidence = String::from("The voters answer it, but a change has waited for seconds");
+    finding.evidence = String::from(
+        "The voters answer the leader, but a change has been waiting for several seconds",
+    );
     finding.meaning = String::from("Strict names, children and sandboxes cannot change.");
     finding.advice = format!(
-        "See if the disks of the voters hang. If only that of {leader} does, stop {leader}, so that another voter leads."
+        "Check whether the disks of the voters hang. If only the disk of {leader} hangs, stop \
+         {leader}, so that another voter becomes the leader."
     );
     finding.next = vec![next::show_node(leader), next::show_tool("directory")];
     finding
@@ -152,9 +165,11 @@ fn behind(node: &NodeName, evidence: String) -> Finding {
     finding.summary = format!("Node {node} does not get the decisions of the voters");
     finding.nodes = vec![node.clone()];
     finding.evidence = evidence;
-    finding.meaning = String::from("Its lists are out of date, and it counts for no majority.");
+    finding.meaning =
+        String::from("The node's lists are out of date, and it does not count towards a majority.");
     finding.advice = String::from(
-        "Restore its link to the leader. If that works, see if its disk hangs, and restart the node.",
+        "Repair the node's connection to the leader. If the connection works, check whether the \
+         node's disk hangs, and restart the node.",
     );
     finding.next = vec![next::show_partitions(), next::show_node(node)];
     finding
@@ -176,14 +191,20 @@ fn too_far(facts: &Facts) -> Option<Finding> {
         .map(|((first, second), ms)| format!("{first} to {second} {ms} ms"));
     let concerned = reports(facts).filter(|(_, report)| !report.far_voters.is_empty());
     let mut finding = Finding::new(FindingCode::VotersTooFar, FindingLevel::Critical, "");
-    finding.summary = String::from("Voters are too far away");
+    finding.summary = String::from("The network latency to the voters is too high");
     finding.nodes = concerned.map(|(node, _)| node.clone()).collect();
-    finding.evidence =
-        format!("Round trips beyond {limit} ms: {}", trips.collect::<Vec<_>>().join(", "));
-    finding.meaning =
-        String::from("These nodes lose their leases: strict children end, and changes may fail.");
-    finding.advice =
-        format!("Bring the round trips below {limit} ms, or choose voters that are closer.");
+    finding.evidence = format!(
+        "Round trips take longer than {limit} ms: {}",
+        trips.collect::<Vec<_>>().join(", ")
+    );
+    finding.meaning = String::from(
+        "These nodes cannot renew their leases in time. Their strict children end, and \
+         changes may fail.",
+    );
+    finding.advice = format!(
+        "Bring the round-trip times below {limit} ms, or choose voters that are closer to \
+         each other."
+    );
     finding.next = vec![next::show_round_trips()];
     finding.number("round_trip_ms", longest);
     Some(finding)
@@ -199,9 +220,11 @@ fn store_failing((node, report): (&NodeName, &CopyReport)) -> Option<Finding> {
     finding.summary = format!("Voter {node} cannot store decisions");
     finding.nodes = vec![node.clone()];
     finding.evidence = report.condition.store_error.clone()?;
-    finding.meaning = String::from("It counts for no majority, as if it were down.");
-    finding.advice =
-        String::from("Make room on its disk, or repair that. It votes again by itself.");
+    finding.meaning =
+        String::from("The voter does not count towards a majority, as if it were down.");
+    finding.advice = String::from(
+        "Free space on the node's disk, or repair the disk. The node then votes again by itself.",
+    );
     finding.next =
         vec![next::show_tool("directory"), next::show_history("disk_percent", Some(node))];
     Some(finding)

@@ -25,7 +25,7 @@ impl ClusterNode {
         if self.view().member(node.as_str()).is_none() {
             return Ok(());
         }
-        let message = format!("is the address of the process `{other}` on node `{node}`");
+        let message = format!("is the address of the actor `{other}` on node `{node}`");
         let error = OperationError::invalid_input([Violation::of_body("name", message)]);
         Err(error.suggest(format!("choose a name that does not end with `@{node}`")))
     }
@@ -45,7 +45,7 @@ impl ClusterNode {
         let Ok(address) = format!("{name}@{node}").parse::<ProcessName>() else { return Ok(()) };
         let names = self.directory().names();
         let Some((namesake, _)) = names.first(&Scope::default(), &address) else { return Ok(()) };
-        let suggestion = format!("use `{namesake}` for the process that is called `{address}`");
+        let suggestion = format!("use `{namesake}` for the actor that is called `{address}`");
         if self.view().member(node.as_str()).is_none() {
             let error = OperationError::not_found(format!("no node `{node}` in this cluster"));
             return Err(error.suggest(suggestion));
@@ -56,7 +56,8 @@ impl ClusterNode {
             None => suggestion,
         };
         let detail = format!(
-            "`{address}` is the name of a process, and also the address of `{name}` on node `{node}`"
+            "`{address}` is the name of an actor, and also the address of `{name}` on node \
+             `{node}`"
         );
         Err(OperationError::conflict(detail).suggest(suggestion))
     }

@@ -16,16 +16,16 @@ use super::ClusterNode;
 pub struct RegistryMember {
     /// The node.
     pub node: NodeName,
-    /// Its status.
+    /// The status of the node.
     pub status: NodeStatus,
-    /// Number of its names that are known here; absent if they have not all arrived yet.
+    /// Number of the node's names that are known here; absent if they have not all arrived yet.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub names: Option<u64>,
-    /// Number of its changes that have not arrived yet, as far as gossip tells; absent if the node runs a release
-    /// without a directory.
+    /// Number of the node's changes that have not arrived yet, according to gossip; absent if the
+    /// node runs a release without a directory.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub changes_behind: Option<u64>,
-    /// The reason why its names may not be up to date; absent if they are.
+    /// The reason why the node's names may be out of date; absent if they are current.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
 }
@@ -52,11 +52,13 @@ impl ClusterNode {
             let here = known.map_or(0, |known| known.sequence);
             let changes_behind = told.map(|told| told.sequence.saturating_sub(here));
             let detail = match (state.path.is_some(), known, told) {
-                (false, ..) => Some(String::from("the node does not answer: its names are hidden")),
-                (true, _, None) => Some(String::from("the node has not told of its names")),
-                (true, None, _) => Some(String::from("its names are arriving")),
+                (false, ..) => {
+                    Some(String::from("the node does not answer, so its names are hidden"))
+                }
+                (true, _, None) => Some(String::from("the node has not reported its names")),
+                (true, None, _) => Some(String::from("the node's names are still arriving")),
                 (true, Some(_), Some(_)) if changes_behind > Some(0) => {
-                    Some(String::from("its latest changes are on their way"))
+                    Some(String::from("the node's latest changes have not arrived yet"))
                 }
                 (true, Some(_), Some(_)) => None,
             };

@@ -45,15 +45,15 @@ const ROUNDS_MIN: u32 = 2;
 /// The delay after which a client may retry. A proxy has chosen another node by then.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
 
-/// The result of taking a node out of its cluster.
+/// The result of making a node leave its cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Drained {
     /// The node.
     pub node: NodeName,
-    /// Number of sandboxes that the node owned. Their other nodes go on, and this node gets its share back when it
-    /// returns.
+    /// Number of sandboxes that the node owned. They continue on their other nodes, and this node
+    /// gets its share back when it returns.
     pub sandboxes: usize,
-    /// Number of processes that did not end in time. They were killed if that was possible.
+    /// Number of actors that did not end in time. They were killed if that was possible.
     pub cut_off: usize,
 }
 

@@ -318,12 +318,12 @@ impl ClusterNode {
         plan.is_done = has_moved && current_voters == list.voters;
         if has_moved && !plan.is_done {
             let overtaken = format!(
-                "another request has chosen {} meanwhile",
+                "another request has chosen the voters {} in the meantime",
                 NodeName::listed(&current_voters)
             );
             plan.warnings.insert(0, overtaken);
         } else if !has_moved {
-            plan.warnings.insert(0, String::from("the change has begun, and goes on by itself"));
+            plan.warnings.insert(0, String::from("the change has begun, and continues by itself"));
         }
         let without_log = self.without_log(&list.voters);
         if plan.is_done && !without_log.is_empty() {

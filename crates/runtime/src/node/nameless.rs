@@ -20,14 +20,14 @@ const ENDS_WITHIN: Duration = Duration::from_secs(2);
 /// Maximum number of processes that are remembered.
 const NAMELESS_MAX: usize = 100;
 
-/// A process that goes on although its name belongs to another one.
+/// An actor that goes on although its name belongs to another one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct NamelessProcess {
     /// The name.
     pub name: String,
-    /// The process that is to end.
+    /// The actor that is to end.
     pub pid: ProcessId,
-    /// The process that keeps the name.
+    /// The actor that keeps the name.
     pub kept_by: ProcessId,
     /// Time since it was asked to end, in ms.
     pub for_ms: u64,

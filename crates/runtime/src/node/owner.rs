@@ -115,7 +115,7 @@ fn only_node(
         (Some(node), 1) => Ok(node.clone()),
         (Some(_), _) => Err(on_several(name, &nodes)),
         (None, _) if found.failures.is_empty() => {
-            Err(OperationError::not_found(format!("no process is called `{name}`")))
+            Err(OperationError::not_found(format!("no actor is called `{name}`")))
         }
         (None, _) => Err(perhaps_elsewhere(name, found.failures)),
     }
@@ -128,7 +128,7 @@ fn on_several(name: &ProcessName, nodes: &BTreeSet<NodeName>) -> OperationError 
     if more > 0 {
         candidates = format!("{candidates} and {more} more");
     }
-    let detail = format!("{} nodes have a process `{name}`: {candidates}", nodes.len());
+    let detail = format!("{} nodes have an actor `{name}`: {candidates}", nodes.len());
     OperationError::conflict(detail).suggest(format!("name one of them: {candidates}"))
 }
 
@@ -137,11 +137,11 @@ fn on_several(name: &ProcessName, nodes: &BTreeSet<NodeName>) -> OperationError 
 fn perhaps_on_more(name: &ProcessName, node: &NodeName, failures: Vec<Failure>) -> OperationError {
     let (silent, failures) = asked_in_vain(failures);
     let detail = format!(
-        "node `{node}` has a process `{name}`, but {silent} did not answer and may have one, too"
+        "node `{node}` has an actor `{name}`, but {silent} did not answer and may have one, too"
     );
     OperationError::new(Code::NodeUnavailable, detail)
         .with_failures(failures)
-        .suggest(format!("use `{name}@{node}` for the process on that node"))
+        .suggest(format!("use `{name}@{node}` for the actor on that node"))
 }
 
 /// Returns the names of the nodes that did not answer the lookup, and their failures. The requested
@@ -158,8 +158,7 @@ fn asked_in_vain(mut failures: Vec<Failure>) -> (String, Vec<Failure>) {
 /// answer.
 fn perhaps_elsewhere(name: &ProcessName, failures: Vec<Failure>) -> OperationError {
     let (silent, failures) = asked_in_vain(failures);
-    let detail = format!(
-        "no process is called `{name}` on the nodes that answered; {silent} did not answer"
-    );
+    let detail =
+        format!("no actor is called `{name}` on the nodes that answered; {silent} did not answer");
     OperationError::new(Code::NodeUnavailable, detail).with_failures(failures)
 }

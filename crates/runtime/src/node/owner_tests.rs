@@ -37,7 +37,7 @@ fn one_node_is_the_owner_also_if_it_has_two_and_others_are_silent() {
 fn several_nodes_are_a_conflict_that_names_them() {
     let error = answered(&["c", "a"], &[]).unwrap_err();
     assert_eq!(*error.code(), Code::Conflict);
-    assert_eq!(error.detail(), "2 nodes have a process `counter`: `counter@a`, `counter@c`");
+    assert_eq!(error.detail(), "2 nodes have an actor `counter`: `counter@a`, `counter@c`");
     let many: Vec<String> = (0..12).map(|number| format!("n{number}")).collect();
     let many: Vec<&str> = many.iter().map(String::as_str).collect();
     let error = answered(&many, &[]).unwrap_err();

@@ -201,7 +201,8 @@ impl ClusterNode {
         let names = self.strict_names();
         while !names.pending.lock().ignore_poison().insert(of.clone()) {
             if Instant::now() >= until {
-                let detail = format!("another process of this node is about to get `{}`", of.1);
+                let detail =
+                    format!("another actor on this node is about to get the name `{}`", of.1);
                 return Err(OperationError::conflict(detail));
             }
             sleep(LOOK_EVERY).await;
@@ -227,11 +228,13 @@ impl ClusterNode {
     ) -> Result<Revision, OperationError> {
         let unstable = |why: String| {
             let error = OperationError::new(Code::ClusterUnstable, why);
-            error.suggest("try again in a few seconds; `cluster/partitions` shows the voters")
+            error.suggest("try again in a few seconds; `cluster.partitions` shows the voters")
         };
         let agreement = self.directory().agreement();
         let session = agreement.session().ok_or_else(|| {
-            unstable(String::from("this node has no lease of the voters, which strict names need"))
+            unstable(String::from(
+                "strict names need a lease from the voters, and this node has none",
+            ))
         })?;
         let claim = Command::Claim { scope: scope.clone(), name: name.clone(), session };
         match self.decide(claim, time).await {
@@ -239,7 +242,7 @@ impl ClusterNode {
             Ok(Answer::Taken { session, .. }) => {
                 let owner = agreement.look(|agreed| agreed.session(session).cloned());
                 let node = owner.map_or_else(String::new, |of| format!(" on node `{}`", of.node));
-                let detail = format!("the name `{name}` belongs to another process{node}");
+                let detail = format!("the name `{name}` belongs to another actor{node}");
                 Err(OperationError::conflict(detail))
             }
             Ok(_) => Err(unstable(String::from("the lease of this node has just ended"))),

@@ -31,7 +31,7 @@ impl fmt::Display for SpawnError {
         match self {
             Self::NameTaken(taken) => taken.fmt(formatter),
             Self::Start(error) => {
-                write!(formatter, "the process did not start: {}", cause(&error.to_string()))
+                write!(formatter, "the actor did not start: {}", cause(&error.to_string()))
             }
             Self::SupervisorEnded => formatter.write_str("its supervisor has ended"),
         }

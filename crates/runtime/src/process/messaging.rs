@@ -27,7 +27,7 @@ use crate::node::ClusterNode;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum MessageMode {
-    /// Puts the message into the mailbox; a reply, if there is one, is dropped.
+    /// Puts the message into the mailbox without waiting for a reply. A reply is dropped.
     #[default]
     Send,
     /// Waits for the reply.
@@ -48,14 +48,14 @@ pub struct MessageRequest {
 /// The result of sending a message.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct MessageOutcome {
-    /// The process that received the message.
+    /// The actor that received the message.
     pub pid: ProcessId,
     /// The way in which the message was sent.
     pub mode: MessageMode,
     /// The reply; absent if the message was not a call.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reply: Option<AnyJson>,
-    /// Number of waiting messages after this one was sent; known if the process is instrumented.
+    /// Number of waiting messages after this one was sent; known if the actor is instrumented.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mailbox_depth: Option<u64>,
 }
@@ -77,7 +77,9 @@ pub async fn message(
     let cell = runtime.processes().find_free(address)?;
     let offered = offered(&cell)?;
     if cell.get_status() == ActorStatus::Draining {
-        return Err(OperationError::conflict("it is draining and accepts no more messages"));
+        return Err(OperationError::conflict(
+            "the actor stops after its waiting messages, and accepts no new ones",
+        ));
     }
     let local = cell.get_id().pid();
     // A process that is moving, or has lost its lease, may pass the message on.
@@ -169,7 +171,7 @@ pub fn offered(cell: &ActorCell) -> Result<MessageJson, OperationError> {
     let name = spec.map(|spec| (spec.type_name)());
     let name = name.or_else(|| record.map(|record| record.types.message));
     let name = name.map_or_else(String::new, |name| format!(", of type `{name}`,"));
-    let detail = format!("its messages{name} cannot be given as JSON");
+    let detail = format!("the actor's messages{name} cannot be given as JSON");
     Err(OperationError::conflict(detail)
         .suggest("derive `ArsenalMessage` with `#[message(json)]` on the type of its messages"))
 }
@@ -206,8 +208,11 @@ fn unanswered(cell: &ActorCell, waited: Duration) -> OperationError {
     let paused = record.as_ref().is_some_and(|record| record.paused_until().is_some());
     let handling = record.and_then(|record| record.handling(clock::nanos()));
     let why = match handling {
-        _ if paused => String::from(": it is paused"),
-        Some(handling) => format!(": its handler has run for {}", for_people(handling.duration)),
+        _ if paused => String::from(": the actor is paused"),
+        Some(handling) => format!(
+            ": the actor is busy, and its handler has run for {}",
+            for_people(handling.duration)
+        ),
         None => String::new(),
     };
     let detail = format!("no reply within {} ms{why}", waited.as_millis());

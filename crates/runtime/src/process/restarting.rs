@@ -15,17 +15,17 @@ use serde::{Deserialize, Serialize};
 use super::{answered_within, kill, refuse_protected_below, starting::start_under};
 use crate::node::{ClusterNode, Successor};
 
-/// A process that replaced another one.
+/// An actor that replaced another one.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessRestart {
-    /// The new process.
+    /// The new actor.
     pub pid: ProcessId,
-    /// The process that was replaced; it has ended.
+    /// The actor that was replaced; it has ended.
     pub previous: ProcessId,
-    /// The name of both processes, if they have one.
+    /// The name of both actors, if they have one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The blueprint that both processes were started from.
+    /// The blueprint that both actors were started from.
     pub blueprint: String,
 }
 
@@ -83,7 +83,7 @@ impl Replaced {
     ) -> Result<Self, OperationError> {
         let local = cell.get_id().pid();
         let supervisor = cell.try_get_supervisor().ok_or_else(|| {
-            OperationError::conflict("it has no supervisor, so it cannot be restarted")
+            OperationError::conflict("the actor has no supervisor, so it cannot be restarted")
         })?;
         Ok(Self {
             name: runtime.processes().names().of(local),
@@ -101,7 +101,7 @@ impl Replaced {
         if !self.end(patience).await {
             return Err(OperationError::new(
                 Code::DistributedTimeout,
-                "it did not end, so it was not restarted: its handler keeps a thread busy",
+                "the actor did not end, so it was not restarted: its handler keeps a thread busy",
             ));
         }
         let name = self.name.clone();

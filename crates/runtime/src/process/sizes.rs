@@ -33,9 +33,10 @@ pub struct StateSizes {
     pub total_bytes: u64,
     /// Number of actors that were measured.
     pub measured: usize,
-    /// Number of actors that were busy, or whose turn did not come in time.
+    /// Number of actors that were not measured, because they were busy or the time ran out.
     pub unanswered: usize,
-    /// Number of actors whose state cannot be measured: it does not derive `ArsenalState`, or they have `#[observed]`.
+    /// Number of actors whose state cannot be measured, because it does not derive `ArsenalState`
+    /// or the actor uses `#[observed]`.
     pub not_measurable: usize,
 }
 
@@ -46,13 +47,14 @@ pub struct StateSizes {
 pub struct StateSize {
     /// The actor.
     pub pid: ProcessId,
-    /// Its name, if it has one.
+    /// The name of the actor, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// Its Rust type, without modules.
+    /// The Rust type of the actor, without modules.
     #[serde(rename = "type")]
     pub actor_type: String,
-    /// The size of its state as JSON, in bytes. The measurement stops at 64 MiB, or after 1.5 s.
+    /// The size of the actor's state as JSON, in bytes. The measurement stops at 64 MiB, or after
+    /// 1.5 s.
     pub state_bytes: u64,
     /// True if the measurement took so long that it may have stopped early. Only the node of the actor knows it.
     #[serde(skip)]

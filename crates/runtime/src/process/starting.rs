@@ -14,7 +14,7 @@ use serde_json::{Map, Value};
 
 use crate::node::{ClusterNode, SpawnError};
 
-/// A request to start a process: the parameters of `process.start`, except for the node.
+/// A request to start an actor: the parameters of `process.start`, except for the node.
 #[derive(Clone, Debug, Serialize, Parameters)]
 pub struct StartRequest {
     /// The name of the blueprint.
@@ -23,36 +23,36 @@ pub struct StartRequest {
     /// The arguments of the blueprint. `blueprint.inspect` shows their schema.
     #[param(default = Map::new())]
     pub arguments: Map<String, Value>,
-    /// The name of the process on its node. If a name itself ends in `@` and the name of a node, it
-    /// is always written with its node: `x@b` on node c is `x@b@c`.
+    /// The name of the actor on its node. If the name itself ends in `@` and the name of a node,
+    /// its address always includes its own node: `x@b` on node c is `x@b@c`.
     pub name: Option<ProcessName>,
-    /// The supervisor of the process, given by id, name or `name@node`.
+    /// The supervisor of the actor, given by id, name or `name@node`.
     pub supervisor: Option<ProcessAddress>,
 }
 
-/// A process that was started.
+/// An actor that was started.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessStart {
-    /// The id of the process.
+    /// The id of the actor.
     pub pid: ProcessId,
-    /// The name of the process, if it has one.
+    /// The name of the actor, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The blueprint that the process was started from.
+    /// The blueprint that the actor was started from.
     pub blueprint: String,
-    /// The supervisor of the process.
+    /// The supervisor of the actor.
     pub supervisor: ProcessId,
 }
 
-/// A process as it would be started.
+/// An actor as it would be started.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessPlan {
-    /// The name of the process, if it would have one.
+    /// The name of the actor, if it would have one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The blueprint that the process would be started from.
+    /// The blueprint that the actor would be started from.
     pub blueprint: String,
-    /// The supervisor that the process would have.
+    /// The supervisor that the actor would have.
     pub supervisor: ProcessId,
 }
 

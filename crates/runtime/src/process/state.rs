@@ -19,15 +19,15 @@ use tokio::time::timeout;
 use super::{answered_within, ended, for_people, instrumented};
 use crate::node::ClusterNode;
 
-/// The state of a process between two messages.
+/// The state of an actor between two messages.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessState {
-    /// The process.
+    /// The actor.
     pub pid: ProcessId,
-    /// The Rust type of its state.
+    /// The Rust type of the actor's state.
     #[serde(rename = "type")]
     pub state_type: String,
-    /// The state.
+    /// The state as JSON.
     pub state: AnyJson,
 }
 
@@ -49,7 +49,10 @@ pub async fn state(
     let via = runtime.root().ok_or_else(OperationError::internal)?;
     let patience = answered_within(context, patience);
     let answered = record.ask_state(&cell, via).ok_or_else(|| {
-        OperationError::new(Code::Overloaded, "too many requests read the state of this process")
+        OperationError::new(
+            Code::Overloaded,
+            "too many requests are reading the state of this actor",
+        )
     })?;
     let shown = match timeout(patience, answered).await {
         Ok(Ok(shown)) => shown,
@@ -68,7 +71,9 @@ fn not_offered(record: &Record) -> OperationError {
     let state = record.types.state;
     if record.types.is_of_attribute {
         return OperationError::conflict("`#[observed]` does not show the state of an actor")
-            .suggest("spawn it with `spawn_instrumented`, and derive `ArsenalState` on its state");
+            .suggest(
+                "spawn the actor with `spawn_instrumented`, and derive `ArsenalState` on its state",
+            );
     }
     let is_own =
         state.contains("::") && !state.starts_with("alloc::") && !state.starts_with("core::");
@@ -77,7 +82,8 @@ fn not_offered(record: &Record) -> OperationError {
     } else {
         format!("put the `{state}` into a struct of your own that derives `ArsenalState`")
     };
-    OperationError::conflict(format!("its state, a `{state}`, cannot be shown")).suggest(suggestion)
+    OperationError::conflict(format!("the actor's state, a `{state}`, cannot be shown"))
+        .suggest(suggestion)
 }
 
 /// Returns the error for a process that did not answer in time. It answers between two messages, so
@@ -87,6 +93,6 @@ fn busy(record: &Record, patience: Duration) -> OperationError {
     let what = handling.map_or_else(String::new, |handling| {
         format!(": its handler has run for {}", for_people(handling.duration))
     });
-    let detail = format!("it did not answer within {} ms{what}", patience.as_millis());
+    let detail = format!("the actor did not answer within {} ms{what}", patience.as_millis());
     OperationError::new(Code::DistributedTimeout, detail)
 }

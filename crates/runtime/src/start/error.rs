@@ -41,7 +41,7 @@ impl fmt::Display for StartError {
             Self::Registry(error) => error.fmt(formatter),
             Self::Hooks(error) => error.fmt(formatter),
             Self::Blueprints(error) => error.fmt(formatter),
-            Self::Root(error) => write!(formatter, "the root process did not start: {error}"),
+            Self::Root(error) => write!(formatter, "the root actor did not start: {error}"),
             Self::Runtime(error) if is_of_component(error) => error.fmt(formatter),
             Self::Runtime(error) => write!(formatter, "failed to create a runtime: {error}"),
         }

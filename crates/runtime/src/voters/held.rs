@@ -18,12 +18,12 @@ use crate::voters::Voters;
 /// Number of held records whose removal the voters decide at the same time.
 const AT_ONCE: usize = 64;
 
-/// A version of a record that has no effect until it is kept.
+/// A version of a record that is held back: it has no effect until an operator keeps it.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 #[schemars(transform = columns(["id", "kind", "name", "Deletion=is_deletion", "Other_version=has_other_version"]))]
 pub struct HeldRow {
-    /// Identifies this version.
+    /// The id of this version.
     pub id: String,
     /// The kind of record.
     pub kind: String,

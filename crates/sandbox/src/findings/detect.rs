@@ -42,20 +42,23 @@ fn describe_stopped(id: &SandboxId, stopped: &[&StoppedShare]) -> Option<Finding
     let StoppedShare { name, node, reason, .. } = stopped.first()?;
     let mut finding =
         Finding::new(FindingCode::SandboxStopped, FindingLevel::Warning, &id.to_string());
-    finding.summary = format!("Processes of sandbox {name} do not run");
+    finding.summary = format!("Actors of sandbox {name} do not run");
     finding.nodes = stopped.iter().filter_map(|share| share.node.clone()).collect();
-    finding.meaning = String::from("They do not start by themselves while the cause lasts.");
+    finding.meaning =
+        String::from("The actors do not start by themselves until the cause is removed.");
     if let Some(node) = node {
         finding.evidence = format!("Stopped on {node}: {reason}");
         finding.advice = String::from(
-            "Remove the cause, for example with `sandbox scale` or with a program that has their blueprint, and \
-             restart the sandbox. Or delete it.",
+            "Remove the cause, for example with `sandbox.scale` or with a program that has the \
+             actors' blueprint, and then restart the sandbox. If you no longer need the sandbox, \
+             delete it.",
         );
     } else {
-        finding.evidence = format!("Not placed: {reason}");
+        finding.evidence = format!("Not placed on a node: {reason}");
         finding.advice = String::from(
-            "Start a node that has the names and labels that the sandbox asks for. `sandbox restart` replaces the \
-             names of nodes that are not in the cluster.",
+            "Start a node with the name and the labels that the sandbox asks for. Or use \
+             `sandbox.restart`, which chooses other nodes in place of those that are not in the \
+             cluster.",
         );
     }
     // If only one share is stopped, the restart leaves the other shares alone.
@@ -72,19 +75,20 @@ fn describe_stopped(id: &SandboxId, stopped: &[&StoppedShare]) -> Option<Finding
 fn describe_orphans(node: &NodeName, orphans: &[SandboxId]) -> Option<Finding> {
     let first = orphans.first()?;
     let subject = match orphans.len() {
-        1 => String::from("A sandbox is"),
-        number => format!("{} sandboxes are", count(number as u64)),
+        1 => String::from("A deleted sandbox is"),
+        number => format!("{} deleted sandboxes are", count(number as u64)),
     };
     let mut finding =
         Finding::new(FindingCode::SandboxOrphaned, FindingLevel::Warning, node.as_str());
-    finding.summary = format!("{subject} of no use on {node}");
+    finding.summary = format!("{subject} still running on {node}");
     finding.nodes = vec![node.clone()];
-    finding.evidence = format!("Processes of {first} have not ended");
-    finding.meaning =
-        String::from("They go on working, although nobody can use or delete them any more.");
+    finding.evidence = format!("Actors of {first} have not ended");
+    finding.meaning = String::from(
+        "The actors continue to work, although their sandbox can no longer be used or deleted.",
+    );
     finding.advice = String::from(
-        "If their handlers keep a thread busy, only a restart of the node ends them. Otherwise, they end by \
-         themselves once their cleanup (`post_stop`) returns.",
+        "If the actors' handlers keep a thread busy, only a restart of the node ends them. \
+         Otherwise, they end by themselves once their cleanup (`post_stop`) returns.",
     );
     finding.next = vec![next::list_processes_by("handling_time"), next::show_node(node)];
     finding.number("sandboxes", orphans.len());
@@ -104,22 +108,25 @@ fn describe_lost(facts: &Facts, node: &NodeName, lost: &[&LostShare]) -> Option<
     let restarted = member.filter(|member| member.status == NodeStatus::Up);
     let run = if restarted.is_some() { "an earlier run of node" } else { "node" };
     let mut finding = Finding::new(FindingCode::SandboxLost, FindingLevel::Warning, node.as_str());
-    finding.summary = format!("{subject} lost processes on {node}");
+    finding.summary = format!("{subject} lost actors on {node}");
     finding.nodes = vec![node.clone()];
     finding.since = restarted.and_then(|member| member.started_at.clone());
-    finding.evidence = format!("{} ended with {run} {node}", many(processes, "process"));
-    finding.meaning = String::from("These processes of the sandbox do not run.");
+    finding.evidence = format!("{} ended with {run} {node}", many(processes, "actor"));
+    finding.meaning = String::from("These actors of the sandbox do not run.");
     finding.advice = String::from(
-        "The processes start again when the node returns. To have them elsewhere, create the sandbox with \
-             `on_node_loss` = `reschedule`.",
+        "The actors start again when the node returns. To have them start on other nodes instead, \
+         create the sandbox with `on_node_loss` = `reschedule`.",
     );
     finding.next = vec![next::show_sandbox(&first.sandbox), next::delete_sandbox(&first.sandbox)];
     if member.is_none() {
-        finding.evidence =
-            format!("{node} is not in the cluster, and should run {}", many(processes, "process"));
+        finding.evidence = format!(
+            "Node {node} should run {}, but is not in the cluster",
+            many(processes, "actor")
+        );
         finding.advice = format!(
-            "Start the node, or run the processes on other nodes: `sandbox restart ID --node {node}` chooses \
-             them, and `sandbox migrate ID --from {node} --to NODE` takes the only that you name."
+            "Start the node, or run the actors on other nodes. \
+             `arsenal sandbox restart ID --node {node}` chooses the nodes for you, and \
+             `arsenal sandbox migrate ID --from {node} --to NODE` uses the node that you name."
         );
         finding.next.insert(1, next::restart_sandbox(&first.sandbox, Some(node)));
     }

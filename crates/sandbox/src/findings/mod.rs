@@ -57,11 +57,11 @@ pub struct LostShare {
     pub name: String,
     /// The node that ran the share.
     pub node: NodeName,
-    /// Number of processes that were started in the share.
+    /// Number of actors that were started in the share.
     pub processes: u32,
 }
 
-/// Processes of a sandbox that their node has given up or cannot start, or that have no node.
+/// Actors of a sandbox that their node has given up or cannot start, or that have no node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct StoppedShare {
     /// The sandbox.

@@ -16,7 +16,7 @@ pub(super) fn show_sandbox(sandbox: &SandboxId) -> NextOperation {
 pub(super) fn restart_sandbox(sandbox: &SandboxId, node: Option<&NodeName>) -> NextOperation {
     let path = &address("/cluster/sandboxes/{}/restart", &[sandbox]);
     let body = node.map(|node| (String::from("node"), json!(node))).into_iter().collect_inserting();
-    NextOperation::new("Restart the processes", "sandbox.restart", "POST", path, Some(body))
+    NextOperation::new("Restart the actors", "sandbox.restart", "POST", path, Some(body))
 }
 
 pub(super) fn delete_sandbox(sandbox: &SandboxId) -> NextOperation {

@@ -164,7 +164,7 @@ impl Sandboxes {
         let is_certain = expected != Expected::Anything;
         let answer = self.node.decide(Command::Remove { key: key(id), expected }, time).await?;
         if is_certain && !matches!(answer, Answer::Done(_)) {
-            return Err(OperationError::conflict(format!("`{id}` has changed meanwhile")));
+            return Err(OperationError::conflict(format!("`{id}` has changed in the meantime")));
         }
         Ok(())
     }
@@ -232,7 +232,7 @@ impl Sandboxes {
                     tokio::time::sleep(LOOK_EVERY).await;
                 }
                 Ok(_) => {
-                    let detail = format!("other requests change `{id}` at the same time");
+                    let detail = format!("other requests are changing `{id}` at the same time");
                     return Err(OperationError::conflict(detail));
                 }
                 Err(error) if may_have_run => {

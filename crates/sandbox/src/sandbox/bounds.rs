@@ -97,7 +97,8 @@ fn of_arguments(field: &str, children: &[SandboxChild]) -> Option<Violation> {
     let size = arguments_bytes(children);
     (size > ARGUMENTS_BYTES_MAX).then(|| {
         let message = format!(
-            "would give the processes {size} bytes of arguments; a sandbox has at most {ARGUMENTS_BYTES_MAX}"
+            "would give the actors {size} bytes of arguments; a sandbox has at most \
+             {ARGUMENTS_BYTES_MAX}"
         );
         Violation::of_body(field, message)
     })

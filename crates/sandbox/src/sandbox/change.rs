@@ -28,9 +28,9 @@ const CLOCK_APART_MAX_MS: u64 = 2_000;
 /// Some processes of a sandbox that are to move.
 #[derive(Clone, Debug)]
 pub struct SandboxMove {
-    /// The node that they are on.
+    /// The node that the actors are on.
     pub from: NodeName,
-    /// The node that they move to.
+    /// The node that the actors move to.
     pub to: NodeName,
     /// Only the processes of this blueprint.
     pub blueprint: Option<String>,
@@ -59,7 +59,7 @@ pub async fn scale(
         let total = total(&sandbox.children);
         if total > PROCESSES_MAX {
             let message =
-                format!("would make {total} processes; a sandbox has at most {PROCESSES_MAX}");
+                format!("would make {total} actors; a sandbox has at most {PROCESSES_MAX}");
             return Err(OperationError::invalid_input([Violation::of_body("count", message)]));
         }
         sandbox.shares = placed(sandbox, &nodes);
@@ -124,11 +124,11 @@ fn moved(
 ) -> Result<Vec<Share>, OperationError> {
     let SandboxMove { from, to, blueprint, count } = request;
     if sandbox.is_isolated() {
-        let detail = "a sandbox with `isolation` = `process` cannot move single processes";
+        let detail = "a sandbox with `isolation` = `process` cannot move single actors";
         return Err(OperationError::conflict(detail));
     }
     if from == to {
-        return Err(OperationError::conflict(format!("they are on node `{to}` already")));
+        return Err(OperationError::conflict(format!("the actors are already on node `{to}`")));
     }
     // Processes may belong to a node that the cluster has forgotten, or has never had.
     let has_share = sandbox.shares.iter().any(|share| share.node == *from);
@@ -138,7 +138,9 @@ fn moved(
         }
     }
     if nodes.get(to).is_none_or(|seen| !seen.takes_more || seen.is_lost) {
-        return Err(OperationError::conflict(format!("node `{to}` cannot run its processes now")));
+        return Err(OperationError::conflict(format!(
+            "node `{to}` cannot run the sandbox's actors now"
+        )));
     }
     let mut plan: Plan = plan_of(sandbox);
     let mut left = count.unwrap_or(u32::MAX);
@@ -161,7 +163,7 @@ fn moved(
         stays.extend(ranges(assigned.child, rest));
     }
     if moves.is_empty() {
-        let detail = format!("`{}` has no such processes on node `{from}`", sandbox.id);
+        let detail = format!("`{}` has no such actors on node `{from}`", sandbox.id);
         return Err(OperationError::conflict(detail));
     }
     if nodes.contains_key(from) || !stays.is_empty() {
@@ -271,7 +273,7 @@ pub async fn restart(
         return Err(OperationError::of_failures(answered, failures));
     }
     if let Some(only) = only.filter(|_| restarted == 0) {
-        return Err(OperationError::not_found(format!("`{id}` has no process `{only}`")));
+        return Err(OperationError::not_found(format!("`{id}` has no actor `{only}`")));
     }
     if only.is_some() || (strangers.is_empty() && sandbox.unplaced().is_none()) {
         return inspect(context, id).await;
@@ -314,7 +316,7 @@ pub(super) fn refuse_failed(sandbox: &Sandbox) -> Result<(), OperationError> {
     }
     let why = sandbox.reason.as_deref().unwrap_or_default();
     let error = OperationError::conflict(format!("`{}` has failed: {why}", sandbox.id));
-    Err(error.suggest("restart or delete it"))
+    Err(error.suggest("restart or delete the sandbox"))
 }
 
 /// Changes the record, and waits until the nodes have followed it.
@@ -404,7 +406,7 @@ mod tests {
         };
         assert_eq!(text(&request(Some("x"), Some(2))).unwrap(), "a 0:2+1 1:0+1; b 0:0+2<a");
         assert_eq!(text(&request(None, None)).unwrap(), "a; b 0:0+3<a 1:0+1<a");
-        assert!(text(&request(Some("z"), None)).unwrap_err().contains("no such processes"));
+        assert!(text(&request(Some("z"), None)).unwrap_err().contains("no such actors"));
         let nowhere = SandboxMove { to: "c".parse().unwrap(), ..request(None, None) };
         assert!(text(&nowhere).unwrap_err().contains("no node `c`"));
         assert_eq!(child_index(&sandbox, "y").unwrap(), 1);

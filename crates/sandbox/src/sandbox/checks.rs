@@ -44,7 +44,7 @@ fn check_with(
     check_children(sandboxes, &definition.children, "/children", 1, &mut violations);
     let total = total(&definition.children);
     if total > PROCESSES_MAX {
-        let message = format!("asks for {total} processes; a sandbox has at most {PROCESSES_MAX}");
+        let message = format!("asks for {total} actors; a sandbox has at most {PROCESSES_MAX}");
         violations.push(violation("children", "/children", message));
     }
     check_placement(definition, &mut violations);
@@ -108,7 +108,9 @@ fn check_children(
             return;
         }
         if depth > 1 && child.nodes.is_some() {
-            let message = String::from("runs on the node of its supervisor");
+            let message = String::from(
+                "cannot be set for a nested child, which runs on the node of its supervisor",
+            );
             violations.push(violation("children", &format!("{pointer}/nodes"), message));
         }
         check_child(sandboxes, child, &pointer, violations);

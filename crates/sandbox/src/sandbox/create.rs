@@ -199,9 +199,10 @@ fn whole_plan(sandbox: &Sandbox, nodes: &Room) -> Result<Plan, OperationError> {
     match sandbox.wanted().saturating_sub(planned) {
         0 => Ok(plan),
         missing => {
-            let detail = format!("no node fits {missing} of its processes");
+            let detail =
+                format!("no suitable node was found for {missing} of the sandbox's actors");
             let error = OperationError::conflict(detail);
-            Err(error.suggest("use other nodes, or `best_effort` to let them start later"))
+            Err(error.suggest("use other nodes, or `best_effort` to let these actors start later"))
         }
     }
 }
@@ -268,7 +269,9 @@ fn choose_nodes(
             target::choose(single_node, Some(node.as_str()), view)?;
             check_release(sandboxes, node)?;
             if let Some(id) = sandboxes.node.sandbox_of_node(node) {
-                return Err(OperationError::conflict(format!("node `{node}` runs `{id}` alone")));
+                return Err(OperationError::conflict(format!(
+                    "node `{node}` is reserved for the sandbox `{id}`"
+                )));
             }
         }
         wanted.iter().filter(|node| has_labels(node)).cloned().collect()

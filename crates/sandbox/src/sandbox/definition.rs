@@ -19,10 +19,10 @@ pub const TIME_TO_LIVE_MAX: u32 = 30 * 24 * 60 * 60;
 #[derive(Clone, Debug, Serialize, Parameters)]
 #[schemars(extend("x-arsenal-document" = true))]
 pub struct SandboxDefinition {
-    /// The name of the sandbox, as text for users. It need not be unique.
+    /// A name by which people recognise the sandbox. It need not be unique.
     #[param(length(min = 1, max = 64), pattern = r"^[^\x00-\x1f\x7f-\x9f]+$", example = "try")]
     pub name: String,
-    /// The processes to start. May be empty.
+    /// The actors to start. May be empty.
     #[param(length(max = CHILDREN_MAX))]
     pub children: Vec<ChildRequest>,
     /// The nodes to use; all nodes that are up if absent.
@@ -31,47 +31,49 @@ pub struct SandboxDefinition {
     /// The labels that the nodes must have. The label `zone` is the zone of a node.
     #[param(default = BTreeMap::new())]
     pub node_labels: BTreeMap<String, String>,
-    /// The placement of the processes on the nodes.
+    /// The strategy that distributes the actors over the nodes.
     #[param(default = PlacementStrategy::Spread)]
     pub placement_strategy: PlacementStrategy,
-    /// The separation of the sandbox from its nodes.
+    /// The isolation of the sandbox: its actors run inside the nodes, or in separate operating
+    /// system processes.
     #[param(default = Isolation::InNode)]
     pub isolation: Isolation,
-    /// The program of the sandbox, with `isolation` = `process`; that of the nodes if absent.
+    /// The program that runs the actors, with `isolation` = `process`; the program of the nodes if
+    /// absent.
     pub program: Option<SandboxProgram>,
-    /// The consequence for the processes of a lost node.
+    /// The policy for the actors of a node that is lost.
     #[param(default = NodeLoss::Hold)]
     pub on_node_loss: NodeLoss,
-    /// The reaction to a process that fails.
+    /// The rules for restarting an actor that fails.
     #[param(default = RestartRules::default())]
     pub restart: RestartRules,
     /// The limits on each node.
     #[param(default = SandboxLimits::default())]
     pub limits: SandboxLimits,
-    /// Labels of the sandbox, by which `sandbox.list` can select it: at most 64, of 1 KiB each.
+    /// Labels by which `sandbox.list` can select the sandbox: at most 64, of 1 KiB each.
     #[param(default = BTreeMap::new())]
     pub labels: BTreeMap<String, String>,
-    /// Time in seconds after which the sandbox is deleted; never if absent.
+    /// Deletes the sandbox automatically after this time, in seconds.
     #[param(range(min = 1, max = TIME_TO_LIVE_MAX))]
     pub time_to_live_s: Option<u32>,
 }
 
-/// Some processes of one blueprint.
+/// A number of actors of one blueprint.
 #[derive(Clone, Debug, PartialEq, Serialize, Parameters)]
 pub struct ChildRequest {
     /// The name of the blueprint.
     #[param(values = "blueprint.list")]
     pub blueprint: String,
-    /// Number of processes to start.
+    /// Number of actors to start.
     #[param(default = Count::default())]
     pub count: Count,
-    /// The arguments of the blueprint, the same for all processes.
+    /// The arguments of the blueprint, the same for all actors.
     #[param(default = Map::new())]
     pub arguments: Map<String, Value>,
-    /// The nodes for these processes, among those of the sandbox; all of them if absent.
+    /// The nodes for these actors, among those of the sandbox; all of them if absent.
     #[param(length(min = 1, max = 1000))]
     pub nodes: Option<Vec<NodeName>>,
-    /// Processes that start below each of these processes, which supervises them.
+    /// Actors that start below each of these actors, and are supervised by it.
     #[param(length(max = CHILDREN_MAX), default = Vec::new())]
     pub children: Vec<Self>,
 }
@@ -132,42 +134,43 @@ impl From<SandboxRequest> for SandboxDefinition {
     }
 }
 
-/// The separation of a sandbox from its nodes.
+/// The isolation of a sandbox from its nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Isolation {
-    /// Its processes run in the nodes, under a supervisor of their own.
+    /// The actors run inside the nodes, under a supervisor of their own.
     #[default]
     InNode,
-    /// Each node starts an operating system process for them, which can have limits on memory and CPU. Whatever
-    /// happens in it does not affect the node.
+    /// Each node starts an operating system process for the actors, which can have limits on memory
+    /// and CPU. Whatever happens in that process does not affect the node.
     Process,
 }
 
-/// The consequence for the processes of a lost node.
+/// The policy for the actors of a node that is lost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum NodeLoss {
-    /// They start again when the node returns.
+    /// The actors start again when the node returns.
     #[default]
     Hold,
-    /// They start again on the other nodes of the sandbox.
+    /// The actors start again on the other nodes of the sandbox.
     Reschedule,
-    /// The whole sandbox ends, and says why.
+    /// The whole sandbox fails, and its `reason` says why.
     Fail,
 }
 
-/// The reaction to a process that fails.
+/// The rules for restarting an actor that fails.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Parameters)]
 pub struct RestartRules {
-    /// The processes that start again. A process that ends without an error does not.
+    /// The actors that restart after a failure. An actor that ends without an error is not
+    /// restarted.
     #[param(default = RestartStrategy::Never)]
     pub strategy: RestartStrategy,
-    /// Number of restarts on a node within `max_seconds`. After one more, all processes of the sandbox on the
-    /// node end.
+    /// Maximum number of restarts on a node within the restart window. After one more failure, all
+    /// actors of the sandbox on that node end.
     #[param(range(max = 1_000_000), default = RESTARTS_MAX_DEFAULT)]
     pub max_restarts: u32,
-    /// The period in which restarts are counted, in seconds.
+    /// The restart window: the period in which restarts are counted, in seconds.
     #[param(range(min = 1, max = 86_400), default = RESTARTS_WITHIN_DEFAULT)]
     pub max_seconds: u32,
 }
@@ -185,34 +188,37 @@ impl Default for RestartRules {
     }
 }
 
-/// The limits of a sandbox on each of its nodes. An absent one does not apply.
+/// The limits of a sandbox on each of its nodes. A limit that is absent does not apply.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Parameters)]
 pub struct SandboxLimits {
-    /// Number of actors, including those that its processes start. One more does not start, and all of them end.
+    /// Maximum number of actors, including those that other actors spawn. An actor beyond the limit
+    /// does not start, and all actors of the sandbox on the node end.
     #[param(range(min = 1))]
     pub actors: Option<u32>,
-    /// Number of messages that its actors handle in a second. If there are more, they have to wait.
+    /// Maximum number of messages that the actors handle in a second. Further messages wait.
     #[param(range(min = 1))]
     pub messages_per_second: Option<u32>,
-    /// Number of messages that may wait for one actor. An actor with more fails.
+    /// Maximum number of messages that may wait for one actor. An actor with more fails.
     #[param(range(min = 1))]
     pub mailbox: Option<u32>,
-    /// Memory in MiB, with `isolation` = `process`.
+    /// Maximum memory in MiB, with `isolation` = `process`.
     #[param(range(min = 64))]
     pub memory_mib: Option<u32>,
-    /// CPU time in percent of one processor, with `isolation` = `process`. Without cgroup v2, it only limits the number of
-    /// threads.
+    /// Maximum CPU time in percent of one processor, with `isolation` = `process`. Without cgroup
+    /// v2, it only limits the number of threads.
     #[param(range(min = 1, max = 100_000))]
     pub cpu_percent: Option<u32>,
 }
 
-/// A program on the nodes that runs the processes of a sandbox.
+/// A program on the nodes that runs the actors of a sandbox.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Parameters)]
 pub struct SandboxProgram {
-    /// Its path, which every node of the sandbox must allow with `--sandbox-program`.
+    /// The path of the program, which every node of the sandbox must allow with
+    /// `--sandbox-program`.
     #[param(length(min = 1, max = 4096), example = "/opt/shop/2.0/shop")]
     pub path: String,
-    /// Its SHA-256 hash in hex. If it is absent, that of the first node applies to all.
+    /// The SHA-256 hash of the program in hex. If it is absent, all nodes must have the same hash
+    /// as the first node.
     #[param(pattern = "^[0-9a-fA-F]{64}$")]
     pub sha256: Option<String>,
 }

@@ -56,7 +56,7 @@ pub(super) fn duty(sandbox: &Sandbox, nodes: &SeenNodes, now: Option<&str>) -> D
             seen.is_none_or(|seen| seen.is_lost || seen.generation > share.generation)
         });
         if let Some(Share { node, processes, .. }) = lost {
-            let why = format!("node `{node}` was lost, with {processes} of its processes");
+            let why = format!("node `{node}` was lost, with {processes} of the sandbox's actors");
             return Duty::Fail(why);
         }
     }
@@ -222,7 +222,7 @@ mod tests {
         assert_eq!(duty_at(&with("reschedule"), "a b! c"), "a:2 c:2");
         assert_eq!(duty_at(&with("reschedule"), "a c"), "a:2 c:2", "forgotten");
         assert_eq!(duty_at(&with("reschedule"), "a b@2"), "nothing", "it starts its share again");
-        let failed = "node `b` was lost, with 2 of its processes";
+        let failed = "node `b` was lost, with 2 of the sandbox's actors";
         assert_eq!(duty_at(&with("fail"), "a b! c"), failed);
         assert_eq!(duty_at(&with("fail"), "a b@2 c"), failed);
         let over = json!({ "on_node_loss": "fail", "state": "failed" });

@@ -91,9 +91,9 @@ pub(super) fn check_release(sandboxes: &Sandboxes, node: &NodeName) -> Result<()
         return Ok(());
     }
     let detail =
-        format!("node `{node}` runs a release that is too old for the sandboxes of this one");
+        format!("node `{node}` runs a release that is too old for the sandboxes of this release");
     Err(OperationError::conflict(detail)
-        .suggest("upgrade it: stop it, and start this release on its data directory"))
+        .suggest("upgrade that node: stop it, and start this release on its data directory"))
 }
 
 /// Returns true if another node has published its card, and the card fulfils a condition.

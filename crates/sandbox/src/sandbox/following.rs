@@ -300,7 +300,7 @@ impl Following {
                     });
                 }
                 Duty::Place(_) => {
-                    let why = "its processes were distributed anew";
+                    let why = "its actors were redistributed over the nodes";
                     self.sandboxes.record_happened(&sandbox.id, "rescheduled", why);
                     let nodes = nodes.clone();
                     self.change(&sandbox, move |sandbox| {
@@ -349,7 +349,7 @@ impl Following {
         if !self.changing.insert(id.clone()) {
             return;
         }
-        self.sandboxes.record_happened(&id, "expired", "its time is over");
+        self.sandboxes.record_happened(&id, "expired", "its time to live is over");
         let context = self.parts.own_context(DONE_WITHIN);
         self.tasks.spawn(
             async move {

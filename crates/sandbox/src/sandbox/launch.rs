@@ -73,7 +73,7 @@ impl Sandboxes {
     /// `conflict` if the program of this node has no such thing.
     pub(super) fn sandbox_launcher(&self) -> Result<Arc<dyn SandboxLauncher>, OperationError> {
         self.launcher.clone().ok_or_else(|| {
-            let why = "the program of this node starts no processes for sandboxes";
+            let why = "the program of this node cannot start separate processes for sandboxes";
             OperationError::conflict(why).suggest("use `isolation` = `in_node`")
         })
     }
@@ -91,6 +91,9 @@ pub(super) async fn joined(sandboxes: &Sandboxes, node: &NodeName) {
 pub(super) fn node_name(host: &NodeName) -> Result<NodeName, String> {
     let number = getrandom::u32().map_err(|error| error.to_string())?;
     host.for_sandbox(number).ok_or_else(|| {
-        format!("the name `{host}` is too long: those of its sandbox processes begin with it")
+        format!(
+            "the node name `{host}` is too long to be the beginning of the names of its sandbox \
+             processes"
+        )
     })
 }

@@ -70,7 +70,7 @@ pub async fn roll_back(context: &NodeContext, id: &SandboxId) -> Result<Sandbox,
         if known.was_reloaded {
             return Ok(known.followed_by(known.previous.clone()));
         }
-        Err(OperationError::conflict("it has had no other program"))
+        Err(OperationError::conflict("the sandbox has no previous program to go back to"))
     })
     .await
 }
@@ -83,9 +83,10 @@ async fn replace(
     let replaced = Mutex::new(None);
     let reloaded = change(context, id, |sandbox| {
         if !sandbox.is_isolated() {
-            let detail = "its processes run in the nodes, whose program stays";
+            let detail =
+                "the sandbox's actors run inside the nodes, whose program cannot be replaced";
             let error = OperationError::conflict(detail);
-            return Err(error.suggest("create it with `isolation` = `process`"));
+            return Err(error.suggest("create the sandbox with `isolation` = `process`"));
         }
         refuse_failed(sandbox)?;
         let old = Programs::of(sandbox);

@@ -114,7 +114,9 @@ pub(super) async fn started(
             }
             Err(error) if *error.code() != Code::Gone => return Err(error),
             Err(_) if !is_wanted() => {
-                return Err(OperationError::conflict(format!("`{id}` has ended while it started")));
+                return Err(OperationError::conflict(format!(
+                    "`{id}` ended while it was starting"
+                )));
             }
             // The decision has not reached the node yet.
             Err(_) => {}

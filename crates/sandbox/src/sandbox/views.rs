@@ -181,7 +181,8 @@ impl Sandbox {
     /// Describes the processes that have no node, if there are any.
     pub(crate) fn unplaced(&self) -> Option<String> {
         let missing = self.wanted().saturating_sub(self.planned());
-        (missing > 0).then(|| format!("no node fits {missing} of its processes"))
+        (missing > 0)
+            .then(|| format!("no suitable node was found for {missing} of the sandbox's actors"))
     }
 
     /// Derives the state of the sandbox from its shares, unless it has failed or is paused.
@@ -208,13 +209,11 @@ impl Share {
             return None;
         }
         match (self.state, &self.report, self.failed) {
-            (ShareState::Lost, _, _) => {
-                Some(format!("node `{node}` has lost {processes} processes"))
-            }
+            (ShareState::Lost, _, _) => Some(format!("node `{node}` has lost {processes} actors")),
             (ShareState::Unreachable, _, _) => Some(format!("node `{node}` does not answer")),
             (ShareState::Started, Some(report), _) => {
                 if let Some(why) = &report.gave_up {
-                    return Some(format!("node `{node}` has ended its processes: {why}"));
+                    return Some(format!("node `{node}` has ended the sandbox's actors: {why}"));
                 }
                 // Until its first processes have started, a share reports that it wants none.
                 let missing = if report.wanted == 0 { processes } else { report.missing() };
@@ -231,5 +230,5 @@ impl Share {
 }
 
 fn counted(missing: u32) -> String {
-    format!("{missing} {}", if missing == 1 { "process does" } else { "processes do" })
+    format!("{missing} {}", if missing == 1 { "actor does" } else { "actors do" })
 }

@@ -22,8 +22,9 @@ const USUAL_CAUSES: &str = "The usual causes: `SystemTime::now` or `std::time::I
     or `rand` before 0.9.";
 
 /// The advice if an actor reads a clock of the machine, although no difference was seen.
-const CLOCK_ADVICE: &str = "That clock is not simulated: use `tokio::time::Instant`. If the time decides nothing, as \
-    in a log, add `ignore = [\"clocks\"]` to the experiment.";
+const CLOCK_ADVICE: &str = "That clock is not simulated: use `tokio::time::Instant`. If the time \
+    does not affect the program's behaviour, as in a log line, add \
+    `ignore = [\"clocks\"]` to the experiment.";
 
 impl Search {
     /// Returns true if a seed with this first run is to run again: each failing seed, and some of the other seeds.

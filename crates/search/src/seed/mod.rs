@@ -153,7 +153,7 @@ fn watch_world(
         match end.recv_timeout(WATCHDOG_INTERVAL) {
             Ok(outcome) => return outcome,
             Err(RecvTimeoutError::Disconnected) => {
-                return Err(String::from("a panic ended the world"));
+                return Err(String::from("a panic ended the simulation"));
             }
             // The intervals are added up instead of reading a clock, so that a suspended process has not hung.
             Err(RecvTimeoutError::Timeout) => stalled_for += WATCHDOG_INTERVAL,

@@ -3,7 +3,6 @@
 use std::{fmt, io, sync::Arc};
 
 use arsenal_core::{
-    address::address,
     error::{Code, OperationError},
     name::NodeName,
 };
@@ -78,7 +77,9 @@ impl fmt::Display for SimulationError {
                 write!(formatter, "the simulated node `{node}` did not start: {error}")
             }
             Self::Thread(error) => write!(formatter, "simulation thread did not start: {error}"),
-            Self::Busy => formatter.write_str("too many commands wait for the simulated cluster"),
+            Self::Busy => {
+                formatter.write_str("too many commands are waiting for the simulated cluster")
+            }
             Self::Stuck => formatter.write_str(
                 "the simulated cluster does not respond: code on one of its nodes blocks it",
             ),
@@ -92,8 +93,8 @@ impl std::error::Error for SimulationError {}
 impl SimulationError {
     fn suggestion(&self) -> Option<String> {
         let text = match self {
-            Self::Exists | Self::Stuck => "`DELETE /api/v1/simulation` ends it",
-            Self::Absent | Self::Ended => "`POST /api/v1/simulation` creates one",
+            Self::Exists | Self::Stuck => "`simulation.delete` deletes it",
+            Self::Absent | Self::Ended => "`simulation.create` creates one",
             Self::UnknownNode { known, .. } => {
                 return Some(format!("its nodes are {}", NodeName::listed(&**known)));
             }
@@ -104,8 +105,8 @@ impl SimulationError {
                     way_out(node, *state)
                 ));
             }
-            Self::NobodyRuns => "`POST /api/v1/simulation/nodes/{node}/recover` starts one",
-            Self::ClockRuns => "pause it first with `POST /api/v1/simulation/clock/pause`",
+            Self::NobodyRuns => "`simulation.recover_node` starts a failed node again",
+            Self::ClockRuns => "pause the clock first with `simulation.pause_clock`",
             Self::Stepping => "wait until the step ends, or pause or resume the clock",
             Self::Unsupported | Self::Start(..) | Self::Thread(_) | Self::Busy => return None,
         };
@@ -130,14 +131,14 @@ impl SimulationError {
     }
 }
 
-/// Returns the request that moves the node out of this state.
+/// Returns the advice that moves the node out of this state.
 fn way_out(node: &NodeName, state: SimulatedState) -> String {
     let action = match state {
         SimulatedState::Running => "freeze",
         SimulatedState::Frozen => "thaw",
         SimulatedState::Failed => "recover",
     };
-    address("`POST /api/v1/simulation/nodes/{}/{}`", &[node, &action])
+    format!("{action} node `{node}` with `simulation.{action}_node`")
 }
 
 impl From<SimulationError> for OperationError {

@@ -15,15 +15,16 @@ pub const SEED_MAX: u64 = (1 << 53) - 1;
 /// The state of a simulated cluster at one moment.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct SimulationStatus {
-    /// The seed that determines all randomness of its links.
+    /// The seed that determines all randomness of the simulated links.
     pub seed: u64,
-    /// The time at which it was created, by the clock of the real node (RFC 3339).
+    /// The time at which the simulated cluster was created, by the clock of the real node (RFC
+    /// 3339).
     pub made_at: String,
-    /// Its age in milliseconds of the wall clock.
+    /// The age of the simulated cluster in milliseconds of the wall clock.
     pub age_ms: u64,
-    /// Its clock.
+    /// The simulated clock.
     pub clock: ClockStatus,
-    /// Its nodes, all of them voters.
+    /// The simulated nodes, all of which are voters.
     pub nodes: Vec<SimulatedNode>,
     /// The links that are cut or have unusual conditions, one direction each.
     pub links: Vec<LinkStatus>,
@@ -32,11 +33,11 @@ pub struct SimulationStatus {
 /// A simulated cluster that has ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct EndedSimulation {
-    /// The seed that determined all randomness of its links.
+    /// The seed that determined all randomness of the simulated links.
     pub seed: u64,
     /// Number of nodes, including failed ones.
     pub node_count: usize,
-    /// Its lifetime in virtual milliseconds.
+    /// The lifetime of the simulated cluster in virtual milliseconds.
     pub virtual_ms: u64,
 }
 
@@ -45,7 +46,7 @@ pub struct EndedSimulation {
 pub struct ClockStatus {
     /// Virtual milliseconds since the cluster was created.
     pub virtual_ms: u64,
-    /// The time that the clocks of its nodes show (RFC 3339).
+    /// The time that the clocks of the simulated nodes show (RFC 3339).
     pub shows: String,
     /// True if the clock is paused.
     pub paused: bool,

@@ -28,7 +28,7 @@ fn describe_missing(facts: &Facts, since: &str, row: &ChildRow) -> Finding {
     finding.since = Some(since.to_owned());
     finding.evidence = row.why_not_running.clone().unwrap_or_default();
     finding.meaning =
-        String::from("The cluster should keep a process of it running, and has none.");
+        String::from("The cluster should keep this child running, but no node runs its actor.");
     finding.next = vec![next::show_child(name)];
     if gave_up {
         finding.advice = String::from("Remove the cause of the error, then restart the child.");
@@ -36,11 +36,13 @@ fn describe_missing(facts: &Facts, since: &str, row: &ChildRow) -> Finding {
     } else if facts.nodes.len() == 1 {
         finding.add_evidence("This node is a cluster by itself");
         finding.advice = String::from(
-            "If it belongs to a larger cluster, stop it, and start it with the `--join` and `--voters` of that one. Otherwise see what keeps the child from running.",
+            "If this node belongs to a larger cluster, restart it with the `--join` and \
+             `--voters` of that cluster. Otherwise, check what keeps the child from running.",
         );
     } else {
         finding.advice = String::from(
-            "See what keeps it from running: its placement, its nodes, or the voters.",
+            "Check what keeps the child from running: its placement, the nodes that it may run \
+             on, or the voters.",
         );
     }
     if let Some(report) = &row.report {
@@ -55,15 +57,17 @@ fn describe_trouble(facts: &Facts, node: &NodeName, child: &TroubledChild) -> Fi
     match &child.trouble {
         ChildTrouble::RestartsShort { left, most, last_error } => {
             let mut finding = Finding::new(FindingCode::RestartsShort, FindingLevel::Warning, name);
-            finding.summary = format!("Child {name} is about to be given up");
+            finding.summary = format!("Child {name} is close to its restart limit");
             finding.nodes = vec![node.clone()];
             finding.evidence = format!(
-                "{} of {most} restarts are left, after: {}",
+                "{} of {most} restarts are left. The last failure: {}",
                 left,
-                last_error.as_deref().unwrap_or("it ended by itself")
+                last_error.as_deref().unwrap_or("the actor ended by itself")
             );
-            finding.meaning =
-                String::from("After the last restart, the cluster leaves it stopped.");
+            finding.meaning = String::from(
+                "If the child fails again after its last restart, the cluster gives up and \
+                 leaves it stopped.",
+            );
             finding.advice = String::from("Remove the cause of the error, or allow more restarts.");
             finding.next = vec![next::show_child(name)];
             finding.number("restarts_left", *left);
@@ -75,9 +79,11 @@ fn describe_trouble(facts: &Facts, node: &NodeName, child: &TroubledChild) -> Fi
             finding.summary = format!("Child {name} runs on the wrong node");
             finding.nodes = vec![node.clone()];
             finding.since = Some(before(&facts.at, *for_ms));
-            finding.evidence = format!("It should run on {wanted}, and runs on {node}");
-            finding.meaning =
-                String::from("It works, but not where an operator or its placement wants it.");
+            finding.evidence = format!("The child should run on {wanted}, but runs on {node}");
+            finding.meaning = String::from(
+                "The child works, but not on the node that an operator or its placement has \
+                 chosen.",
+            );
             finding.advice = String::from("Rebalance the children, or move this one.");
             finding.next = vec![next::show_child(name), next::rebalance()];
             finding

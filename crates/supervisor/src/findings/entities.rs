@@ -44,13 +44,15 @@ fn describe(facts: &Facts, blueprint: &str) -> Finding {
             for_ms = for_ms.max(failing.for_ms);
         }
     }
-    finding.summary = format!("Entities of {blueprint} do not start, or do not save");
+    finding.summary = format!("Entities of {blueprint} fail to start, or to save their state");
     finding.since = Some(before(&facts.at, for_ms));
     finding.meaning = String::from(
-        "A message to one that does not start is refused. One that cannot save stays in memory.",
+        "If an entity does not start, messages to it are refused. If an entity cannot save its \
+         state, it stays in memory.",
     );
     finding.advice = String::from(
-        "Remove the cause of the error. A start runs the blueprint, `load` and `pre_start`, and a stop runs `save`.",
+        "Remove the cause of the error. When an entity starts, its blueprint, `load` and \
+         `pre_start` run. When it stops, `save` runs.",
     );
     finding.next = vec![NextOperation::get(
         "Count the entities",
@@ -66,21 +68,25 @@ fn describe(facts: &Facts, blueprint: &str) -> Finding {
 
 /// A node is also full if something keeps its entities from stopping, and then more room only delays the refusals.
 fn explain_full_node(finding: &mut Finding, turnover: &Turnover) {
-    finding.summary = format!("Entities of {} find no room", finding.subject());
+    finding.summary =
+        format!("Entities of {} have reached their limit on a node", finding.subject());
     let Some(idle_after_ms) = turnover.idle_after_ms else {
         finding.advice = String::from(
-            "They never stop as idle. Set `idle_after`, add a node, or raise `max_per_node`.",
+            "These entities are never stopped for being idle. Set `idle_after`, add a node, or \
+             raise `max_per_node`.",
         );
         return;
     };
     finding.add_evidence(&format!(
-        "Of {} that started there, {} stopped as idle, which takes {} without a message",
+        "Of {} that started there, {} stopped for being idle, which takes {} without a message",
         count(turnover.started),
         count(turnover.stopped_idle),
         span(idle_after_ms)
     ));
     finding.advice = String::from(
-        "See which messages keep them running: a poll of all of them does. If they are all in use, add a node, raise `max_per_node`, or shorten `idle_after`.",
+        "Check which messages keep the entities from becoming idle, such as a periodic poll of \
+         all of them. If they are all in use, add a node, raise `max_per_node`, or shorten \
+         `idle_after`.",
     );
     if let Some(actor_type) = &turnover.actor_type {
         finding.next.insert(0, next::list_messages(actor_type));

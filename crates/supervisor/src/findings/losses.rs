@@ -28,7 +28,7 @@ fn describe(losses: &[&StateLoss]) -> Option<Finding> {
     let level = if goes_on && lost > 0 { FindingLevel::Critical } else { FindingLevel::Warning };
     let mut finding = Finding::new(FindingCode::StateLost, level, blueprint);
     finding.summary = match (lost, first.cause) {
-        (0, _) => format!("The state of {blueprint} cannot move"),
+        (0, _) => format!("The state of {blueprint} cannot move to another node"),
         (_, LossCause::Duplicate) => {
             format!("Actors of {blueprint} ran twice, and changes to them were discarded")
         }
@@ -77,20 +77,26 @@ fn count_lost(losses: &[&StateLoss]) -> u64 {
 const fn meaning_and_advice(cause: LossCause) -> (&'static str, &'static str) {
     match cause {
         LossCause::MoveFailed | LossCause::Refused => (
-            "Such an actor starts empty after its node has stopped, and the same will happen with the next node.",
-            "Stop a rolling upgrade here. Each version must read the state of the other, so give a new field `#[serde(default)]`. A state above 1 MiB belongs into a database, with `Durable`.",
+            "When its node stops, such an actor starts with an empty state on another node. The \
+             same will happen with each further node that stops.",
+            "If a rolling upgrade is in progress, stop it now. Each version must be able to read \
+             the state of the other, so give each new field `#[serde(default)]`. Keep a state \
+             above 1 MiB in a database, with `Durable`.",
         ),
         LossCause::Duplicate => (
-            "While a node was frozen or cut off, another one started a second process. What that one acknowledged and did not write is gone.",
-            "Declare it strict if it must never run twice, and write each change before the reply.",
+            "While a node was frozen or cut off, another node started a second copy of the actor. \
+             Changes that this copy acknowledged but did not save are lost.",
+            "If the actor must never run twice, declare it strict. Save each change before the \
+             actor replies.",
         ),
         LossCause::NowhereToGo => (
-            "It starts empty on its next node.",
-            "See with `supervisor what-if` whether another node fits it, or keep its state in a database, with `Durable`.",
+            "The actor starts with an empty state on its next node.",
+            "Before you stop a node, check with `supervisor.what_if` that another node can run \
+             the actor. Or keep its state in a database, with `Durable`.",
         ),
         LossCause::NodeGone => (
-            "Its next process begins with an empty state.",
-            "A state that must outlive its node belongs into a database, with `Durable`.",
+            "The actor starts again with an empty state.",
+            "If the state must outlive its node, keep it in a database, with `Durable`.",
         ),
     }
 }

@@ -3,7 +3,6 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use arsenal_core::{
-    address::address,
     error::{Code, OperationError, Violation},
     lean::{CollectInserting as _, from_json},
     limits::RECORD_BYTES_MAX,
@@ -68,7 +67,7 @@ impl Supervisor {
         let Some(candidate) = nodes.get(node) else {
             let detail = format!("node `{node}` cannot run children: {}", self.why_not(node));
             let able: Vec<NodeName> = nodes.into_keys().collect();
-            let able = format!("these can: {}", NodeName::listed(&able));
+            let able = format!("these nodes can run children: {}", NodeName::listed(&able));
             return Err(OperationError::conflict(detail).suggest(able));
         };
         if fits(&child.desired, node, candidate) {
@@ -91,7 +90,7 @@ impl Supervisor {
             return Ok(());
         }
         let error = OperationError::conflict("moves between nodes are paused");
-        Err(error.suggest("allow them first: POST /api/v1/supervisor/resume"))
+        Err(error.suggest("allow them first with `supervisor.resume`"))
     }
 
     /// Returns the reason for which a node cannot run children.
@@ -101,7 +100,7 @@ impl Supervisor {
         let status = state.map(|state| state.status);
         match status {
             _ if self.redistribution().drained.contains(node) => "it is drained",
-            None => "it is no member of the cluster",
+            None => "it is not a member of the cluster",
             Some(NodeStatus::Down | NodeStatus::Left) => "it is down",
             Some(_) => "it is an observer, or runs a release without a supervisor",
         }
@@ -173,7 +172,7 @@ impl Supervisor {
         let why = why.unwrap_or_else(|| String::from("it is moving to another node"));
         let detail = format!("the child `{name}` does not run here at the moment: {why}");
         let error = OperationError::new(Code::NodeUnavailable, detail);
-        Some(error.suggest(address("see GET /api/v1/supervisor/children/{}", &[name])))
+        Some(error.suggest("`supervisor.inspect_child` shows the state of the child"))
     }
 
     /// Returns the child that a process of this node belongs to.
@@ -211,7 +210,7 @@ impl Supervisor {
         if names.first(&super::scope(), name).is_some() || self.child(name).is_some() {
             return Ok(());
         }
-        let detail = format!("process `{process}` has the name `{name}`, and is no child");
+        let detail = format!("the actor `{process}` has the name `{name}`, and is not a child");
         Err(OperationError::conflict(detail).suggest("choose another name"))
     }
 
@@ -253,8 +252,10 @@ impl Supervisor {
                 let why = row.report.and_then(|report| report.last_error).or(row.why_not_running);
                 let why = why.unwrap_or_else(|| String::from("it is still moving"));
                 if let Some(from) = row.node.filter(|_| has_given_up) {
-                    let detail =
-                        format!("`{name}` has not moved yet: it was given up on {from}: {why}");
+                    let detail = format!(
+                        "`{name}` has not moved yet, because node {from} has given up \
+                         restarting it: {why}"
+                    );
                     return Err(OperationError::conflict(detail).suggest(
                         "restart it with `supervisor.restart_child`; it moves once it runs",
                     ));

@@ -70,11 +70,11 @@ impl Departure {
             return Ok(None);
         };
         let reply = self.node.root().and_then(|via| record.ask_state(&self.cell, via));
-        let reply = reply.ok_or("too many requests read its state")?;
+        let reply = reply.ok_or("too many requests are reading its state")?;
         match timeout(STATE_WITHIN, reply).await {
             Ok(Ok(Ok(state))) => Ok(Some(state)),
             Ok(Ok(Err(error))) => Err(error.to_string()),
-            Ok(Err(_ended)) => Err(String::from("its process has ended")),
+            Ok(Err(_ended)) => Err(String::from("the actor has ended")),
             Err(_elapsed) => Err(String::from("its handler is busy")),
         }
     }
@@ -84,7 +84,7 @@ impl Departure {
         let reply = record.ask_to_save(&self.cell, via, Instant::now() + PAUSED_MAX);
         match timeout(SAVED_WITHIN, reply).await {
             Ok(Ok(saved)) => saved.map_err(|error| format!("its state was not saved: {error}")),
-            Ok(Err(_ended)) => Err(String::from("its process has ended")),
+            Ok(Err(_ended)) => Err(String::from("the actor has ended")),
             Err(_elapsed) => Err(format!("its state was not saved within {SAVED_WITHIN:?}")),
         }
     }

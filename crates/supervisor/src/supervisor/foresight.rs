@@ -27,13 +27,14 @@ pub mod open {
     pub struct PlannedMove {
         /// The child.
         pub name: ProcessName,
-        /// The node that it is on; absent if it does not run.
+        /// The node that the child is on; absent if it does not run.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         pub from: Option<NodeName>,
-        /// The node that it would move to; absent if no other node fits, so that it would not run.
+        /// The node that the child would move to; absent if no other node fits, so that it would
+        /// not run.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         pub to: Option<NodeName>,
-        /// The reason why its state would not get there, or why that is not known.
+        /// The reason why the child's state would be lost in the move, or why that is not known.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         pub obstacle: Option<String>,
     }
@@ -45,9 +46,10 @@ frozen! {
     pub struct PlannedMove for open::PlannedMove {
         /// The child.
         pub name: ProcessName,
-        /// The node that it is on; absent if it does not run.
+        /// The node that the child is on; absent if it does not run.
         pub from: Option<NodeName>,
-        /// The node that it would move to; absent if no other node fits, so that it would not run.
+        /// The node that the child would move to; absent if no other node fits, so that it would
+        /// not run.
         pub to: Option<NodeName>,
     } later { obstacle }
 }
@@ -97,7 +99,7 @@ impl Supervisor {
                 continue;
             };
             let obstacle = Some(format!(
-                "its state has {} bytes as JSON, and {ENCODED_BYTES_MAX} can move",
+                "its state has {} bytes as JSON, but at most {ENCODED_BYTES_MAX} can move",
                 size.state_bytes
             ));
             if let Some(planned) = moves.iter_mut().find(|planned| planned.name == name) {

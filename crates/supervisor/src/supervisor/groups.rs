@@ -52,8 +52,8 @@ impl ChildGroup {
     pub(crate) fn violations(&self) -> Vec<Violation> {
         let mut violations = Vec::new();
         if matches!(self.strategy, RestartStrategy::Never | RestartStrategy::OneForOne) {
-            let message =
-                "must be `one_for_all` or `rest_for_one`: a child alone has its own `restart`";
+            let message = "must be `one_for_all` or `rest_for_one`; to restart a child alone, set \
+                           its own `restart`";
             violations.push(Violation::of_body("strategy", message));
         }
         let mut seen = BTreeSet::new();

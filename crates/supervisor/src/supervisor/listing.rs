@@ -23,33 +23,33 @@ use super::{
     scope,
 };
 
-/// A child: how it should run, and how it does.
+/// A child, with its desired and its actual state.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
     "name", "Blueprint=desired.blueprint", "node", "State=report.state", "Restarts=report.restarts",
     "Problem=why_not_running", "Age=desired.created_at",
 ]))]
 pub struct ChildRow {
-    /// The name of the child, and of its process.
+    /// The name of the child, and of its actor.
     pub name: ProcessName,
-    /// How it should run.
+    /// The definition of the child: how it should run.
     #[serde(serialize_with = "without_secrets")]
     pub desired: DesiredChild,
-    /// The node that should run it by its placement; absent if no node fits.
+    /// The node that the child's placement chooses; absent if no node fits.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub desired_node: Option<NodeName>,
-    /// The node that is responsible for it; absent if there is none.
+    /// The node that is responsible for the child; absent if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<NodeName>,
-    /// How it does; absent if no node is responsible for it.
+    /// The actual state of the child; absent if no node is responsible for it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub report: Option<ChildReport>,
-    /// The reason for which it does not run; absent if it does.
+    /// The reason why the child does not run; absent if it runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(transform = Shortfall::NotWorking)]
     pub why_not_running: Option<String>,
-    /// True if the voters do not have the child yet: only the answering node has stored it, and hands it to them
-    /// as soon as they decide again.
+    /// True if the voters have not stored the child yet. Only the answering node has stored it, and
+    /// sends it to the voters as soon as they can decide again.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_unconfirmed: bool,
 }
@@ -69,9 +69,9 @@ fn without_secrets<S: Serializer>(child: &DesiredChild, to: S) -> Result<S::Ok, 
 pub struct SupervisorState {
     /// Number of children that should run.
     pub children: usize,
-    /// Number of those whose process runs.
+    /// Number of these children that are running.
     pub running: usize,
-    /// How children move between nodes.
+    /// The settings for moving children between nodes.
     pub redistribution: Redistribution,
     /// The revision of the agreed state on this node.
     pub revision: Revision,
@@ -178,10 +178,10 @@ impl Supervisor {
         let unmet = unmet.or_else(|| {
             let unreached = report.is_none().then(|| self.node.members().unreachable())?;
             match self.unseen_holder((&name, &desired), &unreached, nodes) {
-                Some(node) => {
-                    Some(format!("it may run on node `{node}`, which this node does not reach"))
-                }
-                None => is_unconfirmed.then(|| String::from("the voters do not have it yet")),
+                Some(node) => Some(format!(
+                    "it may be running on node `{node}`, which this node does not reach"
+                )),
+                None => is_unconfirmed.then(|| String::from("the voters have not stored it yet")),
             }
         });
         let why_not_running = self.why_not_running(&name, &desired, unmet, report.as_ref());
@@ -199,8 +199,10 @@ impl Supervisor {
             let error = report.last_error.as_deref().unwrap_or("no error is known");
             return match report.state {
                 ChildState::Running | ChildState::Moving | ChildState::Done => None,
-                ChildState::Starting => Some(String::from("its process is being started")),
-                ChildState::Waiting => Some(format!("it is started again in a moment: {error}")),
+                ChildState::Starting => Some(String::from("its actor is starting")),
+                ChildState::Waiting => {
+                    Some(format!("it restarts in a moment, after this error: {error}"))
+                }
                 ChildState::GaveUp => Some(format!(
                     "it was restarted more than {} times in {} s: {error}",
                     desired.max_restarts, desired.max_seconds
@@ -208,7 +210,7 @@ impl Supervisor {
             };
         }
         if let Some(node) = self.node.directory().names().hidden_holder(&scope(), name) {
-            return Some(format!("node `{node}` ran it, and does not answer"));
+            return Some(format!("it last ran on node `{node}`, which does not answer"));
         }
         if unmet.is_some() {
             return unmet;

@@ -7,27 +7,29 @@ use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-/// When a child is started again.
+/// The cases in which a child is restarted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RestartPolicy {
-    /// Always.
+    /// The child is always restarted.
     #[default]
     Permanent,
-    /// After a failure, or if its node is gone. If it ends by itself, it is done.
+    /// The child is restarted after a failure, or if its node is gone. If it ends without an error,
+    /// it is done.
     Transient,
-    /// Never.
+    /// The child is never restarted.
     Temporary,
 }
 
-/// How many processes of a child may run during a network partition.
+/// The class of a child, which says whether it may run on both sides of a network partition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ChildClass {
-    /// One on each side. Afterwards the older one goes on, and the other one ends.
+    /// The child may run once on each side. After the partition, the older actor continues, and the
+    /// other one ends.
     #[default]
     Eventual,
-    /// One at any moment. It runs only on the side with the majority of the voters.
+    /// The child never runs twice. It runs only on the side with the majority of the voters.
     Strict,
 }
 
@@ -35,14 +37,14 @@ pub enum ChildClass {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct Placement {
-    /// The rule: `uniform` spreads by the names of the children, `least_loaded` takes the node with the
-    /// fewest children. The program of the nodes may have more.
+    /// The rule: `uniform` spreads the children by their names, and `least_loaded` chooses the node
+    /// with the fewest children. A program may add its own rules.
     #[schemars(transform = without_default)]
     pub strategy: Strategy,
-    /// Only these nodes. Empty for all.
+    /// The nodes that the child may run on; empty for all nodes.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub nodes: BTreeSet<NodeName>,
-    /// Only nodes with these labels.
+    /// The labels that the child's node must have.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub labels: BTreeMap<String, String>,
 }
@@ -64,7 +66,7 @@ impl Default for Strategy {
     }
 }
 
-/// A child as it should run. All nodes know it, and it outlives them.
+/// The definition of a child. The voters keep it, so it outlives any single node.
 // Stored by the voters as JSON: fields are only ever added, each with a default.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct DesiredChild {
@@ -73,10 +75,10 @@ pub struct DesiredChild {
     /// The arguments of the blueprint.
     #[serde(default)]
     pub arguments: Map<String, Value>,
-    /// How many processes may run during a network partition.
+    /// The class, which says whether the child may run on both sides of a network partition.
     #[serde(default)]
     pub class: ChildClass,
-    /// When the child is started again.
+    /// The cases in which the child is restarted.
     #[serde(default)]
     pub restart: RestartPolicy,
     /// The nodes that the child may run on.
@@ -85,16 +87,16 @@ pub struct DesiredChild {
     /// The node that an operator moved the child to. It is preferred while it can run the child.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub preferred_node: Option<NodeName>,
-    /// Number of restarts within `max_seconds` after which the child is given up.
+    /// Maximum number of restarts within the restart window. After that, the child stays stopped.
     #[serde(default = "max_restarts")]
     pub max_restarts: u32,
-    /// The period in which restarts are counted, in seconds.
+    /// The restart window: the period in which restarts are counted, in seconds.
     #[serde(default = "max_seconds")]
     pub max_seconds: u32,
-    /// Time in ms for the process to stop before it is killed.
+    /// The time that the child's actor gets to stop before it is killed, in ms.
     #[serde(default = "shutdown_ms")]
     pub shutdown_ms: u32,
-    /// Counts the requests to restart its process.
+    /// Number of requests to restart the child.
     #[serde(default)]
     pub restart_requests: u32,
     /// The time at which the child was requested (RFC 3339).
@@ -125,17 +127,18 @@ pub const SHUTDOWN_MS_DEFAULT: u32 = 5_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ChildState {
-    /// Its process is being started.
+    /// The child's actor is starting.
     Starting,
-    /// Its process runs.
+    /// The child's actor is running.
     Running,
-    /// Its process has ended, and is started again after a delay.
+    /// The child's actor has ended, and is restarted after a delay.
     Waiting,
-    /// It was restarted too often. `POST …/restart` starts it again.
+    /// The child was restarted too often, and stays stopped. `supervisor.restart_child` starts it
+    /// again.
     GaveUp,
-    /// Its process is moving to another node.
+    /// The child is moving to another node.
     Moving,
-    /// It has ended, is not to be started again, and disappears in a moment.
+    /// The child has ended and is not restarted. It is removed in a moment.
     Done,
 }
 
@@ -153,12 +156,12 @@ impl ChildState {
     }
 }
 
-/// What the responsible node tells of a child.
+/// The state of a child, as its responsible node reports it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ChildReport {
     /// The state.
     pub state: ChildState,
-    /// The process, while it runs.
+    /// The id of the child's actor, while it runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pid: Option<ProcessId>,
     /// Number of restarts on this node.
@@ -167,7 +170,7 @@ pub struct ChildReport {
     /// Number of restarts that are left in the current period.
     #[serde(default)]
     pub restarts_left: u32,
-    /// The last error of its process.
+    /// The last error of the child's actor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_error: Option<String>,
     /// The time since which the state holds (RFC 3339).
@@ -175,17 +178,18 @@ pub struct ChildReport {
     pub since: String,
 }
 
-/// How the supervisor moves children between nodes.
+/// The settings for moving children between nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct Redistribution {
     /// True if children only move when their node is lost or drained.
     pub is_paused: bool,
-    /// True if children move to nodes that join, as far as their placement prefers them.
+    /// True if children move to a node that joins when their placement prefers that node.
     pub on_join: bool,
-    /// The nodes that are to run no children.
+    /// The drained nodes, which run no children.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub drained: BTreeSet<NodeName>,
-    /// Counts the requests to rebalance: each moves every child to the node that its placement prefers.
+    /// Number of requests to rebalance. Each moves every child to the node that its placement
+    /// prefers.
     pub rebalances: u64,
 }

@@ -186,7 +186,7 @@ impl Leaving {
     /// Finds out who has the child after the answer was lost.
     async fn find_out(&self, peer: &PeerId, asked_at: Instant) -> Moved {
         loop {
-            let why = || format!("node `{}` did not take it", self.to);
+            let why = || format!("node `{}` did not accept it", self.to);
             if self.child.class == ChildClass::Strict {
                 // The child gets a new epoch here. From then on, nobody can move it by its old one.
                 let agreement = self.node.directory().agreement();

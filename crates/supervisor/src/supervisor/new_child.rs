@@ -13,7 +13,7 @@ use super::{
 /// A child to start.
 #[derive(Clone, Debug, Serialize, Parameters)]
 pub struct NewChild {
-    /// The name of the child and of its process; a new one if absent.
+    /// The name of the child and of its actor; generated if absent.
     pub name: Option<ProcessName>,
     /// The name of the blueprint.
     #[param(values = "blueprint.list")]
@@ -21,10 +21,11 @@ pub struct NewChild {
     /// The arguments of the blueprint. `blueprint.inspect` shows their schema.
     #[param(default = Map::new())]
     pub arguments: Map<String, Value>,
-    /// How many processes may run during a network partition: one on each side, or one at any moment.
+    /// The behaviour during a network partition: an `eventual` child may run once on each side, and
+    /// a `strict` child never runs twice.
     #[param(default = ChildClass::Eventual)]
     pub class: ChildClass,
-    /// When the child is started again.
+    /// The cases in which the child is restarted.
     #[param(default = RestartPolicy::Permanent)]
     pub restart: RestartPolicy,
     /// The rule that chooses the child's node: `uniform`, `least_loaded`, or a rule of the program.
@@ -36,13 +37,13 @@ pub struct NewChild {
     /// The labels that the child's node must have. The label `zone` is the zone of a node.
     #[param(default = BTreeMap::new())]
     pub labels: BTreeMap<String, String>,
-    /// Number of restarts within `max_seconds` after which the child is given up.
+    /// Maximum number of restarts within the restart window. After that, the child stays stopped.
     #[param(range(min = 0, max = 1_000_000), default = MAX_RESTARTS_DEFAULT)]
     pub max_restarts: u32,
-    /// The period in which restarts are counted, in seconds.
+    /// The restart window: the period in which restarts are counted, in seconds.
     #[param(range(min = 1, max = 86_400), default = MAX_SECONDS_DEFAULT)]
     pub max_seconds: u32,
-    /// Time in ms for the child's process to stop before it is killed.
+    /// The time that the child's actor gets to stop before it is killed, in ms.
     #[param(range(min = 0, max = 60_000), default = SHUTDOWN_MS_DEFAULT)]
     pub shutdown_ms: u32,
 }

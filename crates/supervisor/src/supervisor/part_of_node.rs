@@ -99,7 +99,7 @@ impl Supervision for Supervisor {
         let pid = row.report.and_then(|report| report.pid).filter(|pid| *pid != previous_pid);
         let pid = pid.ok_or_else(|| {
             let why = row.why_not_running.unwrap_or_else(|| String::from("it is still ending"));
-            OperationError::conflict(format!("the child `{name}` does not run again yet: {why}"))
+            OperationError::conflict(format!("the child `{name}` has not restarted yet: {why}"))
         })?;
         Ok(Some(Successor { pid, name, blueprint: row.desired.blueprint }))
     }

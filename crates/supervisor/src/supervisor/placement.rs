@@ -128,7 +128,9 @@ pub(super) fn unmet(child: &DesiredChild, nodes: &ChildNodes) -> String {
         return format!("no node of its placement can run it now: {}", listed(allowed));
     }
     if left.is_empty() {
-        return String::from("no node can run children now: all are drained, or leave the cluster");
+        return String::from(
+            "no node can run children now: all nodes are drained or are leaving the cluster",
+        );
     }
     let of = if allowed.is_empty() { String::new() } else { format!(" among {}", listed(allowed)) };
     let has = |(key, value): &(&String, &String)| {
@@ -238,7 +240,7 @@ mod tests {
         assert_eq!(why(here), "no live node among a has the label disk=bb");
         assert_eq!(
             unmet(&child("{}"), &BTreeMap::new()),
-            "no node can run children now: all are drained, or leave the cluster"
+            "no node can run children now: all nodes are drained or are leaving the cluster"
         );
     }
 }

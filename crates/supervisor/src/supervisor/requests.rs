@@ -3,7 +3,6 @@
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use arsenal_core::{
-    address::address,
     error::{Code, OperationError},
     lean::{CollectInserting as _, from_json},
     membership::{Cluster as _, Ran, Verdict},
@@ -98,7 +97,7 @@ impl Supervisor {
         }
         if !self.unconfirmed.add(&name, accepted).await? {
             let why = format!(
-                "{}, and this node has no room for more children without them",
+                "{}, and this node cannot store more children until the voters decide again",
                 undecided.why
             );
             return Err(Undecided { ran: undecided.ran, why }.into());
@@ -118,7 +117,7 @@ impl Supervisor {
         while self.unconfirmed.get(name).is_some() {
             self.check_majority()?;
             if Instant::now() >= until {
-                let detail = format!("the voters do not have the child `{name}` yet");
+                let detail = format!("the voters have not stored the child `{name}` yet");
                 let error = OperationError::new(Code::ClusterUnstable, detail);
                 return Err(error.suggest("try again in a few seconds"));
             }
@@ -318,8 +317,9 @@ impl Supervisor {
 }
 
 pub(super) fn name_taken(name: &ProcessName) -> OperationError {
-    OperationError::conflict(format!("there is another child `{name}`"))
-        .suggest(address("end it first: DELETE /api/v1/supervisor/children/{}", &[name]))
+    OperationError::conflict(format!("there is another child `{name}`")).suggest(
+        "choose another name, or delete that child first with `supervisor.terminate_child`",
+    )
 }
 
 fn no_child(name: &ProcessName) -> OperationError {

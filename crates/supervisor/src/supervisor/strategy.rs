@@ -4,18 +4,18 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The processes that start again if a process fails.
+/// The actors that restart if one actor fails.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RestartStrategy {
-    /// No process.
+    /// No actor restarts.
     #[default]
     Never,
-    /// The failed process.
+    /// Only the failed actor restarts.
     OneForOne,
-    /// All processes. In a sandbox, all processes on the same node.
+    /// All actors restart. In a sandbox, these are all actors on the same node.
     OneForAll,
-    /// The failed process and those after it. In a sandbox, these are the processes that were
+    /// The failed actor and those after it restart. In a sandbox, these are the actors that were
     /// started later on the same node.
     RestForOne,
 }

@@ -38,7 +38,7 @@ pub enum ChildTrouble {
         left: u32,
         /// Number of restarts that are allowed in a period.
         most: u32,
-        /// The last error of its process.
+        /// The last error of its actor.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         last_error: Option<String>,
     },

@@ -107,7 +107,8 @@ impl Unconfirmed {
             return Ok(false);
         }
         store.write(json).await.map_err(|error| {
-            let detail = "the voters do not decide, and this node failed to store the child";
+            let detail = "the voters cannot decide at the moment, and this node failed to store \
+                          the child itself";
             let failed = OperationError::new(Code::Internal, detail).because(error);
             failed.suggest("check the disk of this node, or ask another node")
         })?;

@@ -234,7 +234,7 @@ impl Agreement {
             copies.push(joined);
         }
         if host.voters() != *list {
-            return Err(String::from("other voters were chosen meanwhile"));
+            return Err(String::from("other voters were chosen in the meantime"));
         }
         let eras = surveys.0.values().map(|survey| survey.highest_era);
         let era = eras.max().unwrap_or(FIRST_ERA).saturating_add(1);

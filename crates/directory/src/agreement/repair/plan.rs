@@ -29,7 +29,7 @@ pub struct Repair {
     pub voters: Vec<NodeName>,
     /// Number of records that are missing somewhere or differ.
     pub differing: usize,
-    /// These records, at most 1,000.
+    /// The records that are missing somewhere or differ, at most 1,000.
     pub records: Vec<DifferingRecord>,
     /// Nodes whose strict names the copies disagree about. Their strict children start again, without their state.
     pub restarted: Vec<NodeName>,

@@ -218,8 +218,8 @@ fn plain(error: impl Into<redb::Error>) -> io::Error {
         error => return io::Error::other(error),
     };
     let why = format!(
-        "the file is damaged ({damage}). Move it away and start the node again: it gets the data from the other \
-         voters. If there are none, restore a backup"
+        "the file is damaged ({damage}). Move the file away and start the node again: the node \
+         then gets the data from the other voters. If there are no other voters, restore a backup"
     );
     io::Error::new(InvalidData, why)
 }

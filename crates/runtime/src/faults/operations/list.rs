@@ -7,7 +7,7 @@ use crate::{
     node::ClusterNode,
 };
 
-/// Lists the faults that operators started, and the nodes that allow faults.
+/// Lists the active faults, and the nodes that allow faults.
 ///
 /// During a cut, one of the two ends may be unreachable. The fault is then reported by the other
 /// end only.

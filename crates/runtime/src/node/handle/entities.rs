@@ -63,7 +63,7 @@ impl ClusterNode {
                 Ok(changed) if Instant::now() < until => changed?,
                 Ok(_) | Err(_) => {
                     return Err(EntityRefusal::Unavailable(String::from(
-                        "it is still starting, stopping or moving",
+                        "the entity is still starting, stopping or moving",
                     )));
                 }
             }
@@ -92,10 +92,10 @@ impl ClusterNode {
                 Err(cause) => Err(cause),
             };
             let undelivered = match outcome {
-                Ok(Delivered::NotHere) => {
-                    EntityRefusal::Unavailable(String::from("the nodes do not agree on its place"))
-                        .into()
-                }
+                Ok(Delivered::NotHere) => EntityRefusal::Unavailable(String::from(
+                    "the nodes do not agree on which of them runs the entity",
+                ))
+                .into(),
                 Err(
                     cause @ (Cause::NodeUnavailable
                     | Cause::NotStarted(EntityRefusal::Unavailable(_))),

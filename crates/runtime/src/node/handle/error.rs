@@ -30,16 +30,16 @@ pub struct HandleError {
 #[non_exhaustive]
 pub enum HandleErrorCause {
     /// The program has no running node.
-    #[error("there is no node in this program, or it has ended")]
+    #[error("this program has no running node")]
     NoNode,
     /// There is no such process.
-    #[error("there is no such process")]
+    #[error("there is no such actor")]
     NoProcess,
     /// The process takes other messages or cannot read this one, or the message cannot be sent to other nodes.
     #[error("{0}")]
     WrongMessage(String),
     /// The message does not fit into a frame between nodes.
-    #[error("the message has {bytes} bytes, and {limit} can be sent to another node")]
+    #[error("the message has {bytes} bytes, but at most {limit} can be sent to another node")]
     #[non_exhaustive]
     MessageTooLarge {
         /// The size of its encoded fields.
@@ -48,16 +48,16 @@ pub enum HandleErrorCause {
         limit: usize,
     },
     /// The node of the process cannot be reached, or takes no more messages at the moment.
-    #[error("its node does not take the message")]
+    #[error("the actor's node cannot be reached, or accepts no more messages at the moment")]
     NodeUnavailable,
     /// The connection was lost after the message was sent, or the answer of the node cannot be read.
-    #[error("its node does not answer")]
+    #[error("the actor's node does not answer")]
     NoAnswer,
     /// The time limit is over.
     #[error("no reply within {} ms", .0.as_millis())]
     TimedOut(Duration),
     /// The message was in the mailbox, but the process dropped the reply port, or ended.
-    #[error("the process did not reply")]
+    #[error("the actor did not reply")]
     NoReply,
     /// The reply does not fit into a frame between nodes.
     #[error("the reply has {} the {limit} bytes that can be sent to another node", more_than(*.bytes))]
@@ -88,7 +88,9 @@ pub enum EntityRefusal {
     #[error("the id is not valid: {0}")]
     InvalidId(String),
     /// The node of the entity runs as many of its type as it may.
-    #[error("node `{node}` runs {limit} such entities, which is their `max_per_node`")]
+    #[error(
+        "node `{node}` already runs {limit} such entities, which is their limit (`max_per_node`)"
+    )]
     Full {
         /// The node.
         node: NodeName,
@@ -191,7 +193,7 @@ fn undelivered(detail: String) -> OperationError {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unreached {
     /// There is no such process. The message was not delivered.
-    #[error("there is no process `{0}`")]
+    #[error("there is no actor `{0}`")]
     NoProcess(Recipient),
     /// The process takes other messages or cannot read this one, or the message is too large or cannot be sent to other
     /// nodes. It was not delivered.
@@ -208,7 +210,7 @@ pub enum Unreached {
     #[error("no reply within {} ms", .0.as_millis())]
     TimedOut(Duration),
     /// The program has no running node.
-    #[error("there is no node in this program, or it has ended")]
+    #[error("this program has no running node")]
     NoNode,
 }
 

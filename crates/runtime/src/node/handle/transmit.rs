@@ -161,7 +161,10 @@ pub(super) async fn send<M: Message>(
 /// Returns the error for a process that has another type of messages.
 #[cold]
 pub(super) fn takes_no<M>() -> Cause {
-    Cause::WrongMessage(format!("it takes no `{}`", type_name::<M>()))
+    Cause::WrongMessage(format!(
+        "the actor does not accept messages of the type `{}`",
+        type_name::<M>()
+    ))
 }
 
 impl ClusterNode {

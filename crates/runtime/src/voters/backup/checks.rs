@@ -89,7 +89,7 @@ impl Voters {
             }
             Some(rules) => rules.check(name, value, &object, &mut mistakes),
             None if KINDS.contains(&kind) => {
-                mistakes.add("/kind", "belongs to a tool that this program lacks");
+                mistakes.add("/kind", "belongs to a feature that this program was built without");
             }
             None => mistakes.add("/kind", format!("must be one of `{}`", KINDS.join("`, `"))),
         }

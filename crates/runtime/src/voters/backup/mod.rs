@@ -55,7 +55,7 @@ pub struct BackupRecord {
 pub struct Restored {
     /// Number of records that were written.
     pub written: usize,
-    /// Number of records that stayed as they were.
+    /// Number of records that were left unchanged.
     pub kept: usize,
 }
 
@@ -127,7 +127,9 @@ impl Voters {
         // removed.
         let remove = Command::Remove { key, expected: Expected::Revision(record.revision) };
         if self.node.decide(remove, time / 2).await? == Answer::Outdated {
-            return Err(OperationError::conflict(format!("`{name}` has changed meanwhile")));
+            return Err(OperationError::conflict(format!(
+                "the record `{name}` has changed in the meantime"
+            )));
         }
         let value = shown_record(&RawValue::from_string(record.value.into()).unwrap_or_default());
         Ok(BackupRecord { kind: kind.to_owned(), name: name.to_owned(), value: AnyJson(value) })
@@ -158,11 +160,16 @@ impl Voters {
         })?;
         if self.rules(kind).is_none() {
             let error = OperationError::conflict(format!("this program cannot check a {kind}"));
-            return Err(error.suggest("ask a node that has the tool for it"));
+            return Err(error.suggest(
+                "send the request to a node whose program has the feature for this kind of record",
+            ));
         }
         if self.check_record(kind, name, &record.value).is_empty() {
             let error = OperationError::conflict(format!("the {kind} `{name}` is valid"));
-            return Err(error.suggest("remove it with the operation for its kind"));
+            return Err(error.suggest(
+                "only invalid records are deleted this way; delete a valid one with the operation \
+                 for its kind",
+            ));
         }
         Ok(record)
     }

@@ -150,8 +150,8 @@ impl Voters {
         // epoch. That matters only for the backup of another cluster: the bound in a backup of this
         // cluster is at most the present bound.
         if highest.is_some_and(|highest| agreement.is_beyond_epochs(highest)) {
-            let detail =
-                "nodes of an earlier release cannot continue above the epochs of this backup";
+            let detail = "nodes of an earlier release cannot issue epochs that are higher than \
+                          those of this backup";
             return Err(OperationError::conflict(detail).suggest("upgrade all nodes first"));
         }
         tracing::warn!("a restore does not raise the epochs: some nodes run an earlier release");

@@ -77,7 +77,8 @@ pub async fn replace_voter(
     }
     let voters = NodeName::listed(&replacement.voters);
     let detail = format!("the change to the voters {voters} has begun, but is not complete");
-    Err(OperationError::new(Code::DistributedTimeout, detail).suggest("it goes on by itself"))
+    Err(OperationError::new(Code::DistributedTimeout, detail)
+        .suggest("wait: the change continues by itself"))
 }
 
 /// Finds the replacement, and the election that would carry it out. Changes nothing.
@@ -138,6 +139,6 @@ fn earlier_step(node: &ClusterNode) -> Option<spare::EarlierStep> {
 
 /// Returns the error for a replacement that lost the race against another change of the voters.
 fn overtaken() -> OperationError {
-    OperationError::conflict("another request has changed the voters meanwhile")
-        .suggest("`cluster.status` shows them")
+    OperationError::conflict("another request has changed the voters in the meantime")
+        .suggest("`cluster.status` shows the current voters")
 }

@@ -52,7 +52,7 @@ impl Situation {
             self.pending.as_ref().and_then(|new| new.difference(&self.list.voters).next());
         let added = match self.extra_voter(lost) {
             Some(extra) if named.is_some_and(|named| named != extra) => {
-                return Err(format!("`{extra}` has already been added"));
+                return Err(format!("`{extra}` has already been added to the voters as the spare"));
             }
             Some(extra) => extra.clone(),
             None => self.spare(named.or(pending_spare))?,
@@ -74,7 +74,9 @@ impl Situation {
             return Err(format!("`{lost}` is not among the voters {voters}"));
         }
         match self.nodes.iter().find(|(_, node)| node.alive.contains(lost)) {
-            Some((witness, _)) => Err(format!("`{lost}` is not down, as `{witness}` sees it")),
+            Some((witness, _)) => {
+                Err(format!("`{lost}` is not down: node `{witness}` still sees it as alive"))
+            }
             None => Ok(()),
         }
     }
@@ -114,7 +116,7 @@ impl Situation {
                 return Err(format!("the spare `{name}` does not answer"));
             };
             if votes(name) {
-                return Err(format!("the spare `{name}` is a voter"));
+                return Err(format!("the spare `{name}` is already a voter"));
             }
             if let Some(reason) = &node.unfit {
                 return Err(format!("the spare `{name}` {reason}"));
@@ -131,8 +133,10 @@ impl Situation {
             .filter(|(name, node)| !votes(name) && node.unfit.is_none() && node.up_s >= SPARE_UP_S);
         let best = fit.min_by_key(|(_, node)| voters_in(&node.zone));
         best.map(|(name, _)| name.clone()).ok_or_else(|| {
-            String::from("there is no spare: a node with a data directory that is no observer, and has run for a minute or is \
-                 named as `spare`")
+            String::from(
+                "there is no spare: a spare needs a data directory, must not be an observer, and \
+                 must have run for a minute unless it is named as `spare`",
+            )
         })
     }
 }

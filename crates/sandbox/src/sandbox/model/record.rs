@@ -16,14 +16,14 @@ use crate::sandbox::{
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum SandboxState {
-    /// All its processes should run, as far as is known.
+    /// All actors of the sandbox are running, as far as is known.
     #[default]
     Running,
-    /// Some of its processes do not run: `shares` says why.
+    /// Some actors of the sandbox do not run: `shares` says why.
     Degraded,
-    /// Its actors handle no messages until it is resumed.
+    /// The actors handle no messages until the sandbox is resumed.
     Paused,
-    /// It has ended: `reason` says why. Its record stays until it is deleted.
+    /// The sandbox has ended: `reason` says why. Its record stays until it is deleted.
     Failed,
 }
 
@@ -36,61 +36,62 @@ pub enum SandboxState {
 pub struct Sandbox {
     /// The id of the sandbox.
     pub id: SandboxId,
-    /// The name of the sandbox, for people.
+    /// The name by which people recognise the sandbox.
     pub name: String,
-    /// The node that created it.
+    /// The node that created the sandbox.
     pub owner: NodeName,
     /// Time of creation (RFC 3339).
     pub created_at: String,
-    /// The strategy that distributed its processes over the nodes.
+    /// The strategy that distributed the actors over the nodes.
     pub placement_strategy: PlacementStrategy,
-    /// The requested processes.
+    /// The requested actors.
     pub children: Vec<SandboxChild>,
-    /// The share of each node.
+    /// The part of the sandbox on each node.
     pub shares: Vec<Share>,
     /// The state of the sandbox.
     #[serde(default)]
     pub state: SandboxState,
-    /// The reason for its state, if there is one to know.
+    /// The reason for the state, if there is one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// The user who created it.
+    /// The caller who created the sandbox.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub created_by: Option<String>,
     /// The requested nodes; all that are up if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub nodes: Option<Vec<NodeName>>,
-    /// The labels that its nodes must have.
+    /// The labels that the nodes of the sandbox must have.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub node_labels: BTreeMap<String, String>,
-    /// The separation from its nodes.
+    /// The isolation of the sandbox from its nodes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub isolation: Isolation,
-    /// The program that runs its processes; that of the nodes if absent.
+    /// The program that runs the actors; the program of the nodes if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub program: Option<SandboxProgram>,
     /// True if the sandbox had another program before the last `sandbox.reload`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub was_reloaded: bool,
-    /// That program; that of the nodes if absent.
+    /// The program before the last `sandbox.reload`; the program of the nodes if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub previous_program: Option<SandboxProgram>,
-    /// The consequence for the processes of a lost node.
+    /// The policy for the actors of a node that is lost.
     #[serde(default, skip_serializing_if = "is_default")]
     pub on_node_loss: NodeLoss,
-    /// The reaction to a process that fails.
+    /// The rules for restarting an actor that fails.
     #[serde(default, skip_serializing_if = "is_default")]
     pub restart: RestartRules,
     /// The limits on each node.
     #[serde(default, skip_serializing_if = "is_default")]
     pub limits: SandboxLimits,
-    /// Its labels.
+    /// The labels of the sandbox.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub labels: BTreeMap<String, String>,
-    /// Time in seconds for which it lives, from its creation or its last extension; absent if it lives for ever.
+    /// The time to live of the sandbox in seconds, from its creation or its last extension; absent
+    /// if it never expires.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_to_live_s: Option<u32>,
-    /// The time at which it is deleted (RFC 3339); absent if it lives for ever.
+    /// The time at which the sandbox is deleted (RFC 3339); absent if it never expires.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expires_at: Option<String>,
 }
@@ -106,18 +107,18 @@ pub struct Share {
     pub node: NodeName,
     /// The generation of the node that the share was started on.
     pub generation: u64,
-    /// Number of processes that were started on the node.
+    /// Number of actors that were started on the node.
     pub processes: u32,
     /// The state of the share.
     pub state: ShareState,
-    /// Number of its processes that should run and do not, mostly after failures; absent if none is known.
-    /// `cluster/failures` lists the errors.
+    /// Number of the share's actors that should run but do not, mostly after failures; absent if
+    /// none is known. `process.failures` lists the errors.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failed: Option<u32>,
-    /// Its processes; absent if an earlier release created the sandbox.
+    /// The actors of the share; absent if an earlier release created the sandbox.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub plan: Vec<Assigned>,
-    /// The report of its node; absent in lists, and if the node does not answer.
+    /// The report of the share's node; absent in lists, and if the node does not answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub report: Option<ShareReport>,
 }
@@ -135,16 +136,16 @@ impl Share {
     }
 }
 
-/// Some processes of one child on a node. Their names end in consecutive numbers.
+/// The actors of one child on a node. Their names end in consecutive numbers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Assigned {
     /// The position of the child in `children`, from zero.
     pub child: u32,
-    /// The number of the first process.
+    /// The number of the first actor.
     pub first: u32,
-    /// Number of processes.
+    /// Number of actors.
     pub count: u32,
-    /// The node that they move from, with their state.
+    /// The node that the actors move from, with their state.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<NodeName>,
 }
@@ -154,7 +155,7 @@ pub struct Assigned {
 #[serde(rename_all = "snake_case")]
 pub enum ShareState {
     /// The share was started, and its node can be reached and has not restarted since. `failed`
-    /// shows if some of its processes no longer run.
+    /// shows if some of its actors no longer run.
     Started,
     /// The node does not answer, so the share may still be running.
     Unreachable,

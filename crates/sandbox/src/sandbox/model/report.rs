@@ -11,16 +11,16 @@ use crate::sandbox::{SandboxId, definition::is_default, runs::AppliedFault};
 /// The report of a node on its share.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct ShareReport {
-    /// Number of processes that should run.
+    /// Number of requested actors that should run.
     pub wanted: u32,
-    /// Number of them that run.
+    /// Number of requested actors that are running.
     pub running: u32,
-    /// Number of them that have ended by themselves, and are not to run again.
+    /// Number of requested actors that have ended by themselves, and are not restarted.
     #[serde(default, skip_serializing_if = "is_default")]
     pub done: u32,
-    /// Number of all actors, including those that the processes started.
+    /// Number of all actors, including those that the requested actors spawned.
     pub actors: u32,
-    /// Number of failures of processes so far.
+    /// Number of failures of actors so far.
     #[serde(default, skip_serializing_if = "is_default")]
     pub failures: u32,
     /// Number of restarts after failures.
@@ -28,20 +28,20 @@ pub struct ShareReport {
     /// Number of actors that cannot be paused, because they are not instrumented.
     #[serde(default, skip_serializing_if = "is_default")]
     pub not_paused: u32,
-    /// The last error of a process.
+    /// The last error of an actor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_error: Option<String>,
-    /// The error of a process whose last start has failed.
+    /// The error of an actor whose last start has failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub start_error: Option<String>,
-    /// The reason for which the node has ended all of them; absent if it has not.
+    /// The reason why the node has ended all actors of the share; absent if it has not.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub gave_up: Option<String>,
-    /// The reason for which the program that the sandbox should have does not run on the node, so that the earlier one
-    /// does.
+    /// The reason why the sandbox's new program does not run on the node. The previous program runs
+    /// instead.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub program_error: Option<String>,
-    /// The faults that go on.
+    /// The active faults.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub faults: Vec<AppliedFault>,
     /// Number of waiting messages.
@@ -50,7 +50,7 @@ pub struct ShareReport {
     /// CPU time over the last second, in percent of one processor; known with `isolation` = `process`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cpu_percent: Option<f32>,
-    /// The node that runs the processes, with `isolation` = `process`.
+    /// The node that runs the actors, with `isolation` = `process`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub runs_on: Option<NodeName>,
     /// Memory in bytes; known with `isolation` = `process`.
@@ -70,9 +70,10 @@ impl ShareReport {
 pub struct SandboxDeleted {
     /// The id of the sandbox.
     pub id: SandboxId,
-    /// Number of processes that were ended.
+    /// Number of actors that were ended.
     pub stopped: usize,
-    /// The nodes that did not answer, or on which processes do not end. They are ended as soon as that is possible.
+    /// The nodes that did not answer, or on which actors do not end. The actors there are ended as
+    /// soon as possible.
     #[schemars(transform = Shortfall::Unanswered)]
     pub pending: Vec<NodeName>,
     /// The reason for each of these nodes.

@@ -20,30 +20,30 @@ pub struct SandboxRequest {
     pub placement_strategy: PlacementStrategy,
 }
 
-/// Some processes of one blueprint.
+/// A number of actors of one blueprint.
 #[derive(Clone, Debug)]
 pub struct ChildRequest {
     /// The name of the blueprint.
     pub blueprint: String,
-    /// Number of processes to start.
+    /// Number of actors to start.
     pub count: Count,
-    /// The arguments of the blueprint, the same for all processes.
+    /// The arguments of the blueprint, the same for all actors.
     pub arguments: Map<String, Value>,
 }
 
-/// The strategy for distributing the processes of a sandbox over the nodes.
+/// The strategy for distributing the actors of a sandbox over the nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum PlacementStrategy {
-    /// As evenly over the nodes as possible.
+    /// Spreads the actors over the nodes as evenly as possible.
     #[default]
     Spread,
-    /// All on one node.
+    /// Puts all actors on one node.
     Pack,
-    /// By the names of the processes, so that few of them move if nodes come or go.
+    /// Chooses the node by the name of the actor, so that few actors move if nodes join or leave.
     Uniform,
-    /// On the nodes with the fewest processes.
+    /// Puts the actors on the nodes that have the fewest actors.
     LeastLoaded,
-    /// On the nodes that each child names.
+    /// Puts the actors on the nodes that each child names.
     Explicit,
 }

@@ -58,7 +58,7 @@ pub struct ShareRules {
     /// All nodes of the sandbox.
     #[param(default = Vec::new())]
     pub nodes: Vec<NodeName>,
-    /// The reaction to a process that fails.
+    /// The reaction to an actor that fails.
     #[param(default = RestartRules::default())]
     pub restart: RestartRules,
     /// The limits on the node.
@@ -67,14 +67,14 @@ pub struct ShareRules {
     /// The separation from the node.
     #[param(default = Isolation::InNode)]
     pub isolation: Isolation,
-    /// The program that runs the processes.
+    /// The program that runs the actors.
     pub program: Option<SandboxProgram>,
     /// True if the actors handle no messages.
     #[param(default = false)]
     pub is_paused: bool,
 }
 
-/// Some processes of one blueprint on one node.
+/// Some actors of one blueprint on one node.
 #[derive(Clone, Debug, PartialEq, Serialize, Parameters)]
 pub struct ShareChild {
     /// The name of the blueprint.
@@ -83,15 +83,15 @@ pub struct ShareChild {
     /// The arguments of the blueprint.
     #[param(default = Map::new())]
     pub arguments: Map<String, Value>,
-    /// The number in the name of the first process.
+    /// The number in the name of the first actor.
     pub first: u32,
-    /// Number of processes.
+    /// Number of actors.
     pub count: Count,
-    /// Processes that start below each of them.
+    /// Actors that start below each of them.
     #[param(length(max = CHILDREN_MAX), default = Vec::new())]
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub children: Vec<SandboxChild>,
-    /// The node that the processes move from, with their state.
+    /// The node that the actors move from, with their state.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<NodeName>,
 }
@@ -103,11 +103,11 @@ pub struct ShareStarted {
     pub node: NodeName,
     /// The generation of the node.
     pub generation: u64,
-    /// Number of processes in the share.
+    /// Number of actors in the share.
     pub processes: u32,
 }
 
-/// A process that moves to another node.
+/// An actor that moves to another node.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct HandedOver {
     /// Its state; absent if it has none to show.
@@ -120,6 +120,6 @@ pub struct HandedOver {
 pub struct ShareStopped {
     /// The node.
     pub node: NodeName,
-    /// Number of processes that were ended.
+    /// Number of actors that were ended.
     pub stopped: usize,
 }

@@ -48,7 +48,7 @@ pub async fn delete_owned(
     node: NodeName,
     /// The sandbox.
     sandbox: SandboxId,
-    /// Time in ms for processes to stop.
+    /// Time in ms for actors to stop.
     #[param(default = 2_000)]
     stop_ms: u32,
 ) -> Result<SandboxDeleted, OperationError> {

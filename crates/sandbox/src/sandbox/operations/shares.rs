@@ -40,12 +40,12 @@ pub async fn start_share(
     sandbox: SandboxId,
     /// The generation of the sandbox's owner.
     owner_generation: u64,
-    /// The processes to start.
+    /// The actors to start.
     #[param(length(max = RANGES_MAX))]
     children: Vec<ShareChild>,
     /// The name of the sandbox, as text for users.
     name: Option<String>,
-    /// Processes that other nodes are about to take from this one.
+    /// Actors that other nodes are about to take from this one.
     #[param(default = Vec::new())]
     leaving: Vec<ShareChild>,
     /// The rules for the share.
@@ -78,12 +78,12 @@ pub async fn keep_share(
     sandbox: SandboxId,
     /// The generation of the sandbox's owner.
     owner_generation: u64,
-    /// The processes that should run.
+    /// The actors that should run.
     #[param(length(max = RANGES_MAX))]
     children: Vec<ShareChild>,
     /// The name of the sandbox, as text for users.
     name: Option<String>,
-    /// Processes that other nodes are about to take from this one.
+    /// Actors that other nodes are about to take from this one.
     #[param(default = Vec::new())]
     leaving: Vec<ShareChild>,
     /// The rules for the share.
@@ -120,7 +120,7 @@ pub async fn report_share(
     local::report_share(&context, &sandbox, revision).await
 }
 
-/// Restarts processes of one node's share of a sandbox. Returns their number.
+/// Restarts actors of one node's share of a sandbox. Returns their number.
 ///
 /// Used between nodes. To restart a sandbox, use `sandbox.restart`.
 #[operation(
@@ -140,15 +140,15 @@ pub async fn restart_share(
     node: NodeName,
     /// The sandbox that the share belongs to.
     sandbox: SandboxId,
-    /// Only the processes of this blueprint, or the process with this name.
+    /// Only the actors of this blueprint, or the actor with this name.
     only: Option<String>,
 ) -> Result<u32, OperationError> {
     local::restart_share(&context, &sandbox, only).await
 }
 
-/// Returns the state of a process of a sandbox that moves to another node.
+/// Returns the state of an actor of a sandbox that moves to another node.
 ///
-/// Used between nodes. To move processes, use `sandbox.migrate`.
+/// Used between nodes. To move actors, use `sandbox.migrate`.
 #[operation(
     post,
     "/api/v1/cluster/nodes/{node}/sandbox-shares/{sandbox}/hand-over",
@@ -161,12 +161,12 @@ pub async fn restart_share(
 )]
 pub async fn hand_over(
     context: NodeContext,
-    /// The node that runs the process.
+    /// The node that runs the actor.
     #[expect(unused_variables, reason = "used by the target")]
     node: NodeName,
-    /// The sandbox that the process belongs to.
+    /// The sandbox that the actor belongs to.
     sandbox: SandboxId,
-    /// The name of the process.
+    /// The name of the actor.
     process: ProcessName,
 ) -> Result<HandedOver, OperationError> {
     local::hand_over(&context, &sandbox, process).await
@@ -191,14 +191,14 @@ pub async fn stop_share(
     node: NodeName,
     /// The sandbox that the share belongs to.
     sandbox: SandboxId,
-    /// Time in ms for its processes to stop before they are killed.
+    /// Time in ms for its actors to stop before they are killed.
     #[param(default = 2_000)]
     stop_ms: u32,
 ) -> Result<ShareStopped, OperationError> {
     local::stop_share(&context, &sandbox, Duration::from_millis(stop_ms.into())).await
 }
 
-/// Sends messages to the processes of one node's share of a sandbox. Returns their number.
+/// Sends messages to the actors of one node's share of a sandbox. Returns their number.
 ///
 /// Used between nodes. To test a sandbox, use `sandbox.load`.
 #[operation(
@@ -253,7 +253,7 @@ pub async fn report_load(
         .await
 }
 
-/// Begins a fault in one node's share of a sandbox.
+/// Injects a fault into one node's share of a sandbox.
 ///
 /// Used between nodes. To test a sandbox, use `sandbox.fault`.
 #[operation(
@@ -302,9 +302,9 @@ pub async fn end_fault_share(
     local::end_fault_share(&context, &sandbox)
 }
 
-/// Ends the loads on one node's share of a sandbox. Returns their number.
+/// Stops the loads on one node's share of a sandbox. Returns their number.
 ///
-/// Used between nodes. To end a load, use `sandbox.stop_load`.
+/// Used between nodes. To stop a load, use `sandbox.stop_load`.
 #[operation(
     delete,
     "/api/v1/cluster/nodes/{node}/sandbox-shares/{sandbox}/load",

@@ -61,7 +61,7 @@ pub async fn begin_fault(
     faults.retain(|fault| fault.actors > 0);
     if faults.is_empty() {
         let of = fault.to.as_ref().map_or_else(String::new, |to| format!(" `{to}`"));
-        return Err(OperationError::not_found(format!("`{id}` has no process{of}")));
+        return Err(OperationError::not_found(format!("`{id}` has no actor{of}")));
     }
     Ok(SandboxFaultResult { sandbox: id.clone(), faults })
 }
@@ -73,7 +73,7 @@ async fn cut(
     nodes: &[&NodeName],
 ) -> Result<SandboxFaultResult, OperationError> {
     if context.mode() != Mode::Simulated {
-        let why = "a cut between real nodes would concern more than this sandbox";
+        let why = "a cut between real nodes would affect more than this sandbox";
         return Err(OperationError::conflict(why)
             .suggest("try it in a simulated cluster, or use `fault.create`"));
     }

@@ -41,7 +41,7 @@ impl HostedShare {
     ) -> Result<NodeRun, OperationError> {
         let fetched = match self.node() {
             Some(node) => fetch(context, &node, self.sandbox(), name, wait).await,
-            None => Err(OperationError::new(Code::Gone, "its process does not run")),
+            None => Err(OperationError::new(Code::Gone, "the sandbox's process does not run")),
         };
         let kept = self.earlier_runs.lock().ignore_poison();
         let earlier = || {

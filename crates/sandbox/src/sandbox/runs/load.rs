@@ -145,7 +145,7 @@ fn judge(
     }
     if processes == 0 {
         let of = to.map_or_else(String::new, |to| format!(" `{to}`"));
-        return Err(OperationError::not_found(format!("`{id}` has no process{of}")));
+        return Err(OperationError::not_found(format!("`{id}` has no actor{of}")));
     }
     Ok(())
 }

@@ -20,26 +20,26 @@ const RATE_MAX: u32 = 100_000;
 /// Maximum duration of a run, in seconds.
 const DURATION_MAX: u32 = 3_600;
 
-/// Messages to processes of a sandbox.
+/// Messages to actors of a sandbox.
 #[derive(Clone, Debug, Serialize, Parameters)]
 pub struct LoadRequest {
-    /// The message as JSON, as in `process.message`. In it, the text `$number` stands for the number of the message, and
-    /// `$process` for the name of its receiver.
+    /// The message as JSON, as in `process.message`. In it, the text `$number` stands for the
+    /// number of the message, and `$process` for the name of the receiving actor.
     pub message: AnyJson,
-    /// Only processes of this blueprint, or the one with this name; all if absent.
+    /// Only the actors of this blueprint, or the actor with this name; all actors if absent.
     #[param(length(min = 1, max = 256))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// Number of messages per second to each process.
+    /// Number of messages per second to each actor.
     #[param(range(min = 1, max = RATE_MAX), default = 10)]
     pub rate: u32,
-    /// Duration in seconds.
+    /// The time for which messages are sent, in seconds.
     #[param(range(min = 1, max = DURATION_MAX), default = 10)]
     pub duration_s: u32,
-    /// Time in ms after which a missing reply counts as failed.
+    /// The time after which a message without a reply counts as failed, in ms.
     #[param(range(min = 1, max = 60_000), default = 5_000)]
     pub timeout_ms: u32,
-    /// The name of the run, for `sandbox.report`; by default the time.
+    /// The name of the run, for `sandbox.report`; by default its start time.
     #[param(pattern = "^[a-zA-Z0-9_.-]{1,64}$", example = "before")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub run: Option<String>,
@@ -51,7 +51,7 @@ pub struct LoadRequest {
 pub enum RunState {
     /// Messages are being sent.
     Running,
-    /// It is over.
+    /// The run is over.
     #[default]
     Done,
 }
@@ -63,11 +63,11 @@ pub struct NodeRun {
     pub run: String,
     /// The state of the run.
     pub state: RunState,
-    /// The time at which it began (RFC 3339).
+    /// The time at which the run began (RFC 3339).
     pub started_at: String,
     /// Time for which messages were sent, in ms.
     pub ran_ms: u64,
-    /// Number of processes that got messages.
+    /// Number of actors that got messages.
     pub processes: u32,
     /// Number of messages that were sent.
     pub sent: u64,
@@ -82,10 +82,10 @@ pub struct NodeRun {
     /// Number of messages without the expected result, by error.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub errors: BTreeMap<String, u64>,
-    /// Number of processes that failed meanwhile.
+    /// Number of actors that failed during the run.
     #[serde(default, skip_serializing_if = "is_default")]
     pub failures: u64,
-    /// The faults of the time.
+    /// The faults that were injected during the run.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub faults: Vec<AppliedFault>,
     /// The names of all runs that the node remembers, the latest last.
@@ -105,11 +105,11 @@ pub struct RunReport {
     pub sandbox: String,
     /// The state of the run.
     pub state: RunState,
-    /// The time at which it began (RFC 3339).
+    /// The time at which the run began (RFC 3339).
     pub started_at: String,
     /// Time for which messages were sent, in ms.
     pub ran_ms: u64,
-    /// Number of processes that got messages.
+    /// Number of actors that got messages.
     pub processes: u32,
     /// Number of messages that were sent.
     pub sent: u64,
@@ -124,26 +124,26 @@ pub struct RunReport {
     /// Number of messages that were not sent, because too many waited for their replies.
     #[serde(default, skip_serializing_if = "is_default")]
     pub skipped: u64,
-    /// Number of messages without the expected result.
+    /// Number of messages that failed: they were not delivered, or got no reply.
     pub failed: u64,
-    /// The same by error.
+    /// Number of failed messages for each error.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub errors: BTreeMap<String, u64>,
     /// Median time to the reply, in ms, from the moment at which the message was due.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub p50_ms: Option<f64>,
-    /// The same for 90 % of the replies.
+    /// The 90th percentile of the time to the reply, in ms.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub p90_ms: Option<f64>,
-    /// The same for 99 % of the replies.
+    /// The 99th percentile of the time to the reply, in ms.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub p99_ms: Option<f64>,
     /// The longest time to a reply, in ms.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub longest_ms: Option<f64>,
-    /// Number of processes that failed meanwhile.
+    /// Number of actors that failed during the run.
     pub process_failures: u64,
-    /// The faults of the time.
+    /// The faults that were injected during the run.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub faults: Vec<AppliedFault>,
     /// The names of all runs that are remembered, the latest last.
@@ -166,18 +166,18 @@ pub struct Baseline {
     pub sandbox: String,
     /// The name of the other run.
     pub run: String,
-    /// Its median time to a reply, in ms.
+    /// The other run's median time to a reply, in ms.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub p50_ms: Option<f64>,
-    /// Its time for 99 % of the replies, in ms.
+    /// The other run's 99th percentile of the time to a reply, in ms.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub p99_ms: Option<f64>,
-    /// Its number of messages without the expected result.
+    /// Number of failed messages in the other run.
     pub failed: u64,
     /// Ratio of the median times.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub p50_ratio: Option<f64>,
-    /// Ratio of the times for 99 % of the replies.
+    /// Ratio of the 99th percentiles.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub p99_ratio: Option<f64>,
     /// Ratio of the replies per second.
@@ -185,13 +185,13 @@ pub struct Baseline {
     pub replies_per_second_ratio: Option<f64>,
 }
 
-/// A kind of fault that concerns one sandbox alone.
+/// A kind of fault that affects only one sandbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum SandboxFaultKind {
-    /// Kills processes.
+    /// Kills actors.
     Kill,
-    /// Lets each message wait before it is handled.
+    /// Delays each message before it is handled.
     Delay,
     /// Drops messages before they are handled.
     Drop,
@@ -204,21 +204,22 @@ pub enum SandboxFaultKind {
 pub struct SandboxFault {
     /// The kind of the fault.
     pub kind: SandboxFaultKind,
-    /// Only processes of this blueprint, or the one with this name; all if absent.
+    /// Only the actors of this blueprint, or the actor with this name; all actors if absent.
     #[param(length(min = 1, max = 256))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// Maximum number of processes on each node; all if absent. `kill` takes one.
+    /// Maximum number of actors that get the fault on each node. If absent, all actors get it,
+    /// except that `kill` kills only one.
     #[param(range(min = 1))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
-    /// For `delay`: the time in ms for which each message waits.
+    /// For `delay`: the time for which each message waits, in ms.
     #[param(range(min = 1, max = 60_000), default = 100)]
     pub delay_ms: u32,
-    /// For `drop`: the part of the messages that is dropped, in percent.
+    /// For `drop`: the percentage of the messages that is dropped.
     #[param(range(min = 1, max = 100), default = 10)]
     pub percent: u32,
-    /// Duration in ms of all but `kill`. The fault ends by itself.
+    /// For all kinds but `kill`: the time after which the fault ends by itself, in ms.
     #[param(range(min = 100, max = 600_000), default = 10_000)]
     pub duration_ms: u32,
     /// For `cut`: the two nodes.
@@ -227,21 +228,21 @@ pub struct SandboxFault {
     pub between: Option<Vec<NodeName>>,
 }
 
-/// A fault that was applied on a node.
+/// A fault that was injected on a node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct AppliedFault {
     /// The kind of the fault.
     pub kind: SandboxFaultKind,
     /// The node.
     pub node: NodeName,
-    /// The time at which it began (RFC 3339).
+    /// The time at which the fault was injected (RFC 3339).
     #[schemars(transform = Unit::Time)]
     pub at: String,
-    /// Number of actors that it concerns.
+    /// Number of actors that the fault affects.
     pub actors: u32,
 }
 
-/// The result of a request for a fault.
+/// The result of injecting a fault.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct SandboxFaultResult {
     /// The sandbox.

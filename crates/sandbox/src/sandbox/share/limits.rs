@@ -60,7 +60,9 @@ impl Gauge {
             && actors.len() > usize::try_from(most).unwrap_or(usize::MAX)
         {
             let count = actors.len();
-            return Some(Breach::TooMany(format!("it had {count} actors, more than {most}")));
+            return Some(Breach::TooMany(format!(
+                "the sandbox had {count} actors on the node, more than its limit of {most}"
+            )));
         }
         if let Some(rate) = limits.messages_per_second {
             self.hold_back(f64::from(rate), actors, now);
@@ -68,7 +70,8 @@ impl Gauge {
         let most = u64::from(limits.mailbox?);
         let crowded = actors.iter().filter_map(|cell| {
             let depth = records::get(cell.get_id().pid())?.depth()?;
-            let why = || format!("{depth} messages waited for one actor, more than {most}");
+            let why =
+                || format!("{depth} messages waited for one actor, more than the limit of {most}");
             (depth > most).then(|| (cell.clone(), why()))
         });
         let crowded: Vec<_> = crowded.collect();

@@ -241,8 +241,8 @@ fn linger(
     let others = left.len().saturating_sub(NAMED_MAX);
     let others = if others > 0 { format!(" and {others} more") } else { String::new() };
     let detail = format!(
-        "{} processes of `{sandbox}` do not end: {ids}{others}. Their cleanup (`post_stop`) hangs, or \
-         their handler keeps a thread busy",
+        "{} actors of `{sandbox}` do not end: {ids}{others}. Their cleanup (`post_stop`) hangs, \
+         or their handler keeps a thread busy",
         left.len()
     );
     sandboxes.shares().linger(sandbox, left);

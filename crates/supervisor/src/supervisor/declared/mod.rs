@@ -101,7 +101,7 @@ impl Declared {
             let name = declaration.common.name;
             let mut found = mistakes_of(declaration, strategies, services);
             if !names.insert(name) {
-                found.push(String::from("the program has two with this name"));
+                found.push(String::from("the program has two declarations with this name"));
             }
             mistakes.extend(
                 found.iter().map(|mistake| format!("the declaration of `{name}`: {mistake}")),

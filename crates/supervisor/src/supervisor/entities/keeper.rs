@@ -222,7 +222,7 @@ impl Keeper {
             "it ended without saving: its node had lost contact with the voters"
         } else {
             self.life().discarded_as_duplicate(&process.record);
-            "it ended without saving: an older process on another node has the same id"
+            "it ended without saving: an older copy of the entity runs on another node"
         };
         self.kind.tally().trouble(&self.resident.name, why);
         if Defect::MailboxDropped.is_present() {

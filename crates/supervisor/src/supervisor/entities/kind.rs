@@ -148,7 +148,7 @@ impl Kind {
     ) -> Result<Admitted, EntityRefusal> {
         let roster = self.roster();
         if !roster.is_ready() {
-            return Err(unavailable("its node does not take entities at the moment"));
+            return Err(unavailable("its node does not accept entities at the moment"));
         }
         self.admit_within_bound(roster, node, name)
     }
@@ -161,11 +161,11 @@ impl Kind {
     ) -> Result<Arc<Resident>, String> {
         let roster = self.roster();
         if roster.course != Course::Hosting {
-            return Err(String::from("the other node takes no entities"));
+            return Err(String::from("the other node accepts no entities"));
         }
         match self.admit_within_bound(roster, node, name).map_err(|refusal| refusal.to_string())? {
             Admitted::New(resident) => Ok(resident),
-            Admitted::Known(_) => Err(String::from("the other node has it, too")),
+            Admitted::Known(_) => Err(String::from("the other node already runs this entity")),
         }
     }
 

@@ -170,8 +170,8 @@ impl EntityHost {
     /// Runs an entity that moves here.
     pub(super) async fn take(self: &Arc<Self>, take: TakeChild, time_left: Duration) -> TakeAnswer {
         let TakeChild { name, child, from, moves, .. } = take;
-        let kind = self.kind_of(&name).ok_or("the other node does not declare it")?;
-        let (from, moves) = from.zip(moves).ok_or("only a running entity is passed on")?;
+        let kind = self.kind_of(&name).ok_or("the other node does not declare this entity")?;
+        let (from, moves) = from.zip(moves).ok_or("only a running entity can move")?;
         if !from_json::<DesiredChild>(&child).is_ok_and(|sent| sent.class == kind.child.class) {
             return Err(String::from("the other node declares another class"));
         }

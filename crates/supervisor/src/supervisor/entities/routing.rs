@@ -45,7 +45,8 @@ impl EntityHost {
             }
             (Some(node), _) => Ok(EntityRoute::Elsewhere(node)),
             (None, Some(_)) => Err(unavailable(
-                "no node takes such entities now: each is starting, drained or leaving, lacks their labels, or does not declare them",
+                "no node accepts such entities at the moment: each node is starting, drained or \
+                 leaving, lacks their labels, or does not declare them",
             )),
             (None, None) => Err(EntityRefusal::Undeclared),
         }

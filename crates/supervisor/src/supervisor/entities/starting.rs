@@ -161,11 +161,15 @@ impl Keeper {
         let agreement = self.host.node.directory().agreement();
         let no_majority = || {
             unavailable(
-                "it is strict, and its node does not reach a majority of the voters, or in a new cluster all of them",
+                "the entity is strict, and its node does not reach a majority of the voters (in a \
+                 new cluster, all of them)",
             )
         };
-        let still_owned =
-            || unavailable("it is strict, and the lease of its last node is not over yet");
+        let still_owned = || {
+            unavailable(
+                "the entity is strict, and the lease of its previous node has not expired yet",
+            )
+        };
         let session = agreement.session().ok_or_else(no_majority)?;
         let owner = agreement.look(|agreed| agreed.owner(entities_scope(), name));
         if owner.is_some_and(|owner| owner.session != session) {
@@ -188,7 +192,7 @@ impl Keeper {
             .split_once('/')
             .and_then(|(_, id)| (self.kind.rules.read_id)(id));
         let (parameter, id) = self.kind.blueprint.parameters.first().zip(id).ok_or_else(|| {
-            EntityRefusal::InvalidId(String::from("the blueprint takes another type"))
+            EntityRefusal::InvalidId(String::from("the blueprint takes an id of another type"))
         })?;
         Ok(serde_json::json!({ parameter.name: id }).to_string().into_bytes())
     }
@@ -228,7 +232,7 @@ impl Keeper {
         let spawning = starting_as(self.resident.name.clone(), spawning);
         let spawned = tokio::select! {
             biased;
-            () = self.until_lease_is_lost() => return Err(unavailable("it is strict, and its node has lost the voters")),
+            () = self.until_lease_is_lost() => return Err(unavailable("the entity is strict, and its node has lost contact with the voters")),
             spawned = timeout(STARTED_WITHIN, spawning) => spawned,
         };
         let spawned = spawned.map_err(|_elapsed| {
@@ -276,7 +280,7 @@ impl Keeper {
         let Some(stamp) = stamp else {
             process.cell.kill();
             self.host.node.processes().ended(process.record.local);
-            return Err(unavailable("its place has just changed"));
+            return Err(unavailable("the entity has just started on another node"));
         };
         Ok(Started { process, stamp })
     }

@@ -34,21 +34,23 @@ pub struct EntitiesOfNode {
     pub blueprint: String,
     /// The node.
     pub node: NodeName,
-    /// The number of processes with one id that may run during a network partition.
+    /// The class of the entities, which says whether one id may run on both sides of a network
+    /// partition.
     pub class: ChildClass,
     /// True if the node starts such entities now.
     pub is_host: bool,
     /// Number of entities that run.
     pub running: usize,
-    /// The number beyond which the node refuses to start one.
+    /// The maximum number of these entities on the node. The node refuses to start more.
     pub max_per_node: usize,
-    /// Number of starts, with those of entities that moved here.
+    /// Number of starts, including those of entities that moved here.
     pub started: u64,
-    /// Number of entities that stopped for lack of messages.
+    /// Number of entities that stopped because they were idle.
     pub stopped_idle: u64,
     /// Number of entities that moved to another node.
     pub moved: u64,
-    /// Number of entities that ended without saving, as the younger of two or with their lease.
+    /// Number of entities that ended without saving, because an older copy ran on another node or
+    /// the node's lease expired.
     pub replaced: u64,
     /// Number of starts that were refused because of `max_per_node`.
     pub refused: u64,

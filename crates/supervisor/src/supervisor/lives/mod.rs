@@ -103,7 +103,7 @@ impl Lives {
         // Of a node of an earlier release, only the gossip tells.
         let is_leaving = self.node.members().others().get(from).is_some_and(is_about_to_leave);
         if is_leaving || self.leaving.lock().ignore_poison().contains(from) {
-            format!("{from} shuts down")
+            format!("{from} is leaving the cluster")
         } else if redistribution_of(&self.node).drained.contains(from) {
             format!("{from} is drained")
         } else {
@@ -185,7 +185,9 @@ impl Life<'_> {
                     self.lose(
                         LossCause::NodeGone,
                         from.as_ref().unwrap_or(here),
-                        &format!("{gone} was gone, and {here} started it afresh"),
+                        &format!(
+                            "{gone} was gone, and {here} started the actor with an empty state"
+                        ),
                     );
                 }
             }
@@ -199,7 +201,7 @@ impl Life<'_> {
     /// Tells of an entity that has ended with another node, if it had a state to lose.
     pub(super) fn crashed_with(self, node: &NodeName) {
         if self.stateful().is_some_and(|stateful| !stateful.is_durable) {
-            let predicate = format!("ended with {node}, which did not shut down in order");
+            let predicate = format!("ended with {node}, which did not shut down gracefully");
             self.tell(ChildStep::EndedWithNode, &predicate, Some(false));
             self.lose(LossCause::NodeGone, node, &format!("it {predicate}"));
         }
@@ -222,7 +224,9 @@ impl Life<'_> {
         let here = self.lives.here();
         match last_refusal.filter(|refusal| refusal.at.elapsed() < REFUSAL_COUNTS_FOR) {
             Some(refusal) => self.lose(LossCause::MoveFailed, here, &refusal.reason),
-            None => self.lose(LossCause::NowhereToGo, here, "no other node took it in time"),
+            None => {
+                self.lose(LossCause::NowhereToGo, here, "no other node took over the actor in time")
+            }
         }
     }
 
@@ -232,7 +236,7 @@ impl Life<'_> {
         self.regain();
         let handled = record.handled();
         let why = format!(
-            "a second process on {here} had handled {}, and was ended without saving",
+            "a second copy on {here} had handled {}, and was ended without saving",
             many(handled, "message")
         );
         let is_lost = handled > 0 && (record.is_durable() || self.is_stateful());

@@ -208,7 +208,8 @@ impl HostedShare {
             timeout(JOINED_WITHIN, joined(sandboxes, &node)).await.map_err(|_elapsed| {
                 let seconds = JOINED_WITHIN.as_secs();
                 format!(
-                    "its process did not join the cluster within {seconds} s; is the machine busy?"
+                    "the sandbox's process did not join the cluster within {seconds} s; is the \
+                     machine busy?"
                 )
             })?;
             self.start_at(wanted, &node, is_whole).await
@@ -273,7 +274,7 @@ impl HostedShare {
             } else if heard_at.elapsed() >= SILENT_FOR {
                 living.process.end(Duration::ZERO).await;
                 let seconds = SILENT_FOR.as_secs();
-                return Some(format!("its process did not answer for {seconds} s"));
+                return Some(format!("the sandbox's process did not answer for {seconds} s"));
             }
             let usage = living.process.usage();
             self.life.send_modify(|life| life.usage = usage);
@@ -305,7 +306,7 @@ impl HostedShare {
                 Ok(report) => match report.last_error.or(report.gave_up) {
                     Some(why) => return Err(why),
                     None if Instant::now() < until => sleep(LOOK_EVERY).await,
-                    None => return Err(String::from("its processes did not start in time")),
+                    None => return Err(String::from("the sandbox's actors did not start in time")),
                 },
                 Err(error) if is_of_connection(&error) && Instant::now() < until => {
                     sleep(LOOK_EVERY).await;

@@ -136,7 +136,7 @@ impl Keeper {
     /// Does the work until the share ends.
     pub(super) async fn run(mut self) {
         if self.share.sandboxes.start_marks().forbid(&self.share.sandbox) {
-            self.give_up(String::from("the node died while it started them")).await;
+            self.give_up(String::from("the node died while it was starting these actors")).await;
         }
         self.follow().await;
         loop {

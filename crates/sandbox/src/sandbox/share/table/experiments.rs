@@ -20,7 +20,7 @@ impl Shares {
         let mut table = self.table();
         let share = table.shares.get_mut(id).ok_or_else(|| was_ended(id))?;
         if share.runs.iter().any(|known| known.name == run.name) {
-            let detail = format!("there is a run `{}` of `{id}` already", run.name);
+            let detail = format!("there is already a run `{}` of `{id}`", run.name);
             return Err(OperationError::conflict(detail));
         }
         if share.runs.len() >= RUNS_MAX {
