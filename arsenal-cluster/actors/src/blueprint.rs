@@ -63,7 +63,9 @@ impl Child {
                 let loading = AssertUnwindSafe(handler.load(epoch)).catch_unwind();
                 let loaded = loading.await.unwrap_or_else(|panic| Err(panic_text(&*panic).into()));
                 let arguments = loaded.map_err(|error| {
-                    SpawnErr::StartupFailed(format!("its state was not loaded: {error}").into())
+                    SpawnErr::StartupFailed(
+                        format!("the actor could not load its state: {error}").into(),
+                    )
                 })?;
                 let handler = Instrumented::new(handler).below(&spawn.supervisor);
                 spawn.of(Saving::new(handler, epoch), arguments).await

@@ -152,7 +152,7 @@ impl ChildStart {
 
 /// The error if the state of a moved child does not have the type that its blueprint expects.
 #[derive(Debug, thiserror::Error)]
-#[error("the state of the moved process cannot be read: {0}")]
+#[error("the state of the moved actor cannot be read: {0}")]
 pub struct InvalidState(serde_json::Error);
 
 impl From<InvalidState> for arsenal_core::OperationError {

@@ -91,7 +91,7 @@ fn a_finding_says_what_where_since_when_and_what_to_do() {
 
     let stuck = only(&found, "stuck_handler:Stuck.hang");
     assert_eq!(stuck.summary, "A Stuck actor does not finish `hang`");
-    assert_eq!(stuck.evidence, "The handler of `hang` has waited for something for 42 s");
+    assert_eq!(stuck.evidence, "The handler of `hang` has been waiting for 42 s");
     assert!(stuck.next.iter().any(|next| next.path == "/api/v1/processes/a.1.9/restart"));
     let spinning = only(&found, "stuck_handler:Spinning");
     assert!(spinning.evidence.contains("kept a thread busy for 9 s"), "{}", spinning.evidence);

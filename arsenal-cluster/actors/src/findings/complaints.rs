@@ -102,7 +102,7 @@ fn name_source(facts: &Facts, finding: &mut Finding) {
         list(&nodes)
     );
     finding.add_evidence(&format!(
-        "In its requests, {} logged {} at {}",
+        "During its requests, {} logged {} at {}",
         source.handler,
         many(total(&source.place), "problem"),
         source.place

@@ -69,11 +69,12 @@ fn describe(cycle: &[&WaitingProcess]) -> Option<Finding> {
     found.evidence = format!("{}, for {}", steps.join(" → "), span(lasts));
     found.measure = Some(String::from("waits_ms"));
     found.meaning = String::from(
-        "None of them can reply. They handle no other message until a call reaches its time limit, if it has one.",
+        "None of these actors can reply. They handle no other message until one of the calls \
+         reaches its time limit, if it has one.",
     );
     found.advice = String::from(
-        "Kill one of them to free the others. In the code, let one send a message instead of a call, or give \
-             the call a time limit.",
+        "Kill one of the actors to free the others. In the code, replace one of the calls with a \
+         message that needs no reply, or give the call a time limit.",
     );
     found.next = vec![next::show_process(&first.pid), next::kill_process(&first.pid)];
     found.actor_type = Some(first.actor_type.clone());

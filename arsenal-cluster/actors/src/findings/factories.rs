@@ -34,13 +34,13 @@ fn describe(name: &str, group: &[(&NodeName, &FactoryBacklog)]) -> Finding {
     finding.measure = Some(String::from("mailbox_depth"));
     finding.meaning =
         String::from("More jobs arrive than are completed: results are late, and memory grows.");
-    finding.advice = String::from("Give the factory more workers, or a limit for its queue.");
+    finding.advice = String::from("Give the factory more workers, or limit its queue.");
     if level == FindingLevel::Warning {
         finding.mark_as_maybe_healthy();
         finding.meaning =
-            String::from("Results are late. If the queue keeps growing, so does the memory.");
-        finding.advice += " If this is normal, give the factory a name, and its workers \
-                           `#[arsenal::observed(backlog = \"endless\")]`.";
+            String::from("Results are late. If the queue keeps growing, memory use grows with it.");
+        finding.advice += " If this is normal, give the factory a name, and put \
+            `#[arsenal::observed(backlog = \"endless\")]` on its workers.";
     }
     finding.next = pids.first().map(next::show_process).into_iter().collect();
     finding.name_processes(&pids);
@@ -54,7 +54,10 @@ fn evidence(jobs: u64, workers: u64, last_job_ms: Option<u64>) -> String {
     let verb = if jobs == 1 { "waits" } else { "wait" };
     let backlog = format!("{} {verb} for {}", many(jobs, "job"), many(workers, "worker"));
     match last_job_ms {
-        Some(duration_ms) => format!("{backlog}; the last one took {} in all", span(duration_ms)),
+        Some(duration_ms) => format!(
+            "{backlog}; the last completed job took {}, including its time in the queue",
+            span(duration_ms)
+        ),
         None => backlog,
     }
 }

@@ -55,11 +55,13 @@ fn add_messages(facts: &Facts, finding: &mut Finding, last: &FailedProcesses, gr
             && group.iter().all(|(_, failed)| failed.unreplaced == 0)
         {
             finding.meaning = String::from(
-                "A restart begins with an empty mailbox, so the messages that waited are never handled.",
+                "A restarted actor begins with an empty mailbox, so the messages that were waiting \
+                 are never handled.",
             );
             finding.advice = advice(
                 last,
-                "a message that must not be lost needs a reply, and a sender that repeats it",
+                "if a message must not be lost, give it a reply, and let the sender repeat it \
+                 until the reply arrives",
             );
         }
     }
@@ -73,7 +75,7 @@ fn crash_loop(
 ) -> Finding {
     let times = group.iter().fold(0, |sum, (_, failed)| sum + u64::from(failed.in_a_row));
     let mut found = about(FindingCode::CrashLoop, kind, last, group);
-    let example = name.map(|name| format!(", lately `{name}`")).unwrap_or_default();
+    let example = name.map(|name| format!(", most recently `{name}`")).unwrap_or_default();
     found.summary = format!("{kind} actors fail repeatedly{example}");
     found.evidence = format!(
         "{} in a row, the last {} ago, after {}: {}",
@@ -82,8 +84,9 @@ fn crash_loop(
         many(last.handled, "message"),
         told(last)
     );
-    found.meaning =
-        String::from("One after the other starts and fails, so their work is not done.");
+    found.meaning = String::from(
+        "Each new actor fails soon after the one before it, so their work is not done.",
+    );
     found.advice = advice(last, "a restart does not remove the cause");
     found.number("in_a_row", times);
     found
@@ -101,11 +104,11 @@ fn failures(kind: &str, name: Option<&str>, last: &FailedProcesses, group: &Grou
         told(last)
     );
     found.meaning = String::from(if unreplaced > 0 {
-        "No actor was started in its place, so its work is no longer done."
+        "No actor was started in place of the failed one, so its work is no longer done."
     } else {
-        "Each was restarted, but they fail too often for a coincidence."
+        "Each actor was restarted, but so many failures are unlikely to be a coincidence."
     });
-    found.advice = advice(last, "start another actor, or let a supervisor do it");
+    found.advice = advice(last, "start another actor, or let a supervisor restart it");
     found.number("unreplaced", unreplaced);
     found
 }
@@ -135,7 +138,7 @@ fn told(last: &FailedProcesses) -> String {
 fn advice(last: &FailedProcesses, otherwise: &str) -> String {
     let look = match &last.location {
         Some(location) => format!("Read {location}, where the actor panicked"),
-        None => String::from("Read its last messages and log lines"),
+        None => String::from("Read the last messages and log lines of the actor"),
     };
     format!("{look}; {otherwise}.")
 }

@@ -31,13 +31,14 @@ fn describe(subject: &str, group: &[(&NodeName, &GrowingActors)]) -> Option<Find
         group.iter().max_by(|(_, left), (_, right)| left.rise.to.total_cmp(&right.rise.to))?;
     let mut finding =
         Finding::new(FindingCode::Growth, FindingLevel::of(Some(worst.status)), subject);
-    finding.summary = format!("The number of {subject} actors only rises");
+    finding.summary = format!("The number of {subject} actors keeps growing");
     finding.nodes = group.iter().map(|(node, _)| (*node).clone()).collect();
     finding.nodes.dedup();
     finding.describe_rise("actors", worst.rise, Unit::Count);
-    finding.meaning = String::from("More of them start than end, and each keeps its memory.");
-    finding.advice =
-        String::from("Put `#[arsenal::observed]` on all types, to see which one it is.");
+    finding.meaning = String::from("More actors start than end, and each one holds memory.");
+    finding.advice = String::from(
+        "Put `#[arsenal::observed]` on every actor type, to see which type is growing.",
+    );
     if let Some(origin) = &worst.origin {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a count")]
         let running = worst.rise.to as u64;
@@ -50,7 +51,7 @@ fn describe(subject: &str, group: &[(&NodeName, &GrowingActors)]) -> Option<Find
 fn add_origin(finding: &mut Finding, origin: &Origin, running: u64) {
     let Origin { actor_type, limits_place, .. } = origin;
     let ended = match origin.ended {
-        Some(0) => String::from(" None has ever ended."),
+        Some(0) => String::from(" None of them has ever ended."),
         Some(ended) => format!(" Ended so far: {}.", count(ended)),
         None => String::new(),
     };
@@ -67,8 +68,8 @@ fn add_origin(finding: &mut Finding, origin: &Origin, running: u64) {
     let round_number = 10_u64.pow((2 * running).checked_ilog10().unwrap_or_default() + 1);
     let line = Declaration { actor_type, place: *limits_place }.actors(round_number);
     finding.advice = format!(
-        "An actor runs until it or its supervisor is stopped; dropping its references does not end it. If so many are \
-         normal, declare a limit, such as {line}."
+        "An actor runs until it or its supervisor is stopped; dropping its references does not end \
+         it. If this many actors are normal, declare a limit, such as {line}."
     );
     finding.actor_type = Some(actor_type.clone());
     finding.processes = vec![origin.newest.clone()];

@@ -33,10 +33,10 @@ const TOP_LENGTH: u32 = 10;
 )]
 #[serde(rename_all = "snake_case")]
 pub enum TopBy {
-    /// Those with the most waiting messages.
+    /// The actors with the most waiting messages.
     #[default]
     MailboxDepth,
-    /// Those that kept a thread busy for the largest share of time.
+    /// The actors that kept a thread busy for the largest share of time.
     Busy,
 }
 

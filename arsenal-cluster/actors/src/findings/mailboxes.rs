@@ -53,12 +53,13 @@ fn describe(facts: &Facts, kind: &str, group: &Group<'_>) -> Finding {
     found.evidence = backlog.evidence();
     found.measure = Some(String::from("mailbox_depth"));
     found.meaning = String::from(if backlog.growth_per_s.is_some_and(|growth| growth < 0.1) {
-        "Responses are late until the backlog is worked off."
+        "Responses are late until the backlog is cleared."
     } else {
         "More messages arrive than are handled: responses are late, and memory grows."
     });
     found.advice = String::from(if backlog.busy_share < BUSY_MIN {
-        "Its handler waits rather than computes: find out for what, and which of its messages take long."
+        "The handler spends its time waiting, not computing. Find out what it waits for, and which \
+         messages are slow."
     } else {
         "The actor is busy: spread its work over more actors, or send it fewer messages."
     });
@@ -109,7 +110,7 @@ fn add_diagnosis(finding: &mut Finding, actor_type: &str, backlog: &Backlog, gro
     let waited_ms = backlog.oldest_ms.max(backlog.waited_ms);
     let is_measured = backlog.is_counted() || waited_ms > 0;
     finding.meaning = String::from(if is_measured {
-        "Responses are late. If the backlog keeps growing, so does the memory."
+        "Responses are late. If the backlog keeps growing, memory use grows with it."
     } else {
         "Either more messages arrive than are handled, or the actor always has work by design."
     });
@@ -121,7 +122,7 @@ fn add_diagnosis(finding: &mut Finding, actor_type: &str, backlog: &Backlog, gro
     let caveat = if is_measured {
         ""
     } else {
-        "; an overload is then found only with `arsenal::with_waiting_times`"
+        "; after that, Arsenal detects an overload only with `arsenal::with_waiting_times`"
     };
     finding.advice = format!("{} If this is normal, declare {line}{caveat}.", finding.advice);
 }
@@ -157,12 +158,16 @@ impl Backlog {
     fn evidence(&self) -> String {
         if !self.is_counted() && self.waited_ms > 0 {
             let time = span(self.waited_ms);
-            return format!("The last message had waited for {time}; how many wait is not known");
+            return format!(
+                "The last message had waited for {time}; the number of waiting messages is not \
+                 known"
+            );
         }
         if !self.is_counted() {
             let time = span(self.never_idle_ms);
             return format!(
-                "One message has followed the other for {time}; the mailbox is not measured"
+                "Messages have been handled without a break for {time}; the mailbox is not \
+                 measured"
             );
         }
         let waiting = many(self.depth, "message");

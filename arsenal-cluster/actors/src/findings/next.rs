@@ -9,25 +9,25 @@ use serde_json::{Map, json};
 
 /// Returns the request for the details of a process.
 pub fn show_process(pid: &ProcessId) -> NextOperation {
-    NextOperation::get("Show the process", "process.inspect", &address("/processes/{}", &[pid]))
+    NextOperation::get("Show the actor", "process.inspect", &address("/processes/{}", &[pid]))
 }
 
 /// Returns the request that restarts a process from its blueprint.
 pub(super) fn restart_process(pid: &ProcessId) -> NextOperation {
     let path = &address("/processes/{}/restart", &[pid]);
-    NextOperation::new("Restart the process", "process.restart", "POST", path, Some(Map::new()))
+    NextOperation::new("Restart the actor", "process.restart", "POST", path, Some(Map::new()))
 }
 
 /// Returns the request that kills a process.
 pub fn kill_process(pid: &ProcessId) -> NextOperation {
     let path = &address("/processes/{}?mode=kill", &[pid]);
-    NextOperation::new("Kill the process", "process.stop", "DELETE", path, None)
+    NextOperation::new("Kill the actor", "process.stop", "DELETE", path, None)
 }
 
 /// Returns the request that ends the pause of a process.
 pub(super) fn resume_process(pid: &ProcessId) -> NextOperation {
     let path = &address("/processes/{}/resume", &[pid]);
-    NextOperation::new("Resume the process", "process.resume", "POST", path, None)
+    NextOperation::new("Resume the actor", "process.resume", "POST", path, None)
 }
 
 /// Returns the request that traces the messages of a process.
@@ -39,13 +39,13 @@ pub(super) fn trace_process(pid: &ProcessId) -> NextOperation {
 /// Returns the request for the processes of a type, sorted by the key `sort`.
 pub(super) fn list_processes(actor_type: &str, sort: &str) -> NextOperation {
     let path = &address("/cluster/processes?type={}&sort={}", &[&actor_type, &sort]);
-    NextOperation::get("Show all of them", "process.list", path)
+    NextOperation::get("List the actors of this type", "process.list", path)
 }
 
 /// Returns the request for the failing branches below a supervisor.
 pub(super) fn show_failing_tree(root: &ProcessId) -> NextOperation {
     let path = &address("/cluster/supervision-trees?failing=true&root={}", &[root]);
-    NextOperation::get("Show what fails below it", "supervisor.trees", path)
+    NextOperation::get("Show the failing actors below it", "supervisor.trees", path)
 }
 
 /// Returns the request for the recent failures of a type.

@@ -35,7 +35,7 @@ fn describe(facts: &Facts, kind: &str, group: &Group<'_>) -> Finding {
     let verb = if number == 1 { "is" } else { "are" };
     let mut found = about(FindingCode::ProcessUnwell, kind, group);
     found.summary = format!("{} {verb} paused", who(facts, kind, group));
-    found.evidence = format!("Paused by an operation, for {} more", span(rest));
+    found.evidence = format!("The actor was paused on purpose; the pause ends in {}", span(rest));
     found.meaning = String::from("Messages wait until the actor is resumed.");
     found.advice = String::from("Resume the actor, unless an operator is examining it.");
     found.number("rest_ms", rest);

@@ -76,8 +76,8 @@ fn describe(facts: &Facts, actor_type: &str, group: &Group<'_>) -> Option<Findin
     let subject =
         message.map_or_else(|| actor_type.to_owned(), |name| format!("{actor_type}.{name}"));
     let predicate = match (may_be_healthy(gravest), actor_count) {
-        (true, 1) => "takes long for",
-        (true, _) => "take long for",
+        (true, 1) => "is slow to finish",
+        (true, _) => "are slow to finish",
         (false, 1) => "does not finish",
         (false, _) => "do not finish",
     };
@@ -121,7 +121,7 @@ fn add_verdict(finding: &mut Finding, verdict: HandlerVerdict, how_to_declare: &
     }
     if verdict.may_be_healthy() {
         finding.mark_as_maybe_healthy();
-        finding.advice = String::from("It may be healthy, so no built-in remedy ends it.");
+        finding.advice = String::from("The actor may be healthy, so no built-in remedy ends it.");
     }
     finding.advice = format!("{} {how_to_declare}", finding.advice);
 }
@@ -132,11 +132,14 @@ fn quoted(message: Option<&str>) -> String {
 
 /// Returns the sentence that says which case it is. An earlier release reports no verdict.
 fn evidence(handler: StuckHandler<'_>, verdict: Option<HandlerVerdict>) -> String {
-    let owner =
-        if handler.message.and_then(Callback::named).is_some() { "Its" } else { "The handler of" };
+    let owner = if handler.message.and_then(Callback::named).is_some() {
+        "The callback"
+    } else {
+        "The handler of"
+    };
     let subject = format!("{owner} {}", quoted(handler.message));
     let duration = span(handler.duration_ms);
-    let activity = if handler.waits { "waited for something" } else { "kept a thread busy" };
+    let activity = if handler.waits { "been waiting" } else { "kept a thread busy" };
     let Some(verdict) = verdict else { return format!("{subject} has {activity} for {duration}") };
 
     let silence = span(verdict.silent_ms);
@@ -153,7 +156,7 @@ fn evidence(handler: StuckHandler<'_>, verdict: Option<HandlerVerdict>) -> Strin
         format!("{run}, and was last woken {silence} ago")
     };
     match verdict.case {
-        HandlerCase::Progressing => format!("{run}, but it is woken and goes on"),
+        HandlerCase::Progressing => format!("{run}, but it is still being woken and continues"),
         HandlerCase::Silent => silent,
         HandlerCase::Timed => format!("{silent}, but a timer will wake it"),
         HandlerCase::AwaitsActor => format!("{silent}, because another actor has not replied"),
@@ -162,7 +165,8 @@ fn evidence(handler: StuckHandler<'_>, verdict: Option<HandlerVerdict>) -> Strin
         HandlerCase::Unwakeable => format!("{silent}, and nothing can wake it"),
         HandlerCase::FellSilent => {
             format!(
-                "{subject} used to be woken at least every {expected}, but not for the last {silence}"
+                "{subject} used to be woken at least every {expected}, but has not been woken for \
+                 {silence}"
             )
         }
         HandlerCase::SilentTooLong => {
@@ -188,31 +192,36 @@ fn how_to_declare(
     let limited = handling(Some(handler.duration_ms));
     let any_silence = declaration.time("silence", None, None);
     if verdict.case == HandlerCase::AboveThreshold || (verdict.is_endless && !handler.waits) {
-        String::from("If that time is normal, raise the threshold `handling_ms` of its type.")
+        String::from(
+            "If that duration is normal, raise the threshold `handling_ms` for this actor type.",
+        )
     } else if verdict.case == HandlerCase::Unwakeable {
         format!(
-            "If it waits for ever on purpose, declare {}.",
+            "If the handler is meant to wait for ever, declare {}.",
             if verdict.is_endless { any_silence } else { handling(None) }
         )
     } else if verdict.case == HandlerCase::Silent
         || (verdict.case == HandlerCase::FellSilent && !verdict.is_endless)
     {
         format!(
-            "If it may wait for any time, as on a quiet connection, declare {}; else its limit, such as {limited}.",
+            "If the handler may wait for any length of time, as on a quiet connection, declare {}. \
+             Otherwise declare its limit, such as {limited}.",
             handling(None)
         )
     } else if verdict.case == HandlerCase::Progressing {
         format!(
-            "If it is meant never to end, declare {}; else its limit, such as {limited}.",
+            "If the handler is meant never to end, declare {}. Otherwise declare its limit, such \
+             as {limited}.",
             handling(None)
         )
     } else if verdict.case == HandlerCase::SilentTooLong || verdict.is_endless {
         let pause = declaration.time("silence", None, Some(verdict.silent_ms));
         format!(
-            "If such pauses are normal, add {pause}, or for pauses of any length {any_silence}."
+            "If such pauses are normal, add {pause}. To allow pauses of any length, add \
+             {any_silence}."
         )
     } else {
-        format!("If that time is normal, declare its limit, such as {limited}.")
+        format!("If that duration is normal, declare a limit, such as {limited}.")
     }
 }
 
@@ -220,7 +229,9 @@ fn how_to_declare(
 const fn meaning(callback: Option<Callback>) -> &'static str {
     match callback {
         None => "The actor handles no other message until this handler returns.",
-        Some(Callback::PreStart) => "The actor does not start, and whoever spawns it waits.",
+        Some(Callback::PreStart) => {
+            "The actor does not start, and the code that spawns it keeps waiting."
+        }
         Some(Callback::PostStart) => "The actor handles no message until this callback returns.",
         Some(Callback::HandleSupervisorEvt) => {
             "The actor handles no message, and replaces no child, until this callback returns."
@@ -241,12 +252,12 @@ fn advice(waits: bool, worst: Option<&UnhealthyProcess>) -> String {
     }
     let remedy = match worst {
         Some(worst) if worst.can_restart => {
-            " A restart ends the wait, but loses the state and the messages of the actor."
+            " Restarting the actor ends the wait, but loses its state and its waiting messages."
         }
         Some(worst) if !worst.resists_kill => {
-            " A kill ends the wait and the actor; only its supervisor can start another one."
+            " Killing the actor ends the wait; only its supervisor can start another one."
         }
         Some(_) | None => "",
     };
-    format!("Something that it awaits does not complete.{remedy}")
+    format!("The actor awaits something that does not complete.{remedy}")
 }

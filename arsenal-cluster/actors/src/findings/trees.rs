@@ -35,8 +35,11 @@ fn describe(supervisor: &ProcessId, failed: &[&FailedProcesses]) -> Finding {
     found.evidence =
         format!("{} below {supervisor}: {}", many(failures, "failure"), types.join(", "));
     found.measure = Some(String::from("failures"));
-    found.meaning = String::from("They probably fail because of something that they share.");
-    found.advice = String::from("Look at the supervisor and at what it gives to its children.");
+    found.meaning = String::from("The failures probably have a common cause.");
+    found.advice = String::from(
+        "Check the supervisor, and what it passes to its children, such as a connection or a \
+         setting.",
+    );
     found.next = vec![next::show_failing_tree(supervisor), next::show_process(supervisor)];
     found.number("types", types.len());
     found.number("failures", failures);

@@ -26,10 +26,16 @@ pub(super) fn list(facts: &Facts) -> Vec<NotJudged> {
     let mut list = Vec::new();
     if !facts.shares.is_empty() && sum(|troubles| troubles.processes) == 0 {
         let advice = format!(
-            "{ADVICE_TO_OBSERVE} Without it, actors are seen only with the feature `cluster` and on the ractor that Arsenal \
-             links; `cargo tree -d` shows a second version."
+            "{ADVICE_TO_OBSERVE} Without that attribute, Arsenal sees an actor only with the \
+             feature `cluster`, and only if the actor uses the same version of ractor as Arsenal; \
+             `cargo tree -d` shows whether there are two versions."
         );
-        list.push(entry("actors", 0, String::from("No actor of the program is seen"), &advice));
+        list.push(entry(
+            "actors",
+            0,
+            String::from("Arsenal sees none of the program's actors"),
+            &advice,
+        ));
     }
     let actors = sum(|troubles| troubles.unobserved);
     if actors > 0 {
@@ -51,8 +57,8 @@ pub(super) fn list(facts: &Facts) -> Vec<NotJudged> {
     let unknown = unknown_types(facts);
     if !unknown.is_empty() {
         let summary = format!("Not applied: the thresholds for `{}`", unknown.join("`, `"));
-        let advice =
-            "No actor of such a type has run yet. `arsenal process types` lists the names.";
+        let advice = "No actor of such a type has run yet. Check the spelling: `arsenal actor \
+            types` lists the names of the types.";
         list.push(entry("thresholds", unknown.len(), summary, advice));
     }
     list

@@ -30,7 +30,7 @@ pub(super) fn fold(facts: &Facts, findings: &mut Vec<Finding>) {
         let victims = all.iter().zip(&roots).filter(|(_, root)| **root == Some(index));
         name_victims(&mut finding, &victims.map(|(victim, _)| victim).collect::<Vec<_>>());
         if let Some(callee) = callee.filter(|_| finding.code == FindingCode::MailboxGrowth) {
-            finding.advice = format!("Its handlers mostly wait for {callee}: look there first.");
+            finding.advice = format!("The handlers mostly wait for {callee}: look there first.");
             finding.mark_as_effect();
         }
         findings.push(finding);

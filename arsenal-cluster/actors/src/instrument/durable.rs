@@ -39,7 +39,7 @@ pub trait Durable: Actor {
 /// A number of handled messages that no actor reaches.
 const NEVER: u64 = u64::MAX;
 
-const MAY_NOT_ACT: &str = "it may no longer act";
+const MAY_NOT_ACT: &str = "the actor is no longer allowed to act";
 
 /// An instrumented actor that saves its state on request, and when it stops.
 pub(crate) struct Saving<A> {
@@ -108,7 +108,8 @@ impl<A: Durable> Actor for Saving<A> {
         let listed = ListingGuard::new(myself.get_cell().into());
         // Behind a screen, the state belongs to a successor.
         let saved = if record.is_screened_off() { Ok(()) } else { self.save(state).await };
-        let saved = saved.map_err(|error| format!("its state was not saved: {error}").into());
+        let saved =
+            saved.map_err(|error| format!("the state of the actor was not saved: {error}").into());
         if let Err(error) = &saved {
             record.failed(error);
         }

@@ -14,7 +14,7 @@ use tokio::time::{sleep, timeout};
 /// The interval at which the status of an actor is read again while it lags behind the actor's end.
 const STATUS_EVERY: Duration = Duration::from_millis(1);
 
-/// The lifecycle status of a process.
+/// The lifecycle status of an actor.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
 )]

@@ -38,7 +38,7 @@ static HIGHEST: AtomicU8 = AtomicU8::new(0);
 /// The highest value that [`HIGHEST`] has had. A line may have been admitted just before its level ended.
 static HIGHEST_EVER: AtomicU8 = AtomicU8::new(0);
 
-/// A log level that is raised for some actors on one node.
+/// A log level that was raised for some actors on one node.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["node", "type", "actor", "level", "actors", "Ends=until"]))]
 #[non_exhaustive]
@@ -53,9 +53,10 @@ pub struct RaisedLevel {
     pub actor: Option<String>,
     /// The most verbose level that is kept.
     pub level: LogLevel,
-    /// Number of matching actors when the level was raised. It also applies to those that start later.
+    /// Number of actors that matched when the level was raised. The level also applies to matching actors that start
+    /// later.
     pub actors: usize,
-    /// The end (RFC 3339).
+    /// The time at which the level returns to normal (RFC 3339).
     #[schemars(transform = Unit::Time)]
     pub until: String,
 }
@@ -176,9 +177,9 @@ impl ProcessTable {
             });
             if all.len() >= RAISED_MAX {
                 return Err(OperationError::conflict(format!(
-                    "{RAISED_MAX} levels are raised already"
+                    "{RAISED_MAX} log levels are raised already, which is the maximum"
                 ))
-                .suggest("end them with `log.reset`"));
+                .suggest("reset them with `log.reset`"));
             }
             all.push(raised);
             Ok(shown)

@@ -39,7 +39,7 @@ pub struct LogFilter {
     pub text: Option<String>,
     /// Only lines of this level, and more severe ones.
     pub level: Option<LogLevel>,
-    /// Only lines by or about this actor, also one that has ended: its id, or its whole name with `*` as wildcard.
+    /// Only lines written by or about this actor, even if it has ended: its id, or its whole name with `*` as wildcard.
     #[param(length(max = 512))]
     pub actor: Option<String>,
     /// Only lines of actors of a matching type: a substring, or the whole name with `*` as wildcard.
@@ -48,7 +48,7 @@ pub struct LogFilter {
     /// Only lines from the handler of this message, or from this callback.
     #[param(length(max = 256))]
     pub message: Option<String>,
-    /// Only lines that requests for this operation have led to.
+    /// Only lines caused by requests for this operation.
     #[param(length(max = 256))]
     pub operation: Option<String>,
     /// Only lines of this request: the header `Arsenal-Request-Id` of its response.
@@ -71,7 +71,7 @@ pub struct LogFilter {
 pub struct LogLines {
     /// The lines, the oldest first, by the clocks of their nodes.
     pub lines: Vec<LogLine>,
-    /// Number of earlier lines that match, too. `until` leads to them.
+    /// Number of earlier lines that also match. Use `until` to read them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub omitted: Option<u64>,
     /// The nodes that no longer have all lines of the time that was asked for.
@@ -79,14 +79,14 @@ pub struct LogLines {
     pub gaps: Vec<LogCoverage>,
 }
 
-/// The lines that a node has had to forget.
+/// The log lines that a node has dropped to make room for newer ones.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["node", "forgotten", "complete_since"]))]
 #[non_exhaustive]
 pub struct LogCoverage {
     /// The node.
     pub node: NodeName,
-    /// Number of lines that newer ones have displaced, whether they would match or not.
+    /// Number of lines that were dropped, whether or not they match the filter.
     pub forgotten: u64,
     /// The time since which no line is missing (RFC 3339). Warnings and errors usually reach further back.
     #[schemars(transform = Unit::Time)]
@@ -108,31 +108,31 @@ pub struct LogLine {
     pub text: String,
     /// The file and the line of the statement, or else its module.
     pub place: String,
-    /// The name of the actor that wrote the line, or that a line of Arsenal is about.
+    /// The name of the actor that wrote the line; for a line of Arsenal, the actor that the line is about.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub actor: Option<String>,
     /// The id of the actor that wrote the line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pid: Option<ProcessId>,
-    /// Its Rust type, without modules.
+    /// The Rust type of the actor, without its modules.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub actor_type: Option<String>,
-    /// The message that it was handling, or the callback that was running.
+    /// The message that the actor was handling, or the callback that was running.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// The operation whose request has led to the line.
+    /// The operation whose request caused the line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
-    /// The id of that request.
+    /// The id of the request that caused the line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub request: Option<String>,
-    /// The id of its W3C trace.
+    /// The id of the request's W3C trace.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trace: Option<String>,
-    /// In a grouped list, the number of such lines on the node. This is the last of them.
+    /// In a grouped list, the number of equal lines on the node. The row shows the last of them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub times: Option<u64>,
-    /// Set in a line that stands for a gap in a stream: the number of lines that were not read.
+    /// Number of lines that a stream has skipped; present only in the line that marks the gap.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub missed: Option<u64>,
 }

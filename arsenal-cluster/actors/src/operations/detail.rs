@@ -25,39 +25,37 @@ const CHILDREN_MAX: usize = 100;
 /// Maximum number of supervisors above a process that are listed.
 const ANCESTORS_MAX: usize = 64;
 
-/// A process with all its data.
+/// An actor with all its details.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessDetail {
     /// The data shown in lists.
     #[serde(flatten)]
     pub process: Process,
-    /// The line at which its handler waits, if that has run for a second.
+    /// The source line at which the handler waits, if the handler has run for at least a second.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stack: Option<WaitStack>,
-    /// The supervisor of the process, the supervisor of that supervisor, and so on.
+    /// The supervisor of the actor, the supervisor of that supervisor, and so on.
     pub ancestors: Vec<Ancestor>,
-    /// The children of the process, in the order in which they started; at most 100.
+    /// The children of the actor, in the order in which they started; at most 100.
     pub child_pids: Vec<ProcessId>,
     /// Number of children that are not listed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub children_omitted: Option<usize>,
-    /// The ractor process groups that the process is a member of.
+    /// The ractor process groups that the actor is a member of.
     pub groups: Vec<GroupName>,
-    /// The blueprint and arguments that the process was started from; absent if it was not started
-    /// from a blueprint.
+    /// The blueprint and arguments that the actor was started from; absent if it was not started from a blueprint.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub started_from: Option<StartedFrom>,
-    /// The Rust type of its messages; known if the process is instrumented or the type derives
-    /// `ArsenalMessage`.
+    /// The Rust type of its messages; known if the actor is instrumented or the type derives `ArsenalMessage`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message_type: Option<String>,
-    /// The messages that the process accepts; known if their type derives `ArsenalMessage`.
+    /// The messages that the actor accepts; known if their type derives `ArsenalMessage`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub messages: Option<Vec<MessageInfo>>,
     /// JSON Schema of a message for `process.message`; absent if no message can be given as JSON.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message_schema: Option<Map<String, Value>>,
-    /// The Rust type of its state; known if the process is instrumented.
+    /// The Rust type of its state; known if the actor is instrumented.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub state_type: Option<String>,
     /// True if `process.state` can show its state.
@@ -71,19 +69,19 @@ pub struct ProcessDetail {
     pub factory: Option<FactoryCounters>,
     /// True if every handler is measured, not only samples.
     pub measured_fully: bool,
-    /// True if other nodes can send messages to the process.
+    /// True if other nodes can send messages to the actor.
     pub supports_remoting: bool,
 }
 
-/// A supervisor above a process.
+/// A supervisor above an actor.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct Ancestor {
-    /// The id of the process.
+    /// The id of the actor.
     pub pid: ProcessId,
-    /// The name of the process, if it has one.
+    /// The name of the actor, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The Rust type of the actor; known if the process is instrumented.
+    /// The Rust type of the actor; known if the actor is instrumented.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub actor_type: Option<String>,
 }
@@ -97,7 +95,7 @@ pub struct GroupName {
     pub group: String,
 }
 
-/// The blueprint and arguments that a process was started from.
+/// The blueprint and arguments that an actor was started from.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct StartedFrom {
     /// The name of the blueprint.
@@ -106,7 +104,7 @@ pub struct StartedFrom {
     pub arguments: Map<String, Value>,
 }
 
-/// A message that a process accepts.
+/// A message that an actor accepts.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["name", "Call=is_call", "Offered=is_offered", "description"]))]
 pub struct MessageInfo {

@@ -24,19 +24,16 @@ use crate::{
 /// itself as soon as it can.
 const TREE_WITHIN: Duration = Duration::from_secs(60);
 
-/// The ways to end a process, together with all that it supervises.
+/// The ways to stop an actor, together with all actors that it supervises.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum EndMode {
-    /// Ends the process as soon as its handler waits for anything; its cleanup (`post_stop`) does
-    /// not run.
+    /// Kills the actor as soon as its handler waits for anything; its cleanup (`post_stop`) does not run.
     Kill,
-    /// Ends the process after its current handler and after the processes below it; waiting
-    /// messages are lost.
+    /// Stops the actor after its current handler and after the actors below it; waiting messages are lost.
     #[default]
     Stop,
-    /// Ends the process after it has handled all waiting messages, and then the processes below it;
-    /// new messages are refused.
+    /// Stops the actor after its waiting messages, and then the actors below it; new messages are refused.
     Drain,
 }
 
@@ -51,20 +48,20 @@ pub struct EndRequest {
     pub timeout: Duration,
 }
 
-/// The result of a request to end a process.
+/// The result of a request to stop an actor.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessEnd {
-    /// The process.
+    /// The id of the actor.
     pub pid: ProcessId,
-    /// The requested way to end the process.
+    /// The requested way to stop the actor.
     pub mode: EndMode,
-    /// True if the process has ended. If not, it still will: `detail` says what it is waiting for.
+    /// True if the actor has ended. If false, the actor will end later, and `detail` says what it is waiting for.
     pub ended: bool,
-    /// The lifecycle status of the process.
+    /// The lifecycle status of the actor.
     pub status: ProcessStatus,
     /// Time spent waiting for the end, in ms.
     pub waited_ms: u64,
-    /// The reason for which the process has not ended yet; absent if it has.
+    /// The reason why the actor has not ended yet; absent if it has ended.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(transform = Shortfall::Failed)]
     pub detail: Option<String>,
@@ -86,9 +83,10 @@ pub async fn end(
     refuse_protected_below(table, cell.clone()).await?;
     let loses_jobs = |actor: &AnyActor| loses_jobs(actor.key().pid, is_factory(table, actor));
     if request.mode == EndMode::Drain && descendants(vec![cell.clone()]).iter().any(loses_jobs) {
-        let detail = "it is a factory, or has one below it, whose queued jobs would be lost";
+        let detail = "the actor is a factory, or supervises one, and the queued jobs would be lost";
         return Err(OperationError::conflict(detail).suggest(
-            "end it with `mode=stop`; with the feature `cluster`, `CountedFactory` as its `lifecycle_hooks` lets it drain",
+            "stop it with the mode `stop`; the mode `drain` needs the feature `cluster`, and \
+             `CountedFactory` as the factory's `lifecycle_hooks`",
         ));
     }
     let pid = table.id(cell.key().pid);
@@ -171,7 +169,9 @@ fn why_not(cell: &AnyActor, mode: EndMode) -> String {
     if let Some((callback, time)) = callback.filter(|(one, _)| *one != Callback::PostStop) {
         let name = callback.name();
         let time = for_people(time);
-        return format!("its `{name}` has run for {time}; the process ends after it");
+        return format!(
+            "its `{name}` has run for {time}; the actor ends when that callback returns"
+        );
     }
     match (handling.filter(|_| callback.is_none()), waiting, mode) {
         (_, Some(depth), EndMode::Drain) => {
@@ -182,11 +182,12 @@ fn why_not(cell: &AnyActor, mode: EndMode) -> String {
             for_people(handling.duration)
         ),
         (Some(handling), _, _) => format!(
-            "its handler has run for {}; the process ends after it (`mode=kill` does not wait)",
+            "its handler has run for {}; the actor ends when the handler returns (the mode `kill` \
+             does not wait)",
             for_people(handling.duration)
         ),
         (None, _, _) if cell.status() < ProcessStatus::Stopping => {
-            String::from("the processes below it end first, and some are still busy")
+            String::from("the actors below it end first, and some are still busy")
         }
         (None, _, _) => String::from("it is ending: its cleanup (`post_stop`) is still running"),
     }
@@ -209,7 +210,9 @@ pub async fn refuse_protected_below(
         None => Ok(()),
         Some(local) => {
             let id = table.id(local);
-            Err(OperationError::forbidden(format!("process `{id}` below it is protected")))
+            Err(OperationError::forbidden(format!(
+                "the actor supervises `{id}`, which is protected"
+            )))
         }
     }
 }

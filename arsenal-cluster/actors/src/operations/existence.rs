@@ -74,7 +74,7 @@ fn known_node(context: &NodeContext, node: &NodeName) -> Result<(), OperationErr
 /// Returns the error for a name that no node has a process for. If the last process with this name
 /// failed, the message includes the failure.
 pub async fn nobody_named(context: &NodeContext, name: &ProcessName) -> OperationError {
-    let nobody = format!("no process is called `{name}`");
+    let nobody = format!("no actor is called `{name}`");
     let failures =
         call_list_failures(context, None, Some(name.to_string()), None, FAILURES_READ, None, false)
             .await;

@@ -6,12 +6,11 @@ use crate::process::{
     self, FailureQuery, NodeRanking, Pattern, ProcessTable, merge_rankings, open::ProcessFailure,
 };
 
-/// Lists all recent process failures, newest first.
+/// Lists the recent failures of actors, newest first.
 ///
-/// Each row has the error message, and the source location of a panic. A node keeps the last 1,000
-/// failures of instrumented processes since its start. A process that is restarted repeatedly
-/// appears once per failure; `/api/v1/cluster/processes?sort=restarts` lists the running processes
-/// with the most restarts.
+/// Each row has the error message, and the source location of a panic. A node keeps the last 1,000 failures of
+/// instrumented actors since its start. An actor that is restarted repeatedly appears once per failure. To find the
+/// running actors with the most restarts, sort `process.list` by `restarts`.
 #[operation(
     get,
     "/api/v1/cluster/failures",
@@ -27,8 +26,7 @@ pub(super) async fn list_failures(
     /// Only failures on this node.
     #[expect(unused_variables, reason = "used by the target")]
     node: Option<NodeName>,
-    /// Only processes with a matching name in Arsenal: a substring, or the whole name with `*` as
-    /// wildcard.
+    /// Only actors with a matching name in Arsenal: a substring, or the whole name with `*` as wildcard.
     #[param(length(max = 256))]
     name: Option<String>,
     /// Only actors of a matching type: a substring, or the whole name with `*` as wildcard.
@@ -39,7 +37,7 @@ pub(super) async fn list_failures(
     limit: u32,
     /// The `next_cursor` of the previous page.
     cursor: Option<Cursor>,
-    /// Shows equal failures on a node as one row, with their number. This is the default in tables and for agents.
+    /// Shows equal failures on a node as one row, with a count. This is the default in tables and for agents.
     #[param(default = false)]
     grouped: bool,
 ) -> Result<NodeRanking<ProcessFailure>, OperationError> {

@@ -4,12 +4,11 @@ use arsenal_core::{prelude::*, process::ProcessName};
 
 use crate::process::{NamedProcess, ProcessTable};
 
-/// Finds all processes with a given name.
+/// Finds all actors with a given name.
 ///
-/// Searches the names that Arsenal gave and the names in ractor. A name is unique on its node, so
-/// the result has several processes only if several nodes use the name. Operations that take the id
-/// of a process use this search to resolve a name. The timeout is short, so that one unresponsive
-/// node does not delay them.
+/// Searches both the names in Arsenal and the names in ractor. A name is unique on its node, so the result has several
+/// actors only if several nodes use the name. Operations that take an actor id use this search to resolve a name. The
+/// timeout is short, so that one unresponsive node does not delay them.
 #[operation(
     get,
     "/api/v1/cluster/processes/named/{name}",

@@ -26,45 +26,45 @@ const LINES_MAX: usize = 8;
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct ProcessHistory {
-    /// The process with the id, or the last three with the name, the latest first.
+    /// The actor with the requested id, or the last three actors with the requested name, the latest first.
     pub processes: Vec<PastProcess>,
-    /// The last 16 messages of each of them, the oldest first.
+    /// The last 16 messages of each of these actors, the oldest first.
     pub messages: Vec<PastMessage>,
-    /// The last log lines, the oldest first; absent if the program keeps none. `log.search` has more.
+    /// The last log lines, the oldest first; absent if the program keeps no log lines. `log.search` finds more.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lines: Option<Vec<LogLine>>,
 }
 
-/// A process that runs or has ended.
+/// An actor that is running or has ended.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["pid", "name", "Started=started_at", "Ended=ended_at", "end", "reason", "Lost=lost_messages", "error", "location"]))]
 #[non_exhaustive]
 pub struct PastProcess {
-    /// Its id.
+    /// The id of the actor.
     pub pid: ProcessId,
-    /// Its name, if it has one.
+    /// The name of the actor, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]
     pub actor_type: String,
-    /// Its start (RFC 3339).
+    /// The time at which the actor started (RFC 3339).
     #[schemars(transform = Unit::Time)]
     pub started_at: String,
-    /// Its end (RFC 3339); absent while it runs.
+    /// The time at which the actor ended (RFC 3339); absent while it runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(transform = Unit::Time)]
     pub ended_at: Option<String>,
-    /// `stopped`, `killed` or `failed`; absent while it runs.
+    /// The way in which the actor ended: `stopped`, `killed` or `failed`; absent while it runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub end: Option<String>,
-    /// The reason for which Arsenal stopped it, if that was a lack of messages.
+    /// The reason for the stop; present if Arsenal stopped the actor because it was idle.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// The error of its failure.
+    /// The error with which the actor failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
-    /// The place in the source of its panic.
+    /// The source location of the panic, if the actor panicked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub location: Option<String>,
     /// Number of messages that were left in its mailbox, if they were counted.
@@ -77,19 +77,20 @@ pub struct PastProcess {
 #[schemars(transform = columns(["at", "pid", "number", "message", "trace", "payload"]))]
 #[non_exhaustive]
 pub struct PastMessage {
-    /// The beginning of the handler, up to 0.2 s too early (RFC 3339).
+    /// The time at which the handler began (RFC 3339); it may be up to 0.2 s too early.
     pub at: String,
-    /// The process.
+    /// The id of the actor.
     pub pid: ProcessId,
-    /// The number of the message in the life of the process, from 1.
+    /// The position of the message among all that the actor has handled, from 1.
     pub number: u64,
     /// The name of the message, if it is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// The trace of its request, if a trace session was running. `log.search` finds the lines of that request by it.
+    /// The trace id of the message's request, if a trace was running. `log.search` finds the lines of that request by
+    /// this id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trace: Option<String>,
-    /// Its content, if a trace with payloads was running.
+    /// The content of the message, if a trace with payloads was running.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payload: Option<String>,
 }

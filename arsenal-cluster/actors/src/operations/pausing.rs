@@ -17,16 +17,16 @@ use crate::{
     recording::{Flag, Record, clock},
 };
 
-/// The pause of a process.
+/// The pause of an actor.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessPause {
-    /// The process.
+    /// The id of the actor.
     pub pid: ProcessId,
-    /// True if the process is paused: it handles no further messages.
+    /// True if the actor is paused: it handles no further messages.
     pub paused: bool,
-    /// True if the process was already paused before.
+    /// True if the actor was already paused before this request.
     pub was_paused: bool,
-    /// The time at which the pause ends by itself (RFC 3339); absent if the process is not paused.
+    /// The time at which the pause ends by itself (RFC 3339); absent if the actor is not paused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(transform = Unit::Time)]
     pub until: Option<String>,
@@ -39,22 +39,22 @@ pub struct ProcessPause {
     pub mailbox_depth: Option<u64>,
 }
 
-/// The selection of handlers that are measured.
+/// The choice of which handlers are timed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum MeasureMode {
-    /// One of 64 handlers, and the first in each tenth of a second.
+    /// One handler in 64, and the first handler in each tenth of a second.
     Sampled,
     /// Every handler.
     Full,
 }
 
-/// The selection of handlers that are measured of a process.
+/// The choice of which handlers of an actor are timed.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessMeasure {
-    /// The process.
+    /// The id of the actor.
     pub pid: ProcessId,
-    /// The selection of handlers.
+    /// The handlers that are timed.
     pub mode: MeasureMode,
 }
 

@@ -26,7 +26,7 @@ pub struct ProcessType {
     pub unhealthy: u64,
     /// Number of actors that have failed since the start.
     pub failed: u64,
-    /// The time for which the handlers have lately kept threads busy; 1 is one thread all the time.
+    /// The number of threads that the handlers have recently kept busy, on average; 1 is one thread all the time.
     pub busy_share: f64,
 }
 

@@ -8,7 +8,7 @@ use bytes::Bytes;
 
 use super::ProcessTable;
 
-/// The blueprint and arguments that a process was started from.
+/// The blueprint and arguments that an actor was started from.
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub struct ChildSpec {
@@ -99,12 +99,13 @@ impl ProcessTable {
 }
 
 fn not_from_blueprint() -> OperationError {
-    let detail =
-        "it was not started from a blueprint, so only its own supervisor can start it again";
-    OperationError::conflict(detail)
-        .suggest("end it with `DELETE`: a supervisor that restarts its children then replaces it")
+    let detail = "the actor was not started from a blueprint, so only its own supervisor can start \
+        it again";
+    OperationError::conflict(detail).suggest(
+        "stop it with `process.stop`; a supervisor that restarts its children then replaces it",
+    )
 }
 
 fn is_replaced() -> OperationError {
-    OperationError::conflict("it is already being restarted")
+    OperationError::conflict("the actor is already being restarted")
 }

@@ -19,7 +19,7 @@ use super::{
 };
 use crate::recording::{End, Ended, clock, short_type};
 
-/// A process that failed.
+/// An actor that failed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["When=at", "pid", "type", "message", "error", "times", "Lost=lost_messages", "name"]))]
 #[non_exhaustive]
@@ -27,35 +27,35 @@ pub struct ProcessFailure {
     /// Time of the failure (RFC 3339).
     #[schemars(transform = Unit::Time)]
     pub at: String,
-    /// The node that the process ran on.
+    /// The node that the actor ran on.
     pub node: NodeName,
-    /// The id of the process, which is never reused.
+    /// The id of the actor, which is never reused.
     pub pid: ProcessId,
-    /// The name of the process in Arsenal or ractor.
+    /// The name of the actor in Arsenal or ractor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]
     pub actor_type: String,
-    /// The supervisor of the process.
+    /// The supervisor of the actor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub supervisor: Option<ProcessId>,
     /// The error message.
     pub error: String,
-    /// The place in the source of the panic; absent if the process failed with an error.
+    /// The source location of the panic; absent if the actor failed with an error.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub location: Option<String>,
-    /// Number of processes of this type under the same supervisor that replaced a failed one, up to
-    /// and including this one.
+    /// Number of restarts of this type under the same supervisor, up to and including this actor.
     pub restarts: u32,
-    /// Number of messages that the process had handled.
+    /// Number of messages that the actor had handled.
     pub handled: u64,
-    /// For how long the process had run, in ms.
+    /// Time for which the actor had run, in ms.
     pub ran_ms: u64,
-    /// The message that it was handling, or the callback that was running, if the name is known.
+    /// The message that the actor was handling, or the callback that was running, if the name is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// Number of messages that were left in its mailbox, or in all mailboxes of a group; absent if they are not counted.
+    /// Number of messages that were left in the mailbox, or in all mailboxes of a grouped row; absent if they are not
+    /// counted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lost_messages: Option<u64>,
     /// In a grouped list, the number of equal failures on the node. The row shows the last of them.

@@ -18,7 +18,7 @@ use crate::frame_budget::{FirstRow, FrameBudget};
 /// Maximum number of members that a row lists; the others are only counted.
 const MEMBERS_SHOWN_MAX: usize = 100;
 
-/// The members of a process group on one node.
+/// The members of an actor group on one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["name", "scope", "node", "Members=members_total"]))]
 pub struct ProcessGroup {

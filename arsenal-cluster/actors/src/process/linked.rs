@@ -64,5 +64,5 @@ fn linked_cell(actor: AnyActor) -> Option<ActorCell> {
 
 /// Returns the error for an actor that has no cell of the linked ractor.
 fn foreign_version_error() -> OperationError {
-    OperationError::conflict("it does not run on the version of ractor that Arsenal uses")
+    OperationError::conflict("the actor does not run on the version of ractor that Arsenal uses")
 }

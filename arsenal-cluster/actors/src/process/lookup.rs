@@ -19,7 +19,7 @@ impl ProcessTable {
         let cell = self.locate(address)?;
         if self.is_protected(&*cell) {
             let id = self.id(cell.key().pid);
-            let detail = format!("process `{id}` is protected: the node or its program needs it");
+            let detail = format!("actor `{id}` is protected: the node or its program needs it");
             return Err(OperationError::forbidden(detail));
         }
         Ok(cell)
@@ -70,7 +70,10 @@ impl ProcessTable {
             return Err(not_found(format!("node `{}` has restarted since", self.node)));
         }
         if id.generation > self.generation {
-            return Err(not_found(format!("node `{}` has no such generation yet", self.node)));
+            return Err(not_found(format!(
+                "node `{}` has not reached the generation in that id",
+                self.node
+            )));
         }
         self.actor(id.local).ok_or_else(|| match self.history().end_of(id.local) {
             Some(ended) => gone(id, &ended),
@@ -119,7 +122,7 @@ impl ProcessTable {
         if let Some(error) = self.further_names.missing(name) {
             return error;
         }
-        let nobody = format!("no process is called `{name}` on node `{}`", self.node);
+        let nobody = format!("no actor is called `{name}` on node `{}`", self.node);
         let Some(ended) = self.history().end_of_named(name.as_str()) else {
             return OperationError::not_found(nobody);
         };
@@ -143,7 +146,8 @@ pub fn instrumented(cell: &dyn ActorHandle, what: &str) -> Result<Arc<Record>, O
         if matches!(cell.status(), ProcessStatus::Stopping | ProcessStatus::Stopped) {
             return ended();
         }
-        OperationError::conflict(format!("it is not instrumented, so that it cannot {what}")).suggest(
+        let detail = format!("the actor is not instrumented, so it cannot {what}");
+        OperationError::conflict(detail).suggest(
             "put `#[arsenal::observed]` on its `impl Actor`, or spawn it with `spawn_instrumented`",
         )
     })
@@ -151,7 +155,7 @@ pub fn instrumented(cell: &dyn ActorHandle, what: &str) -> Result<Arc<Record>, O
 
 /// Returns the error for a process that ended during an operation.
 pub fn ended() -> OperationError {
-    OperationError::new(Code::Gone, "the process has ended meanwhile")
+    OperationError::new(Code::Gone, "the actor has ended meanwhile")
 }
 
 fn elsewhere(name: &ProcessName, node: &NodeName) -> OperationError {

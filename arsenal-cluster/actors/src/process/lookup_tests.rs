@@ -71,10 +71,10 @@ async fn what_leads_nowhere_says_why() {
     let table = table(false);
     for (address, why) in [
         ("a.4.1", "node `a` has restarted since"),
-        ("a.6.1", "node `a` has no such generation yet"),
+        ("a.6.1", "node `a` has not reached the generation in that id"),
         ("a.5.18446744073709551615", "it has ended, or never existed"),
         ("b.5.1", "this is node `a`"),
-        ("lookup-nobody", "no process is called `lookup-nobody` on node `a`"),
+        ("lookup-nobody", "no actor is called `lookup-nobody` on node `a`"),
         ("lookup-nobody@b", "is not on this node"),
     ] {
         let error = found(&table, address).unwrap_err();

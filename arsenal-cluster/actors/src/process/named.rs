@@ -7,21 +7,21 @@ use serde::{Deserialize, Serialize};
 use super::{ActorHandle, ProcessId, ProcessTable};
 use crate::recording::{records, short_type};
 
-/// The id, names and type of a process.
+/// The id, names and type of an actor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["pid", "name", "type", "node"]))]
 pub struct NamedProcess {
-    /// The id of the process in the cluster.
+    /// The id of the actor in the cluster.
     pub pid: ProcessId,
-    /// The node that the process runs on.
+    /// The node that the actor runs on.
     pub node: NodeName,
-    /// The name of the process in Arsenal.
+    /// The name of the actor in Arsenal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The name of the process in ractor.
+    /// The name of the actor in ractor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ractor_name: Option<String>,
-    /// The Rust type of the actor, without its modules; known if the process is instrumented.
+    /// The Rust type of the actor, without its modules; known if the actor is instrumented.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub actor_type: Option<String>,
 }

@@ -60,7 +60,7 @@ impl Sorting {
         if place.sorting == self {
             Ok(Some(place.after))
         } else {
-            Err(refused("belongs to a list in another order"))
+            Err(refused("belongs to a list with another sort order"))
         }
     }
 
@@ -73,7 +73,7 @@ impl Sorting {
 
 /// The error for a cursor that is not from any list.
 pub(super) fn not_ours() -> OperationError {
-    refused("is not a cursor that an answer gave; the first page needs none")
+    refused("is not a `next_cursor` of this list; leave it out to get the first page")
 }
 
 pub(super) fn refused(message: &str) -> OperationError {

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::{HealthTotals, Position, Process, ProcessId, Sorting};
 use crate::frame_budget::{FirstRow, FrameBudget};
 
-/// The number that a list of processes is sorted by.
+/// The metric by which a list of actors is sorted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum SortKey {
@@ -23,19 +23,19 @@ pub enum SortKey {
     OldestMessageAge,
     /// Running time of the current handler, in ms.
     HandlingTime,
-    /// Number of messages sent to the process.
+    /// Number of messages sent to the actor.
     Sent,
     /// Number of handled messages.
     Handled,
-    /// Time for which the process kept a thread busy, in microseconds.
+    /// Time for which the actor kept a thread busy, in microseconds.
     Busy,
     /// The 99th percentile of the durations of its handlers, in microseconds.
     HandlerP99,
     /// Duration of its longest handler, in microseconds.
     HandlerMax,
-    /// Number of processes of this type under the same supervisor that replaced a failed one.
+    /// Number of restarts of this type under the same supervisor.
     Restarts,
-    /// Time since the process started, in ms.
+    /// Time since the actor started, in ms.
     Age,
     /// Number of children.
     Children,
@@ -43,18 +43,18 @@ pub enum SortKey {
     ChildrenFailed,
 }
 
-/// The number that determines the position of a process in a sorted list.
+/// The value that determines the position of an actor in a sorted list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Rank {
-    /// The kind of number that the list is sorted by.
+    /// The metric by which the list is sorted.
     pub by: SortKey,
-    /// The number of this process; its change if `window_ms` was given.
+    /// The value of the metric for this actor, or its change if `window_ms` was given.
     pub value: i64,
-    /// The unit of the number.
+    /// The unit of the value.
     pub unit: RankUnit,
 }
 
-/// The unit of a number that processes are ranked by.
+/// The unit of a metric by which actors are sorted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RankUnit {

@@ -7,31 +7,30 @@ use arsenal_core::{OperationError, frozen, name::NodeName};
 use super::{FailureQuery, NodeRanking, ProcessId, ProcessTable, Ranked, Standing};
 
 frozen! {
-    /// A process that failed.
+    /// An actor that failed.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub struct ProcessFailure for super::failures::ProcessFailure {
         /// Time of the failure (RFC 3339).
         pub at: String,
-        /// The node that the process ran on.
+        /// The node that the actor ran on.
         pub node: NodeName,
-        /// The id of the process, which is never reused.
+        /// The id of the actor, which is never reused.
         pub pid: ProcessId,
-        /// The name of the process in Arsenal or ractor.
+        /// The name of the actor in Arsenal or ractor.
         pub name: Option<String>,
         /// The Rust type of the actor, without its modules.
         pub actor_type: String,
-        /// The supervisor of the process.
+        /// The supervisor of the actor.
         pub supervisor: Option<ProcessId>,
         /// The error message.
         pub error: String,
-        /// The place in the source of the panic; absent if the process failed with an error.
+        /// The source location of the panic; absent if the actor failed with an error.
         pub location: Option<String>,
-        /// Number of processes of this type under the same supervisor that replaced a failed one, up to
-        /// and including this one.
+        /// Number of restarts of this type under the same supervisor, up to and including this actor.
         pub restarts: u32,
-        /// Number of messages that the process had handled.
+        /// Number of messages that the actor had handled.
         pub handled: u64,
-        /// For how long the process had run, in ms.
+        /// Time for which the actor had run, in ms.
         pub ran_ms: u64,
     } later { message, lost_messages, times }
 }

@@ -117,7 +117,7 @@ impl ProcessTable {
         is_child: bool,
     ) -> Result<Replacement, &'static str> {
         if self.has_protected_in_tree(actor) {
-            return Err("it is protected, or a process below it is");
+            return Err("it is protected, or an actor below it is");
         }
         let handling = record.handling(clock::nanos());
         if handling.is_some_and(|handler| !handler.waits && handler.duration.as_secs() > 0) {
@@ -128,7 +128,9 @@ impl ProcessTable {
         }
         let callback = handling.and_then(|handler| Callback::named(handler.message?));
         if callback.is_some_and(|callback| callback != Callback::HandleSupervisorEvt) {
-            return Err("it is starting or stopping, so its supervisor may not hear of its end");
+            return Err(
+                "it is starting or stopping, so its supervisor may not be notified of its end",
+            );
         }
         // A supervisor with a label is one of Arsenal's own, and not a supervisor of the program.
         let supervisor = actor.supervisor().map(|supervisor| supervisor.key().pid);

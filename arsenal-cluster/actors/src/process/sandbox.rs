@@ -11,12 +11,12 @@ use super::{ActorHandle, ProcessTable, handle::lineage};
 /// Maximum number of supervisor levels that are searched for a share.
 const LEVELS_MAX: usize = 1000;
 
-/// The sandbox that a process belongs to.
+/// The sandbox that an actor belongs to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessSandbox {
     /// The id of the sandbox.
     pub id: SandboxId,
-    /// The name of the sandbox, for people; absent if an older node owns it.
+    /// The name of the sandbox; absent if a node of an older release owns the sandbox.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }

@@ -6,61 +6,61 @@ use serde::{Deserialize, Serialize};
 
 use super::{Health, ProcessId, ProcessSandbox, ProcessStatus, Rank};
 
-/// A process. Unknown values are absent, never zero.
+/// An actor. Unknown values are absent, never zero.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
     "pid", "name", "ractor_name", "type", "health.status", "rank", "Waiting=counts.mailbox_depth",
     "Waited=counts.waited_ms", "Handled=counts.handled", "Age=counts.started_at", "node",
 ]))]
 pub struct Process {
-    /// The id of the process in the cluster.
+    /// The id of the actor in the cluster.
     pub pid: ProcessId,
-    /// The node that the process runs on.
+    /// The node that the actor runs on.
     pub node: NodeName,
-    /// The name of the process in Arsenal.
+    /// The name of the actor in Arsenal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The name of the process in ractor.
+    /// The name of the actor in ractor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ractor_name: Option<String>,
-    /// The Rust type of the actor, without its modules; known if the process is instrumented.
+    /// The Rust type of the actor, without its modules; known if the actor is instrumented.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub actor_type: Option<String>,
-    /// The kind of the process.
+    /// The kind of the actor.
     pub kind: ProcessKind,
-    /// The supervisor of the process.
+    /// The supervisor of the actor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub supervisor: Option<ProcessId>,
-    /// The sandbox that the process belongs to; absent if it belongs to none.
+    /// The sandbox that the actor belongs to; absent if it belongs to none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<ProcessSandbox>,
-    /// Number of processes that it supervises.
+    /// Number of actors that it supervises.
     pub children: usize,
     /// Number of its children that have failed; only instrumented children are counted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub children_failed: Option<u32>,
-    /// The lifecycle status of the process.
+    /// The lifecycle status of the actor.
     pub status: ProcessStatus,
-    /// True if the process has a name in Arsenal's registry.
+    /// True if the actor has a name in Arsenal's registry.
     pub registered: bool,
-    /// True if the messages and handlers of the process are counted. If not, only the data of
-    /// ractor is known.
+    /// True if the messages and handlers of the actor are counted. If false, only the data that ractor provides is
+    /// known.
     pub instrumented: bool,
-    /// True if operations that would change the process are refused.
+    /// True if operations that would change the actor are refused.
     pub protected: bool,
-    /// The counters of the process; absent if it is not instrumented.
+    /// The counters of the actor; absent if it is not instrumented.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub counts: Option<ProcessCounters>,
-    /// The health of the process, with reasons; absent if it is not instrumented.
+    /// The health of the actor, with reasons; absent if it is not instrumented.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub health: Option<Health>,
-    /// The number that the list is sorted by, with its value for this process; absent if the list
-    /// is not sorted by a number.
+    /// The metric by which the list is sorted, with its value for this actor; absent if the list is not sorted by a
+    /// metric.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rank: Option<Rank>,
 }
 
-/// The counters of an instrumented process.
+/// The counters of an instrumented actor.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessCounters {
     /// Time of the start (RFC 3339).
@@ -73,35 +73,34 @@ pub struct ProcessCounters {
     /// Minimum time for which the oldest message has waited, in ms; absent if no message waits.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub oldest_message_age_ms: Option<u64>,
-    /// Minimum time for which one message has followed the other without a break, in ms; absent if the process is
-    /// idle.
+    /// Minimum time for which the actor has handled messages without a break, in ms; absent if the actor is idle.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub not_idle_ms: Option<u64>,
-    /// Time for which its last message had waited, in ms, accurate to 0.2 s; 0 if the process is idle. Known if the
+    /// Time for which its last message had waited, in ms, accurate to 0.2 s; 0 if the actor is idle. Known if the
     /// program measures waiting times.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub waited_ms: Option<u64>,
-    /// Number of messages sent to the process; known if the message type derives `ArsenalMessage`.
+    /// Number of messages sent to the actor; known if the message type derives `ArsenalMessage`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sent: Option<u64>,
     /// Number of handled messages.
     pub handled: u64,
-    /// Messages per second, and the share of time that the process was busy.
+    /// Messages per second, and the share of time that the actor was busy.
     pub rates: Rates,
     /// Time for which its handlers have kept a thread busy, in ms; estimated from the handlers that
     /// were measured.
     pub busy_ms: f64,
-    /// The handler or other callback that is running; absent if the process is idle.
+    /// The handler or other callback that is running; absent if the actor is idle.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub handling: Option<Handling>,
     /// Recent durations of its handlers, from the first poll to the end; absent before the first
     /// one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub handler_times: Option<HandlerTimes>,
-    /// Number of processes of this type under the same supervisor that replaced a failed one, up to
-    /// and including this one; 0 if this process did not replace a failed one.
+    /// Number of restarts of this type under the same supervisor, up to and including this actor; 0 if this actor did
+    /// not replace a failed one.
     pub restarts: u32,
-    /// Remaining time of the pause, in ms; absent if the process is not paused.
+    /// Remaining time of the pause, in ms; absent if the actor is not paused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub paused_for_ms: Option<u64>,
 }
@@ -109,28 +108,26 @@ pub struct ProcessCounters {
 /// Rates over a period of time.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct Rates {
-    /// Length of the period, in ms: the requested window, or else the life of the process.
+    /// Length of the period, in ms: the requested window, or else the life of the actor.
     pub over_ms: u64,
-    /// Messages sent to the process, per second; known if the message type derives
-    /// `ArsenalMessage`.
+    /// Messages sent to the actor, per second; known if the message type derives `ArsenalMessage`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sent_per_s: Option<f64>,
     /// Handled messages, per second.
     pub handled_per_s: f64,
-    /// Share of the time for which the process kept a thread busy, 0 to 1.
+    /// Share of the time for which the actor kept a thread busy, 0 to 1.
     pub busy_share: f64,
 }
 
 /// A running handler.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct Handling {
-    /// The message that it handles, if its name is known; or the running callback, such as `pre_start`.
+    /// The message that is being handled, if its name is known; or the running callback, such as `pre_start`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
     /// Running time, in ms.
     pub for_ms: u64,
-    /// True if the handler is waiting for something. If not, it keeps a thread busy and cannot be
-    /// killed.
+    /// True if the handler is waiting for something. If false, the handler keeps a thread busy and cannot be killed.
     pub waits: bool,
 }
 
@@ -145,21 +142,21 @@ pub struct HandlerTimes {
     pub p99_us: f64,
     /// The longest measured duration.
     pub max_us: f64,
-    /// Number of measured handlers: all, or one of 64 and the first in each tenth of a second.
+    /// Number of handlers that were timed: either all, or one in 64 and the first in each tenth of a second.
     pub measured: u64,
 }
 
-/// The kind of a process.
+/// The kind of an actor.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
 )]
 #[serde(rename_all = "snake_case")]
 pub enum ProcessKind {
-    /// A process without children.
+    /// An actor without children.
     Worker,
-    /// A process with children.
+    /// An actor with children.
     Supervisor,
-    /// A process that belongs to Arsenal or `ractor_cluster`.
+    /// An actor that belongs to Arsenal or `ractor_cluster`.
     Internal,
 }
 

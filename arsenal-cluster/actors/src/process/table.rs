@@ -129,7 +129,8 @@ impl ProcessTable {
     ///
     /// `internal` if the node has none.
     pub fn of(context: &NodeContext) -> Result<&Arc<Self>, OperationError> {
-        let missing = || OperationError::internal().because("the node has no table of processes");
+        let missing =
+            || OperationError::internal().because("the node does not keep track of actors");
         context.service().ok_or_else(missing)
     }
 

@@ -23,28 +23,27 @@ use crate::recording::records;
 /// Placeholder for a number that has not been counted yet.
 pub(super) const NOT_COUNTED: usize = usize::MAX;
 
-/// Numbers of processes by health status.
+/// Numbers of actors by health status.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct HealthTotals {
-    /// Processes without known problems.
+    /// Actors without known problems.
     pub ok: usize,
-    /// Processes that need attention.
+    /// Actors that need attention.
     pub warning: usize,
-    /// Processes that do not do their work.
+    /// Actors that do not do their work.
     pub critical: usize,
-    /// Processes that are not instrumented.
+    /// Actors that are not instrumented.
     pub unknown: usize,
 }
 
-/// One page of processes, with totals over all pages.
+/// One page of actors, with totals over all pages.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ProcessPage {
     /// The page.
     #[serde(flatten)]
     pub page: Page<Process>,
-    /// Number of processes that match the filters, on all nodes that answered and on all pages.
-    /// Includes processes without the number that the list is sorted by. Absent if an older node
-    /// does not report it.
+    /// Number of actors that match the filters, on all nodes that answered and on all pages. Includes actors that have
+    /// no value for the sort metric. Absent if an older node does not report it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub total: Option<usize>,
     /// The total by health status.

@@ -33,7 +33,7 @@ pub fn check_subject(
     };
     let process = processes.locate(&ProcessAddress::Id(pid.clone()))?;
     if processes.kind(&*process) == ProcessKind::Internal {
-        let detail = format!("`{pid}` is an internal process of Arsenal, which is not traced");
+        let detail = format!("`{pid}` is an internal actor of Arsenal, which is not traced");
         return Err(OperationError::forbidden(detail));
     }
     let record = instrumented(&*process, "be traced")?;
@@ -66,5 +66,5 @@ fn unknown(given: &str, known: impl Iterator<Item = &'static str> + Clone) -> St
             format!("expected one of {}", names.join(", "))
         }
     };
-    format!("is not a message of this process; {hint}")
+    format!("is not a message of this actor; {hint}")
 }

@@ -42,13 +42,13 @@ static OF_NODES: LazyLock<DashMap<NodeScope, Arc<Outcomes>>> = LazyLock::new(Das
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum MessageFate {
-    /// The time limit of the call was over before the reply.
+    /// The call reached its time limit before the reply arrived.
     TimedOut,
     /// The actor dropped the reply port or ended, or its node was lost.
     NotAnswered,
     /// The message reached no mailbox.
     NotDelivered,
-    /// The recipient cannot read the message, or the caller the reply.
+    /// The recipient cannot read the message, or the caller cannot read the reply.
     Unreadable,
     /// The message or its reply does not fit into a frame between nodes.
     TooLarge,

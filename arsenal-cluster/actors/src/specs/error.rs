@@ -13,7 +13,7 @@ pub enum MessageError {
     #[error(fmt = invalid)]
     Invalid(Misread),
     /// A reply was requested, but this variant has none. Nothing was sent.
-    #[error("`{0}` is not a call; send it")]
+    #[error("`{0}` is not a call, because it has no reply; send it as a plain message")]
     NotACall(&'static str),
     /// The actor accepts messages of another type. Nothing was sent.
     #[error("the actor accepts messages of another type")]

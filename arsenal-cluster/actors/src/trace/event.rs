@@ -11,7 +11,7 @@ use arsenal_core::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// One event of a session.
+/// One event of a trace.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
     "at", "node", "kind", "message", "duration_us", "type", "pid", "error",
@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 pub struct TraceEvent {
     /// The node on which the event happened.
     pub node: NodeName,
-    /// Number of the event in the session on this node, from 1.
+    /// The position of the event among the events of the trace on this node, from 1.
     pub number: u64,
     /// Time by the clock of the node (RFC 3339).
     pub at: String,
@@ -29,11 +29,10 @@ pub struct TraceEvent {
     pub at_us: u64,
     /// The kind of event.
     pub kind: TraceKind,
-    /// The process. For `sent`, this is the sender, if known; otherwise the process to which the
-    /// event happened.
+    /// The actor. For `sent`, this is the sender, if known; otherwise the actor to which the event happened.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pid: Option<ProcessId>,
-    /// The Rust type of the process's actor, without its modules.
+    /// The Rust type of the actor, without its modules.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub actor_type: Option<String>,
     /// The receiver, for `sent`. Absent if the receiver is on another node, whose `received` event
@@ -43,8 +42,7 @@ pub struct TraceEvent {
     /// Name of the message; known if the message type derives `ArsenalMessage`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// The W3C trace that the message belongs to. The trace is the same for everything that one
-    /// request leads to.
+    /// The W3C trace that the message belongs to. All messages that one request causes have the same id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trace_id: Option<String>,
     /// Id of the message, the same in all its events on every node.
@@ -64,8 +62,8 @@ pub struct TraceEvent {
     /// The error, for `failed` and for `stopped` after a failure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
-    /// The content of the message, shortened. Present if the session requests it and the message
-    /// type allows it by `#[message(show)]`.
+    /// The content of the message, shortened. Present if the trace requests payloads, and the message type allows them
+    /// with `#[message(show)]`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payload: Option<String>,
 }
@@ -76,9 +74,9 @@ pub struct TraceEvent {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum TraceKind {
-    /// A message was sent to or by a traced process.
+    /// A message was sent to or by a traced actor.
     Sent,
-    /// A process took the message from its mailbox.
+    /// An actor took the message from its mailbox.
     Received,
     /// The handler of the message ended.
     Handled,
@@ -86,9 +84,9 @@ pub enum TraceKind {
     Replied,
     /// The handler of the message failed, panicked or was killed.
     Failed,
-    /// A process began to start. Its type is traced, or a traced handler spawned the process.
+    /// An actor began to start. Its type is traced, or a traced handler spawned the actor.
     Spawned,
-    /// A traced process ended. There is no such event for a process that is only followed.
+    /// A traced actor ended. There is no such event for an actor that is only followed.
     Stopped,
 }
 

@@ -12,7 +12,7 @@ pub struct SessionId(NonZeroU64);
 
 /// The error for a text that is not the id of a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("is not the id of a tracing session (16 hex digits)")]
+#[error("is not the id of a trace (16 hex digits)")]
 pub struct InvalidSessionId;
 
 /// Length of an id.

@@ -34,13 +34,13 @@ pub const MESSAGE_CHARS_MAX: usize = 128;
 /// The plan of a session, which is the same on every node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct TracePlan {
-    /// The session.
+    /// The id of the trace.
     pub id: SessionId,
-    /// The processes whose messages are traced.
+    /// The actors whose messages are traced.
     pub on: Traced,
-    /// Time in ms after which the session ends on each node.
+    /// Time after which the trace ends on each node, in ms.
     pub duration_ms: u32,
-    /// Number of events after which the session ends on a node.
+    /// Number of events after which the trace ends on a node.
     pub max_events: u32,
     /// The fraction of the messages that is traced, up to 1.
     pub sampling: f64,
@@ -51,7 +51,7 @@ pub struct TracePlan {
     pub payloads: bool,
 }
 
-/// The processes whose messages a session traces.
+/// The actors whose messages are traced.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[schemars(transform = as_one_object)]
@@ -60,9 +60,9 @@ pub enum Traced {
     // Defined by name: client generators lose a type that is defined inside a choice.
     #[schemars(with = "TracedProcess")]
     Process {
-        /// The process.
+        /// The id of the actor.
         pid: ProcessId,
-        /// True if everything that its messages lead to is traced, too, on all nodes.
+        /// True if all messages that the actor's messages cause are traced too, on all nodes.
         follow: bool,
     },
     /// All actors with a matching type: a part of the type name, or the whole name with `*` for any
@@ -85,13 +85,13 @@ fn as_one_object(schema: &mut Schema) {
     schema.insert(String::from("additionalProperties"), json!(false));
 }
 
-/// One process whose messages are traced.
+/// One actor whose messages are traced.
 #[derive(JsonSchema)]
 #[expect(dead_code, reason = "it says in the document what stands in `process`")]
 struct TracedProcess {
-    /// The process.
+    /// The id of the actor.
     pid: ProcessId,
-    /// True if everything that its messages lead to is traced, too, on all nodes.
+    /// True if all messages that the actor's messages cause are traced too, on all nodes.
     follow: bool,
 }
 

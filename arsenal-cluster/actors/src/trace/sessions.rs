@@ -88,8 +88,9 @@ impl Sessions {
         }
         let id = plan.id;
         let node = &self.place.node;
-        let why = if share.ended.is_some() { "is over" } else { "has another plan" };
-        Err(OperationError::conflict(format!("session `{id}` of node `{node}` {why}")))
+        let why =
+            if share.ended.is_some() { "has ended" } else { "already runs with other options" };
+        Err(OperationError::conflict(format!("trace `{id}` on node `{node}` {why}")))
     }
 
     /// Ends a session early, if it is not over. Returns `None` if this node does not have the
@@ -120,7 +121,7 @@ impl Sessions {
         table.sweep();
         table.find(id).cloned().ok_or_else(|| {
             let node = &self.place.node;
-            let detail = format!("node `{node}` has no tracing session `{id}`");
+            let detail = format!("node `{node}` has no trace `{id}`");
             OperationError::not_found(detail)
         })
     }

@@ -67,7 +67,7 @@ async fn sessions_are_bounded_and_ended_on_request() {
         ground.sessions.start(of(number)).unwrap();
     }
     let refused = ground.sessions.start(of(9)).unwrap_err();
-    assert!(refused.detail().contains("8 tracing sessions"), "{refused}");
+    assert!(refused.detail().contains("8 traces"), "{refused}");
     assert!(!suggestion(&refused).contains("fewer events"), "that would not help");
     assert_eq!(ground.sessions.end(of(1).id).unwrap().ended, Some(SessionEnd::Request));
     assert_eq!(ground.sessions.end(of(1).id).unwrap().ended, Some(SessionEnd::Request));
@@ -106,10 +106,10 @@ async fn an_id_is_that_of_one_session() {
     assert!(ground.sessions.start(one.clone()).is_ok(), "it runs already");
     let other = TracePlan { duration_ms: 5, ..one.clone() };
     let refused = ground.sessions.start(other).unwrap_err();
-    assert!(refused.detail().contains("has another plan"), "{refused}");
+    assert!(refused.detail().contains("already runs with other options"), "{refused}");
     ground.sessions.end(one.id).unwrap();
     let refused = ground.sessions.start(one).unwrap_err();
-    assert!(refused.detail().contains("is over"), "{refused}");
+    assert!(refused.detail().contains("has ended"), "{refused}");
     assert_eq!(ground.sessions.list().len(), 1);
 }
 

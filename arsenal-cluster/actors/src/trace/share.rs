@@ -14,17 +14,17 @@ use serde::{Deserialize, Serialize};
 use super::{TraceEvent, TracePlan};
 use crate::frame_budget::{FirstRow, FrameBudget};
 
-/// The reason why a session is over on a node.
+/// The reason why a trace has ended on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum SessionEnd {
-    /// The duration of the session was over.
+    /// The trace reached its duration.
     Time,
-    /// The session had reached its maximum number of events.
+    /// The trace reached its maximum number of events.
     Events,
-    /// The session was ended on request.
+    /// The trace was stopped on request.
     Request,
-    /// The only process that the session traced has ended.
+    /// The only traced actor has ended.
     ProcessEnded,
 }
 
@@ -38,7 +38,7 @@ pub struct SessionShare {
     pub plan: TracePlan,
     /// Start time on this node (RFC 3339).
     pub started_at: String,
-    /// Reason for the end; absent while the session runs.
+    /// Reason for the end; absent while the trace runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ended: Option<SessionEnd>,
     /// Time of the end (RFC 3339).
@@ -67,29 +67,29 @@ impl ShareEvents {
     }
 }
 
-/// A session on all nodes.
+/// A trace on all nodes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
-    "id", "Process=on.process.pid", "Type=on.type", "Running=is_running", "events", "duration_ms",
+    "id", "Actor=on.process.pid", "Type=on.type", "Running=is_running", "events", "duration_ms",
 ]))]
 pub struct TraceSession {
     /// The plan of the session.
     #[serde(flatten)]
     pub plan: TracePlan,
-    /// True if the session still runs on any node.
+    /// True if the trace still runs on any node.
     pub is_running: bool,
     /// Number of events on all nodes that answered.
     pub events: u64,
-    /// State of the session on each node.
+    /// State of the trace on each node.
     pub nodes: BTreeMap<NodeName, NodeSession>,
 }
 
-/// The state of a session on one node.
+/// The state of a trace on one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct NodeSession {
     /// Start time on this node (RFC 3339).
     pub started_at: String,
-    /// Reason for the end; absent while the session runs.
+    /// Reason for the end; absent while the trace runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ended: Option<SessionEnd>,
     /// Time of the end (RFC 3339).
@@ -99,10 +99,10 @@ pub struct NodeSession {
     pub events: u64,
 }
 
-/// A session with its events.
+/// A trace with its events.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct TraceEvents {
-    /// The session.
+    /// The trace.
     pub session: TraceSession,
     /// The events of all nodes that answered, in order. The events of each node keep their order,
     /// and no message is received before it was sent. Clocks decide the remaining order, including

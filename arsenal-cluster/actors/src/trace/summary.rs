@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{TraceEvent, TraceKind};
 
-/// The messages of one name that the actors of one type got from one kind of sender.
+/// The traced messages that have the same name, the same type of recipient and the same type of sender.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["type", "message", "from", "received", "failed", "mean_us", "max_us", "waited_max_us", "error", "payload"]))]
 #[non_exhaustive]
@@ -42,7 +42,7 @@ pub struct TracedHandler {
     /// The content of the message that failed last, or else of the slowest one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payload: Option<String>,
-    /// The trace of that message, by which `log.search` finds its lines.
+    /// The W3C trace id of that message, by which `log.search` finds its log lines.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trace_id: Option<String>,
 }

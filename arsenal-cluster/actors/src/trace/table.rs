@@ -76,14 +76,14 @@ impl Table {
         let reserved: u64 = live.clone().map(|one| u64::from(one.plan.max_events)).sum();
         if self.live.len() >= LIVE_MAX || reserved > EVENTS_KEPT_MAX {
             let detail = format!(
-                "node `{node}` runs {} tracing sessions; the limits are {LIVE_MAX} sessions and \
+                "node `{node}` runs {} traces; the limits are {LIVE_MAX} traces and \
                  {EVENTS_KEPT_MAX} events in total",
                 self.live.len()
             );
             let suggestion = if self.live.len() >= LIVE_MAX {
-                "end a session with trace.delete, or wait until one is over"
+                "stop a trace with `trace.delete`, or wait until one has ended"
             } else {
-                "request fewer events, or end a session with trace.delete"
+                "request fewer events, or stop a trace with `trace.delete`"
             };
             return Err(OperationError::conflict(detail).suggest(suggestion));
         }

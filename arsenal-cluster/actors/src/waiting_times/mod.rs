@@ -45,8 +45,8 @@ pub fn with_waiting_times<S: Subscriber + Send + Sync>(subscriber: S) -> Dispatc
     }
     if INCOMPATIBLE_TYPES.iter().any(|name| type_name::<S>().contains(name)) {
         SETUP.get_or_init(|| {
-            Err("Waiting times are off: they would disturb a layer of tracing-opentelemetry or tracing-error, which \
-                 the subscriber has, or may have in a box.")
+            Err("Waiting times are off: they would disturb a layer of tracing-opentelemetry or \
+                tracing-error. The subscriber has such a layer, or a boxed layer that may be one.")
         });
         return Dispatch::new(subscriber);
     }

@@ -65,13 +65,15 @@ pub(super) fn describe(
     finding.actor_type = Some(story.actor_type.clone());
     finding.measure = Some(String::from("failed_messages"));
     finding.meaning = String::from(if last.outcome == MessageFate::Slow {
-        "Its callers wait, and soon get timeouts."
+        "Callers have to wait, and may soon get timeouts."
     } else {
-        "Its senders get errors, or their work is not done."
+        "The senders get errors, or their work is not done."
     });
     cause.advice.clone_into(&mut finding.advice);
     if finding.count("handled_late") > 0 {
-        finding.advice += " A timeout does not take a message back, so each retry adds to the load: retry later or not at all, and skip a message whose reply port `is_closed()`.";
+        finding.advice += " A call that has timed out stays in the mailbox, so each retry adds to \
+            the load. Retry later or not at all, and let the handler skip a message if its reply \
+            port `is_closed()`.";
     }
     if story.chain.as_ref().is_some_and(|chain| chain.root().actor.occupies_thread) {
         finding.number("blocked_threads", 1);
@@ -110,7 +112,9 @@ pub(super) fn add_effects(
         .any(|link| cause.processes.contains(&link.actor.pid));
     if cause.may_be_healthy() && is_waited_for {
         cause.advice = String::from(
-            "Its callers wait meanwhile. Give the wait a time limit, or move the work out of the handler. No built-in remedy ends it, because the work may still succeed.",
+            "Callers are waiting for this handler. Give its wait a time limit, or move the work \
+             out of the handler. No built-in remedy ends the handler, because the work may still \
+             succeed.",
         );
     }
 }
@@ -131,7 +135,7 @@ fn symptom(problems: &Problems) -> String {
         MessageFate::TimedOut | MessageFate::HandledLate => {
             format!("Calls to {recipient} time out")
         }
-        MessageFate::Slow => format!("Calls to {recipient} take long"),
+        MessageFate::Slow => format!("Calls to {recipient} are slow"),
         MessageFate::NotAnswered | MessageFate::Failed => {
             format!("Calls to {recipient} are not answered")
         }
@@ -196,7 +200,7 @@ fn add_counts(finding: &mut Finding, story: &Story<'_>, operations: &[Finding]) 
             ("is slow", "slow")
         };
         finding.add_evidence(&format!(
-            "So {} {verb} in {} of {}",
+            "As a result, {} {verb} in {} of {}",
             operation.subject(),
             count(operation.count(number)),
             many(operation.count("runs"), "run")
@@ -210,28 +214,35 @@ fn cause_in_error(last: &Problems) -> Cause {
         last.last.recipient.as_ref().map(|name| format!(", to `{name}`")).unwrap_or_default();
     let advice = match last.outcome {
         MessageFate::NotDelivered if last.awaits_start => {
-            "A message waits while its entity loads or saves its state, or moves. See what takes so long there; a start of two seconds or more is noted as the last problem of the entities."
+            "A message waits while its entity loads its state, saves it, or moves. Find out which \
+             of these steps is slow. `supervisor.list_entities` shows a start of two seconds or \
+             more as the last problem."
         }
         MessageFate::Unreadable => {
-            "The sender and the recipient disagree on the message. Finish the upgrade or go back, and send a new message only once all nodes know it."
+            "The sender and the recipient have different definitions of the message. Finish the \
+             upgrade or roll it back, and send a new kind of message only once all nodes know it."
         }
         MessageFate::TooLarge => {
-            "Send it in parts, or store the data and send its key. The limit applies only between nodes, so a test on one node does not show it."
+            "Send the data in parts, or store it and send its key. The size limit applies only \
+             between nodes, so a test on one node does not reveal the problem."
         }
         MessageFate::NotAnswered | MessageFate::Failed => {
             "Look for a path through the handler that drops the reply port or stops the actor."
         }
         MessageFate::NotDelivered | MessageFate::LeftInMailbox => {
-            "See if the name is right and the actor should run. The id of a process does not outlive a restart or a move; a name does."
+            "Check that the name is right, and that the actor is meant to be running. An actor id \
+             changes with a restart or a move; a name does not."
         }
         MessageFate::TimedOut | MessageFate::HandledLate | MessageFate::Slow => {
-            "No recipient has seen these calls wait, so the time is spent before the mailbox: in the start of an actor, on a busy node, or in the network."
+            "These calls were not seen waiting at any recipient, so they are delayed before they \
+             reach the mailbox. Look for an actor that starts slowly, a busy node, or a slow \
+             network."
         }
     };
     Cause {
         headline: None,
         evidence: format!(
-            "The last one{recipient}, {} ago: {}",
+            "The last such message{recipient}, {} ago: {}",
             span(last.last_ago_ms),
             last.last.detail
         ),
@@ -254,10 +265,12 @@ fn cause_in_actor(facts: &Facts, chain: &Chain<'_>) -> Cause {
         return Cause {
             headline: Some(String::from("actors call each other in a cycle")),
             evidence: format!(
-                "{} waits for {who}, until a time limit ends it",
+                "{} waits for {who}, until one of the calls times out",
                 steps.join(" waits for ")
             ),
-            advice: "An actor handles one message at a time, so it cannot answer while it waits. Pass the data along, or replace one of the calls by a message without a reply.",
+            advice: "An actor handles one message at a time, so it cannot answer while it waits. \
+                Pass the data along with the call, or replace one of the calls with a message \
+                that needs no reply.",
         };
     }
     let waiting = root
@@ -270,8 +283,9 @@ fn cause_in_actor(facts: &Facts, chain: &Chain<'_>) -> Cause {
     let (headline, evidence, advice) = match root.actor.cause {
         DelayCause::LongHandler if root.actor.occupies_thread => (
             format!("{handler} blocks its thread"),
-            format!("{who} had kept a thread in {handler} for {running}{waiting}"),
-            "Move the blocking call or the computation to `spawn_blocking`, and out of the handler if others must not wait for it.",
+            format!("{who} had kept a thread busy in {handler} for {running}{waiting}"),
+            "Move the blocking call or the computation to `spawn_blocking`. If other messages must \
+             not wait for it, also move it out of the handler.",
         ),
         DelayCause::LongHandler => (
             format!("{handler} waits too long"),
@@ -285,14 +299,16 @@ fn cause_in_actor(facts: &Facts, chain: &Chain<'_>) -> Cause {
             return saturation(root, &format!("{waiting}{}", usual_duration(facts, root)));
         }
         DelayCause::NotRunning => (
-            format!("{actor_type} gets no turn"),
-            format!("{who} ran no handler{waiting}"),
-            "Other code may occupy the threads of its node, or the actor is held for a move.",
+            format!("{actor_type} does not get to run"),
+            format!("{who} was running no handler{waiting}"),
+            "Check whether other code blocks the threads of the actor's node, or whether the actor \
+             is being moved.",
         ),
         DelayCause::ReplyOutstanding => (
             format!("{actor_type} keeps the reply port and does not answer"),
             format!("{who} was idle, and its handler had returned without replying"),
-            "Look where the handler stores the reply port or passes it on, and what should answer it later.",
+            "Find where the handler stores the reply port or passes it on, and which code should \
+             reply later.",
         ),
     };
     Cause { headline: Some(headline), evidence, advice }
@@ -301,7 +317,7 @@ fn cause_in_actor(facts: &Facts, chain: &Chain<'_>) -> Cause {
 fn saturation(root: Link<'_>, backlog: &str) -> Cause {
     let who = name_of(root);
     let actor_type = &root.of_type.actor_type;
-    let evidence = format!("{who} handles one message after the other{backlog}");
+    let evidence = format!("{who} handles messages without a break{backlog}");
     match root.of_type.busiest.as_slice() {
         [first, second, ..]
             if first.pid == root.actor.pid && first.per_s >= HOT_FACTOR * second.per_s =>
@@ -309,16 +325,19 @@ fn saturation(root: Link<'_>, backlog: &str) -> Cause {
             Cause {
                 headline: Some(format!("{who} gets far more messages than the others")),
                 evidence: format!(
-                    "{evidence}. It gets {:.0} messages a second, the next {actor_type} on its node {:.1}",
+                    "{evidence}. It gets {:.0} messages a second; the next busiest {actor_type} on \
+                     its node gets {:.1}",
                     first.per_s, second.per_s
                 ),
-                advice: "One actor cannot use further nodes or threads. Find out who sends so much to this one, or split its work over several.",
+                advice: "More nodes or threads do not help a single actor. Find out who sends so \
+                    many messages to this actor, or split its work over several actors.",
             }
         }
         _ => Cause {
             headline: Some(format!("{actor_type} is saturated")),
             evidence,
-            advice: "Make the handler quicker, which may mean the service that it waits for. Or spread the work over more actors, or send fewer messages.",
+            advice: "Make the handler faster, or the service that it waits for. Otherwise, spread \
+                the work over more actors, or send fewer messages.",
         },
     }
 }

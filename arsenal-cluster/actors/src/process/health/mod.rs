@@ -189,7 +189,7 @@ fn reason(symptom: Symptom, counts: &ProcessCounters, vitals: Vitals) -> String 
         ),
         Symptom::Restarts => {
             let restarts = vitals.restarts;
-            format!("it replaced a failed process: restart {restarts} under its supervisor")
+            format!("it replaced a failed actor: restart {restarts} under its supervisor")
         }
         Symptom::ChildrenFailed => {
             let failed = vitals.burst_below;

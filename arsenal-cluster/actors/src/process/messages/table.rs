@@ -28,7 +28,7 @@ const BUSIEST_MAX: usize = 10;
 pub struct MessageTable {
     /// One row for each type, message and node: first those with problems in the last minute, then the most frequent.
     pub messages: Vec<MessageRow>,
-    /// The actors that have got the most messages in the last seconds, at most three of a type on each node.
+    /// The actors that received the most messages in the last few seconds; at most three of a type on each node.
     pub busiest: Vec<BusyActor>,
     /// Number of rows beyond the limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -43,7 +43,7 @@ pub struct MessageRow {
     /// The Rust type of the recipients, or that of the message if no recipient is known.
     #[serde(rename = "type")]
     pub actor_type: String,
-    /// The name of the message; absent if it is not known, as for those that were left in a mailbox.
+    /// The name of the message; absent if it is not known, as for messages that were left in a mailbox.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
     /// The node of the recipients, or that of the sender if there was no recipient.
@@ -58,13 +58,13 @@ pub struct MessageRow {
     /// The mean duration of the handler in the last minute, from samples, in ms.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mean_ms: Option<f64>,
-    /// A bound on the 99th percentile of these durations, at most twice too high, in ms.
+    /// An upper bound on the 99th percentile of the handler's duration, at most twice the true value, in ms.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub p99_ms: Option<f64>,
     /// The problems in a few words.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub summary: Option<String>,
-    /// The ways in which such messages have gone wrong.
+    /// The ways in which these messages have gone wrong.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<MessageProblem>,
 }
@@ -73,13 +73,13 @@ pub struct MessageRow {
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct MessageProblem {
-    /// The way.
+    /// The way in which the messages went wrong.
     pub outcome: MessageFate,
-    /// Their number since the start of the nodes that counted them.
+    /// Number of these messages since the start of the nodes that counted them.
     pub count: u64,
-    /// Their number in the last minute.
+    /// Number of these messages in the last minute.
     pub last_minute: u64,
-    /// The last of them.
+    /// The last of these messages.
     pub last: MessageExample,
 }
 
@@ -87,21 +87,21 @@ pub struct MessageProblem {
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct MessageExample {
-    /// The time (RFC 3339).
+    /// The time at which the message went wrong (RFC 3339).
     #[schemars(transform = Unit::Time)]
     pub at: String,
-    /// The node that counted it.
+    /// The node that counted the message.
     pub seen_by: NodeName,
     /// The name or the id of the recipient.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recipient: Option<String>,
-    /// The operation or the handler that sent it.
+    /// The operation or the handler that sent the message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub caller: Option<String>,
-    /// The id of the request that led to it.
+    /// The id of the request that caused the message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub request: Option<String>,
-    /// The reason.
+    /// The reason why the message went wrong.
     pub detail: String,
 }
 
@@ -112,10 +112,10 @@ pub struct MessageExample {
 pub struct BusyActor {
     /// The id of the actor.
     pub pid: ProcessId,
-    /// Its name, if it has one.
+    /// The name of the actor, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// Its Rust type, without modules.
+    /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]
     pub actor_type: String,
     /// Messages per second.

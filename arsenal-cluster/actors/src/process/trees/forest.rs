@@ -9,7 +9,7 @@ use arsenal_core::lean::SharedSort as _;
 #[derive(Clone, Debug)]
 pub(super) struct Fact<T> {
     pub(super) local: u64,
-    /// The supervisor of the process.
+    /// The supervisor of the actor.
     pub(super) above: Option<u64>,
     /// True if a problem of the process is known.
     pub(super) ails: bool,

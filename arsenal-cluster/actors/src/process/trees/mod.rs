@@ -39,52 +39,49 @@ pub struct TreesQuery {
 /// The supervision trees of one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct SupervisionTrees {
-    /// The processes without a supervisor, in the order of their starts; or only the requested
-    /// process.
+    /// The actors without a supervisor, in the order of their starts; or only the requested actor.
     pub roots: Vec<SupervisedProcess>,
-    /// Number of processes that match the filters, shown or not, including the supervisors above
-    /// them.
+    /// Number of actors that match the filters, shown or not, including the supervisors above them.
     pub processes: usize,
-    /// Number of processes that are shown.
+    /// Number of actors that are shown.
     pub shown: usize,
     /// The trees that are not shown at all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub omitted: Option<Omission>,
 }
 
-/// A process with all that it supervises. Unknown values are absent.
+/// An actor with all actors that it supervises. Unknown values are absent.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
     "pid", "name", "ractor_name", "type", "kind", "health.status", "restarts", "status",
 ]))]
 pub struct SupervisedProcess {
-    /// The id of the process in the cluster.
+    /// The id of the actor in the cluster.
     pub pid: ProcessId,
-    /// The name of the process in Arsenal.
+    /// The name of the actor in Arsenal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The name of the process in ractor.
+    /// The name of the actor in ractor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ractor_name: Option<String>,
-    /// The Rust type of the actor, without its modules; known if the process is instrumented.
+    /// The Rust type of the actor, without its modules; known if the actor is instrumented.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub actor_type: Option<String>,
-    /// The kind of the process.
+    /// The kind of the actor.
     pub kind: ProcessKind,
-    /// The sandbox that the process belongs to; absent if it belongs to none.
+    /// The sandbox that the actor belongs to; absent if it belongs to none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<ProcessSandbox>,
-    /// The lifecycle status of the process.
+    /// The lifecycle status of the actor.
     pub status: ProcessStatus,
-    /// True if the messages and handlers of the process are counted.
+    /// True if the messages and handlers of the actor are counted.
     pub instrumented: bool,
-    /// The problems of the process; absent if none is known.
+    /// The problems of the actor; absent if none is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub health: Option<Health>,
-    /// True if the process or any below it is unhealthy, whether it is shown or not.
+    /// True if the actor or any actor below it is unhealthy, whether that actor is shown or not.
     pub failing: bool,
-    /// Number of processes of this type under the same supervisor that replaced a failed one, up to
-    /// and including this one.
+    /// Number of restarts of this type under the same supervisor, up to and including this actor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub restarts: Option<u32>,
     /// Number of its children that have failed; only instrumented children are counted.
@@ -95,27 +92,26 @@ pub struct SupervisedProcess {
     /// The children that are shown, in the order of their starts.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub children: Vec<Self>,
-    /// The processes below it that match the query but are not shown.
+    /// The actors below it that match the query but are not shown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub omitted: Option<Omission>,
 }
 
-/// Processes that are not shown.
+/// Actors that are not shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Omission {
-    /// Number of processes, on all levels below.
+    /// Number of actors, on all levels below.
     pub processes: usize,
-    /// The reason for which the uppermost of them are not shown; those below may also be too deep.
+    /// The reason why the topmost of these actors are not shown; those below them may also be too deep.
     pub by: OmittedBy,
 }
 
-/// The reasons for which processes are not shown.
+/// The reasons why actors are not shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum OmittedBy {
-    /// The processes are deeper than the requested number of levels.
+    /// The actors are deeper than the requested number of levels.
     Depth,
-    /// The processes exceed the requested number, or do not fit into one response. Upper levels are
-    /// shown first.
+    /// The actors exceed the requested number, or do not fit into one response. Upper levels are shown first.
     Limit,
 }

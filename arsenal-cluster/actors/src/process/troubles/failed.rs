@@ -95,7 +95,7 @@ impl ProcessTable {
         let along = if types.is_empty() {
             String::new()
         } else {
-            format!(", and took {} with it", types.join(", "))
+            format!(", which also ended {}", types.join(", "))
         };
         format!("Its supervisor {} then stopped{along}", short_type(supervisor.actor))
     }

@@ -190,7 +190,7 @@ pub enum ProcessTrouble {
 /// A process of a group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct UnhealthyProcess {
-    /// The id of the process.
+    /// The id of the actor.
     pub pid: ProcessId,
     /// True if `process.restart` can restart the process.
     pub can_restart: bool,

@@ -20,7 +20,7 @@ const WAITS_MIN: Duration = Duration::from_secs(1);
 /// A process whose handler waits for the reply of another process.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct WaitingProcess {
-    /// The process.
+    /// The actor.
     pub pid: ProcessId,
     /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]

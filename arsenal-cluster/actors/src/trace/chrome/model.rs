@@ -20,12 +20,12 @@ pub struct ChromeTrace {
     pub metadata: Option<ChromeMetadata>,
 }
 
-/// The session of a file, and what is missing from the file.
+/// The trace that a file was exported from, and what is missing from the file.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct ChromeMetadata {
-    /// The session.
+    /// The trace.
     pub session: SessionId,
-    /// True if the session was still running, so that it has more events by now.
+    /// True if the trace was still running, so it may have more events than the file.
     pub is_running: bool,
     /// Number of events that are missing from the file, on the nodes that answered.
     pub omitted: u64,
@@ -52,7 +52,7 @@ pub struct ChromeEvent {
     pub cat: String,
     /// Number of the node.
     pub pid: u64,
-    /// Local part of the process id, plus one; 0 stands for everything outside of processes.
+    /// Local part of the actor id, plus one; 0 stands for everything outside of actors.
     pub tid: u64,
     /// Time in µs. If the clock of a node is behind, its times are moved forward, so that no arrow
     /// points back in time.
