@@ -38,7 +38,7 @@ fn unreachable_clusters(context: &NodeContext) -> Vec<Problem> {
             .evidence(failure.detail)
             .meaning("The problems of that cluster are unknown, and the cluster may be unable to report them itself.")
             .advice("Check that the cluster is running, and check its addresses and its token in the settings of this node.")
-            .next(NextOperation::get("Show all clusters", "clusters.list", "/clusters"))
+            .next(NextOperation::get("Show the fleet", "clusters.list", "/clusters"))
     });
     problems.collect()
 }
@@ -52,7 +52,7 @@ fn differing_operations(context: &NodeContext) -> Vec<Problem> {
             .evidence(evidence(context.node(), conflict))
             .number("differences", conflict.differences.len())
             .meaning("A request that one node accepts can be refused or answered differently by another.")
-            .advice("Finish the upgrade, or go back to one version.")
+            .advice("Finish the upgrade, or roll all nodes back to one version.")
             .next(NextOperation::get("Show all differences", "clusters.drift", "/clusters/drift"))
     });
     problems.collect()

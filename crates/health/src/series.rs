@@ -33,7 +33,7 @@ macro_rules! series {
             $variant:ident = $id:literal, $name:literal, $unit:ident, $together:ident $(, $watch:expr)?;
         )+
     ) => {
-        /// A number that each node measures about itself.
+        /// A measurement that each node takes of itself.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
         #[serde(rename_all = "snake_case")]
         $($attribute)*
@@ -114,7 +114,7 @@ series! {
             from_past: SmallestChange { absolute: 100e6, relative: 0.5 },
             from_peers: 300e6,
         };
-        /// Used memory in percent of what the container or the machine has.
+        /// Used memory, in percent of the memory of the container or the machine.
         MemoryPercent = 2, "memory_percent", Percent, Mean;
         /// Load average of the machine over one minute.
         Load = 3, "load", Count, Mean;
@@ -128,13 +128,13 @@ series! {
         ReceivedBytesPerS = 7, "received_bytes_per_s", BytesPerS, Sum;
         /// Bytes that the network interfaces of the machine send in a second.
         SentBytesPerS = 8, "sent_bytes_per_s", BytesPerS, Sum;
-        /// Used space in percent of the disk of the data directory.
+        /// Used space on the disk of the data directory, in percent.
         DiskPercent = 9, "disk_percent", Percent, Mean;
         /// Share of time for which the threads of the runtime are busy, in percent.
         RuntimeBusyPercent = 10, "runtime_busy_percent", Percent, Mean;
         /// Tasks that wait for a thread of the runtime.
         RuntimeQueue = 11, "runtime_queue", Count, Sum;
-        /// Time for which a task that is due waits for a thread of the runtime.
+        /// Time for which a task that is ready waits for a thread of the runtime.
         RuntimeDelayMs = 12, "runtime_delay_ms", Ms, Mean, Watch {
             title: "The waiting time of tasks",
             from_past: SmallestChange { absolute: 50.0, relative: 2.0 },
@@ -156,7 +156,7 @@ series! {
         RestartsPerS = 17, "restarts_per_s", PerS, Sum;
         /// Operations that end in a second.
         OperationsPerS = 18, "operations_per_s", PerS, Sum;
-        /// Operations that fail in a second, without those that refuse a request for a reason of the caller.
+        /// Operations that fail in a second, not counting requests that are refused because of the caller.
         OperationErrorsPerS = 19, "operation_errors_per_s", PerS, Sum;
         /// Frames that go to other nodes in a second.
         FramesPerS = 20, "frames_per_s", PerS, Sum;
@@ -166,7 +166,7 @@ series! {
             from_past: SmallestChange { absolute: 50.0, relative: 2.0 },
             from_peers: 100.0,
         };
-        /// Other nodes that gossip hears.
+        /// Other nodes whose gossip arrives.
         GossipNodes = 22, "gossip_nodes", Count, Mean;
         /// The 99th percentile of the durations of operations.
         OperationP99Ms = 23, "operation_p99_ms", Ms, Mean, Watch {

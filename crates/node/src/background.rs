@@ -27,7 +27,7 @@ impl Node {
         work: impl Future<Output = T> + Send + 'static,
     ) -> Result<T, OperationError> {
         if self.background().len() >= BACKGROUND_MAX {
-            let detail = "too many processes are being ended or restarted on this node";
+            let detail = "too many actors are being stopped or restarted on this node";
             return Err(OperationError::new(Code::Overloaded, detail));
         }
         self.run_in_background_always(work).await

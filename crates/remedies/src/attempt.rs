@@ -27,17 +27,17 @@ pub struct RemedyAttempt {
     pub rule: String,
     /// The id of the alert that the rule has answered.
     pub alert: String,
-    /// The target, by which the budget counts: a child, the actors of a type on a node, or a node.
+    /// The target against which the budget is counted: a child, the actors of a type on a node, or a node.
     pub target: String,
     /// The node of the target.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<NodeName>,
-    /// The affected process, if the finding names a process.
+    /// The affected actor, if the finding names one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub process: Option<ProcessId>,
     /// The operation and its arguments.
     pub call: RemedyCall,
-    /// The position of the step in the rule, from 1. The `undo` of the rule has 0.
+    /// The position of the step in the rule, from 1; 0 stands for the rule's `undo`.
     pub step: usize,
     /// Number of attempts in a row for the target, including this attempt.
     pub round: u32,
@@ -50,7 +50,7 @@ pub struct RemedyAttempt {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(transform = Shortfall::NotWorking)]
     pub error: Option<String>,
-    /// The reason for which the rule has given up on the target after this attempt.
+    /// The reason why the rule gave up on the target after this attempt.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub exhausted: Option<String>,
     /// The number of the proposal whose approval has led to this attempt.
@@ -88,7 +88,7 @@ pub enum RemedyOutcome {
     WouldHave,
     /// The proposal waits for an approval.
     Proposed,
-    /// The proposal was approved, and has become an attempt.
+    /// The proposal was approved, and its call was made as a new attempt.
     Approved,
     /// The proposal was rejected.
     Rejected,
@@ -96,11 +96,11 @@ pub enum RemedyOutcome {
     Withdrawn,
     /// The attempt is stored, and the call has not ended.
     Running,
-    /// The call has ended, and the rule checks that the finding stays away.
+    /// The call has ended, and the rule is checking that the finding does not come back.
     Proving,
-    /// The finding has stayed away.
+    /// The finding has not come back.
     Helped,
-    /// The finding has stayed, or has come back.
+    /// The finding has remained, or has come back.
     NotHelped,
     /// The finding could not be checked, or might have ended by itself, so the effect of the call is unknown.
     Unproven,

@@ -111,7 +111,7 @@ impl PreparedCall {
     /// Returns the call that gives the affected process a successor.
     fn restart(step: &RemedyStep, case: &Case<'_>) -> Result<Self, String> {
         let process =
-            case.process.ok_or("the finding names no process that runs and is observed")?;
+            case.process.ok_or("the finding names no actor that is running and observed")?;
         match &process.replacement {
             Replacement::None(reason) => {
                 Err(format!("{} cannot be restarted: {reason}", process.pid))
@@ -153,7 +153,7 @@ impl PreparedCall {
         };
         let mut arguments = Value::from(arguments);
         if let Err(placeholder) = values.substitute(&mut arguments) {
-            return Err(format!("{} has no `{placeholder}`", case.target));
+            return Err(format!("{} has no value for `{placeholder}`", case.target));
         }
         Ok(Self::with_json(operation, arguments.to_string(), case))
     }

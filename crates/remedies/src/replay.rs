@@ -31,8 +31,9 @@ use crate::{
 };
 
 /// The caveat that comes with every replay.
-const NOTE: &str = "Approximate: an alert keeps only its last finding. Silences, restarts, supervisors and the number of \
-    actors at that time are not known. An experiment shows whether the rule helps.";
+const NOTE: &str = "This replay is approximate: an alert keeps only its last finding, and the \
+    silences, restarts, supervisors and numbers of actors of that time are not known. An \
+    experiment shows whether the rule helps.";
 
 /// The decisions that a rule would have made about past alerts.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -55,7 +56,7 @@ pub struct RemedyReplay {
 pub struct ReplayedAlert {
     /// The id of the alert.
     pub alert: String,
-    /// The target, by which the budget counts.
+    /// The target against which the budget is counted.
     pub target: String,
     /// The time for which the finding lasted, in ms.
     pub lasted_ms: u64,
@@ -156,7 +157,12 @@ fn replay_candidate(
             entry.attempt.outcome = RemedyOutcome::Helped;
             ledger.insert(entry.into());
             let operation = &planned.call.redacted.operation;
-            row(RemedyState::Due, format!("`{operation}`, {margin} before the finding ended"))
+            row(
+                RemedyState::Due,
+                format!(
+                    "the rule would have called `{operation}`, {margin} before the finding ended"
+                ),
+            )
         }
     }
 }

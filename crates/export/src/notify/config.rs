@@ -32,13 +32,14 @@ impl AlertConfig {
         Setting::repeated(
             "alert-webhook",
             "URL",
-            "Address that gets a request for each alert of the cluster; may be given several times. \
-             Set it on all nodes: the one that watches the cluster uses it",
+            "URL of a webhook that gets a request for each alert of the cluster; may be given \
+             several times. Set it on all nodes, because any of them may become the node that \
+             sends the alerts",
         ),
         Setting::one(
             "alert-secret-file",
             "FILE",
-            "File with the secret that these requests are signed with [default: not signed]",
+            "File with the secret that signs the requests to alert webhooks [default: not signed]",
         ),
         Setting::repeated(
             "alertmanager",
@@ -49,8 +50,9 @@ impl AlertConfig {
         Setting::list(
             "alert-label",
             "KEY=VALUE",
-            "Label of all alerts in Alertmanager and webhooks, such as team=shop; may be given \
-             several times, or as a list separated by commas. Set the same on all nodes",
+            "Label to add to all alerts in Alertmanager and webhooks, such as team=shop; may be \
+             given several times, or as a list separated by commas. Set the same labels on all \
+             nodes",
         ),
         Setting::one(
             "alert-link-url",

@@ -140,7 +140,7 @@ impl Component for Notifier {
     fn health(&self) -> Health {
         let failing = self.failing();
         let failures = failing.iter().filter_map(|(index, Failing { error, .. })| {
-            Some(format!("{} does not take alerts: {error}", self.targets.list.get(*index)?))
+            Some(format!("{} does not accept alerts: {error}", self.targets.list.get(*index)?))
         });
         let reasons: Vec<String> = failures.collect();
         if reasons.is_empty() { Health::ok() } else { Health::warning(reasons.join("; ")) }

@@ -14,7 +14,7 @@ use super::{Notifier, TargetKind, sending::Post, webhook};
 pub(crate) struct Delivery {
     /// The receiver, without the secret parts of its address. Receivers on one host are numbered.
     pub(crate) target: String,
-    /// The reason for which it did not take the notification; absent if it did.
+    /// The reason why the receiver did not accept the notification; absent if it did.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(transform = Shortfall::Failed)]
     pub(crate) error: Option<String>,
@@ -66,9 +66,9 @@ async fn rehearse(context: NodeContext) -> Result<Vec<NodeName>, OperationError>
 /// Returns the refusal of a node that has no receivers of alerts.
 fn no_receivers(context: &NodeContext) -> OperationError {
     if context.registry().is_standalone() {
-        let error = OperationError::conflict("this program notifies nobody");
+        let error = OperationError::conflict("this program has no receiver for alerts");
         return error.suggest("start it with ARSENAL_ALERT_WEBHOOK or ARSENAL_ALERTMANAGER");
     }
-    let error = OperationError::conflict("this node notifies nobody");
+    let error = OperationError::conflict("this node has no receiver for alerts");
     error.suggest("start it with --alert-webhook or --alertmanager")
 }

@@ -147,8 +147,8 @@ impl Comparison {
             FailOn::Breaking => breaking > 0,
             FailOn::Never => false,
         };
-        self.failure =
-            has_failed.then(|| format!("differences: {total}; breaking clients: {breaking}"));
+        self.failure = has_failed
+            .then(|| format!("differences: {total}; differences that break clients: {breaking}"));
         self.is_equal = total == 0 && self.not_compared.is_empty();
         // The list is cut last, so that the verdict counts all differences.
         self.differences.truncate(LISTED_MAX);

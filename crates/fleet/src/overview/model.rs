@@ -8,12 +8,12 @@ use serde_json::{Map, Value};
 
 use crate::reader::ClusterFailure;
 
-/// This cluster and the other clusters that the node knows.
+/// The fleet: this cluster and the other clusters that the node knows.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ClusterList {
     /// A row for this cluster, and then a row for each other cluster, sorted by name.
     pub clusters: Vec<ClusterRow>,
-    /// The reason for each cluster that has failed.
+    /// The error of each cluster that could not be read.
     #[schemars(transform = Shortfall::Unanswered)]
     pub failures: Vec<ClusterFailure>,
 }
@@ -46,7 +46,7 @@ pub struct ClusterRow {
     /// Number of alerts that are firing in the cluster.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub alerts: Option<usize>,
-    /// The time that the cluster took to answer.
+    /// The time that the cluster took to answer, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub answer_ms: Option<u64>,
     /// The reason why some values are absent.
@@ -67,7 +67,7 @@ pub enum ClusterAnswer {
     Failed,
 }
 
-/// The problems of all clusters.
+/// The findings of all clusters of the fleet.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "FindingsOfClusters")]
 pub struct AllFindings {
@@ -82,7 +82,7 @@ pub struct AllFindings {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(transform = Shortfall::Unanswered)]
     pub pending: Vec<String>,
-    /// The clusters that have failed.
+    /// The clusters that could not be read.
     #[schemars(transform = Shortfall::Unanswered)]
     pub failures: Vec<ClusterFailure>,
 }

@@ -152,7 +152,7 @@ impl Relay {
             return Err(OperationError::invalid_input([Violation::of(
                 ViolationPlace::Header,
                 API_VERSION.as_str(),
-                "is not relayed: only the current version of another cluster is known here",
+                "is not relayed: this node knows only the current API version of another cluster",
             )]));
         }
         let cached = self.cluster.catalogue(CATALOGUE_AGE_MAX).await?;

@@ -32,7 +32,7 @@ impl AnswerBudget {
         Arc::clone(&self.0).try_acquire_many_owned(permits).map_err(|_exhausted| {
             OperationError::new(
                 RemoteErrorKind::Unreadable.code(),
-                "too many large answers of other clusters are being read",
+                "this node is already reading too many large answers from other clusters",
             )
         })
     }

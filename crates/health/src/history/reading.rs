@@ -9,7 +9,7 @@ use crate::{
     timings::Timings,
 };
 
-/// The number that stands for the values of one step.
+/// The way in which the values of one step are combined into one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Aggregate {

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::findings::{Finding, FindingCode};
 
-/// A finding that has lasted.
+/// A finding that has lasted long enough to notify people.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
     "id", "Level=finding.level", "Summary=finding.summary", "Age=since", "Silence=silenced_by",
@@ -19,34 +19,34 @@ use crate::findings::{Finding, FindingCode};
 ]))]
 #[non_exhaustive]
 pub struct Alert {
-    /// Identifier: that of the finding. An alert that comes again has the same one.
+    /// The id of the alert, which is the id of its finding. An alert that fires again has the same id.
     pub id: String,
-    /// True as long as the finding lasts, and a little longer.
+    /// True while the finding lasts, and for a short time after it has ended.
     pub is_firing: bool,
     /// The time at which the finding was first seen (RFC 3339).
     #[schemars(transform = Unit::Time)]
     pub since: String,
-    /// The time at which it became an alert, in ms since 1970.
+    /// The time at which the finding became an alert, in ms since 1970.
     pub fired_at_ms: i64,
     /// The time at which the alert ended, in ms since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ended_at_ms: Option<i64>,
-    /// The finding, as it was seen last, with the worst level that it has had.
+    /// The finding as it was last seen, with the worst level that it has had.
     pub finding: Finding,
-    /// All nodes that it has concerned so far.
+    /// All nodes that the alert has affected so far.
     #[serde(default)]
     pub concerned: BTreeSet<NodeName>,
-    /// Set if somebody takes care of it.
+    /// The acknowledgement; present if somebody is taking care of the alert.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub acknowledged: Option<Acknowledgement>,
-    /// The silence because of which nobody is notified.
+    /// The id of the silence that suppresses the notifications of the alert.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub silenced_by: Option<String>,
-    /// The node that raised it.
+    /// The node that raised the alert.
     pub raised_by: NodeName,
     /// The time of the last change, in ms since 1970.
     pub changed_at_ms: i64,
-    /// The last change that others were notified of.
+    /// The time of the last change for which notifications were sent, in ms since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub notified_at_ms: Option<i64>,
 }
@@ -87,9 +87,9 @@ pub(crate) fn named_after<'a>(
 #[schemars(rename = "Alerts")]
 #[non_exhaustive]
 pub struct AlertList {
-    /// The alerts that fire, the worst first.
+    /// The alerts that are firing, the worst first.
     pub firing: Vec<Alert>,
-    /// Alerts that have ended, the last one first.
+    /// The alerts that have ended, the latest first.
     pub ended: Vec<Alert>,
 }
 
@@ -101,42 +101,43 @@ impl AlertList {
     }
 }
 
-/// Somebody takes care of an alert.
+/// A note that somebody is taking care of an alert.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Acknowledgement {
-    /// The caller.
+    /// The caller who acknowledged the alert.
     pub by: String,
-    /// The time, in ms since 1970.
+    /// The time of the acknowledgement, in ms since 1970.
     #[schemars(transform = Unit::EpochMilliseconds)]
     pub at_ms: i64,
-    /// A note for others.
+    /// A note for other operators.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
 }
 
-/// Alerts that nobody is to be notified of for a while. The voters keep it as JSON.
+/// A silence, which suppresses the notifications of matching alerts for a while.
+// The voters keep it as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["id", "Ends=until_ms", "alert", "code", "node", "by", "reason"]))]
 #[non_exhaustive]
 pub struct Silence {
-    /// Identifier.
+    /// The id of the silence.
     #[serde(default)]
     pub id: String,
-    /// Only this alert.
+    /// Silences only the alert with this id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub alert: Option<String>,
-    /// Only alerts of this kind.
+    /// Silences only alerts with this finding code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub code: Option<FindingCode>,
-    /// Only alerts that concern this node.
+    /// Silences only alerts that affect this node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<NodeName>,
-    /// The time at which it ends, in ms since 1970.
+    /// The time at which the silence ends, in ms since 1970.
     #[schemars(transform = Unit::EpochMilliseconds)]
     pub until_ms: i64,
-    /// The caller.
+    /// The caller who created the silence.
     pub by: String,
-    /// The reason, for others.
+    /// The reason for the silence, for other operators.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
 }

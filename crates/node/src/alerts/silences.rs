@@ -40,7 +40,9 @@ impl Alerts {
     ) -> Result<Silence, OperationError> {
         let known = self.silences();
         if known.len() >= SILENCES_MAX {
-            return Err(OperationError::conflict(format!("there are {SILENCES_MAX} silences")));
+            return Err(OperationError::conflict(format!(
+                "there are already {SILENCES_MAX} silences, which is the maximum"
+            )));
         }
         self.forget_silences(time).await?;
         let number = getrandom::u32().map_err(|error| OperationError::internal().because(error))?;

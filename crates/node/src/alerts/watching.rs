@@ -377,8 +377,8 @@ impl Alerts {
         let alert = self.book().acknowledge(id, Acknowledgement { by, at_ms, note });
         self.publish();
         alert.ok_or_else(|| {
-            let error = OperationError::not_found(format!("no alert `{id}` fires"));
-            error.suggest("GET /api/v1/health/alerts lists those that do")
+            let error = OperationError::not_found(format!("no alert `{id}` is firing"));
+            error.suggest("`alert.list` lists the alerts that are firing")
         })
     }
 }

@@ -3,7 +3,6 @@
 use std::{fmt, ops::Deref, pin::pin, sync::Arc, time::Duration};
 
 use arsenal_core::{
-    address::address,
     error::{Code, OperationError},
     name::NodeName,
 };
@@ -57,8 +56,7 @@ impl<C> ComponentRef<C> {
             ComponentState::Failed => {
                 let detail = format!("component `{name}` of node `{node}` has failed too often");
                 let error = OperationError::new(Code::NodeUnavailable, detail);
-                Err(error
-                    .suggest(address("POST /api/v1/tools/{}/restart?node={}", &[&name, &node])))
+                Err(error.suggest("remove the cause, then restart it with `tool.restart`"))
             }
             ComponentState::Stopping | ComponentState::Stopped => {
                 let detail = format!("component `{name}` of node `{node}` was stopped");

@@ -20,9 +20,9 @@ pub struct ComponentStatus {
     pub name: String,
     /// The node.
     pub node: NodeName,
-    /// The phase of its life.
+    /// The phase of the component's life.
     pub state: ComponentState,
-    /// Its health; `critical` if it does not run.
+    /// The health of the component; `critical` if it does not run.
     pub health: Health,
     /// Time of the last change of `state`, or of its last restart (RFC 3339).
     #[schemars(transform = Unit::Time)]
@@ -45,16 +45,16 @@ pub struct ComponentStatus {
 #[schemars(rename = "ToolState")]
 #[non_exhaustive]
 pub enum ComponentState {
-    /// It is being started.
+    /// The component is being started.
     Starting,
-    /// It runs.
+    /// The component is running.
     Running,
-    /// It failed, and is about to be restarted.
+    /// The component has failed, and is about to be restarted.
     Restarting,
-    /// It failed too often, and is not restarted by itself.
+    /// The component has failed too often, and is not restarted automatically.
     Failed,
-    /// It is being stopped.
+    /// The component is being stopped.
     Stopping,
-    /// It was stopped.
+    /// The component was stopped.
     Stopped,
 }

@@ -189,7 +189,8 @@ impl Components {
     pub async fn unregister(&self, name: &str) -> Result<(), OperationError> {
         let supervised = self.find(name).ok_or_else(|| self.unknown(name))?;
         if supervised.is_built_in {
-            let detail = format!("component `{name}` is a part of the node");
+            let detail =
+                format!("component `{name}` is built into the node, and cannot be removed");
             return Err(OperationError::forbidden(detail));
         }
         {

@@ -21,7 +21,7 @@ macro_rules! finding_codes {
         $(#[cfg($condition:meta)])?
         $variant:ident = $name:literal $({ $($property:ident: $value:expr),+ $(,)? })?;
     )+) => {
-        /// A kind of problem. Findings of the same level are in this order.
+        /// The kind of a problem. Findings of the same level are sorted in this order.
         #[derive(
             Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
         )]
@@ -58,7 +58,7 @@ macro_rules! finding_codes {
 }
 
 finding_codes! {
-    /// Two sides claim to decide.
+    /// Two sides of the cluster both claim the quorum.
     SplitBrain = "split_brain" { impact: Cluster, blocks_decisions: true };
     /// The node that answers reaches other nodes, but they refuse each other.
     JoinRefused = "join_refused" { impact: Cluster, blocks_decisions: true };
@@ -68,7 +68,7 @@ finding_codes! {
     NoLeader = "no_leader" { impact: Cluster, blocks_decisions: true };
     /// The voters have a leader, but it cannot commit.
     LeaderStalled = "leader_stalled" { impact: Cluster, blocks_decisions: true };
-    /// The copies of what the voters decided are not equal.
+    /// The nodes have different copies of the voters' decisions.
     CopiesDiffer = "copies_differ" { impact: Cluster };
     /// The nodes form groups that do not reach each other.
     Partition = "partition" { subject: AbsentNodes };
@@ -80,7 +80,7 @@ finding_codes! {
     LinkCut = "link_cut";
     /// A node has just stopped answering.
     NodeSilent = "node_silent" { subject: AbsentNodes };
-    /// A node starts again and again without having left.
+    /// A node restarts repeatedly without leaving the cluster first.
     NodeRestarting = "node_restarting";
     /// The clock of a node is wrong.
     ClockSkew = "clock_skew";
@@ -112,7 +112,7 @@ finding_codes! {
         subject: RunningProcesses,
         raises: &[Series::MailboxMessages, Series::HandlerP99Ms],
     };
-    /// Two processes have a name that only one may have.
+    /// Two actors have the same name, although it must be unique.
     NamesInConflict = "names_in_conflict";
     /// A child of the cluster does not run.
     ChildMissing = "child_missing" { subject: Child };
@@ -126,56 +126,57 @@ finding_codes! {
         subject: RunningProcesses,
         raises: &[Series::MailboxMessages, Series::HandlerP99Ms],
     };
-    /// Processes of several types fail below one supervisor.
+    /// Actors of several types fail below one supervisor.
     FailingTree = "failing_tree" { raises: &[Series::FailuresPerS, Series::RestartsPerS] };
-    /// Processes fail repeatedly.
+    /// Actors fail repeatedly.
     CrashLoop = "crash_loop" {
         subject: FailedActors,
         raises: &[Series::FailuresPerS, Series::RestartsPerS],
     };
     /// Children or entities have lost their state, or would lose it with their node.
     StateLost = "state_lost" { looks_back: true };
-    /// Messages or calls to the actors of a type time out, are not answered or not delivered, cannot be read or are too large.
+    /// Messages or calls to the actors of a type go wrong: they time out, get no answer, are not delivered, cannot be
+    /// read, or are too large.
     MessagesFailing = "messages_failing" { looks_back: true };
     /// An operation fails.
     OperationFailing = "operation_failing" {
         looks_back: true,
         raises: &[Series::OperationErrorsPerS],
     };
-    /// An operation takes almost too long.
+    /// An operation comes close to its time limit.
     OperationSlow = "operation_slow" { looks_back: true, raises: &[Series::OperationP99Ms] };
-    /// A child of the cluster was restarted almost too often.
+    /// A child of the cluster is close to its restart limit.
     RestartsShort = "restarts_short" { subject: Child, looks_back: true };
-    /// Processes do not do their work for another reason.
+    /// Actors do not do their work for another reason, such as a pause.
     ProcessUnwell = "process_unwell" {
         subject: RunningProcesses,
         raises: &[Series::MailboxMessages],
     };
     /// Entities do not start, or cannot save their state.
     EntitiesFailing = "entities_failing" { looks_back: true };
-    /// Processes of a sandbox ended with their node.
+    /// Actors of a sandbox ended with their node.
     SandboxLost = "sandbox_lost";
-    /// Processes of a sandbox do not run, and do not start by themselves.
+    /// Actors of a sandbox do not run, and do not start by themselves.
     SandboxStopped = "sandbox_stopped";
-    /// Processes of a sandbox go on without it.
+    /// Actors of a sandbox keep running without their sandbox.
     SandboxOrphaned = "sandbox_orphaned";
     /// A child of the cluster runs on the wrong node.
     ChildMisplaced = "child_misplaced" { subject: Child };
-    /// The number of actors of a type, of tasks or of open files only rises, or the memory does.
+    /// The memory, or the number of actors of a type, of tasks or of open files, keeps growing.
     Growth = "growth" { looks_back: true, raises: &[Series::MemoryBytes] };
     /// A node differs from the others.
     NodeDiffers = "node_differs" { looks_back: true, is_comparison: true };
-    /// A measurement suddenly differs from its past.
+    /// A measurement suddenly differs from its usual values.
     Anomaly = "anomaly" { looks_back: true, is_comparison: true };
-    /// A voter has left the cluster, and is still one.
+    /// A node has left the cluster, but is still a voter.
     VoterMissing = "voter_missing" { subject: AbsentNodes };
     /// The nodes run different versions.
     VersionSkew = "version_skew";
-    /// Processes have failed.
+    /// Actors have failed.
     Failures = "failures" { subject: FailedActors, looks_back: true };
-    /// The program has found a problem by itself.
+    /// A detector of the program has found a problem.
     Custom = "custom";
-    /// A remedy has not helped, and tries no more.
+    /// A remedy has not helped, and has given up.
     RemedyExhausted = "remedy_exhausted";
     /// Stands for a kind that came after the release.
     #[cfg(test)]

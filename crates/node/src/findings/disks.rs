@@ -10,8 +10,10 @@ pub(super) fn detect(facts: &Facts) -> Vec<Finding> {
             summary: format!("{noun} {node} cannot write to its data directory"),
             nodes: vec![node.clone()],
             evidence: error.clone(),
-            meaning: String::from("A restart loses what could not be stored."),
-            advice: String::from("Make room on the disk, or correct the rights of the directory."),
+            meaning: String::from("Whatever could not be stored is lost at the next restart."),
+            advice: String::from(
+                "Free some space on the disk, or correct the permissions of the directory.",
+            ),
             next: vec![next::show_history("disk_percent", Some(node)), next::show_tool("health")],
             ..Finding::new(FindingCode::StoreFailing, FindingLevel::Critical, node.as_str())
         })

@@ -20,22 +20,23 @@ struct Texts {
 
 const TASKS: Texts = Texts {
     title: "The number of tasks",
-    meaning: "Tasks are spawned and do not end, and each keeps its memory.",
+    meaning: "Tasks are spawned and do not end, and each one holds memory.",
     advice: "Look for a `tokio::spawn` or a timer whose task waits for ever, or for actors that are not observed.",
     threshold: "growing_tasks",
 };
 
 const FILES: Texts = Texts {
     title: "The number of open files",
-    meaning: "At the limit, the program can open no file and accept no connection.",
-    advice: "Look for files or connections that are kept after their use.",
+    meaning: "When it reaches the limit, the program cannot open files or accept connections.",
+    advice: "Look for files or connections that stay open after their use.",
     threshold: "growing_files",
 };
 
 const MEMORY: Texts = Texts {
-    title: "The memory",
-    meaning: "Without free memory, the operating system ends the program.",
-    advice: "Look for a collection that is never emptied; a profile of the memory shows where it is allocated.",
+    title: "The memory use",
+    meaning: "If memory runs out, the operating system kills the program.",
+    advice: "Look for a collection that is never emptied. A profile of the kind `allocations` \
+        shows where the memory is allocated.",
     threshold: "growing_memory_mb",
 };
 
@@ -92,7 +93,7 @@ fn describe(node: &NodeName, resource: &GrowingResource) -> Finding {
     let subject = format!("{node}.{}", series.as_str());
     let level = FindingLevel::of(Some(resource.status));
     let mut finding = Finding::new(FindingCode::Growth, level, &subject);
-    finding.summary = format!("{} of {node} only rises", texts.title);
+    finding.summary = format!("{} of {node} keeps growing", texts.title);
     finding.nodes = vec![node.clone()];
     finding.describe_rise(series.as_str(), resource.rise, series.unit());
     if let Some(source) = source {

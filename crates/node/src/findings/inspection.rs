@@ -407,10 +407,13 @@ fn is_node(member: &NodeName) -> bool {
 fn forgotten_moment(node: &NodeName, oldest_ms: Option<i64>) -> OperationError {
     let oldest_second = oldest_ms.and_then(|ms| u32::try_from(ms / 1000).ok());
     let reason = match oldest_second {
-        Some(second) => format!("it remembers the time since {}", time_of(second)),
+        Some(second) => format!("its records begin at {}", time_of(second)),
         None => String::from("it has just started"),
     };
-    OperationError::new(Code::Gone, format!("node `{node}` does not know: {reason}"))
+    OperationError::new(
+        Code::Gone,
+        format!("node `{node}` has no findings for that time: {reason}"),
+    )
 }
 
 /// Returns true if an operation of the program has displaced the built-in operation with this name.

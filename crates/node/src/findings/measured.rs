@@ -62,21 +62,21 @@ fn resource(
         Resource::Memory => (
             FindingCode::MemoryShort,
             "memory",
-            "Without free memory, the operating system ends a process.",
+            "If memory runs out, the operating system kills a process, possibly this program.",
             "Find the actors with the most waiting messages, or provide more memory.",
             "memory_percent",
         ),
         Resource::OpenFiles => (
             FindingCode::FilesShort,
             "open files",
-            "At the limit, it accepts no more connections.",
+            "When it reaches the limit, the program accepts no more connections.",
             "Find out who opens so many connections, or raise the limit (LimitNOFILE, ulimit -n).",
             "open_files_percent",
         ),
         Resource::Disk => (
             FindingCode::DiskShort,
             "disk space",
-            "Without free space, it cannot store changes.",
+            "When the disk is full, the program cannot store changes.",
             "Delete files from the disk of the data directory, or enlarge it.",
             "disk_percent",
         ),
@@ -88,8 +88,7 @@ fn resource(
         (_, true) => "run",
         (_, false) => "will run",
     };
-    let trend =
-        full_in_s.map(|time| format!("; full in {} if it goes on like this", span(time * 1000)));
+    let trend = full_in_s.map(|time| format!("; full in {} at this rate", span(time * 1000)));
     let for_s = group.iter().filter_map(|(_, one)| one.for_s).max();
     // If it is not short yet, that is another finding.
     let subject = if is_short { first.to_string() } else { format!("{first}.soon") };
@@ -137,19 +136,20 @@ fn operation(
             FindingCode::OperationFailing,
             format!("Operation {name} fails"),
             format!("{faults} of {runs_text} on {} in the last minute", list(&nodes)),
-            "Its callers get errors that they cannot mend.",
-            "The log has the reason of each failure.",
+            "Its callers get server errors, which they cannot fix themselves.",
+            "Read the log, which has the reason for each failure.",
         )
     } else {
         (
             FindingCode::OperationSlow,
-            format!("Operation {name} takes long on {}", list(&nodes)),
+            format!("Operation {name} is slow on {}", list(&nodes)),
             format!(
                 "{slow} of {runs_text} in the last minute took more than {}, half of its time limit",
                 span(limit / 2)
             ),
-            "Its callers wait, and soon get timeouts.",
-            "See what it waits for: an actor that falls behind, another service, or a busy machine.",
+            "Its callers have to wait, and may soon get timeouts.",
+            "Find out what the operation waits for: an actor that falls behind, another service, \
+             or a busy machine.",
         )
     };
     let mut found = Finding {
@@ -183,14 +183,16 @@ fn deviation(facts: &Facts, node: &NodeName, deviation: &SeriesDeviation) -> Fin
         nodes: vec![node.clone()],
         since: Some(before(&facts.at, for_s * 1000)),
         evidence: format!(
-            "{} instead of about {}; {:.0} % sure",
+            "{} instead of the usual {}; {:.0} % confidence",
             value(*seen),
             value(*expected),
             confidence * 100.0
         ),
         measure: Some(name.to_owned()),
         meaning: format!("Something in the {noun} has changed."),
-        advice: String::from("Look what began at that time: a release, a new client, or a job."),
+        advice: String::from(
+            "Check what began at that time, such as a release, a new client or a job.",
+        ),
         next: vec![next::show_history(name, Some(node)), next::list_processes_by("busy")],
         ..Finding::new(FindingCode::Anomaly, FindingLevel::of(None), &format!("{node}.{name}"))
     };

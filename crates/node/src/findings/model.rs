@@ -38,31 +38,31 @@ pub struct Findings {
 pub struct LookedAt {
     /// Number of nodes that answered.
     pub nodes: usize,
-    /// Number of processes on these nodes.
+    /// Number of actors on these nodes.
     pub processes: usize,
     /// Number of sandboxes that these nodes own.
     pub sandboxes: usize,
-    /// Nodes that did not answer. Problems of their processes are not known.
+    /// Nodes that did not answer. The problems of their actors are not known.
     pub missing: Vec<NodeName>,
     /// Number of further findings, which are not listed because there are too many.
     #[serde(default, skip_serializing_if = "is_none")]
     pub unlisted: usize,
-    /// What could not be judged, and how to change that.
+    /// The things that could not be checked, and how to change that.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub not_judged: Vec<NotJudged>,
 }
 
-/// Something about which there can be no findings, because it is not measured.
+/// Something that cannot be checked for problems, because it is not measured.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["summary", "advice"]))]
 pub struct NotJudged {
     /// The kind of thing: `actors`, `mailboxes`, `runtime` or `detectors`.
     pub what: String,
-    /// Their number; 0 if none was seen at all.
+    /// Number of such things; 0 if none was seen at all.
     pub count: usize,
-    /// Short description.
+    /// A short description of what is not checked.
     pub summary: String,
-    /// The step that would measure them.
+    /// The step that would let Arsenal check it.
     pub advice: String,
 }
 
@@ -76,11 +76,11 @@ const fn is_none(number: &usize) -> bool {
 #[schemars(transform = columns(["level", "summary", "nodes", "Age=since", "id"]))]
 #[non_exhaustive]
 pub struct Finding {
-    /// Identifier, which stays the same while the problem lasts.
+    /// The id of the finding, which stays the same while the problem lasts.
     pub id: String,
     /// Kind of the problem.
     pub code: FindingCode,
-    /// The detector of the program that found it, if `code` is `custom`.
+    /// The name of the program's detector that found the problem, if `code` is `custom`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub detector: Option<String>,
     /// Severity of the problem.
@@ -97,29 +97,30 @@ pub struct Finding {
     pub evidence: String,
     /// Evidence of the problem, in numbers.
     pub numbers: BTreeMap<String, Number>,
-    /// Name of the number that is worth a chart.
+    /// The key of the entry in `numbers` that is best shown as a chart.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub measure: Option<String>,
     /// Consequence of the problem, in one sentence.
     pub meaning: String,
     /// Recommended action.
     pub advice: String,
-    /// Affected processes, at most ten.
+    /// Affected actors, at most ten.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub processes: Vec<ProcessId>,
     /// Rust type of the affected actors, without its modules.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub actor_type: Option<String>,
-    /// The line at which the first of the handlers, or one run of the operation, waits.
+    /// The source line at which the first affected handler, or one run of the affected operation, waits.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stack: Option<WaitStack>,
-    /// The experiment that has probably caused it.
+    /// The experiment that has probably caused the problem.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub experiment: Option<String>,
-    /// At most five changes of the ten minutes before the problem began: new versions and settings first, then the latest.
+    /// At most five changes from the ten minutes before the problem began: new versions and settings first, then the
+    /// latest changes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub changes: Vec<RecentChange>,
-    /// Operations that show more or help, the best first.
+    /// Suggested next steps: operations that show more or repair the problem, the best first.
     pub next: Vec<NextOperation>,
 }
 
@@ -135,7 +136,7 @@ pub enum FindingLevel {
     Warning,
 }
 
-/// An operation that shows more or helps, ready to be sent.
+/// A suggested next step: an operation that shows more or repairs a problem, ready to be sent.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct NextOperation {
     /// Short description of the operation.
@@ -146,7 +147,7 @@ pub struct NextOperation {
     pub method: String,
     /// The path with its query.
     pub path: String,
-    /// The body; absent if it needs none.
+    /// The request body; absent if the operation needs none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub body: Option<Map<String, Value>>,
 }

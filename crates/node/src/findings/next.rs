@@ -24,7 +24,7 @@ impl NextOperation {
     /// arguments.
     pub(super) fn complete(&mut self, registry: &Registry) -> Result<(), String> {
         let spec = registry.get(&self.operation).ok_or("there is no such operation")?;
-        let mut arguments = self.body.take().ok_or("its arguments are no object")?;
+        let mut arguments = self.body.take().ok_or("its arguments are not an object")?;
         let json = Value::from(arguments.clone()).to_string();
         (spec.check)(Arguments::Json(json.as_bytes()))
             .map_err(|invalid| format!("{:?}", invalid.violations()))?;
@@ -49,7 +49,7 @@ impl NextOperation {
                     self.body.get_or_insert_default().insert(name.to_owned(), value);
                 }
                 (Location::WholeBody, Value::Object(body)) => self.body = Some(body),
-                _ => return Err(format!("an offer has no place for `{name}`")),
+                _ => return Err(format!("a suggested step has no place for `{name}`")),
             }
         }
         spec.method.as_str().clone_into(&mut self.method);
@@ -92,14 +92,19 @@ fn encoded(value: &Value) -> String {
 /// Returns the request for the list of processes, sorted by the metric `sort`.
 pub fn list_processes_by(sort: &str) -> NextOperation {
     let path = &address("/cluster/processes?sort={}", &[&sort]);
-    NextOperation::get("Show the first actors", "process.list", path)
+    let label = match sort {
+        "busy" => "Show the busiest actors",
+        "handling_time" => "Show the longest-running handlers",
+        _ => "List the actors",
+    };
+    NextOperation::get(label, "process.list", path)
 }
 
 /// Returns the request for the history of a series, on one node or on all nodes.
 pub fn show_history(series: &str, node: Option<&NodeName>) -> NextOperation {
     let node_filter = node.map_or_else(String::new, |node| address("&node={}", &[node]));
     let path = &(address("/health/history?series={}", &[&series]) + &node_filter);
-    NextOperation::get("Show its history", "health.history", path)
+    NextOperation::get("Show the measurement over time", "health.history", path)
 }
 
 /// Returns the request for the description of an operation.

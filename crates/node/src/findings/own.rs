@@ -25,7 +25,7 @@ pub(super) fn not_judged(facts: &Facts) -> Option<NotJudged> {
         what: String::from("detectors"),
         count: names.len(),
         summary: format!("Detectors gave no answer: {}", Vec::from_iter(names).join(", ")),
-        advice: String::from("A detector has 500 ms. The log has the error."),
+        advice: String::from("A detector must answer within 500 ms. The log has the error."),
     })
 }
 

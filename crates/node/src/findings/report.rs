@@ -111,7 +111,7 @@ impl Report {
 /// Describes why the audit cannot be written; `None` if it can, or if the node has no audit.
 fn audit_error(context: &NodeContext) -> Option<String> {
     let failure = context.parts().audit()?.failure()?;
-    Some(format!("the audit is not written: {failure}"))
+    Some(format!("the audit log cannot be written: {failure}"))
 }
 
 /// Adds the findings that follow from the [`Report`] of each node.

@@ -4,13 +4,13 @@ use arsenal_core::process::ProcessId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The place at which a handler or an operation waits, through all actors whose replies it waits for.
+/// The place at which a handler or an operation waits, followed through all actors whose replies it waits for.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct WaitStack {
     /// The waits in one sentence, without its subject; empty if none is known.
     pub summary: String,
-    /// The waits of the handler, then those of the actor whose reply it waits for, and so on. A handler has several in
-    /// a `select!` or under a time limit.
+    /// The waits of the handler, then those of the actor whose reply it waits for, and so on. A handler has several
+    /// waits in a `select!` or under a time limit.
     pub waits: Vec<Wait>,
     /// The information that the stack lacks, and how to get it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -20,14 +20,14 @@ pub struct WaitStack {
 /// One thing that a handler or an operation waits for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Wait {
-    /// The process; absent for an operation.
+    /// The id of the actor; absent for an operation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pid: Option<ProcessId>,
     /// The type of the actor with its message, such as `Till.Pay`, or the name of the operation.
     pub handler: String,
     /// The kind of thing that the handler waits for.
     pub kind: WaitKind,
-    /// The process that is to reply, if it is known.
+    /// The actor whose reply is awaited, if it is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub callee: Option<ProcessId>,
     /// The functions of the program, from the waiting function up to the handler; then the

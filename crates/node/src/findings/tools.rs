@@ -15,7 +15,7 @@ fn describe(tool: &ComponentStatus) -> Finding {
         nodes: vec![node.clone()],
         since: Some(tool.since.clone()),
         evidence: tool.last_error.clone().unwrap_or_default(),
-        meaning: String::from("Operations that need the component fail there."),
+        meaning: String::from("Operations that need the component fail on that node."),
         advice: String::from("Remove the cause of the error, then restart the component."),
         next: vec![next::show_tool(name), next::restart_tool(name, node)],
         ..Finding::new(FindingCode::ToolFailed, FindingLevel::Critical, &subject)

@@ -23,11 +23,11 @@ pub enum HealthVerdict {
     Healthy,
     /// An operator should look at something.
     Warning,
-    /// It is not known, because it does not answer.
+    /// The health is not known, because the node does not answer.
     Unknown,
-    /// A part does not work.
+    /// A part of the cluster or the node does not work.
     Degraded,
-    /// The whole does not work.
+    /// The cluster or the node as a whole does not work.
     Critical,
 }
 
@@ -51,11 +51,11 @@ pub struct ClusterHealth {
 pub struct NodeHealth {
     /// The node.
     pub node: NodeName,
-    /// Its health.
+    /// The health of the node.
     pub status: HealthVerdict,
     /// The problems that concern the node, the worst first.
     pub findings: Vec<Finding>,
-    /// Its last measurements; absent if it does not answer.
+    /// The last measurements of the node; absent if it does not answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub measurements: Option<NodeMeasurements>,
     /// Time of the check (RFC 3339).
@@ -63,15 +63,15 @@ pub struct NodeHealth {
     pub at: String,
 }
 
-/// A reason for which something is not healthy.
+/// A reason why a node or the cluster is not healthy.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns(["level", "summary", "finding"]))]
 pub struct HealthReason {
     /// The id of the finding.
     pub finding: String,
-    /// Its severity.
+    /// The severity of the finding.
     pub level: FindingLevel,
-    /// Its short description.
+    /// A short description of the finding.
     pub summary: String,
 }
 

@@ -1,4 +1,4 @@
-//! Formatting of numbers, lists and times for sentences.
+//! Formatting of numbers, lists, times and callers for sentences.
 
 use arsenal_core::name::NodeName;
 
@@ -71,6 +71,15 @@ pub fn actors(number: u64, actor_type: &str) -> String {
     format!("{} {actor_type} actor", if begins_with_vowel { "An" } else { "A" })
 }
 
+/// Formats the name of a caller for a sentence, as `the admin token`. Any other name is quoted.
+pub fn caller(name: &str) -> String {
+    match name {
+        // These names stand for the token file, and for a browser that has signed in with it.
+        "token" | "session" => String::from("the admin token"),
+        _ => format!("`{name}`"),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -96,5 +105,13 @@ mod tests {
             ("An Order actor".into(), "3 Leaky actors".into())
         );
         assert_eq!((sentence("it answers"), sentence("")), ("It answers".into(), String::new()));
+    }
+
+    #[test]
+    fn the_holder_of_the_token_file_is_named_in_words() {
+        assert_eq!(
+            ["token", "session", "token:deploy"].map(caller),
+            ["the admin token", "the admin token", "`token:deploy`"]
+        );
     }
 }

@@ -42,8 +42,8 @@ pub struct SeriesHistory {
     pub unit: Unit,
     /// For each node, one value for each step; `null` where it is not known.
     pub nodes: BTreeMap<NodeName, Line>,
-    /// The values of all nodes together: their sum, or their average for shares and times. A percentile is that of
-    /// all durations, not an average.
+    /// The values of all nodes together: their sum, or their average for shares and times. A percentile is computed
+    /// from the durations of all nodes, and is not an average.
     pub all: Line,
 }
 

@@ -250,7 +250,9 @@ impl Monitor {
     pub(crate) fn health(&self) -> Health {
         let state = self.state();
         match (&state.disk_error, &state.damage) {
-            (Some(error), _) => Health::warning(format!("the history is not written: {error}")),
+            (Some(error), _) => {
+                Health::warning(format!("the history of measurements cannot be written: {error}"))
+            }
             (None, Some((damage, at))) if at.elapsed() < DAMAGE_SHOWN_FOR => {
                 Health::warning(damage.clone())
             }

@@ -20,7 +20,7 @@ const WATCHED_FOR: Duration = Duration::from_secs(30);
 pub struct SamplingRate {
     /// Time between two samples, in ms.
     pub every_ms: u32,
-    /// The reason.
+    /// The reason for this rate.
     pub reason: SamplingReason,
 }
 

@@ -12,6 +12,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Node;
+use crate::findings::wording::caller;
 
 /// Maximum number of changes that a node remembers, beside its own start.
 const CHANGES_MAX: usize = 20;
@@ -27,10 +28,10 @@ const INVESTIGATIONS: [&str; 7] =
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct RecentChange {
-    /// The time (RFC 3339). A change that is repeated keeps the time of the first one.
+    /// The time of the change (RFC 3339). A change that is repeated keeps the time of the first one.
     #[schemars(transform = Unit::Time)]
     pub at: String,
-    /// The node that saw it.
+    /// The node that saw the change.
     pub node: NodeName,
     /// The change in one sentence.
     pub summary: String,
@@ -93,7 +94,8 @@ impl ChangeLog for Node {
         if outcome == "ok"
             && !INVESTIGATIONS.iter().any(|beginning| operation.starts_with(beginning))
         {
-            self.note_change(operation, &|| format!("{operation} was called by `{by}`: {path}"));
+            let summary = || format!("{operation} was called by {}: {path}", caller(by));
+            self.note_change(operation, &summary);
         }
     }
 }

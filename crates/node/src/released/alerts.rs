@@ -15,40 +15,40 @@ frozen! {
     /// The current and the earlier alerts.
     #[derive(Clone, Debug)]
     pub struct Alerts for open::AlertList {
-        /// The alerts that fire, the worst first.
+        /// The alerts that are firing, the worst first.
         pub firing: Vec<Alert> => each,
-        /// Alerts that have ended, the last one first.
+        /// The alerts that have ended, the latest first.
         pub ended: Vec<Alert> => each,
     }
 }
 
 frozen! {
-    /// A finding that has lasted.
+    /// A finding that has lasted long enough to notify people.
     #[derive(Clone, Debug, PartialEq)]
     pub struct Alert for open::Alert {
-        /// Identifier: that of the finding. An alert that comes again has the same one.
+        /// The id of the alert, which is the id of its finding. An alert that fires again has the same id.
         pub id: String,
-        /// True as long as the finding lasts, and a little longer.
+        /// True while the finding lasts, and for a short time after it has ended.
         pub is_firing: bool,
         /// The time at which the finding was first seen (RFC 3339).
         pub since: String,
-        /// The time at which it became an alert, in ms since 1970.
+        /// The time at which the finding became an alert, in ms since 1970.
         pub fired_at_ms: i64,
         /// The time at which the alert ended, in ms since 1970.
         pub ended_at_ms: Option<i64>,
-        /// The finding, as it was seen last, with the worst level that it has had.
+        /// The finding as it was last seen, with the worst level that it has had.
         pub finding: Finding,
-        /// All nodes that it has concerned so far.
+        /// All nodes that the alert has affected so far.
         pub concerned: BTreeSet<NodeName>,
-        /// Set if somebody takes care of it.
+        /// The acknowledgement; present if somebody is taking care of the alert.
         pub acknowledged: Option<Acknowledgement>,
-        /// The silence because of which nobody is notified.
+        /// The id of the silence that suppresses the notifications of the alert.
         pub silenced_by: Option<String>,
         /// The node that raised it.
         pub raised_by: NodeName,
         /// The time of the last change, in ms since 1970.
         pub changed_at_ms: i64,
-        /// The last change that others were notified of.
+        /// The time of the last change for which notifications were sent, in ms since 1970.
         pub notified_at_ms: Option<i64>,
     }
 }
@@ -62,7 +62,7 @@ impl Alert {
 }
 
 frozen! {
-    /// Alerts that nobody is to be notified of for a while. The voters keep it as JSON.
+    /// A silence, which suppresses the notifications of matching alerts for a while.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub struct Silence for open::Silence {
         /// Identifier.
@@ -71,9 +71,9 @@ frozen! {
         pub alert: Option<String>,
         /// Only alerts of this kind.
         pub code: Option<FindingCode> => optional,
-        /// Only alerts that concern this node.
+        /// Silences only alerts that affect this node.
         pub node: Option<NodeName>,
-        /// The time at which it ends, in ms since 1970.
+        /// The time at which the silence ends, in ms since 1970.
         pub until_ms: i64,
         /// The caller.
         pub by: String,

@@ -43,7 +43,7 @@ frozen! {
     /// A problem.
     #[derive(Clone, Debug, PartialEq)]
     pub struct Finding for open::Finding, after name_later_code {
-        /// Identifier, which stays the same while the problem lasts.
+        /// The id of the finding, which stays the same while the problem lasts.
         pub id: String,
         /// Kind of the problem.
         pub code: FindingCode,
@@ -62,21 +62,21 @@ frozen! {
         pub evidence: String,
         /// Evidence of the problem, in numbers.
         pub numbers: BTreeMap<String, Number>,
-        /// Name of the number that is worth a chart.
+        /// The key of the entry in `numbers` that is best shown as a chart.
         pub measure: Option<String>,
         /// Consequence of the problem, in one sentence.
         pub meaning: String,
         /// Recommended action.
         pub advice: String,
-        /// Affected processes, at most ten.
+        /// Affected actors, at most ten.
         pub processes: Vec<ProcessId>,
         /// Rust type of the affected actors, without its modules.
         pub actor_type: Option<String>,
-        /// The line at which the first of the handlers, or one run of the operation, waits.
+        /// The source line at which the first affected handler, or one run of the affected operation, waits.
         pub stack: Option<WaitStack>,
-        /// The experiment that has probably caused it.
+        /// The experiment that has probably caused the problem.
         pub experiment: Option<String>,
-        /// Operations that show more or help, the best first.
+        /// Suggested next steps: operations that show more or repair the problem, the best first.
         pub next: Vec<NextOperation>,
     } later { changes }
 }
@@ -90,10 +90,10 @@ fn name_later_code(mut finding: open::Finding) -> open::Finding {
 }
 
 frozen! {
-    /// A kind of problem. Findings of the same level are in this order.
+    /// The kind of a problem. Findings of the same level are sorted in this order.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
     pub enum FindingCode for open::FindingCode, else Custom {
-        /// Two sides claim to decide.
+        /// Two sides of the cluster both claim the quorum.
         SplitBrain,
         /// Most voters are missing on this side.
         Minority,
@@ -101,7 +101,7 @@ frozen! {
         NoLeader,
         /// The voters have a leader, but it cannot commit.
         LeaderStalled,
-        /// The copies of what the voters decided are not equal.
+        /// The nodes have different copies of the voters' decisions.
         CopiesDiffer,
         /// The nodes form groups that do not reach each other.
         Partition,
@@ -137,7 +137,7 @@ frozen! {
         DiskShort,
         /// Actors wait for each other.
         Deadlock,
-        /// Two processes have a name that only one may have.
+        /// Two actors have the same name, although it must be unique.
         NamesInConflict,
         /// A child of the cluster does not run.
         ChildMissing,
@@ -145,39 +145,39 @@ frozen! {
         StuckHandler,
         /// More messages arrive than are handled.
         MailboxGrowth,
-        /// Processes of several types fail below one supervisor.
+        /// Actors of several types fail below one supervisor.
         FailingTree,
-        /// Processes fail repeatedly.
+        /// Actors fail repeatedly.
         CrashLoop,
         /// An operation fails.
         OperationFailing,
-        /// An operation takes almost too long.
+        /// An operation comes close to its time limit.
         OperationSlow,
-        /// A child of the cluster was restarted almost too often.
+        /// A child of the cluster is close to its restart limit.
         RestartsShort,
-        /// Processes do not do their work for another reason.
+        /// Actors do not do their work for another reason, such as a pause.
         ProcessUnwell,
-        /// Processes of a sandbox ended with their node.
+        /// Actors of a sandbox ended with their node.
         SandboxLost,
-        /// Processes of a sandbox do not run, and do not start by themselves.
+        /// Actors of a sandbox do not run, and do not start by themselves.
         SandboxStopped,
-        /// Processes of a sandbox go on without it.
+        /// Actors of a sandbox keep running without their sandbox.
         SandboxOrphaned,
         /// A child of the cluster runs on the wrong node.
         ChildMisplaced,
         /// A node differs from the others.
         NodeDiffers,
-        /// A measurement suddenly differs from its past.
+        /// A measurement suddenly differs from its usual values.
         Anomaly,
-        /// A voter has left the cluster, and is still one.
+        /// A node has left the cluster, but is still a voter.
         VoterMissing,
         /// The nodes run different versions.
         VersionSkew,
-        /// Processes have failed.
+        /// Actors have failed.
         Failures,
-        /// The program has found a problem by itself.
+        /// A detector of the program has found a problem.
         Custom,
-        /// A remedy has not helped, and tries no more.
+        /// A remedy has not helped, and has given up.
         RemedyExhausted,
     }
 }
@@ -199,7 +199,7 @@ frozen! {
         pub status: HealthVerdict,
         /// The problems that concern the node, the worst first.
         pub findings: Vec<Finding> => each,
-        /// Its last measurements; absent if it does not answer.
+        /// The last measurements of the node; absent if it does not answer.
         pub measurements: Option<NodeMeasurements>,
         /// Time of the check (RFC 3339).
         pub at: String,

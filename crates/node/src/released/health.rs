@@ -34,8 +34,8 @@ frozen! {
         pub unit: Unit,
         /// For each node, one value for each step; `null` where it is not known.
         pub nodes: BTreeMap<NodeName, Line>,
-        /// The values of all nodes together: their sum, or their average for shares and times. A percentile is that of
-        /// all durations, not an average.
+        /// The values of all nodes together: their sum, or their average for shares and times. A percentile is computed
+        /// from the durations of all nodes, and is not an average.
         pub all: Line,
     }
 }
@@ -84,21 +84,24 @@ frozen! {
         HandlingMs,
         /// Number of failures in a row of actors of one type below one supervisor.
         FailuresInARow,
-        /// Used memory in percent of what the container or the machine has.
+        /// Used memory, in percent of the memory of the container or the machine.
         MemoryPercent,
         /// Open files and connections in percent of their limit.
         OpenFilesPercent,
-        /// Used space in percent of the disk of the data directory.
+        /// Used space on the disk of the data directory, in percent.
         DiskPercent,
         /// Failed runs of an operation in percent of all its runs in the last minute.
         OperationErrorsPercent,
-        /// Runs of an operation that took more than half of its time limit, in percent of all in the last minute.
+        /// Runs of an operation that took more than half of its time limit, in percent of all its runs in the last
+        /// minute.
         OperationSlowPercent,
         /// Difference between the clocks of two nodes, in ms.
         ClockSkewMs,
-        /// Time for which a finding lasts before it becomes an alert, in seconds: for warnings, and for critical ones.
+        /// Time for which a finding must last before it becomes an alert, in seconds: one value for warnings, and one
+        /// for critical findings.
         AlertAfterS,
-        /// Time after the end of a finding until its alert ends, in seconds: for warnings, and for critical ones.
+        /// Time from the end of a finding to the end of its alert, in seconds: one value for warnings, and one for
+        /// critical findings.
         AlertEndsAfterS,
     }
 }
@@ -129,20 +132,20 @@ impl ThresholdName {
 }
 
 frozen! {
-    /// A threshold, as operations show it.
+    /// A threshold with its current and its default values.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub struct ThresholdRow for some open::ThresholdRow {
         /// The name.
         pub name: ThresholdName,
         /// The meaning.
         pub description: String,
-        /// The value from which on it is a warning.
+        /// The value at which a finding is a warning.
         pub warning: u64,
-        /// The value from which on it is critical.
+        /// The value at which a finding is critical.
         pub critical: u64,
-        /// The value of `warning` that holds if nobody has changed it.
+        /// The default of `warning`.
         pub default_warning: u64,
-        /// The value of `critical` that holds if nobody has changed it.
+        /// The default of `critical`.
         pub default_critical: u64,
         /// True if an operator has changed the values.
         pub is_changed: bool,

@@ -125,7 +125,7 @@ impl LinesObstacle {
             Self::ProgramReplaced => {
                 "The file of the program was replaced since its start. Restart the program to see files and lines."
             }
-            Self::MemoryShort => "Memory is short, so files and lines are not read.",
+            Self::MemoryShort => "Memory is low, so source files and lines are not read.",
         }
     }
 }

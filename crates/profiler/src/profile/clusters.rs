@@ -60,7 +60,8 @@ impl ProfileSummary {
         let tolerance_ms = self.duration_ms / 10;
         if part.duration_ms.abs_diff(self.duration_ms) > tolerance_ms {
             self.notes.push(format!(
-                "`{cluster}` recorded for {} ms, so its share is not comparable.",
+                "`{cluster}` recorded for a different duration, {} ms, so its share is not \
+                 comparable.",
                 part.duration_ms
             ));
         }

@@ -140,7 +140,7 @@ fn summarize(profile: &Profile, baseline: &Profile, changes: &[ProfileChange]) -
         ));
     }
     if !changes.iter().any(|change| change.is_significant) {
-        sentences.push(String::from("No share differs by more than chance explains."));
+        sentences.push(String::from("No share differs by more than could be chance."));
     }
     sentences.join(" ")
 }

@@ -92,7 +92,9 @@ fn set_covered_time(summary: &mut ProfileSummary, shares: &[Share]) {
         // One missing second is normal: the seconds at both ends may lie partly outside of the requested time.
         if seconds + 1 < requested_seconds {
             let node = &share.statistics.node;
-            summary.notes.push(format!("`{node}` has samples of only {seconds} s of that time."));
+            summary
+                .notes
+                .push(format!("`{node}` has samples for only {seconds} s of the requested time."));
         }
     }
 }
@@ -123,9 +125,11 @@ fn warning_on_missing_actors(summary: &ProfileSummary) -> Option<String> {
         ProfileKind::Allocations => "allocate",
     };
     let advice = if names_actors {
-        "If you expected one, check the name of the type or the sandbox, and that the actors are observed."
+        "If you expected an actor here, check the name of the type or the sandbox, and check that \
+         the actors are observed."
     } else {
-        "Only actors with `#[arsenal::observed]` or counters are seen."
+        "A profile sees only actors that have `#[arsenal::observed]` or are instrumented in \
+         another way."
     };
     Some(format!("No actor was seen to {verb}. {advice}"))
 }

@@ -54,7 +54,7 @@ pub struct ProfileSummary {
     /// The start of the time that the profile covers (RFC 3339).
     #[schemars(extend("examples" = ["2026-01-31T12:00:00Z"]))]
     pub started_at: String,
-    /// The length of the time that the profile covers.
+    /// The length of the time that the profile covers, in ms.
     pub duration_ms: u64,
     /// The type of actors to which the profile is narrowed.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
@@ -89,7 +89,7 @@ pub struct NodeProfile {
     pub incomplete: u64,
     /// Number of further samples that were lost: there was no room for them, or a wait had ended before it was probed.
     pub lost: u64,
-    /// The CPU time of the node's whole process; only for the kind `cpu`.
+    /// The CPU time of the node's whole process, in ms; only for the kind `cpu`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cpu_ms: Option<u64>,
     /// The sampling rate that was reached, in samples for each second of CPU time.
@@ -148,7 +148,7 @@ pub enum FrameKind {
     Function,
     /// The kind of thing that a function waits for.
     Wait,
-    /// Work of no actor, operation or component: the runtime, other tasks and other threads.
+    /// Work that belongs to no actor, operation or component: the runtime, other tasks and other threads.
     #[serde(other)]
     Unlabelled,
 }
@@ -217,8 +217,9 @@ impl Profile {
         let ProfileSummary { id, nodes, .. } = &self.summary;
         if !nodes.iter().any(|part| part.node == *node) {
             let names: Vec<NodeName> = nodes.iter().map(|part| part.node.clone()).collect();
-            let error =
-                OperationError::not_found(format!("profile `{id}` has no part of node `{node}`"));
+            let error = OperationError::not_found(format!(
+                "profile `{id}` has no samples from node `{node}`"
+            ));
             return Err(error.suggest(format!("its nodes are {}", NodeName::listed(&names))));
         }
         let mut builder = ProfileBuilder::default();

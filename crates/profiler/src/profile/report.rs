@@ -78,7 +78,8 @@ pub struct ProfileFunction {
 /// The options for the tables of a profile.
 #[derive(Clone, Copy, Debug, Serialize, Parameters)]
 pub struct ProfileView {
-    /// Attributes the share of a library to the function of the program that called it. Profiles of waits always do so.
+    /// Counts the time or memory of a library function towards the program's function that called it. Profiles of the
+    /// kind `waits` always do so.
     #[param(default = false)]
     pub own_code: bool,
     /// Maximum number of rows in each table.

@@ -179,7 +179,7 @@ fn a_profile_of_the_past_has_the_time_of_its_samples() {
     let of_both = merge(request(30_000), &shares).summary;
     assert_eq!(of_both.started_at, "1970-01-01T00:01:39Z");
     assert_eq!(of_both.duration_ms, 30_000);
-    assert_eq!(of_both.notes[0], "`a` has samples of only 1 s of that time.");
+    assert_eq!(of_both.notes[0], "`a` has samples for only 1 s of the requested time.");
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn a_difference_counts_only_with_enough_samples() {
     let of_many = summary_with(1000);
     assert!(of_many.starts_with("2.00 cores in use on a and b, against 1.00"), "{of_many}");
     assert!(of_many.contains("The share of `hash` rose from 40 % to 50 %."));
-    assert!(summary_with(100).ends_with("No share differs by more than chance explains."));
+    assert!(summary_with(100).ends_with("No share differs by more than could be chance."));
 
     let busy = cpu_profile(1000, &[("a;Till;Pay;*hash", 400)]);
     let idle = cpu_profile(0, &[]);

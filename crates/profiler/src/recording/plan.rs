@@ -32,10 +32,11 @@ pub struct ProfilePlan {
     /// The quantity to measure.
     #[param(default = ProfileKind::Cpu)]
     pub kind: ProfileKind,
-    /// The time to record, in ms; at most one minute.
+    /// The time for which to record, at most one minute, in ms.
     #[param(range(min = 100, max = DURATION_MS_MAX), default = 10_000)]
     pub duration_ms: u32,
-    /// For `cpu`: the samples in each second of a thread's CPU time. The kernel takes at most one sample in each of its ticks.
+    /// For the kind `cpu`: the number of samples per second of a thread's CPU time. The kernel takes at most one sample
+    /// per tick.
     #[param(range(min = 1, max = 999), default = RATE_HZ_DEFAULT)]
     pub rate_hz: u32,
     /// Only actors of this type: a substring, or the whole name with `*` as wildcard.
@@ -50,7 +51,8 @@ pub struct ProfilePlan {
     #[param(length(min = 1, max = 200))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
-    /// For `cpu`: returns the time around this moment (RFC 3339) of the last 15 minutes. That needs `--always-profile` or `ARSENAL_ALWAYS_PROFILE`.
+    /// For the kind `cpu`: returns the samples from around this time (RFC 3339), which must be within the last 15
+    /// minutes. Needs `--always-profile` or `ARSENAL_ALWAYS_PROFILE`.
     #[param(length(max = 40))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,
@@ -115,7 +117,8 @@ impl ProfilePlan {
         let arguments = json!({ "id": sandbox }).to_string();
         let error = context.invoke_encoded(SANDBOX_EXPORT, arguments.as_bytes()).await.err()?;
         // Other errors do not stand in the way: two sandboxes may share the name, and a profile needs no majority.
-        let message = "is neither the id nor the name of a sandbox; `sandbox.list` lists all";
+        let message =
+            "is neither the id nor the name of a sandbox; `sandbox.list` lists the sandboxes";
         (*error.code() == Code::NotFound).then(|| Violation::of_body("sandbox", message))
     }
 

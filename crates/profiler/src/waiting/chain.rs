@@ -111,7 +111,7 @@ fn describe_wait(wait: &Wait) -> String {
         WaitKind::Blocked => String::from("blocks its thread"),
         WaitKind::Computing => String::from("computes"),
         WaitKind::Unknown if wait.frames.is_empty() => {
-            String::from("shows no line: it was not polled, or nothing can wake it")
+            String::from("waits at an unknown line: it was not polled, or nothing can wake it")
         }
         WaitKind::Unknown => String::from("waits"),
         kind => format!("waits for a {}", kind.as_str()),

@@ -8,7 +8,10 @@ use std::collections::BTreeSet;
 use arsenal_core::{lean::CollectInserting as _, membership::NodeStatus, name::NodeName};
 use arsenal_node::{
     alerts::Silence,
-    findings::{Finding, FindingCode, wording::span},
+    findings::{
+        Finding, FindingCode,
+        wording::{caller, span},
+    },
 };
 
 use super::{DecisionCause, Hold, RemedyCandidate, RemedyState};
@@ -34,9 +37,11 @@ pub(super) fn check(
     snapshot: &ClusterSnapshot,
     cause: DecisionCause,
 ) -> Result<(), Hold> {
-    if let Some(caller) = &snapshot.paused_by {
-        let reason =
-            format!("all remedies are paused by `{caller}`; `remedy.resume` ends the pause");
+    if let Some(paused_by) = &snapshot.paused_by {
+        let reason = format!(
+            "all remedies are paused by {}; `remedy.resume` ends the pause",
+            caller(paused_by)
+        );
         return Err(Hold::new(RemedyState::Paused, reason));
     }
     if let Some(obstacle) = snapshot.obstacle.as_ref().or(candidate.rule_obstacle.as_ref()) {
@@ -82,7 +87,8 @@ fn check_not_silenced(
         silence.covers(candidate.alert, snapshot.now_ms) && covers_node
     };
     let Some(silence) = snapshot.silences.iter().find(covers_case) else { return Ok(()) };
-    Err(Hold::new(RemedyState::Silenced, format!("{} has silenced the alert", silence.by)))
+    let reason = format!("the alert was silenced by {}", caller(&silence.by));
+    Err(Hold::new(RemedyState::Silenced, reason))
 }
 
 /// Holds if a person has acknowledged the alert.
@@ -90,7 +96,7 @@ fn check_not_acknowledged(candidate: &RemedyCandidate<'_>) -> Result<(), Hold> {
     let Some(acknowledgement) = &candidate.alert.acknowledged else { return Ok(()) };
     Err(Hold::new(
         RemedyState::Acknowledged,
-        format!("{} has acknowledged the alert", acknowledgement.by),
+        format!("the alert was acknowledged by {}", caller(&acknowledgement.by)),
     ))
 }
 

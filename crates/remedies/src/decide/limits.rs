@@ -57,9 +57,10 @@ fn check_earlier_entry(
         && entry.has_same_process(&candidate.case, snapshot)
         && !entry.is_reset;
     let hold = match (outcome, kind) {
-        (RemedyOutcome::Running | RemedyOutcome::Proving, _) => {
-            Hold::new(RemedyState::Busy, format!("attempt {id} is still running or being proved"))
-        }
+        (RemedyOutcome::Running | RemedyOutcome::Proving, _) => Hold::new(
+            RemedyState::Busy,
+            format!("attempt {id} is still running, or its effect is still being checked"),
+        ),
         (RemedyOutcome::Proposed, EntryKind::Proposal) => {
             Hold::new(RemedyState::Proposed, format!("proposal {id} waits for an approval"))
         }
@@ -115,7 +116,8 @@ pub(super) fn check_drain(
     };
     match ledger.newest_first().find(is_recent_drain_elsewhere) {
         Some(drain) => Err(format!(
-            "a rule has drained {} within the last day, and its children may have brought a leak along",
+            "a rule has drained {} within the last day, and the moved children may have brought a \
+             leak with them",
             drain.attempt.target
         )),
         None => Ok(()),

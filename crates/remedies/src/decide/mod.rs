@@ -83,7 +83,7 @@ pub(crate) fn decide<'a>(
         let remaining = span(due.lasted_long_enough_at_ms.abs_diff(snapshot.now_ms));
         return Err(Hold::new(
             RemedyState::Waiting,
-            format!("the finding has to last {remaining} longer"),
+            format!("the rule acts if the finding lasts another {remaining}"),
         ));
     }
     // This comes before the pause: if no attempt will follow, people should hear of that at once.
@@ -93,7 +93,7 @@ pub(crate) fn decide<'a>(
         && !Defect::NoBudget.is_present()
     {
         let attempts = many(previous.round.into(), "attempt");
-        let reason = format!("the problem is still there, or back, after {attempts}");
+        let reason = format!("the problem is still there, or has come back, after {attempts}");
         return Ok(RemedyDecision::GiveUp { attempt_id: previous.id, reason });
     }
     if snapshot.now_ms < due.pause_ends_at_ms {

@@ -5,7 +5,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The reason for which a rule does something about an alert, or does nothing.
+/// The reason why a rule acts on an alert, or does not act.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RemedyState {
@@ -19,21 +19,22 @@ pub enum RemedyState {
     Waiting,
     /// All remedies are paused.
     Paused,
-    /// No attempt can be stored, the rule no longer fits the program, or the author's token has ended.
+    /// The rule cannot act: no attempt can be stored, the rule no longer fits the program, or its author's token is no
+    /// longer valid.
     Blocked,
     /// The alert is silenced.
     Silenced,
     /// A person has acknowledged the alert.
     Acknowledged,
-    /// The fault was made on purpose.
+    /// The problem was caused on purpose: by a fault, a pause or an experiment.
     OnPurpose,
-    /// Nodes restart, or run different versions.
+    /// Nodes are restarting, or run different versions.
     Upgrade,
     /// Too many nodes or actors are affected.
     CommonCause,
     /// The step does not apply to the target.
     CannotHelp,
-    /// An attempt runs, or is being proved.
+    /// An attempt is running, or its effect is being checked.
     Busy,
     /// The hourly budget of all rules is spent.
     OverBudget,

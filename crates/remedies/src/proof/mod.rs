@@ -141,13 +141,17 @@ impl ProofTracker {
                 if since_end_of_call_ms >= entry.proof_ms =>
             {
                 let proof_time = span(entry.proof_ms.unsigned_abs());
-                let detail = format!("the finding has not stayed away for {proof_time}");
+                let detail = format!("the finding did not stay away for {proof_time}");
                 entry.close(RemedyOutcome::NotHelped, detail);
             }
             (RemedyOutcome::Proving, Presence::Unknown)
                 if since_end_of_call_ms >= entry.proof_ms + UNPROVEN_AFTER_MS =>
             {
-                entry.close(RemedyOutcome::Unproven, "the node or the detector does not answer");
+                entry.close(
+                    RemedyOutcome::Unproven,
+                    "the effect could not be checked, because the node or the detector does not \
+                     answer",
+                );
             }
             // After a whole period without the finding, a rule that has given up may act again. The
             // effect of a failed `undo` does not pass with time, so that needs a reset.
@@ -167,7 +171,7 @@ fn close_after_finding_stayed_away(entry: &mut LedgerEntry, snapshot: &ClusterSn
     } else if lacks_successor(entry, snapshot) {
         // An actor that is gone for good has no finding either. The rule gives up, so that people are
         // notified and no further actor of the type is killed.
-        let detail = "the actor has ended, and its supervisor has started no other";
+        let detail = "the actor has ended, and its supervisor has not replaced it";
         entry.close(RemedyOutcome::NotHelped, detail);
         entry.attempt.exhausted = Some(detail.to_owned());
     } else if entry.attempt.finding.may_be_healthy() {

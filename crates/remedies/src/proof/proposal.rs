@@ -54,13 +54,13 @@ fn explain_missing_candidate(proposal: &LedgerEntry, snapshot: &ClusterSnapshot)
         // A younger process with the same id belongs to a later start of the program.
         let process = snapshot.processes.get(pid);
         if process.is_none_or(|process| snapshot.start_of(process) > attempt.created_at_ms) {
-            return format!("the process {pid} has ended or been replaced meanwhile");
+            return format!("the actor {pid} has ended or been replaced meanwhile");
         }
     }
     if presence == Presence::Away {
         String::from("the finding is gone")
     } else {
-        String::from("the finding now has another rule, alert or process")
+        String::from("the finding now belongs to another rule, alert or actor")
     }
 }
 
@@ -81,7 +81,7 @@ fn check_unchanged(
     if let Ok(call) = candidate.call_of_step(proposal.attempt.step)
         && call.redacted != proposal.attempt.call
     {
-        return Err("the finding offers another call now");
+        return Err("the finding now suggests a different call");
     }
     Ok(())
 }

@@ -15,20 +15,21 @@ use super::{RemedyBudget, RemedyGuard, RemedyMode, RemedyRule};
 /// Changes of a rule. A value that is absent stays unchanged.
 #[derive(Clone, Debug, Parameters)]
 pub struct RemedyChange {
-    /// The behaviour of the rule when a step is due.
+    /// The action that the rule takes when a step is due: none, a record, a proposal, or the call itself.
     pub mode: Option<RemedyMode>,
-    /// The time for which the finding must have lasted, in seconds.
+    /// The time for which a finding must have lasted before the rule acts, in seconds.
     #[param(range(max = 86_400))]
     pub after_s: Option<u32>,
-    /// The time for which the finding must stay away after a call, in seconds.
+    /// The time for which the finding must stay away before a call counts as having helped, in seconds.
     #[param(range(min = 1, max = 86_400))]
     pub proof_s: Option<u32>,
-    /// The limits for each target. A limit that is absent keeps its present value, not the default.
+    /// The limits on the attempts for each target. A limit that is left out keeps its current value, and is not reset
+    /// to its default.
     pub budget: Option<RemedyBudgetChange>,
-    /// The guards that are switched off.
+    /// The guards to switch off. A guard holds the rule back, for example during an upgrade.
     #[param(length(max = 2))]
     pub unguarded: Option<Vec<RemedyGuard>>,
-    /// The names of the experiments on whose findings the rule acts.
+    /// The names of the experiments whose findings the rule acts on.
     #[param(length(max = 20))]
     pub experiments: Option<Vec<String>>,
 }
@@ -59,7 +60,7 @@ struct RemedyLimits {
     /// Maximum number of attempts in a row.
     #[param(range(min = 1, max = 10))]
     attempts: Option<u32>,
-    /// The time without the finding after which the count of attempts begins again, in seconds.
+    /// The time without the finding after which the count of attempts starts again from zero, in seconds.
     #[param(range(min = 60, max = 86_400))]
     period_s: Option<u32>,
     /// The pause after the first attempt, in seconds.

@@ -45,26 +45,25 @@ pub struct RemedyRule {
     /// the budget is spent.
     #[param(length(max = 10), example = [RemedyStep { call: PROCESS_RESTART.into(), arguments: None }])]
     pub steps: Vec<RemedyStep>,
-    /// The operation that takes the steps back, once the finding has stayed away.
+    /// The operation that undoes the steps once the finding has stayed away.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub undo: Option<RemedyStep>,
-    /// The behaviour of the rule when a step is due.
+    /// The action that the rule takes when a step is due: none, a record, a proposal, or the call itself.
     #[param(default = RemedyMode::Observe)]
     pub mode: RemedyMode,
-    /// The time for which the finding must have lasted, in seconds. The finding must also have
-    /// become an alert.
+    /// The time for which the finding of an alert must have lasted before the rule acts, in seconds.
     #[param(range(max = 86_400), default = 60)]
     pub after_s: u32,
-    /// The time for which the finding must stay away after a call, in seconds.
+    /// The time for which the finding must stay away before a call counts as having helped, in seconds.
     #[param(range(min = 1, max = 86_400), default = 60)]
     pub proof_s: u32,
-    /// The limits for each target.
+    /// The limits on the attempts for each target.
     #[param(default = RemedyBudget::DEFAULT)]
     pub budget: RemedyBudget,
-    /// The guards that are switched off.
+    /// The guards that are switched off. A guard holds the rule back, for example during an upgrade.
     #[param(length(max = 2), default = Vec::new())]
     pub unguarded: Vec<RemedyGuard>,
-    /// The names of the experiments on whose findings the rule acts, in any mode but `off`.
+    /// The names of the experiments whose findings the rule acts on, in any mode except `off`.
     #[param(length(max = 20), default = Vec::new())]
     pub experiments: Vec<String>,
 }
@@ -100,7 +99,7 @@ pub struct RemedyCondition {
     /// The name of the detector's function.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detector: Option<String>,
-    /// Limits the rule to actors of this type, named without modules. For all types, leave the key out;
+    /// Limits the rule to actors of this type, named without modules. For all types, leave the key out.
     #[param(name = "type", length(min = 1, max = 256))]
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
     pub actor_type: Option<String>,
@@ -115,8 +114,8 @@ pub struct RemedyStep {
     /// The name of the operation.
     #[param(example = "process.restart")]
     pub call: String,
-    /// The arguments by name, with `$node`, `$process` and `$child` as whole values. By default, the
-    /// arguments with which the finding offers the operation.
+    /// The arguments by name. A whole value may be one of the placeholders `$node`, `$process` (the actor id) and
+    /// `$child`. By default, the rule uses the arguments with which the finding offers the operation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub arguments: Option<Map<String, Value>>,
 }
@@ -141,7 +140,7 @@ pub struct RemedyBudget {
     /// Maximum number of attempts in a row.
     #[param(range(min = 1, max = 10), default = RemedyBudget::DEFAULT.attempts)]
     pub attempts: u32,
-    /// The time without the finding after which the count of attempts begins again, in seconds.
+    /// The time without the finding after which the count of attempts starts again from zero, in seconds.
     #[param(range(min = 60, max = 86_400), default = RemedyBudget::DEFAULT.period_s)]
     pub period_s: u32,
     /// The pause after the first attempt, in seconds. The pause doubles with each further attempt.
@@ -169,7 +168,7 @@ impl RemedyBudget {
     }
 }
 
-/// The behaviour of a rule when a step is due.
+/// The action that a rule takes when a step is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RemedyMode {
@@ -187,9 +186,9 @@ pub enum RemedyMode {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RemedyGuard {
-    /// Nothing is done if more than a third of the nodes, or of the actors of a type, is affected.
+    /// The rule does not act if more than a third of the nodes, or of the actors of a type, are affected.
     CommonCause,
-    /// Nothing is done while versions differ, nor for two minutes after a node has left or started.
+    /// The rule does not act while nodes run different versions, or for two minutes after a node has left or started.
     Upgrade,
 }
 

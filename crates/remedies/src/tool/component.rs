@@ -205,7 +205,7 @@ fn undo_entry(
         step: UNDO_STEP,
         round: ledger.last_undo_of(original).map_or(1, |refused| refused.round + 1),
         outcome: RemedyOutcome::Running,
-        detail: Some(format!("takes attempt {} back", original.attempt.id)),
+        detail: Some(format!("undoes attempt {}", original.attempt.id)),
         error: None,
         exhausted: None,
         proposal: None,

@@ -120,7 +120,8 @@ impl Remedies {
         // outcome but a rejection is overwritten.
         let approve = |proposal: &mut LedgerEntry| {
             if proposal.attempt.outcome != RemedyOutcome::Rejected {
-                let detail = format!("it has become attempt {attempt_id}");
+                let detail =
+                    format!("it was approved, and was carried out as attempt {attempt_id}");
                 proposal.close(RemedyOutcome::Approved, detail);
             }
         };

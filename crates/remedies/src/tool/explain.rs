@@ -176,7 +176,10 @@ fn explain_lack_of_cases(
     let mut entries = survey.ledger.newest_first();
     let reason = match entries.find(|entry| entry.attempt.alert == id && entry.is_attempt()) {
         Some(last) => {
-            format!("the finding is gone; the last attempt for this alert was {}", last.attempt.id)
+            format!(
+                "the finding is gone; the last attempt for this alert was attempt {}",
+                last.attempt.id
+            )
         }
         None => String::from("the finding is gone"),
     };

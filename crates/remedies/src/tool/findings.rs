@@ -109,7 +109,8 @@ fn exhausted_finding(attempt: &RemedyAttempt, reason: &str) -> Finding {
         format!("{}. The finding was: {}", sentence(reason), attempt.finding.summary);
     finding.meaning = String::from("The rule does nothing more for this target.");
     finding.advice = String::from(
-        "Find the cause in the evidence of the attempts, remove it, and reset the rule.",
+        "Read the evidence of the attempts to find the cause. Remove the cause, and then reset the \
+         rule.",
     );
     finding.next = vec![offer_history(rule), offer_reset(rule, target)];
     finding.number("attempts", attempt.round);

@@ -24,15 +24,15 @@ const HIDDEN: &str = "***";
 /// All rules, with the state that they share.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct RemedyOverview {
-    /// The pause, while all remedies are paused.
+    /// The pause of all remedies; absent if they are not paused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub paused: Option<RemedyPause>,
-    /// The reason for which this node can neither act nor record.
+    /// The reason why this node can neither act nor record decisions.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
     /// Maximum number of attempts of all rules in an hour.
     pub attempts_per_hour: usize,
-    /// Number of attempts that this limit still allows.
+    /// Number of attempts that the hourly limit still allows.
     pub attempts_left: usize,
     /// The rules, sorted by name.
     pub rules: Vec<RemedyRow>,
@@ -53,7 +53,7 @@ pub struct RemedyRow {
     /// The caller with whose rights the rule acts; absent for a built-in rule without changes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub author: Option<String>,
-    /// The reason for which the rule cannot be used.
+    /// The reason why the rule cannot be used.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
     /// Number of times that the rule would have acted, but only observed.

@@ -10,6 +10,7 @@
 use std::sync::Arc;
 
 use arsenal_core::{context::NodeContext, error::OperationError};
+use arsenal_node::findings::wording::caller;
 
 use super::{
     Remedies,
@@ -111,7 +112,8 @@ impl Remedies {
         // The proposal may have been approved or withdrawn since the check.
         let reject_if_open = |proposal: &mut LedgerEntry| {
             if proposal.attempt.outcome == RemedyOutcome::Proposed {
-                let detail = format!("{} has rejected the proposal", context.principal().name());
+                let detail =
+                    format!("the proposal was rejected by {}", caller(context.principal().name()));
                 proposal.close(RemedyOutcome::Rejected, detail);
             }
         };

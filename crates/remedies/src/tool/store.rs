@@ -183,8 +183,10 @@ impl RemedyStore {
         if self.settings.change(change, STORE_TIMEOUT).await? {
             Ok(())
         } else {
-            Err(OperationError::conflict("another change of the remedies came first")
-                .suggest("try again"))
+            Err(OperationError::conflict(
+                "the remedies were changed by another request at the same time",
+            )
+            .suggest("try again"))
         }
     }
 }

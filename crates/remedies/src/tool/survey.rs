@@ -137,7 +137,7 @@ fn clock_obstacle(findings: &[Finding], this_node: &NodeName) -> Option<String> 
             && finding.level == FindingLevel::Critical
             && finding.nodes.contains(this_node)
     })?;
-    Some(format!("budgets need a correct clock, and {}", skew.evidence))
+    Some(format!("remedy budgets need a correct clock: {}", skew.evidence))
 }
 
 /// Asks all nodes for the processes and actor types that the findings and the open entries name, and adds

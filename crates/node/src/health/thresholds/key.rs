@@ -47,7 +47,7 @@ impl ThresholdKey {
         let Some(actor_type) = actor_type.map(str::trim) else { return Ok(name.into()) };
         if !name.can_have_type() {
             return Err(format!(
-                "cannot be given for `{}`, which is not about actors",
+                "cannot be given for `{}`, because that threshold is not about actors",
                 name.as_str()
             ));
         }

@@ -91,7 +91,8 @@ impl Thresholds {
         let typed = self.changed.iter().filter(|(other, _)| other.actor_type.is_some()).count();
         if typed >= TYPED_MAX && key.actor_type.is_some() && !self.changed.contains_key(key) {
             let reason = format!("{TYPED_MAX} thresholds are set for types, which is the maximum");
-            return Err(OperationError::conflict(reason).suggest("reset one of them"));
+            return Err(OperationError::conflict(reason)
+                .suggest("reset one of them with `threshold.reset`"));
         }
         Ok(())
     }

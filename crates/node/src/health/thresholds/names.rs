@@ -71,55 +71,57 @@ thresholds! {
     HandlingMs = "handling_ms", Amount, 5_000, 30_000;
     /// Number of failures in a row of actors of one type below one supervisor.
     FailuresInARow = "failures_in_a_row", Amount, 3, 10;
-    /// Used memory in percent of what the container or the machine has.
+    /// Used memory, in percent of the memory of the container or the machine.
     MemoryPercent = "memory_percent", Percent, 85, 95;
     /// Open files and connections in percent of their limit.
     OpenFilesPercent = "open_files_percent", Percent, 80, 95;
-    /// Used space in percent of the disk of the data directory.
+    /// Used space on the disk of the data directory, in percent.
     DiskPercent = "disk_percent", Percent, 85, 95;
     /// Failed runs of an operation in percent of all its runs in the last minute.
     OperationErrorsPercent = "operation_errors_percent", Percent, 5, 25;
-    /// Runs of an operation that took more than half of its time limit, in percent of all in the last minute.
+    /// Runs of an operation that took more than half of its time limit, in percent of all its runs in the last minute.
     OperationSlowPercent = "operation_slow_percent", Percent, 10, 50;
     /// Difference between the clocks of two nodes, in ms.
     ClockSkewMs = "clock_skew_ms", Amount, 1_000, 30_000;
-    /// Time for which a finding lasts before it becomes an alert, in seconds: for warnings, and for critical ones.
+    /// Time for which a finding must last before it becomes an alert, in seconds: one value for warnings, and one for
+    /// critical findings.
     AlertAfterS = "alert_after_s", Delays, 60, 10;
-    /// Time after the end of a finding until its alert ends, in seconds: for warnings, and for critical ones.
+    /// Time from the end of a finding to the end of its alert, in seconds: one value for warnings, and one for critical
+    /// findings.
     AlertEndsAfterS = "alert_ends_after_s", Delays, 60, 30;
-    /// Number of actors of a type, while that number only rises.
+    /// Number of actors of a type, while that number keeps growing.
     GrowingActors = "growing_actors", Amount, 20, 1_000_000;
-    /// Number of tasks of the runtime that are no actors, while that number only rises.
+    /// Number of tasks of the runtime other than actors, while that number keeps growing.
     GrowingTasks = "growing_tasks", Amount, 50, 1_000_000;
-    /// Number of open files and connections, while that number only rises.
+    /// Number of open files and connections, while that number keeps growing.
     GrowingFiles = "growing_files", Amount, 50, 1_000_000;
-    /// Resident memory of the process while it only rises, in MB.
+    /// Resident memory of the process while it keeps growing, in MB.
     GrowingMemoryMb = "growing_memory_mb", Amount, 100, 1_000_000;
     /// Messages or calls of one kind that went wrong, in percent of all of that kind in the last minute.
     MessageErrorsPercent = "message_errors_percent", Percent, 1, 25;
 }
 
-/// A threshold, as operations show it.
+/// A threshold with its current and its default values.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(transform = columns([
     "name", "type", "warning", "critical", "Changed=is_changed", "description",
 ]))]
 #[non_exhaustive]
 pub struct ThresholdRow {
-    /// The name.
+    /// The name of the threshold.
     pub name: ThresholdName,
-    /// The type of the actors to which the values apply; absent if they apply to all others.
+    /// The actor type to which the values apply; absent if they apply to all types without values of their own.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub actor_type: Option<String>,
-    /// The meaning.
+    /// The quantity that the threshold limits.
     pub description: String,
-    /// The value from which on it is a warning.
+    /// The value at which a finding is a warning.
     pub warning: u64,
-    /// The value from which on it is critical.
+    /// The value at which a finding is critical.
     pub critical: u64,
-    /// The value of `warning` that holds if nobody has changed it.
+    /// The default of `warning`.
     pub default_warning: u64,
-    /// The value of `critical` that holds if nobody has changed it.
+    /// The default of `critical`.
     pub default_critical: u64,
     /// True if an operator has changed the values.
     pub is_changed: bool,
@@ -156,7 +158,10 @@ impl ThresholdName {
         let (field, message) = if self.kind() == ThresholdKind::Delays {
             return None;
         } else if warning == 0 {
-            ("warning", String::from("must be at least 1: everything would be a problem"))
+            (
+                "warning",
+                String::from("must be at least 1, because otherwise everything would be a problem"),
+            )
         } else if self.kind() == ThresholdKind::Percent && critical > 100 {
             ("critical", String::from("must be at most 100 percent"))
         } else if warning > critical {

@@ -21,11 +21,19 @@ pub(super) fn check(condition: &RemedyCondition, mistakes: &mut RuleMistakes) {
 fn check_code(code: FindingCode, mistakes: &mut RuleMistakes) {
     // The voters store an attempt before its call, and these findings say that they store nothing.
     if code.properties().blocks_decisions {
-        mistakes.add("/when/code", "cannot have a rule: the voters must store each attempt, and cannot during this finding");
+        mistakes.add(
+            "/when/code",
+            "cannot have a rule: the voters must store each attempt, which they cannot do while \
+             this finding lasts",
+        );
     }
     // This finding reports that a rule has given up.
     if code == FindingCode::RemedyExhausted {
-        mistakes.add("/when/code", "cannot have a rule: add a step to the rule that has given up");
+        mistakes.add(
+            "/when/code",
+            "cannot have a rule, because it reports that a rule has given up; add a step to that \
+             rule instead",
+        );
     }
 }
 

@@ -128,7 +128,9 @@ fn unsuitability(
     code: FindingCode,
 ) -> Option<&'static str> {
     if spec.is_stream() || spec.is_long() {
-        return Some("is a stream or a long operation, and a step needs one answer");
+        return Some(
+            "is a stream or a long operation, but a step needs an operation with a single answer",
+        );
     }
     if spec.effect() == Effect::Reads {
         return Some("only reads, so it cannot solve a problem");
@@ -139,7 +141,7 @@ fn unsuitability(
         return Some("is reserved for people, and no rule may call it");
     }
     if step.call == PROCESS_RESTART && step.arguments.is_none() && !may_name_process(code) {
-        return Some("needs a finding about running processes");
+        return Some("needs a finding about running actors");
     }
     None
 }
