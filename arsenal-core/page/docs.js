@@ -5,7 +5,7 @@ import { callersOf } from "./reference/callers.js";
 import { catalogueOf } from "./reference/catalogue.js";
 import { referencePage } from "./reference/page.js";
 import { schemesIn } from "./reference/schemes.js";
-import { askForToken, isSignedIn, open, ROOT, send, sendQuietly, signIn, signOut } from "./server.js";
+import { askForToken, checkSession, isSignedIn, open, ROOT, send, sendQuietly, signIn, signOut } from "./server.js";
 import { signInDialog } from "./sign-in.js";
 import { isDark, switchTheme } from "./theme.js";
 import { cell, computed, effect, html, mount, untracked } from "./view.js";
@@ -60,6 +60,15 @@ addEventListener("keydown", (event) => {
   const search = /** @type {HTMLInputElement | null} */ (document.querySelector("[data-filter]"));
   search?.focus();
   search?.select();
+});
+
+/** True if the reader may ask the server who the caller is. */
+const knowsCaller = computed(() =>
+  catalogue.index.value?.operations.some(({ name, is_own }) => name === "caller.show" && !is_own),
+);
+effect(() => void (knowsCaller.value && checkSession()));
+document.addEventListener("visibilitychange", () => {
+  if (!document.hidden && knowsCaller.peek()) void checkSession();
 });
 
 const signInOrOut = () =>

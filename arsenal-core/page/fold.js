@@ -2,7 +2,7 @@
 import { cell, html, untracked } from "./view.js";
 
 /**
- * @param {readonly { name: string, field: import("./schema.js").Field }[]} all the fields in it
+ * @param {readonly { name: string, label: string, field: import("./schema.js").Field }[]} all the fields in it
  * @param {unknown} view
  */
 export function fold(all, view) {
@@ -18,6 +18,6 @@ export function fold(all, view) {
     },
     view: html`
       <details class="fold" .open=${() => isOpen.value} @toggle=${(/** @type {any} */ { target }) => (isOpen.value = target.open)}>
-        <summary>${all.map(({ name }) => name).join(", ")}</summary>${view}</details>`,
+        <summary>${all.map(({ label }) => label).join(", ")}</summary>${view}</details>`,
   };
 }

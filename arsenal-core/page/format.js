@@ -86,7 +86,7 @@ export function switchZone() {
 }
 
 /** Returns the minutes by which the chosen zone is ahead of UTC at a time. @param {Time} at */
-const offsetAt = (at) => (isUtc.value ? 0 : -new Date(at).getTimezoneOffset());
+export const offsetAt = (at) => (isUtc.value ? 0 : -new Date(at).getTimezoneOffset());
 
 /** Names the chosen zone at a time: `UTC`, `UTC+1`, `UTC-3:30`. @param {Time} at */
 export function zoneAt(at) {

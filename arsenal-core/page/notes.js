@@ -1,4 +1,5 @@
 /** Small components: icons, states, dialogs, and the texts and problems of the server. */
+import { list } from "./format.js";
 import { cell, html, onEnd } from "./view.js";
 
 /** The SVG path of each icon. */
@@ -86,7 +87,7 @@ export const prose = (text) =>
 function ranInWords(ran) {
   if (ran === "no") return "the operation did not run there";
   if (ran === "yes") return "the operation ran there";
-  return "unknown if the operation ran there";
+  return "it is unknown whether the operation ran there";
 }
 
 /**
@@ -97,11 +98,25 @@ export function trouble({ document }) {
   const { title, detail, suggestion, violations = [], failures = [], request_id } = document;
   if (document.code === "not_in_cluster")
     return html`<p class="empty"><b>Not in this version:</b> ${prose(detail)}</p>`;
+  // If all nodes refuse for one reason, the detail of the problem is that of one node, and need not be repeated.
+  const reasonOf = (/** @type {import("./http.js").Failure} */ failure) =>
+    failure.detail.replace(`\`${failure.node}\``, "");
+  const quoted = failures.find((failure) => failure.detail === detail);
+  const alike = failures.filter((failure) => quoted && failure.ran === "yes" && reasonOf(failure) === reasonOf(quoted));
+  const otherFailures = failures.filter((failure) => !alike.includes(failure));
   return html`
     <div class="trouble" role="alert">
       <p>${mark("critical", "failed")}<b>${title ?? "The request failed"}.</b> ${prose(detail)}</p>
       ${violations.map(({ name, message }) => html`<p class="note"><code>${name}</code> ${prose(message)}</p>`)}
-      ${failures.map(({ node, ran, detail }) => html`<p class="note">${node}: ${prose(detail)}; ${ranInWords(ran)}</p>`)}
+      ${
+        alike.length > 1
+          ? html`<p class="note">This applies to the nodes ${list(
+              alike.map(({ node }) => node),
+              12,
+            )}.</p>`
+          : null
+      }
+      ${otherFailures.map(({ node, ran, detail }) => html`<p class="note">${node}: ${prose(detail)}; ${ranInWords(ran)}</p>`)}
       ${suggestion ? html`<p class="note">${prose(suggestion)}</p>` : null}
       ${request_id ? html`<p class="note faint">request ${request_id}</p>` : null}
     </div>`;

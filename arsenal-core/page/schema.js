@@ -3,12 +3,13 @@
  * that its input survives updates of the page. Optional parts are built when they are added, so
  * that recursive schemas come to an end.
  */
+import { aboutOf, amountOf, durationFault, durationText, durationUnitOf, labelOf, wordsOf } from "./field-words.js";
 import { fold } from "./fold.js";
 import { decidedBy, offersOf, schemaFor, sourceOf } from "./host.js";
 import { complaint, files, told, withNull } from "./inputs.js";
 import { prose } from "./notes.js";
 import { guarded, HIDDEN, withoutSecrets } from "./secrets.js";
-import { brief, fits, numberOf, onlyField, parseExactly, resolve, ruleOf, shapeOf, textOf, titleOf } from "./shapes.js";
+import { brief, fits, numberOf, onlyField, parseExactly, resolve, shapeOf, textOf, titleOf } from "./shapes.js";
 import { cell, each, effect, html, onEnd, untracked } from "./view.js";
 
 export { brief, resolve };
@@ -36,6 +37,7 @@ export { brief, resolve };
  * @property {boolean=} isRow true for one of several in a list, which shows only its main fields at first
  * @property {Record<string, unknown>=} fixed values of the same object that have no field
  * @property {boolean=} offersNull true if an optional field that may be null has a switch for that
+ * @property {boolean=} isBuiltIn true if Arsenal defines the field, and not the program
  */
 
 const DEPTH_MAX = 12; // deeper parts are typed as JSON
@@ -50,10 +52,10 @@ export const field = (schema, root, isRequired = false, name = "") =>
 /**
  * The fields of an object, the required ones first.
  * @param {Schema} schema @param {Schema} root @param {Record<string, unknown>} fixed values that have no field
- * @param {boolean} offersNull @returns {Field}
+ * @param {Pick<Place, "offersNull" | "isBuiltIn">} options @returns {Field}
  */
-export const fields = (schema, root, fixed = {}, offersNull = false) =>
-  object(resolve(schema, root), { root, name: "", isRequired: true, depth: 0, fixed, offersNull });
+export const fields = (schema, root, fixed = {}, options = {}) =>
+  object(resolve(schema, root), { root, name: "", isRequired: true, depth: 0, fixed, ...options });
 
 /** @param {Schema} given @param {Place} place @returns {Field} */
 function make(given, place) {
@@ -86,8 +88,10 @@ function make(given, place) {
     case "text":
       return line(schema, place);
     case "integer":
-    case "number":
-      return line(schema, place, shape.kind);
+    case "number": {
+      const unit = durationUnitOf(place, schema);
+      return unit ? duration(schema, place, unit) : line(schema, place, shape.kind);
+    }
     default:
       return place.decidedBy ? dependent(schema, inner) : free(schema, place);
   }
@@ -178,6 +182,9 @@ function line(schema, place, kind) {
     : null;
   return {
     ...wrong,
+    // For a missing number, the server would list the limits of its type.
+    blame: (path, message) =>
+      wrong.blame(path, kind && place.isRequired && text.peek() === "" ? "is required" : message),
     value: () => {
       if (text.value !== "") return kind ? numberOf(text.value) : text.value;
       return schema.isNullable && place.isRequired ? null : isEmptyAllowed ? "" : undefined;
@@ -187,6 +194,36 @@ function line(schema, place, kind) {
       wrong.forgive();
     },
     view: [view, offers, wrong.view],
+  };
+}
+
+/**
+ * An input for a number that is typed as a duration, such as `30s`.
+ * @param {Schema} schema @param {Place} place @param {string} unit that of the number @returns {Field}
+ */
+function duration(schema, place, unit) {
+  const write = (/** @type {unknown} */ amount) => (typeof amount === "number" ? durationText(amount, unit) : amount);
+  const textSchema = {
+    isNullable: schema.isNullable,
+    minLength: 1,
+    default: write(schema.default ?? schema.examples?.[0]),
+  };
+  const inner = line(textSchema, place);
+  const value = () => {
+    const text = inner.value();
+    return typeof text === "string" ? amountOf(text, unit) : text;
+  };
+  const fill = (/** @type {unknown} */ amount) => inner.fill(write(amount));
+  /** Adds the unit to a bare number, so that the reader sees how it is understood. */
+  const complete = () => {
+    if (/^\s*[\d.]+\s*$/.test(String(inner.value()))) fill(value());
+  };
+  return {
+    ...inner,
+    value,
+    fill,
+    blame: (path, message) => inner.blame(path, durationFault(untracked(value), unit, schema) ?? message),
+    view: html`<div class="duration" @change=${complete}>${inner.view}</div>`,
   };
 }
 
@@ -264,8 +301,8 @@ function optional(place, build) {
       html`${() => {
         const innerField = inner.value;
         return innerField
-          ? html`<div class="part">${innerField.view}<button class="plain remove" type="button" aria-label=${`Remove ${place.name}`} title="Remove" @click=${() => (inner.value = undefined)}>×</button></div>`
-          : html`<button type="button" class="add" @click=${() => (inner.value = untracked(build))}>Add ${place.name}</button>`;
+          ? html`<div class="part">${innerField.view}<button class="plain remove" type="button" aria-label=${`Remove ${wordsOf(place.name)}`} title="Remove" @click=${() => (inner.value = undefined)}>×</button></div>`
+          : html`<button type="button" class="add" @click=${() => (inner.value = untracked(build))}>Add ${wordsOf(place.name)}</button>`;
       }}`,
       wrong.view,
     ],
@@ -360,7 +397,7 @@ function picks(known, schema, place, isOpen) {
           )}
           ${
             isOpen
-              ? html`<input hidden=${() => !isMore()} size="8" aria-label=${`Another ${one(place.name)}`} placeholder="another" spellcheck="false" autocomplete="off" list=${listId} .value=${() => typed.value}
+              ? html`<input hidden=${() => !isMore()} size="8" aria-label=${`Another ${wordsOf(one(place.name))}`} placeholder="another" spellcheck="false" autocomplete="off" list=${listId} .value=${() => typed.value}
                 @input=${(/** @type {any} */ event) => (typed.value = event.target.value)} @change=${add} @keydown=${(
                   /** @type {KeyboardEvent} */ event,
                 ) => {
@@ -414,9 +451,9 @@ function rows(schema, place, build) {
             () => items.value,
             ({ id }) => id,
             (item) => html`
-            <div class="row"><div>${item.peek().field.view}</div><button class="plain remove" type="button" aria-label=${`Remove this ${one(place.name)}`} title="Remove" @click=${() => (items.value = items.peek().filter(({ id }) => id !== item.peek().id))}>×</button></div>`,
+            <div class="row"><div>${item.peek().field.view}</div><button class="plain remove" type="button" aria-label=${`Remove this ${wordsOf(one(place.name))}`} title="Remove" @click=${() => (items.value = items.peek().filter(({ id }) => id !== item.peek().id))}>×</button></div>`,
           )}
-          <button type="button" class="add" hidden=${() => items.value.length >= (schema.maxItems ?? Infinity)} @click=${() => add()}>Add ${one(place.name)}</button>
+          <button type="button" class="add" hidden=${() => items.value.length >= (schema.maxItems ?? Infinity)} @click=${() => add()}>Add ${wordsOf(one(place.name))}</button>
         </div>`,
       wrong.view,
     ],
@@ -553,12 +590,13 @@ function object(schema, place, pack = (value) => value, unpack = (step) => step)
       const isRequired = schema.required?.includes(name) ?? false;
       const id = `field-${made++}`;
       const by = decidedBy(name, names);
-      const { root, depth, offersNull } = place;
-      const propertyPlace = { root, name, isRequired, id, depth, sibling, offersNull, ...(by && { decidedBy: by }) };
+      const { root, depth, offersNull, isBuiltIn } = place;
+      const propertyPlace = { root, name, isRequired, id, depth, sibling, offersNull, isBuiltIn, decidedBy: by };
       const input = make(property, propertyPlace);
       const propertyField = offersNull && property.isNullable && !isRequired ? withNull(input, propertyPlace) : input;
       known.set(name, propertyField);
-      return { name, isRequired, id, property, field: propertyField };
+      const label = labelOf(propertyPlace, property);
+      return { name, label, isRequired, id, about: aboutOf(propertyPlace, property), field: propertyField };
     });
   const rank = (/** @type {typeof all[number]} */ { isRequired, field }) =>
     (isRequired ? 0 : 2) + (field.isLarge ? 1 : 0);
@@ -604,18 +642,17 @@ function object(schema, place, pack = (value) => value, unpack = (step) => step)
   };
 }
 
-/** @param {{ name: string, isRequired: boolean, id: string, property: Schema, field: Field }} given */
-function labelled({ name, isRequired, id, property, field }) {
-  const title = name.split(/(?<=_)/).map((part) => html`${part}<wbr>`);
-  const usual =
-    "default" in property &&
-    typeof property.default !== "object" &&
-    `default ${property.default === true ? "yes" : property.default === false ? "no" : property.default}`;
-  const rule = [ruleOf(property), usual].filter(Boolean).join(", ");
+/**
+ * A field with its label and its description. The name in the JSON is added if the label is not that name; only the
+ * reference of the API displays it.
+ * @param {{ name: string, label: string, isRequired: boolean, id: string, about: ReturnType<typeof aboutOf>, field: Field }} given
+ */
+function labelled({ name, label, isRequired, id, about: { sentence, limits }, field }) {
+  const jsonName = label.toLowerCase() === name.toLowerCase() ? null : html`<code class="json-name">${name}</code>`;
   return html`
-    <div class="field" data-needed=${isRequired} role=${field.isGroup ? "group" : null} aria-labelledby=${field.isGroup ? `${id}-name` : null}>
-      ${field.isGroup ? html`<span class="name" id=${`${id}-name`}>${title}</span>` : html`<label class="name" for=${id} id=${`${id}-name`}>${title}</label>`}
-      <div>${field.view}<p class="about" id=${`${id}-about`}>${isRequired ? html`<em>Required. </em>` : null}${prose(brief(property.description))}${rule ? html` <span>${rule}</span>` : null}</p></div>
+    <div class="field" data-name=${name} data-needed=${isRequired} role=${field.isGroup ? "group" : null} aria-labelledby=${field.isGroup ? `${id}-name` : null}>
+      ${field.isGroup ? html`<span class="name" id=${`${id}-name`}>${label}</span>` : html`<label class="name" for=${id} id=${`${id}-name`}>${label}</label>`}
+      <div>${field.view}<p class="about" id=${`${id}-about`}>${jsonName}${isRequired ? html`<em>Required. </em>` : null}${prose(sentence)}${limits ? [" ", html`<span>${limits}</span>`] : null}</p></div>
     </div>`;
 }
 
@@ -641,7 +678,9 @@ function dependent(schema, given) {
       const isKept = isTyped || !next || fits(resolve(next, next), next, old); // values of another form may not fit
       isTyped = !next;
       const made = untracked(() =>
-        next ? make(next, { ...place, root: next, isRequired: true, decidedBy: undefined }) : free(schema, place),
+        next
+          ? make(next, { ...place, root: next, isRequired: true, isBuiltIn: false, decidedBy: undefined })
+          : free(schema, place),
       );
       if (old !== undefined && old !== HIDDEN && isKept) made.fill(old);
       inner.value = made;

@@ -59,7 +59,7 @@ async function withSignIn(attempt) {
   } catch (error) {
     if (problemOf(error).document.status !== 401) throw error;
     forgetSignIn();
-    if (!(await askForToken("This needs a token."))) throw error;
+    if (!(await askForToken("This request needs a token."))) throw error;
     return attempt();
   }
 }
@@ -110,6 +110,21 @@ export async function signIn(secret) {
     bearerToken = secret.token;
   }
   isSignedIn.value = true;
+}
+
+/** Asks the server whether the browser has a session, which the dashboard may have opened or ended. */
+export async function checkSession() {
+  if (bearerToken) return;
+  const wasSignedIn = isSignedIn.peek();
+  const hasSession = await sendQuietly({ method: "GET", path: "/api/v1/caller" }).then(
+    ({ data }) => Boolean(data.signed_in_until),
+    // Only a refusal says that there is no session.
+    (error) => wasSignedIn && problemOf(error).document.status !== 401,
+  );
+  if (isSignedIn.peek() !== wasSignedIn) return; // the reader has signed in or out meanwhile
+  if (hasSession) localStorage.setItem(SIGNED_IN_KEY, "");
+  else localStorage.removeItem(SIGNED_IN_KEY);
+  isSignedIn.value = hasSession;
 }
 
 /** Ends the session, or forgets the token if the server has no sessions. */

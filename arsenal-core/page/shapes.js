@@ -204,14 +204,18 @@ export function fits(schema, root, value) {
   );
 }
 
-/** The constraint on a value, as a short text. @param {Schema} schema resolved */
-export function ruleOf(schema) {
+/**
+ * The constraint on a value, as a short text.
+ * @param {Schema} schema resolved @param {(limit: number) => string} write writes a limit of a number
+ */
+export function ruleOf(schema, write = String) {
   const { minimum, maximum, exclusiveMinimum, minLength = 0, maxLength, minItems = 0, maxItems } = schema;
   const isBounded = (/** @type {unknown} */ n) => typeof n === "number" && Math.abs(n) < 1e9; // else a limit of the type
   if (schema.type === "integer" || schema.type === "number") {
     const least = minimum ?? exclusiveMinimum;
-    if (isBounded(maximum)) return least === undefined ? `at most ${maximum}` : `${least} to ${maximum}`;
-    return isBounded(least) && least !== 0 ? `at least ${least}` : "";
+    if (isBounded(maximum))
+      return least === undefined ? `at most ${write(maximum)}` : `${write(least)} to ${write(maximum)}`;
+    return isBounded(least) && least !== 0 ? `at least ${write(least)}` : "";
   }
   if (schema.type === "string" && minLength === 1 && maxLength === 1) return "one character";
   if (schema.type === "array" && minItems > 0 && minItems === maxItems) return `exactly ${minItems}`;

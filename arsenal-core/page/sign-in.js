@@ -34,7 +34,7 @@ function dialog(reason, end) {
         <h1 id="sign-in">Sign in</h1>
         ${reason ? html`<p>${reason}</p>` : null}
         <label>Token<input name="token" type="password" autocomplete="current-password" required autofocus></label>
-        <p class="note">Use a named token, or the one in the file <code>token</code> in the data directory of the server, or in the file of <code>--token-file</code>. The server logs the path when it starts.</p>
+        <p class="note">Use a named token or the admin token. The admin token is in the file <code>token</code> in the data directory of the server, or in the file that <code>--token-file</code> names. The server logs the path when it starts.</p>
         ${() => problem.value && trouble(problem.value)}
         <p class="buttons"><button class="primary">Sign in</button><button type="button" @click=${() => end(false)}>Cancel</button>${signOnButton(ROOT)}</p>
       </form>

@@ -48,7 +48,7 @@ export function outcome({ data, status, took, node, isStale, headers }, successe
   const notes = html`
     ${pairs(declaredHeaders, "Headers")}${remark}
     ${isStale ? html`<p class="notice">${mark("warning", "stale")}This may be outdated: the answering node is cut off from the majority.</p>` : null}
-    ${silentNodes.length > 0 ? html`<p class="notice">${mark("warning", "partial")}${list(silentNodes)} did not answer: data from there is missing.</p>` : null}
+    ${silentNodes.length > 0 ? html`<p class="notice">${mark("warning", "partial")}${list(silentNodes)} did not answer, so this answer may be incomplete.</p>` : null}
     ${failures.slice(0, FAILURES_MAX).map((failure) => html`<p class="note"><b>${failure.node}</b> ${prose(failure.detail)}</p>`)}`;
   const title = html`${state}<b>${status}</b>${node ? ` from node ${node}` : ""} in ${span(took)}`;
   if (data instanceof File)
@@ -159,7 +159,7 @@ export function rehearsal(data, hasCluster) {
   const unreachable = nodes.filter(({ reachable }) => !reachable).map(({ node }) => node);
   return html`
     <header><p role="status">${mark("ok", "dry run")}<b>It would run</b>${names.length > 0 ? ` on ${list(names, 12)}` : ""}. Nothing was changed.</p></header>
-    ${unreachable.length > 0 ? html`<p class="notice">${mark("warning", "not reachable")}${list(unreachable, 12)} cannot be reached now, and would be missing in the answer.</p>` : null}
-    ${partition ? html`<p class="note">${partition.needs === "majority" ? `It needs a majority of the voters, which this node ${MAJORITY_VERDICTS.includes(partition.verdict) ? "has" : `does not have (${partition.verdict})`}.` : "It runs on any side of a partition."}</p>` : null}
+    ${unreachable.length > 0 ? html`<p class="notice">${mark("warning", "not reachable")}${list(unreachable, 12)} cannot be reached now, and would be missing from the answer.</p>` : null}
+    ${partition ? html`<p class="note">${partition.needs === "majority" ? `It needs a majority of the voters, which this node ${MAJORITY_VERDICTS.includes(partition.verdict) ? "has" : `does not have (${partition.verdict})`}.` : "It does not need a majority of the voters."}</p>` : null}
     <details><summary>As JSON</summary>${jsonView(data)}</details>`;
 }

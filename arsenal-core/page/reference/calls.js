@@ -1,5 +1,5 @@
 /** Collects the facts about the call of an operation, from which the writers of all languages work. Pure functions. */
-import { bodyFormatOf, cookiesOf, inputOf, requestOf } from "../routes.js";
+import { bodyFormatOf, cookiesOf, inputOf, isBuiltIn, requestOf } from "../routes.js";
 import { HIDDEN } from "../secrets.js";
 import { resolve, shapeOf } from "../shapes.js";
 import { formFieldsOf, mediaTypeOf } from "./bodies.js";
@@ -93,7 +93,7 @@ export function callOf(described, formValues, server) {
     /** The name under which the call saves an answer that is a file. */
     saveAs: successes.some(({ isFile }) => isFile) ? "OUTPUT" : undefined,
     isRedirect: successes.some(({ isRedirect }) => isRedirect),
-    hasAnswerHeaders: !isRun && "x-arsenal-package" in about && successes.some(({ headers }) => headers.length > 0),
+    hasAnswerHeaders: !isRun && !isBuiltIn(operation) && successes.some(({ headers }) => headers.length > 0),
   };
 }
 

@@ -169,7 +169,7 @@ export function unsendable(described, values, host) {
     if (operation.path === "/" || parameter.name.startsWith("__Host-"))
       return "cannot be sent from a page: it would replace the browser's own cookie. Use the call above";
     return withholdsCookies(described, host)
-      ? "cannot be sent: the page withholds all cookies, because one of them has a former sign-in. Use the call above"
+      ? "cannot be sent: the page withholds all cookies, because one of them belongs to a sign-in that you have ended. Use the call above"
       : undefined;
   };
   const violations = parametersOf(operation).flatMap((parameter) => {

@@ -32,7 +32,7 @@ export function factsOf({ operation, root }, isForOutsiders) {
     },
     { title: "Body", value: about.requestBody && body_bytes && `up to ${size(body_bytes)}` },
     { title: "Rate", value: rate && `${rate.count} in ${span(rate.per_ms)}${rate.per ? ` per ${rate.per}` : ""}` },
-    { title: "At once", value: concurrency && `up to ${concurrency}` },
+    { title: "Concurrent calls", value: concurrency && `up to ${concurrency}` },
     { title: "Safe to repeat", value: about["x-arsenal-idempotent"] && "with Idempotency-Key" },
     { title: "Since version", value: about["x-arsenal-since"] },
     { title: "Until version", value: about["x-arsenal-until"] },
@@ -75,7 +75,7 @@ function callersInWords(about, root) {
 function targetInWords(target) {
   if (target.startsWith("all_nodes")) return "all nodes";
   if (target.startsWith("node(")) return "the given node";
-  return target === "here" || target === "any" ? "any node" : "the node that owns it";
+  return target === "here" || target === "any" ? "any node" : "the node that has the target";
 }
 
 /**

@@ -1,7 +1,7 @@
 /** The form that sends an operation, with the same call as code, and its answer. */
 import { clock } from "../format.js";
 import { mark } from "../notes.js";
-import { bodyFormatOf, inputOf } from "../routes.js";
+import { bodyFormatOf, inputOf, isBuiltIn } from "../routes.js";
 import { fields } from "../schema.js";
 import { withoutSecrets } from "../secrets.js";
 import { resolve, steps } from "../shapes.js";
@@ -85,8 +85,8 @@ function panelOf({ operation, root }) {
   const { schema, hasFields } = inputOf(operation, (unresolved) => resolve(unresolved, root));
   const properties = Object.fromEntries(fieldsOf(schema).map((name) => [name, schema.properties[name]]));
   // Only JSON has null, and no built-in operation tells it from an absent field.
-  const offersNull = bodyFormatOf(operation)?.kind === "json" && "x-arsenal-package" in operation.about;
-  const form = fields({ ...schema, properties }, root, {}, offersNull);
+  const offersNull = bodyFormatOf(operation)?.kind === "json" && !isBuiltIn(operation);
+  const form = fields({ ...schema, properties }, root, {}, { offersNull, isBuiltIn: isBuiltIn(operation) });
   const answer = cell(/** @type {(() => unknown) | undefined} */ (undefined));
   /** @type {HTMLFormElement} */
   let element;
@@ -173,6 +173,6 @@ function confirmation(id, { answer, focus }, run) {
   // The focus is on the harmless button, because the key that has sent the form may still be down.
   const takeFocus = (/** @type {HTMLElement} */ button) => queueMicrotask(() => button.focus());
   return html`
-    <p role="alert">${mark("warning", "warning")}<b>${id}</b> removes something, or cannot be undone.</p>
+    <p role="alert">${mark("warning", "warning")}<b>${id}</b> deletes something, or cannot be undone.</p>
     <footer><button type="button" class="danger" @click=${confirm}>Run it</button><button type="button" ref=${takeFocus} @click=${close}>Cancel</button></footer>`;
 }

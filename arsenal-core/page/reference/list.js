@@ -5,6 +5,7 @@ import { sign, trouble } from "../notes.js";
 import { brief } from "../shapes.js";
 import { cell, computed, effect, html, untracked } from "../view.js";
 import { found } from "./search.js";
+import { COMMANDS } from "./vocabulary.js";
 
 /** @typedef {import("./catalogue.js").Row} Row */
 /** @typedef {import("./page.js").Host} Host */
@@ -69,13 +70,13 @@ export function listView(host, chosen) {
   const allTypes = () => [
     group(null, types.value.slice(0, TYPES_MAX).map(typeRow)),
     types.value.length > TYPES_MAX &&
-      html`<p class="empty">${count(types.value.length - TYPES_MAX)} more. The search finds them.</p>`,
+      html`<p class="empty">${count(types.value.length - TYPES_MAX)} more types are not listed. Search for their names.</p>`,
   ];
   /** Renders the matches of the search, with the kind of the current tab first. */
   const results = () => {
     const matchingOperations = found(
       operations(),
-      ({ method, path, summary }) => `${method} ${path} ${summary}`,
+      ({ name, is_own, method, path, summary }) => `${method} ${path} ${summary} ${(!is_own && COMMANDS[name]) || ""}`,
       search.value,
     );
     const matchingTypes = found(types.value, ({ summary }) => summary, search.value);
@@ -89,7 +90,10 @@ export function listView(host, chosen) {
       group("Types", matchingTypes.slice(0, MATCHES_MAX).map(typeRow)),
     ];
     const isEmpty = matchingOperations.length + matchingTypes.length === 0;
-    const note = omittedCount > 0 ? `${count(omittedCount)} more. Type another word.` : isEmpty && "Nothing matches.";
+    const note =
+      omittedCount > 0
+        ? `${count(omittedCount)} more matches are not listed. Add a word to the search.`
+        : isEmpty && "Nothing matches.";
     return [
       tab.value === "Types" ? groups.reverse() : groups,
       note && html`<p class="empty" role="status">${note}</p>`,

@@ -8,6 +8,7 @@ import { cell, html, untracked } from "../view.js";
 import { descriptionOf, exampleOf, membersOf } from "./describe.js";
 import { errorsOf, factsOf, resultOf, successesOf } from "./facts.js";
 import { tryOut } from "./form.js";
+import { commandWordsOf } from "./shell-calls.js";
 import { paragraphs } from "./text.js";
 import { rules, tree, typeLabel } from "./tree.js";
 
@@ -26,12 +27,15 @@ export function operationView(described, host) {
   const { operation, root } = described;
   const { id, method, path, about } = operation;
   const context = { root, link: host.link };
-  const facts = factsOf(described, Boolean(host.catalogue.index.peek()?.is_for_outsiders));
+  const index = host.catalogue.index.peek();
+  const facts = factsOf(described, Boolean(index?.is_for_outsiders));
+  const command = [index?.command ?? "arsenal", ...commandWordsOf(operation)].join(" ");
   return html`
     <header>
       <h1 tabindex="-1">${id}</h1>
       <p class="lead">${prose(about.summary)}</p>
-      <p class="route"><b data-method=${method}>${method}</b><code>${path.split(/(\{[^}]+\})/).map((part, index) => (index % 2 ? html`<var>${part}</var>` : part))}</code></p>
+      <p class="route"><b data-method=${method}>${method}</b><code>${path.split(/(\{[^}]+\})/).map((part, at) => (at % 2 ? html`<var>${part}</var>` : part))}</code></p>
+      <p class="route"><b>Command</b><code>${command}</code></p>
       ${about.deprecated ? deprecationNotice(about, host) : null}
       ${() => availabilityNote(rowOf(host, id))}
     </header>

@@ -107,4 +107,4 @@ function signedInNote(schemes) {
 
 /** Renders the note that the reader has stopped waiting for the answer. */
 const stoppedNote = () =>
-  html`<p class="note" role="status">${mark("plain", "stopped")}Stopped waiting. The server stops the operation, too, unless it is a mutating request with an idempotency key.</p>`;
+  html`<p class="note" role="status">${mark("plain", "stopped")}You have stopped waiting. The server stops the operation too, unless the operation is a change that was sent with an idempotency key.</p>`;

@@ -1,5 +1,5 @@
 /** Writes the call of an operation for a shell: with curl, and with the program's own command line. Pure functions. */
-import { typedDuration, UNIT_MS } from "../format.js";
+import { durationText } from "../field-words.js";
 import { curlOf, quoted } from "../http.js";
 import { isBuiltIn, parametersOf } from "../routes.js";
 import { HIDDEN, hiddenIn } from "../secrets.js";
@@ -158,7 +158,7 @@ function flagNameOf(operation, name) {
 function flagsOf({ operation, kindOf }, name, value) {
   const duration = durationFlagOf(operation, name);
   if (duration) {
-    const text = typeof value === "number" ? typedDuration(value * (UNIT_MS[duration.unit] ?? 1)) : textOf(value);
+    const text = typeof value === "number" ? durationText(value, duration.unit) : textOf(value);
     return [`--${duration.flag} ${quoted(text)}`];
   }
   const flag = quoted(`--${flagNameOf(operation, name)}`);

@@ -13,9 +13,9 @@ const EVENTS_MAX = 500;
 /** The status mark for each state of a stream, and the text that follows the number of events. */
 const STATES = {
   live: { markState: "ok", suffix: " so far" },
-  ok: { markState: "plain", suffix: "; it has ended" },
+  ok: { markState: "plain", suffix: "; the stream has ended" },
   stopped: { markState: "plain", suffix: "; stopped" },
-  failed: { markState: "critical", suffix: "; it failed" },
+  failed: { markState: "critical", suffix: "; the stream has failed" },
 };
 
 /** Returns the timestamp in the field `at` of an event, if the event has a valid one. @param {any} data */
@@ -100,7 +100,7 @@ export function streamView(request, host, remember, showViolations) {
       (event) => event.number,
       (event) => {
         const { at, data } = event.peek();
-        return html`<li><time>${clock(timeOf(data) ?? at)}</time>${jsonView(data)}</li>`;
+        return html`<li><time>${() => clock(timeOf(data) ?? at)}</time>${jsonView(data)}</li>`;
       },
     )}</ol>
     <p class="note" hidden=${() => eventCount() <= EVENTS_MAX}>Only the last ${count(EVENTS_MAX)} are kept here.</p>`;

@@ -30,6 +30,7 @@ files! {
     "docs.css",
     "docs.html",
     "docs.js",
+    "field-words.js",
     "fold.js",
     "format.js",
     "forms.css",

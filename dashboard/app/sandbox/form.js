@@ -3,7 +3,7 @@
  * the fields that they are about.
  */
 import { description, operations } from "../description.js";
-import { inputOf, requestOf } from "../routes.js";
+import { inputOf, isBuiltIn, requestOf } from "../routes.js";
 import { fields } from "../schema.js";
 import { resolve, steps } from "../shapes.js";
 
@@ -45,6 +45,7 @@ export function operationForm(id, fixed = {}, { only, without = [], change = {} 
     },
     root,
     fixed,
+    { isBuiltIn: isBuiltIn(operation) },
   );
   const value = () => /** @type {Values} */ (form.value());
   return {

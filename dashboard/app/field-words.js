@@ -1,0 +1,1 @@
+../../arsenal-core/page/field-words.js
