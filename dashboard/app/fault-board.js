@@ -51,10 +51,20 @@ export function faultBoard() {
   );
   const label = computed(() => (refused.value === undefined ? kind.value.label(chosen.value) : ""));
   const single = () => (isSimulated && chosen.value.length === 1 ? chosen.value[0] : undefined);
+  const injectButton = () =>
+    actions([
+      {
+        label: "Inject fault",
+        request: () => kind.value.requests(chosen.value),
+        access: isSimulated ? "operate" : "admin",
+        done: refresh,
+      },
+    ]);
 
   return html`
-    <div class="board">
+    <div class="board" data-section="faults">
       <header>
+        <h2>Faults</h2>
         <span class="choice" role="group" aria-label="Fault">${kinds.map(({ name, title }) => html`<button aria-pressed=${() => String(kind.value.name === name)} @click=${() => choose({ fault: name })}>${title}</button>`)}</span>
         ${() =>
           isSimulated && kind.value.effect === "cut"
@@ -80,36 +90,22 @@ export function faultBoard() {
         ${faultList()}
       </section>
       <section aria-label="Predicted effect" data-empty=${() => !then.value}>
-        <h2>Predicted effect</h2>
+        <h2>Predicted effect <span>${label}</span></h2>
         ${quality ? html`<div hidden=${() => kind.value.effect !== "slow"}>${quality.view}</div>` : null}
         ${() => {
           const next = then.value;
           const { effect } = kind.value;
           if (!next)
-            return html`<p class="empty">${refused.value || "Select one or more nodes to see the effect of the fault before you trigger it."}</p>`;
+            return html`<p class="empty">${refused.value || "Select one or more nodes to see the effect of the fault before you inject it."}</p>`;
           if (effect === "slow")
-            return html`<p>${chosen.value.length === 2 ? `New quality of the link between ${list(chosen.value)}:` : "New quality of all links:"} ${() => qualityInWords(quality?.value() ?? {})}.</p><p class="note">A node that does not answer for 2 s counts as gone, so very slow links split the cluster and heal it again.</p>`;
+            return html`<p>${chosen.value.length === 2 ? `New quality of the link between ${list(chosen.value)}:` : "New quality of all links:"} ${() => qualityInWords(quality?.value() ?? {})}.</p><p class="note">A node that does not answer for 2 s counts as gone, so very slow links make the cluster split and join again and again.</p>`;
           const effects = effectsOf(before.value, next, actorsOf, effect);
           return [
             sides(next),
             html`<ul class="effects">${effects.map(({ level, text }) => html`<li>${level === "plain" ? html`<i class="mark" data-state="plain" aria-hidden="true"></i>` : mark(level)}<span>${text}</span></li>`)}</ul>`,
           ];
         }}
-        ${() => {
-          const text = label.value;
-          return text
-            ? untracked(() =>
-                actions([
-                  {
-                    label: text,
-                    request: () => kind.value.requests(chosen.value),
-                    access: isSimulated ? "operate" : "admin",
-                    done: refresh,
-                  },
-                ]),
-              )
-            : null;
-        }}
+        ${() => (label.value ? untracked(injectButton) : null)}
       </section>
     </div>`;
 }
@@ -191,16 +187,16 @@ function sides({ sides, still, voters, states }, press) {
 
 /** The active faults, each with a button that ends it. */
 const faultList = () => html`
-  ${() => (silentNodes.value.length > 0 ? html`<p class="note">${mark("warning", "partial")}No answer from ${list(silentNodes.value)}: faults there are not listed.</p>` : null)}
+  ${() => (silentNodes.value.length > 0 ? html`<p class="note">${mark("warning", "partial")}${list(silentNodes.value)} did not answer, so this list of faults may be incomplete.</p>` : null)}
   <ul class="in-force" aria-label="Active faults">${each(
     () => inForce.value,
     ({ id }) => id,
     (fault) => html`
-    <li>${mark(() => fault.value.state, "fault")}<span>${() => fault.value.text}${() => (fault.value.until ? html`<small>ends automatically in ${span(Math.max(0, Date.parse(fault.value.until) - now.value))}, at ${clock(fault.value.until)}</small>` : null)}</span>
+    <li>${mark(() => fault.value.state, "fault")}<span>${() => fault.value.text}${() => (fault.value.until ? html`<small>ends by itself in ${span(Math.max(0, Date.parse(fault.value.until) - now.value))}, at ${clock(fault.value.until)}</small>` : null)}</span>
       ${fault.peek().requests ? actions([{ label: fault.peek().label ?? "End", request: () => fault.value.requests ?? [], done: refresh }]) : null}</li>`,
   )}</ul>`;
 
 /** Instructions for allowing faults, shown if no real node allows any. */
 export const howToAllow = () => html`
   <h2>No node of the real cluster allows faults</h2>
-  <p>${prose("Start each node with `--allow-faults`; `arsenal dev` does so by default. A fault cuts the link between two nodes. It ends automatically after ten minutes at most, and is logged with the name of the caller.")}</p>`;
+  <p>${prose("Start each node with `--allow-faults`; `arsenal dev` does so by default. A fault cuts the link between two nodes. It ends by itself after ten minutes at most, and is logged with the name of the caller.")}</p>`;

@@ -1,9 +1,10 @@
 /**
- * Fault injection: the available faults, the requests that create them, and the active faults. In
+ * Fault injection: the available faults, the requests that inject them, and the active faults. In
  * the simulated cluster, every fault is possible and lasts until it is ended. In the real cluster,
  * links can only be cut, for a duration that is set in advance.
  */
 import { mode, poll } from "./api.js";
+import { callerInWords } from "./callers.js";
 import { catalogue, hasBuiltIn } from "./catalogue.js";
 import { operations } from "./description.js";
 import { merged, runningInWords } from "./experiment/running.js";
@@ -33,19 +34,21 @@ import { cell, computed } from "./view.js";
 
 const FAULTS = "/api/v1/cluster/faults";
 const EXPERIMENT = "/api/v1/cluster/running-experiment";
+/** @type {Request} */
+export const STOP_EXPERIMENT = { method: "DELETE", path: EXPERIMENT };
 const TROUBLE = "/api/v1/trouble";
-const MADE = "leaky,stuck,crashing"; // the actors in the sandbox of “Make trouble”
+const MADE = "leaky,stuck,crashing"; // the actors in the sandbox of the sample problems
 export const DURATIONS = /** @type {const} */ ([
-  [10_000, "10 s"],
-  [60_000, "1 min"],
-  [300_000, "5 min"],
+  [10_000, "10s"],
+  [60_000, "1m"],
+  [300_000, "5m"],
 ]);
 
 /** True if this program has the operation. @param {string} method @param {string} path */
 export const has = (method, path) =>
   (catalogue.index.value?.operations ?? []).some((each) => each.method === method && each.path === path);
 
-/** True on the pages that have the STOP button. */
+/** True on the pages that have the button “End all faults”. */
 const hasStop = computed(() => ["lab", "experiments"].includes(place.value.page));
 
 /** @param {string} path @param {unknown=} body @returns {Request} */
@@ -135,7 +138,7 @@ export function stateOf(name) {
   return { state: status, word: status };
 }
 
-/** Number of actors on some nodes, without Arsenal's internal processes. @param {readonly string[]} names */
+/** Number of actors on some nodes, without Arsenal's internal ones. @param {readonly string[]} names */
 export function actorsOf(names) {
   const wanted = new Set(names);
   return (topology.data.value?.nodes ?? []).reduce(
@@ -144,7 +147,7 @@ export function actorsOf(names) {
   );
 }
 
-/** The selected nodes. They are part of the URL, as on the page Cluster. */
+/** The selected nodes. They are part of the URL, as on the page Nodes. */
 export const chosen = computed(() => {
   const known = new Set(world.value.nodes);
   return (place.value.query.node?.split(",") ?? []).filter((name) => known.has(name));
@@ -161,7 +164,7 @@ const still = (/** @type {readonly string[]} */ names) => names.filter((name) =>
 const notRunning = (/** @type {readonly string[]} */ names) => {
   const all = still(names);
   return all.length > 0
-    ? `${list(all)} ${all.length === 1 ? "is" : "are"} not running: end that fault first.`
+    ? `${list(all)} ${all.length === 1 ? "is" : "are"} not running. End that fault first.`
     : undefined;
 };
 const notTwo = (/** @type {readonly string[]} */ names) =>
@@ -174,7 +177,7 @@ export const direction = cell(/** @type {"both" | "out" | "in"} */ ("both"));
 /** Duration of a fault in the real cluster, in ms. */
 export const duration = cell(/** @type {number} */ (DURATIONS[1][0]));
 
-/** Heals one link of the real cluster. @param {readonly string[]} between @returns {Request} */
+/** Ends the cut of one link of the real cluster. @param {readonly string[]} between @returns {Request} */
 export const heal = (between) => ({
   method: "DELETE",
   path: `${FAULTS}?${new URLSearchParams(between.map((name) => ["between", name]))}`,
@@ -182,7 +185,7 @@ export const heal = (between) => ({
 
 /** @param {readonly string[]} from @param {readonly string[]} to @returns {Request[]} */
 const cuts = (from, to) => [
-  // One request for each direction: `groups` would heal earlier cuts.
+  // One request for each direction: `groups` would end earlier cuts.
   ...(direction.value === "in" ? [] : [post("partitions", { from, to })]),
   ...(direction.value === "out" ? [] : [post("partitions", { from: to, to: from })]),
 ];
@@ -199,7 +202,7 @@ export const simulatedKinds = (quality) => [
   {
     name: "cut-off",
     title: "Cut off",
-    about: "No messages pass between these nodes and the others. No node is notified, as in reality.",
+    about: "No messages pass between these nodes and the others. As in a real network, no node is told about the cut.",
     effect: "cut",
     refuses: notSome,
     label: (names) => `Cut ${list(names)} off`,
@@ -211,7 +214,7 @@ export const simulatedKinds = (quality) => [
     about: "Only the link between two nodes is cut.",
     effect: "cut",
     refuses: notTwo,
-    label: ([one, other]) => `Cut ${one} – ${other}`,
+    label: ([one, other]) => `Cut the link ${one} – ${other}`,
     requests: ([one = "", other = ""]) => cuts([one], [other]),
   },
   {
@@ -238,7 +241,7 @@ export const simulatedKinds = (quality) => [
     about: "Messages are delayed or lost.",
     effect: "slow",
     refuses: (names) => (names.length === 0 ? undefined : notTwo(names)),
-    label: ([one, other]) => (one ? `Change ${one} – ${other}` : "Change all links"),
+    label: ([one, other]) => (one ? `Change the link ${one} – ${other}` : "Change all links"),
     requests: (names) => [post("links", { ...quality(), ...(names.length === 2 && { between: names }) })],
   },
 ];
@@ -249,10 +252,10 @@ export const simulatedKinds = (quality) => [
 function notAllowed(names) {
   const allowed = new Set(realFaults.data.value?.data.allowed_on);
   const silent = names.filter((name) => silentNodes.value.includes(name));
-  if (silent.length > 0) return `No answer from ${list(silent)}: both ends of a link must be reachable to cut it.`;
+  if (silent.length > 0) return `${list(silent)} did not answer. A link can be cut only if both of its nodes answer.`;
   const all = names.filter((name) => !allowed.has(name));
   return all.length > 0
-    ? `${list(all)} ${all.length === 1 ? "does" : "do"} not allow faults: start ${all.length === 1 ? "it" : "them"} with --allow-faults.`
+    ? `${list(all)} ${all.length === 1 ? "does" : "do"} not allow faults. Start ${all.length === 1 ? "it" : "them"} with --allow-faults.`
     : undefined;
 }
 
@@ -264,7 +267,8 @@ export const REAL_KINDS = [
     about: "The two nodes cannot reach each other until the fault ends.",
     effect: "cut",
     refuses: (names) => notTwo(names) ?? notAllowed(names),
-    label: ([one, other]) => `Cut ${one} – ${other} for ${DURATIONS.find(([ms]) => ms === duration.value)?.[1]}`,
+    label: ([one, other]) =>
+      `Cut the link ${one} – ${other} for ${DURATIONS.find(([ms]) => ms === duration.value)?.[1]}`,
     requests: ([one = "", other = ""]) => realCuts([[one, other]]),
   },
   {
@@ -296,21 +300,20 @@ export const silentNodes = computed(() =>
 );
 
 /**
- * The sandbox that “Make trouble” has started, as that operation recognises it before it starts a
+ * The sandbox of the sample problems, as `trouble.create` recognises it before it starts a
  * second one.
  * @returns {InForce[]}
  */
-const troubles = () =>
+export const troubles = () =>
   (has("DELETE", TROUBLE) ? (sandboxes.data.value?.data.items ?? []) : [])
     .filter(({ name, children }) => name === "trouble" && children.map(({ blueprint }) => blueprint).join() === MADE)
     .map(({ id, shares }) => ({
       id,
       state: "warning",
-      text: `“Make trouble” is active: ${many(
+      text: `The sample problems are running: ${many(
         shares.reduce((sum, { processes }) => sum + processes, 0),
         "actor",
       )} in the sandbox “trouble”`,
-      label: "End",
       requests: [{ method: "DELETE", path: TROUBLE }],
     }));
 
@@ -320,8 +323,8 @@ const experiments = () =>
     id: `experiment ${experiment.id}`,
     state: "warning",
     text: runningInWords(experiment),
-    label: "End",
-    requests: [{ method: "DELETE", path: EXPERIMENT }],
+    label: "Stop experiment",
+    requests: [STOP_EXPERIMENT],
   }));
 
 /** The active faults, each with the requests that end it. */
@@ -335,9 +338,8 @@ export const inForce = computed(
         ...byHand.map(({ kind, between, by, ends_at }) => ({
           id: `${kind} ${between.join(" ")}`,
           state: "critical",
-          text: `${between.join(" – ")} ${kind === "cut" ? "is cut" : kind}, by ${by}`,
+          text: `The link ${between.join(" – ")} ${kind === "cut" ? "was cut" : `was given the fault “${kind}”`} by ${callerInWords(by)}`,
           until: ends_at,
-          label: "Heal",
           requests: [heal(between)],
         })),
         ...experiments(),
@@ -351,8 +353,7 @@ export const inForce = computed(
         .map(({ name }) => ({
           id: `failed ${name}`,
           state: "down",
-          text: `${name} has failed`,
-          label: "Restart",
+          text: `Node ${name} has failed`,
           requests: [post(`nodes/${name}/recover`)],
         })),
       ...truth.nodes
@@ -360,8 +361,7 @@ export const inForce = computed(
         .map(({ name }) => ({
           id: `frozen ${name}`,
           state: "suspect",
-          text: `${name} is frozen`,
-          label: "Thaw",
+          text: `Node ${name} is frozen`,
           requests: [post(`nodes/${name}/thaw`)],
         })),
       ...(cut.length > 0
@@ -370,12 +370,11 @@ export const inForce = computed(
               id: "cuts",
               state: "critical",
               text: cutsInWords(cut),
-              label: "Heal",
               requests: [/** @type {Request} */ ({ method: "DELETE", path: "/api/v1/simulation/partitions" })],
             },
           ]
         : []),
-      ...(slow ? [{ id: "slow", state: "warning", text: slow, label: "Reset", requests: [post("links", {})] }] : []),
+      ...(slow ? [{ id: "slow", state: "warning", text: slow, requests: [post("links", {})] }] : []),
       ...(truth.clock.paused
         ? [
             {
@@ -396,12 +395,13 @@ export const inForce = computed(
 /** @param {readonly LinkStatus[]} links */
 function cutsInWords(links) {
   const { sides } = outcomeOf({ ...world.value, still: new Set() });
-  if (sides.length > 1) return `Cut into ${sides.map(({ members }) => list(members, 5)).join("  |  ")}`;
+  if (sides.length > 1)
+    return `The cluster is split into ${sides.map(({ members }) => list(members, 5)).join("  |  ")}`;
   const all = new Set(links.map(({ from, to }) => `${from} ${to}`));
   const names = links
     .filter(({ from, to }) => from < to || !all.has(`${to} ${from}`))
     .map(({ from, to }) => `${from} ${all.has(`${to} ${from}`) ? "–" : "→"} ${to}`);
-  return `${names.length === 1 ? "Link" : "Links"} ${list(names, 6)} cut`;
+  return names.length === 1 ? `The link ${names[0]} is cut` : `The links ${list(names, 6)} are cut`;
 }
 
 /** Refreshes everything that a fault may have changed. */

@@ -24,10 +24,12 @@
 /** The outcomes of a call, in the order in which they are stacked and listed. */
 const OUTCOMES = /** @type {const} */ (["acknowledged", "rejected", "failed", "unknown"]);
 const OUTCOME_TONES = { acknowledged: "ok", rejected: "plain", failed: "critical", unknown: "warning" };
+/** The state of a `finally` check that does not hold, but still has time to. */
+const NOT_YET = "not yet";
 /** The states of each tone, from the best tone to the worst. All other states are warnings. */
 const TONES = {
   ok: ["passed", "held", "whole", "solo", "up"],
-  plain: ["running", "unknown", "left"],
+  plain: ["running", "unknown", "left", NOT_YET],
   warning: [],
   critical: ["failed", "critical", "minority", "split_brain", "down", "partitioned"],
 };
@@ -58,6 +60,29 @@ export function duration(ms) {
 /** Formats a count with separators of thousands. @param {Maybe} count */
 const amount = (count) => count?.toLocaleString("en") ?? UNKNOWN;
 
+/** Formats a timestamp in UTC. @param {string} timestamp */
+const inUtc = (timestamp) => `${new Date(timestamp).toJSON()?.slice(0, 19).replace("T", " ")} UTC`;
+
+/**
+ * Returns the events, in which an unmet `finally` check is not met yet. Such a check has failed only in the readings
+ * that were the last ones when the experiment failed by it.
+ * @param {Report} report @param {readonly Change[]} events
+ */
+function withPendingChecks({ checks = [], verdict, failed_at_ms }, events) {
+  const finalChecks = new Map(checks.filter(({ holds }) => holds === "finally").map((check) => [check.name, check]));
+  const isReading = (/** @type {Change} */ { kind, subject }) => kind === "check" && finalChecks.has(subject);
+  const readings = events.filter((event) => isReading(event) && event.at_ms <= (failed_at_ms ?? Infinity));
+  // A later reading of the same node and check replaces an earlier one.
+  const lastReadings = new Map(readings.map((event) => [JSON.stringify([event.node, event.subject]), event]));
+  const decisive = new Set(verdict === "running" ? [] : lastReadings.values());
+  return events.map((event) => {
+    if (!isReading(event) || event.state !== "failed") return event;
+    const isAfterFailure = event.at_ms > (failed_at_ms ?? Infinity);
+    const hasFailed = finalChecks.get(event.subject)?.state === "failed" && (decisive.has(event) || isAfterFailure);
+    return hasFailed ? event : { ...event, state: NOT_YET };
+  });
+}
+
 /**
  * Sorts a replay into a lane for each node. The `stops` of the result are the times at which something changed.
  * @param {Replay} data
@@ -86,7 +111,7 @@ export function timelineOf({ report, nodes, events }) {
     if (from < to && to < end) stops.push({ at: to, text: `${fault.fault} ends` });
   }
   if (report.failed_at_ms != null) stops.push({ at: report.failed_at_ms, text: "the experiment fails" });
-  for (const event of events) {
+  for (const event of withPendingChecks(report, events)) {
     const key = JSON.stringify([event.node, event.kind, event.subject]);
     const before = latest.get(key);
     const belief = { ...event, from: event.at_ms, to: Infinity };
@@ -149,6 +174,26 @@ export function barsOf(beliefs, kind, label) {
   return bars;
 }
 
+/**
+ * Replaces the parts of bars that lie in the outages of a node, because a node that does not run believes nothing.
+ * @param {readonly Bar[]} bars @param {Lane["faults"]} faults those of the node @returns {Bar[]}
+ */
+export function withOutages(bars, faults) {
+  const outages = faults.flatMap(({ kind, from, to }) => {
+    const text = OUTAGES.get(kind);
+    return text && from < to ? [{ from, to, tone: "outage", text }] : [];
+  });
+  /** @param {readonly Bar[]} remaining @param {Period} outage */
+  const cut = (remaining, { from, to }) =>
+    remaining.flatMap((bar) => {
+      if (bar.to <= from || to <= bar.from) return [bar];
+      const before = { ...bar, to: from };
+      const after = { ...bar, from: to };
+      return [before, after].filter((part) => part.from < part.to);
+    });
+  return bars.length > 0 ? [...outages.reduce(cut, [...bars]), ...outages] : [];
+}
+
 /** Returns at most eleven round times for the axis. @param {number} end */
 export function ticksOf(end) {
   const unit = 10 ** Math.max(0, Math.floor(Math.log10(end / 10)));
@@ -184,12 +229,15 @@ const button = (label, onclick) => Object.assign(element("button", { type: "butt
 /** The attributes of an area that the keyboard can scroll. @param {string} name @param {string} label */
 const scrollable = (name, label) => ({ class: name, tabindex: "0", role: "group", "aria-label": label });
 
-/** Creates the title with the verdict, the facts of the run, its problem and its notes. @param {Replay} data */
-function heading({ report, omitted }) {
+/** Creates the title with the verdict, the facts of the run, its problem and its notes. @param {Replay} data @param {typeof inUtc} formatTime */
+function heading({ report, omitted }, formatTime) {
   const { name, verdict, problem, stage, seed, runner, started_at, duration_ms, notes } = report;
   const facts = [stage, `seed ${seed}`, duration(duration_ms), runner && `run by ${runner}`];
-  if (stage === "real") facts.push(new Date(started_at).toLocaleString("en-GB"));
-  const gaps = omitted > 0 ? [`Events left out: ${amount(omitted)}. The lanes and views are incomplete.`] : [];
+  if (stage === "real") facts.push(formatTime(started_at));
+  const gaps =
+    omitted > 0
+      ? [`The replay leaves out ${amount(omitted)} of the events, so its lanes and views are incomplete.`]
+      : [];
   return [
     element("h1", {}, element("bdi", {}, name), " ", marked(toneOf(verdict), verdict)),
     element("small", {}, facts.filter(Boolean).join(" · ")),
@@ -221,15 +269,15 @@ function nodeLane({ node, beliefs, faults }, end) {
     return [element("small", {}, name), element("div", { class: "replay-track", style: `--rows: ${rows}` }, drawn)];
   };
   const injected = faults.map(({ from, to, fault }) => ({ from, to, tone: "fault", text: fault }));
-  const quorum = barsOf(beliefs, "quorum", ({ state }) => state);
+  const quorum = barsOf(beliefs, "quorum", ({ state }) => state.replace("_", " "));
   const findings = barsOf(beliefs, "finding", ({ text }) => text.replaceAll("`", ""));
   const checks = barsOf(beliefs, "check", ({ subject, state }) => `${subject}: ${state}`);
   return lane(
     node,
     track("faults", injected, 8),
-    track("quorum", quorum, 1),
-    track("findings", findings, 3),
-    track("checks", checks, 3),
+    track("quorum", withOutages(quorum, faults), 1),
+    track("findings", withOutages(findings, faults), 3),
+    track("checks", withOutages(checks, faults), 3),
   );
 }
 
@@ -284,8 +332,13 @@ function card({ node, faults, still, beliefs }) {
   return element(
     "div",
     { "data-still": still },
-    element("h3", {}, element("bdi", {}, node), still && [` is ${still} `, element("small", {}, "its last view")]),
-    terms.length > 0 ? element("dl", {}, terms) : element("small", {}, "Nothing recorded yet."),
+    element(
+      "h3",
+      {},
+      element("bdi", {}, node),
+      still && [` is ${still} `, element("small", {}, "This was its last view.")],
+    ),
+    terms.length > 0 ? element("dl", {}, terms) : element("small", {}, "Nothing has been recorded yet."),
   );
 }
 
@@ -328,12 +381,17 @@ function results(report, go) {
     "Time to recover": duration(fault.recover_ms),
     ...(report.load.length > 0 && calls(fault.load)),
   }));
+  /** @param {Check} check */
+  const resultOf = ({ holds, state }) => {
+    const isPending = holds === "finally" && state === "failed" && report.verdict === "running";
+    return isPending ? marked("plain", NOT_YET) : marked(toneOf(state), state);
+  };
   const checks = report.checks.map((check) => ({
     Check: check.name,
-    Holds: check.holds,
-    Result: marked(toneOf(check.state), check.state),
+    "Must hold": check.holds,
+    Result: resultOf(check),
     Held: amount(check.held),
-    Failed: amount(check.failed),
+    "Not held": amount(check.failed),
     Unknown: amount(check.unknown),
     Detail: prose(check.detail ?? ""),
   }));
@@ -345,10 +403,13 @@ function results(report, go) {
     p99: duration(load.p99_ms),
     Errors: Object.entries(load.errors).map(([text, count]) => element("div", {}, `${amount(count)} × `, prose(text))),
   }));
-  const outcomes = "The program said no to rejected calls. Failed calls did not run; unknown ones may have run.";
+  const times = "The time to recover counts from the end of the fault. A dash means that the value is unknown.";
+  const readings = "The numbers count how often a check was read. Only a check that must always hold fails at once.";
+  const outcomes =
+    "A rejected call was refused by the program. A failed call did not run. An unknown one may have run.";
   return [
-    ...table("Faults", faults, ["Fault"], "Recovery counts from the end of the fault. A dash is unknown."),
-    ...table("Checks", checks, ["Check", "Holds", "Result", "Detail"], "The numbers count readings."),
+    ...table("Faults", faults, ["Fault"], times),
+    ...table("Checks", checks, ["Check", "Must hold", "Result", "Detail"], readings),
     ...table("Load", loads, ["Load", "Errors"], outcomes),
   ];
 }
@@ -422,9 +483,9 @@ function chart(go, step) {
 
 /**
  * Renders a replay. The element's `update` shows a later state of the same experiment, and keeps the cursor.
- * @param {Replay} data
+ * @param {Replay} data @param {typeof inUtc} formatTime
  */
-export function replay(data) {
+export function replay(data, formatTime = inUtc) {
   /** @type {ReturnType<typeof timelineOf>} */
   let timeline;
   /** The time that the user chose. Without one, the cursor is at the failure or at the end. @type {number | undefined} */
@@ -469,7 +530,7 @@ export function replay(data) {
     data = later;
     timeline = timelineOf(data);
     toFailure.hidden = data.report.failed_at_ms == null;
-    renew(header, heading(data));
+    renew(header, heading(data, formatTime));
     renew(tables, results(data.report, reveal));
     draw(data, timeline);
     go(chosen);

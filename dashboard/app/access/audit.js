@@ -1,12 +1,13 @@
 /** The view of the audit log: changes, refusals and sign-ins, and the verification of the log's hash chains. */
 import { withQuery } from "../api.js";
-import { count, list as inWords, many } from "../format.js";
+import { callerInWords } from "../callers.js";
+import { count, list as inWords, many, offsetAt, partsOfTime, zoneAt } from "../format.js";
 import { copyButton, jsonView } from "../json-view.js";
 import { LIMIT, paged } from "../paged.js";
 import { actions, mark, prose, state } from "../parts.js";
 import { choose, place } from "../place.js";
 import { hasCluster, onNode } from "../size.js";
-import { cell, each, html, untracked } from "../view.js";
+import { cell, each, html, steady, untracked } from "../view.js";
 import { choice, guarded, moment } from "./parts.js";
 
 /** @typedef {import("../types.d.ts").AuditEntry} AuditEntry */
@@ -38,7 +39,7 @@ const OUTCOME_MARKS = {
 
 /** Renders the audit log if the caller is an administrator. */
 export const auditView = () =>
-  html`<div class="access">${guarded("audit.list", "admin", "the audit", auditTable)}</div>`;
+  html`<div class="access">${guarded("audit.list", "admin", "the audit log", auditTable)}</div>`;
 
 /** Renders the filters, the button that verifies the log, and one page of entries. */
 function auditTable() {
@@ -48,13 +49,16 @@ function auditTable() {
     (cursor) => withQuery(PATH, { ...filters(), limit: LIMIT, cursor }),
     POLL_INTERVAL_MS,
   );
+  // The table shows the callers in words, but the filter takes their names.
+  const callers = steady(() => [...new Set(/** @type {AuditEntry[]} */ (items()).map(({ by }) => by))].sort());
   const emptyText = () => {
     if (items().length > 0) return undefined;
-    return isFiltered() ? "No entry matches." : "Nothing is recorded yet.";
+    return isFiltered() ? "No entry matches." : "Nothing has been recorded yet.";
   };
   return html`
     <div class="filters">
       ${choice("Kind", "kind", KINDS)}${Object.entries(TEXT_FILTERS).map(textFilter)}${Object.entries(TIME_FILTERS).map(timeFilter)}
+      <datalist id="audit-callers">${() => callers.value.map((name) => html`<option value=${name}>${callerInWords(name)}</option>`)}</datalist>
       <button class="plain" hidden=${() => !isFiltered()} @click=${() => choose(Object.fromEntries(FILTERS.map((name) => [name, undefined])))}>Show all</button>
     </div>
     ${actions([{ label: "Verify", request: () => ({ method: "GET", path: `${PATH}/verification` }), show: verificationView }])}
@@ -79,26 +83,38 @@ function auditTable() {
  */
 function textFilter([name, title]) {
   const apply = (/** @type {any} */ { target }) => choose({ [name]: target.value.trim() || undefined });
-  return html`<input type="search" data-filter spellcheck="false" maxlength="200" aria-label=${title} placeholder=${title} .value=${() => place.value.query[name] ?? ""} @change=${apply} @search=${apply}>`;
+  return html`<input type="search" data-filter list=${name === "by" && "audit-callers"} spellcheck="false" maxlength="200" aria-label=${title} placeholder=${title} .value=${() => place.value.query[name] ?? ""} @change=${apply} @search=${apply}>`;
 }
 
 /**
- * Renders a time filter. The field shows local time, but the address holds UTC, so that a shared link means the same
- * moment to every reader.
+ * Renders a time filter. The field shows the chosen zone, but the address holds UTC, so that a shared link means the
+ * same moment to every reader.
  * @param {[string, string]} filter
  */
 function timeFilter([name, title]) {
-  const localTime = () => {
-    const date = new Date(place.value.query[name] ?? "");
-    // `toJSON` writes UTC, so the date is shifted by the offset of the time zone. It returns null for an invalid date.
-    const shifted = new Date(date.getTime() - date.getTimezoneOffset() * 60_000);
-    return shifted.toJSON()?.slice(0, 16) ?? "";
+  const shownTime = () => {
+    const { date, minute } = partsOfTime(place.value.query[name] ?? "");
+    return date && `${date}T${minute}`;
   };
   /** @param {any} event */
   const apply = ({ target }) => {
-    if (target.validity.valid) choose({ [name]: new Date(target.value).toJSON() ?? undefined });
+    if (!target.validity.valid) return;
+    // The field has no zone, so its text is read as UTC and then shifted. `toJSON` returns null for an empty field.
+    const time = Date.parse(`${target.value}Z`) - offsetAt(target.value) * 60_000;
+    choose({ [name]: new Date(time).toJSON() ?? undefined });
   };
-  return html`<label>${title} <input type="datetime-local" min="1970-01-02T00:00" max="9999-01-01T00:00" .value=${localTime} @change=${apply}></label>`;
+  const zone = () => zoneAt(shownTime() || Date.now());
+  return html`<label>${title} <input type="datetime-local" min="1970-01-02T00:00" max="9999-01-01T00:00" .value=${shownTime} @change=${apply}> ${zone}</label>`;
+}
+
+/**
+ * Returns an entry as its details show it. A program without a cluster has no simulated one either, so its mode says
+ * nothing.
+ * @param {AuditEntry} entry
+ */
+function detailsOf(entry) {
+  const { mode: _, ...withoutMode } = entry;
+  return hasCluster ? entry : withoutMode;
 }
 
 /** Renders one entry of the log, with a button that shows the whole entry as JSON. @param {AuditEntry} entry */
@@ -110,14 +126,14 @@ function entryRow(entry) {
     <tbody>
       <tr>
         <th scope="row">${moment(time)}</th>
-        <td data-title="Caller" class="long"><bdi>${by}</bdi></td>
-        <td data-title="Operation">${operation ?? html`<span class="faint">${kind === "sign_in" ? "session" : "none"}</span>`} ${mode === "simulated" ? html`<b class="is-simulated">simulated</b>` : null}</td>
-        <td data-title="Outcome">${mark(OUTCOME_MARKS[outcome] ?? (kind === "refusal" ? "warning" : "critical"), kind.replace("_", "-"))}${omitted ? `${count(omitted)} ` : ""}${outcome}</td>
-        <td data-title="Target" class="long"><bdi>${target}</bdi>${argumentsText && html`<p class="note"><code>${argumentsText}</code></p>`}${reason && html`<p class="note">${prose(reason)}</p>`}</td>
-        <td data-title="Through" class="long">${surface}${onNode(node)}${address && ` from ${address}`}</td>
+        <td data-title="Caller" class="long" title=${by}><bdi>${callerInWords(by)}</bdi></td>
+        <td data-title="Operation">${operation ?? html`<span class="faint">${kind === "sign_in" ? "sign-in" : "unknown"}</span>`} ${mode === "simulated" ? html`<b class="is-simulated">simulated</b>` : null}</td>
+        <td data-title="Outcome">${mark(OUTCOME_MARKS[outcome] ?? (kind === "refusal" ? "warning" : "critical"), kind.replace("_", "-"))}${omitted ? `${count(omitted)} ` : ""}${outcome.replaceAll("_", " ")}</td>
+        <td data-title="Target" class="long"><bdi>${target}</bdi>${argumentsText && html`<p class="note" title=${argumentsText}><code>${argumentsText}</code></p>`}${reason && html`<p class="note" title=${reason}>${prose(reason)}</p>`}</td>
+        <td data-title="Through" class="long">${surface}${address && ` from ${address}`}${hasCluster && `, on node ${node}`}</td>
         <td><button data-row aria-expanded=${() => String(isOpen.value)} @click=${() => (isOpen.value = !isOpen.peek())}>Details</button></td>
       </tr>
-      ${() => (isOpen.value ? untracked(() => html`<tr><td colspan="7" class="long">${jsonView(entry, "The whole entry")}</td></tr>`) : null)}
+      ${() => (isOpen.value ? untracked(() => html`<tr><td colspan="7" class="long">${jsonView(detailsOf(entry), "The whole entry")}</td></tr>`) : null)}
     </tbody>`;
 }
 
@@ -138,12 +154,16 @@ function verificationView({ data: { items }, failures = [] }) {
           "ok",
           html`Checked ${many(sum("entries"), "entry", "entries")}: none was changed or removed. ${copyButton(() => hashes.join("\n"), "Copy the last hashes")}`,
         )
-      : notice("critical", html`<b>The audit is not intact.</b>`),
+      : notice("critical", html`<b>The audit log is not intact.</b>`),
     items.map(({ node, kind, problems }) =>
       problems.map((problem) => html`<p>${KINDS[kind]}${onNode(node)}: ${prose(problem)}</p>`),
     ),
     sum("omitted") > 0 &&
-      notice("warning", `Only counted, because of a flood or a failing disk: ${count(sum("omitted"))}.`),
-    failures.length > 0 && notice("warning", `Not checked: ${inWords(failures.map(({ node }) => node))}.`),
+      notice(
+        "warning",
+        `${many(sum("omitted"), "entry was", "entries were")} counted but not written, because too many arrived or the disk failed.`,
+      ),
+    failures.length > 0 &&
+      notice("warning", `The log of ${inWords(failures.map(({ node }) => node))} could not be checked.`),
   ];
 }

@@ -1,6 +1,7 @@
 /** Components that the page of the tokens and the view of the audit log share. */
 import { catalogue, hasBuiltIn } from "../catalogue.js";
 import { OTHER } from "../clusters/chosen.js";
+import { dateAndTime } from "../format.js";
 import { refusedNote } from "../parts.js";
 import { choose, place } from "../place.js";
 import { caller, readRefusal } from "../session.js";
@@ -35,10 +36,10 @@ function unavailableNote(tag, subject) {
   const operations = catalogue.index.value?.operations;
   const isReplaced = operations?.some(({ name, is_own }) => is_own && name.startsWith(`${tag}.`));
   if (isReplaced)
-    return html`<p class="empty">This program has operations of its own with the tag <code>${tag}</code>. They replace those for ${subject}.</p>`;
+    return html`<p class="empty">This program has operations of its own with the tag <code>${tag}</code>. They replace Arsenal's operations for ${subject}.</p>`;
   if (OTHER)
-    return html`<p class="empty">Not in this version of <bdi>${OTHER}</bdi>, or it has no data directory for ${subject}.</p>`;
-  return html`<p class="empty">This program has no data directory for ${subject}. Start it with a folder in <code>ARSENAL_DATA_DIR</code>.</p>`;
+    return html`<p class="empty"><bdi>${OTHER}</bdi> runs a version without ${subject}, or has no data directory to keep ${subject} in.</p>`;
+  return html`<p class="empty">This program has no data directory to keep ${subject} in. Set <code>ARSENAL_DATA_DIR</code> to a folder, and start the program again.</p>`;
 }
 
 /**
@@ -53,6 +54,6 @@ export const choice = (title, name, values) => html`
       html`<button aria-pressed=${() => String((place.value.query[name] ?? "") === value)} @click=${() => choose({ [name]: value || undefined })}>${text}</button>`,
   )}</span>`;
 
-/** Renders a timestamp as a local date and time. @param {string} timestamp */
+/** Renders a timestamp with its date and its zone. @param {string} timestamp */
 export const moment = (timestamp) =>
-  html`<time datetime=${timestamp} title=${timestamp}>${new Date(timestamp).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "medium" })}</time>`;
+  html`<time datetime=${timestamp} title=${timestamp}>${() => dateAndTime(timestamp)}</time>`;

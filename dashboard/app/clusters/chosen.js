@@ -45,7 +45,7 @@ export const clusterOf = ({ path, headers }) => headers?.[CLUSTER_HEADER] ?? (is
 export const headerFor = (cluster) => (cluster ? { [CLUSTER_HEADER]: cluster } : {});
 
 /**
- * Addresses a request of the page Clusters to one cluster.
+ * Addresses a request of the page Fleet to one cluster.
  * @param {string | undefined} cluster
  * @param {Request} request
  * @returns {Request}
@@ -65,5 +65,5 @@ export function linkInto(cluster, fragment) {
   return url.href;
 }
 
-/** Returns the link to the page Clusters, which belongs to the server's own cluster. */
+/** Returns the link to the page Fleet, which belongs to the server's own cluster. */
 export const overviewLink = () => linkInto(home.value, "#/clusters");

@@ -1,8 +1,9 @@
 /** The view that shows the differences between two clusters, or between the nodes of one cluster. */
 import { call, withQuery } from "../api.js";
+import { commandFold } from "../command/fold.js";
 import { count, list, many } from "../format.js";
 import { problemOf } from "../http.js";
-import { curlLine, mark, prose, trouble } from "../parts.js";
+import { mark, prose, trouble } from "../parts.js";
 import { choose, place } from "../place.js";
 import { cell, computed, effect, html, onEnd, steady } from "../view.js";
 import { clusters, home, sentTo } from "./chosen.js";
@@ -44,11 +45,11 @@ export function compareView() {
   return html`
     <div class="filters">
       ${clusterSelect("Compare", "from", from)}${clusterSelect("with", "to", to)}
-      <label><input type="checkbox" .checked=${() => Boolean(query()["built-in"])} @change=${(/** @type {any} */ event) => choose({ "built-in": event.target.checked ? "1" : undefined })}> also built-in operations</label>
+      <label><input type="checkbox" .checked=${() => Boolean(query()["built-in"])} @change=${(/** @type {any} */ event) => choose({ "built-in": event.target.checked ? "1" : undefined })}> include built-in operations</label>
       <button @click=${() => reloadCount.value++}>Compare again</button>
+      ${commandFold(() => request.value)}
     </div>
-    ${content}
-    ${curlLine(() => request.value)}`;
+    ${content}`;
 }
 
 /**
@@ -77,15 +78,14 @@ function summaryOf({ is_equal, differences, not_compared }, breakingCount) {
   if (differences.length > 0)
     return `${many(differences.length, "difference")}; ${breakingCount > 0 ? count(breakingCount) : "none"} would break a client.`;
   if (is_equal && not_compared.length === 0) return "No differences.";
-  return "No differences in what could be compared.";
+  return "No differences in the parts that could be compared.";
 }
 
 /**
  * Renders the value that one side of a comparison has, or a note that the value is absent.
  * @param {string | null | undefined} text
  */
-const sideValue = (text) =>
-  typeof text === "string" ? html`<bdi>${text}</bdi>` : html`<i class="faint">not there</i>`;
+const sideValue = (text) => (typeof text === "string" ? html`<bdi>${text}</bdi>` : html`<i class="faint">absent</i>`);
 
 /** Renders one difference as a row of the table. @param {Comparison["differences"][number]} difference */
 const differenceRow = ({ part, name, field, from, to, breaks_clients, nodes }) => html`

@@ -14,7 +14,7 @@ const RETRY_MS = 3000;
 
 await loadSheet("clusters");
 
-// The server's own cluster and the page Clusters belong to the document that names no cluster.
+// The server's own cluster and the page Fleet belong to the document that names no cluster.
 effect(() => {
   if (OTHER && (OTHER === home.value || place.value.page === "clusters"))
     location.replace(linkInto(home.value, location.hash));
@@ -25,7 +25,7 @@ effect(() => {
  * same name, such as the node `a`, means something else in each cluster.
  */
 export function clusterSwitch() {
-  /** Returns the name of the displayed cluster, or `undefined` on the page Clusters, which shows all of them. */
+  /** Returns the name of the displayed cluster, or `undefined` on the page Fleet, which shows all of them. */
   const currentCluster = () => (place.value.page === "clusters" ? undefined : (OTHER ?? home.value));
   const close = () => document.getElementById("clusters")?.hidePopover();
   /** @param {(typeof clusters.value)[number]} cluster */
@@ -43,7 +43,7 @@ export function otherBanner() {
     const refused = relayRefusal(OTHER);
     return refused ? html`<strong title=${refused.why}>${sign("lock")}Read-only</strong>` : null;
   };
-  return html`<p class="banner other"><span>All data and controls are those of <strong><bdi>${OTHER}</bdi></strong>.</span>${readOnlyLabel}<a href=${overviewLink}>All clusters</a></p>`;
+  return html`<p class="banner other"><span>All data and controls on this page belong to <strong><bdi>${OTHER}</bdi></strong>.</span>${readOnlyLabel}<a href=${overviewLink}>All clusters</a></p>`;
 }
 
 /**
@@ -74,6 +74,6 @@ export function unreached() {
   return html`
     <section class="none"><h1><bdi>${OTHER}</bdi> cannot be shown</h1>
       ${() => (problem.value.document.status === 401 ? html`<p>Other clusters are shown only after a sign-in.</p>` : trouble(problem.value))}
-      <p>${() => (isDenial(problem.value) ? html`<button class="primary" @click=${() => (asking.value = {})}>Sign in</button>` : "This page keeps trying.")}</p>
+      <p>${() => (isDenial(problem.value) ? html`<button class="primary" @click=${() => (asking.value = {})}>Sign in</button>` : "This page keeps trying to reach the cluster.")}</p>
     </section>`;
 }

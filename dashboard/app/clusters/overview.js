@@ -1,7 +1,7 @@
-/** The overview of the page Clusters: a row for each cluster, and the findings of all clusters. */
+/** The overview of the page Fleet: a row for each cluster, and the findings of all clusters. */
 import { poll } from "../api.js";
+import { findingRow } from "../finding/row.js";
 import { count, list, many, span } from "../format.js";
-import { findingRow } from "../pages/now.js";
 import { mark, prose } from "../parts.js";
 import { computed, each, html, steady } from "../view.js";
 import { linkInto } from "./chosen.js";
@@ -22,7 +22,7 @@ const FAILURE_TEXTS = {
   cluster_unanswered: "no answer",
   cluster_refused: "token refused",
   cluster_mismatch: "wrong cluster",
-  cluster_unreadable: "unreadable",
+  cluster_unreadable: "unreadable answer",
   not_in_cluster: "not in this version",
 };
 
@@ -39,7 +39,7 @@ export function overview() {
   return html`
     ${loading(clusterList)}
     <table class="states" aria-label="Clusters" hidden=${() => rows().length === 0}>
-      <thead><tr><th>Name</th><th>State</th><th class="number">Findings</th><th class="number wide">Alerts</th><th class="number wide">Nodes</th><th class="wide">Quorum</th><th class="wide">Version</th><th class="number wide">Answer</th><th>Changes</th></tr></thead>
+      <thead><tr><th>Name</th><th>State</th><th class="number">Findings</th><th class="number wide">Alerts</th><th class="number wide">Nodes</th><th class="wide">Quorum</th><th class="wide">Version</th><th class="number wide">Answered in</th><th>Changes</th></tr></thead>
       ${each(
         rows,
         ({ name }) => name,
@@ -101,21 +101,16 @@ function findingsView(rows) {
   /** @param {import("../view.js").Cell<import("../findings.js").Finding>} finding */
   const renderFinding = (finding) => {
     const hasNodes = () => rows().some(({ name, verdict }) => name === finding.peek().cluster && verdict);
-    return findingRow(
-      finding,
-      () => undefined,
-      () => null,
-      hasNodes,
-    );
+    return findingRow(finding, { hasNodes });
   };
   return html`
-    <div class="now"><div class="findings">
+    <div class="findings">
       <h2>Needs attention <span>${() => (listedFindings().length > 0 ? count(listedFindings().length + unlisted()) : "")}</span></h2>
       ${loading(findingList)}
       <p class="notice" hidden=${() => missingClusters.value.length === 0}>${mark("warning", "partial")}<span>The findings of <b>${() => list(missingClusters.value)}</b> are missing.</span></p>
       <p class="empty" hidden=${() => !findingList.data.value || listedFindings().length > 0}>No cluster reports a problem.</p>
       <ol>${each(listedFindings, ({ cluster, id }) => `${cluster} ${id}`, renderFinding)}</ol>
-      <p class="empty" hidden=${() => unlisted() === 0}>${() => many(unlisted(), "more finding")}: open a cluster to see its own.</p>
+      <p class="empty" hidden=${() => unlisted() === 0}>The list leaves out ${() => many(unlisted(), "more finding")}. Open a cluster to see all of its findings.</p>
       <div class="not-judged" hidden=${() => notJudged.value.length === 0}><h2>Not checked</h2><ul>${() => notJudged.value.map((text) => html`<li>${prose(text)}</li>`)}</ul></div>
-    </div></div>`;
+    </div>`;
 }

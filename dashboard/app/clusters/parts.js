@@ -1,4 +1,5 @@
-/** Components that the views of the page Clusters share. */
+/** Components that the views of the page Fleet share. */
+import { typedDuration } from "../format.js";
 import { problemOf } from "../http.js";
 import { mark, prose, state } from "../parts.js";
 import { relayRefusal } from "../session.js";
@@ -9,7 +10,7 @@ import { clusters } from "./chosen.js";
 
 /** Renders the reason why a cluster is missing from a result. @param {Failure} failure */
 export const failureNote = ({ cluster, code, detail }) =>
-  html`<p class="notice">${mark("warning", "missing")}<span><b><bdi>${cluster}</bdi></b>: ${code === "not_in_cluster" ? "not in this version" : prose(detail)}</span></p>`;
+  html`<p class="notice">${mark("warning", "missing")}<span><b><bdi>${cluster}</bdi></b>: ${code === "not_in_cluster" ? "its version does not have this operation" : prose(detail)}</span></p>`;
 
 /**
  * Renders a note if an answer is loading, has failed or is outdated. The `failures` of the answer are left out,
@@ -51,7 +52,7 @@ export function clusterChoice() {
  * @param {readonly number[]} options
  */
 export const durationChoice = (seconds, options) =>
-  html`<label class="for">for <select aria-label="Duration" @change=${(/** @type {any} */ event) => (seconds.value = Number(event.target.value))}>${options.map((option) => html`<option value=${option} selected=${option === seconds.peek()}>${option} s</option>`)}</select></label>`;
+  html`<label class="for">for <select aria-label="Duration" @change=${(/** @type {any} */ event) => (seconds.value = Number(event.target.value))}>${options.map((option) => html`<option value=${option} selected=${option === seconds.peek()}>${typedDuration(option * 1000)}</option>`)}</select></label>`;
 
 /**
  * Runs a recording in all named clusters concurrently. A failure in one cluster does not stop the other clusters.

@@ -5,8 +5,8 @@ import { call, Problem } from "../api.js";
 import { actions } from "../parts.js";
 import { link, place } from "../place.js";
 import { endOf, SECONDS } from "../profile/form.js";
+import { kindChoice, PROFILES_PATH } from "../profile/kinds.js";
 import { result } from "../profile/result.js";
-import { KINDS } from "../profile/words.js";
 import { cell, computed, html, onEnd, untracked } from "../view.js";
 import { home, sentTo } from "./chosen.js";
 import { clusterChoice, durationChoice, failureNote, inEach } from "./parts.js";
@@ -15,7 +15,7 @@ import { clusterChoice, durationChoice, failureNote, inEach } from "./parts.js";
 export function profileView() {
   const id = computed(() => place.value.query.profile);
   const explanation = () =>
-    html`<div class="trace-page blank"><p class="empty">The clusters record at the same time, and are the first level of one flame graph. It is kept among the <a href=${link("profiles")}>profiles of ${home}</a>.</p></div>`;
+    html`<div class="trace-page blank"><p class="empty">The chosen clusters record at the same time. The result is one flame graph with a box for each cluster, which is kept among the <a href=${link("profiles")}>profiles of ${home}</a>.</p></div>`;
   return html`
     <div class="traces profiles">
       <aside aria-label="New profile">${recordForm()}</aside>
@@ -37,7 +37,7 @@ function recordForm() {
   const requestFor = (/** @type {string} */ cluster) =>
     sentTo(cluster, {
       method: "POST",
-      path: "/api/v1/cluster/profiles",
+      path: PROFILES_PATH,
       body: { kind: kind.value, duration_ms: seconds.value * 1000 },
     });
   /** Records a profile in one cluster, and returns the id of the profile. */
@@ -60,8 +60,10 @@ function recordForm() {
   };
   return html`
     <form class="start" @submit=${(/** @type {Event} */ event) => event.preventDefault()}>
-      <span class="choice" role="group" aria-label="What to measure">${Object.entries(KINDS).map(([value, { name }]) => html`<button type="button" aria-pressed=${() => String(kind.value === value)} @click=${() => (kind.value = value)}>${name}</button>`)}</span>
-      <p class="note">${() => KINDS[kind.value]?.answers}</p>
+      ${kindChoice(
+        () => kind.value,
+        (value) => (kind.value = value),
+      )}
       ${clusterBoxes()}
       ${durationChoice(seconds, [1, ...SECONDS])}
       <div hidden=${() => names.value.length === 0}>${actions([{ label: "Record", access: "operate", request: () => names.value.map(requestFor), send: recordAndMerge, show: (failures) => failures.map(failureNote) }])}</div>

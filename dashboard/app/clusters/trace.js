@@ -20,7 +20,7 @@ const CLOCK_SKEW_MIN_US = 100_000;
 export function traceView() {
   const sessions = computed(() => place.value.query.sessions);
   const explanation = () =>
-    html`<div class="trace-page blank"><p class="empty">A call from one cluster to another is one arrow if it carries the header <code>traceparent</code>.</p></div>`;
+    html`<div class="trace-page blank"><p class="empty">A trace of the fleet shows the messages of several clusters in one diagram. A call from one cluster to another appears as an arrow if it carries the header <code>traceparent</code>.</p></div>`;
   return html`
     <div class="traces">
       <aside aria-label="New trace">${startForm()}<a href=${link("clusters", { view: "trace", sessions: "" })}>Join the newest trace of each cluster</a></aside>
@@ -55,15 +55,15 @@ async function typesOf(cluster) {
  */
 function typeChoice(cluster, onChoice) {
   const types = cell(/** @type {string[]} */ ([]));
-  const note = cell("Loading its types …");
+  const note = cell("Loading its actor types …");
   untracked(() => typesOf(cluster)).then(
     (loadedTypes) => {
       types.value = loadedTypes;
-      note.value = loadedTypes.length > 0 ? "" : "Left out: it has no actors.";
+      note.value = loadedTypes.length > 0 ? "" : "This cluster is left out, because it has no actors.";
       onChoice(loadedTypes[0]);
     },
     ({ message }) => {
-      note.value = `Left out: ${message}`;
+      note.value = `This cluster is left out: ${message}`;
       onChoice(undefined);
     },
   );
@@ -137,7 +137,7 @@ function joinedView(ids) {
     <div class="trace-page">
       <header>
         <h2>Trace <span>${() => list(sessions().map(({ cluster }) => cluster))}</span></h2>
-        <span class="end" hidden=${() => running().length === 0}>${actions([{ label: "End now", access: "operate", request: endRequests, show: () => "" }])}</span>
+        <span class="end" hidden=${() => running().length === 0}>${actions([{ label: "Stop", access: "operate", request: endRequests, show: () => "" }])}</span>
         ${exports("clusters", exportPathOf)}
       </header>
       ${standing(combinedSession)}${() => failures.value.map(failureNote)}${() => sessions().map(clockNote)}
@@ -151,4 +151,4 @@ function joinedView(ids) {
  */
 const clockNote = ({ cluster, clock_ahead_us: aheadUs }) =>
   Math.abs(aheadUs) >= CLOCK_SKEW_MIN_US &&
-  html`<p class="note">The clock of <bdi>${cluster}</bdi> is ${span(Math.abs(aheadUs) / 1000)} ${aheadUs > 0 ? "ahead" : "behind"}. Its times are corrected.</p>`;
+  html`<p class="note">The clock of <bdi>${cluster}</bdi> is ${span(Math.abs(aheadUs) / 1000)} ${aheadUs > 0 ? "ahead" : "behind"}. The diagram corrects its times.</p>`;

@@ -8,16 +8,16 @@ import { cell, html, untracked } from "../view.js";
 /**
  * Renders the button and, while it is pressed, the commands. In a flex row that wraps, the commands take a line of
  * their own.
- * @param {Requests} requests
+ * @param {...Requests} alternatives the requests of each action; each action is copied by itself
  */
-export function commandFold(requests) {
+export function commandFold(...alternatives) {
   const isOpen = cell(false);
   const view = cell(/** @type {(() => unknown) | undefined} */ (undefined));
   const toggle = async () => {
     isOpen.value = !isOpen.peek();
     try {
       const { commandsView } = await import("./view.js");
-      view.value = () => commandsView(requests);
+      view.value = () => commandsView(alternatives);
     } catch (error) {
       view.value = () => trouble(problemOf(error));
     }

@@ -15,6 +15,7 @@ import { loadSheet } from "../sheets.js";
 import { cell, effect, html, onEnd, steady } from "../view.js";
 
 /** @typedef {import("../http.js").Request} Request */
+/** @typedef {import("../reference/calls.js").Call} Call */
 
 const styled = loadSheet("command");
 /** The operations of the server's own cluster, which answers some requests also while another cluster is shown. */
@@ -38,40 +39,53 @@ async function callFor(request) {
 }
 
 /**
- * Renders the commands of one program. They wrap by themselves, so each is on one line.
- * @param {string} program
+ * Renders the commands of one action. They wrap by themselves, so each is on one line.
  * @param {readonly string[]} commands
  */
-function commandLines(program, commands) {
+function commandBox(commands) {
   const text = commands.map((each) => each.replaceAll(" \\\n  ", " ")).join("\n");
   const words = text.split(/(\s)/).map((word, index) => (index % 2 ? word : html`<span>${word}</span>`));
-  return html`<div role="group" aria-label=${`With ${program}`}><code>${words}</code>${copyButton(() => text)}</div>`;
+  return html`<div class="command"><code>${words}</code>${copyButton(() => text)}</div>`;
 }
 
-/** Renders the commands for requests, and follows their changes. @param {import("./fold.js").Requests} requests */
-export function commandsView(requests) {
-  const shown = steady(() => /** @type {Request[]} */ ([withoutSecrets(requests)].flat()));
-  const content = cell(/** @type {(() => unknown) | undefined} */ (undefined));
+/**
+ * Renders the commands of each action, and follows the changes of its requests.
+ * @param {readonly import("./fold.js").Requests[]} alternatives
+ */
+export function commandsView(alternatives) {
+  const requests = steady(() => alternatives.map((each) => /** @type {Request[]} */ ([withoutSecrets(each)].flat())));
+  const calls = cell(/** @type {Call[][] | undefined} */ (undefined));
+  const problem = cell(/** @type {import("../http.js").Problem | undefined} */ (undefined));
   effect(() => {
     let isCurrent = true;
     onEnd(() => (isCurrent = false));
-    const show = (/** @type {() => unknown} */ view) => isCurrent && (content.value = view);
-    const loading = Promise.all(shown.value.map(callFor));
+    const loading = Promise.all(requests.value.map((ofAction) => Promise.all(ofAction.map(callFor))));
     Promise.all([loading, styled]).then(
-      ([calls]) => show(() => commandsOf(calls)),
-      (error) => show(() => trouble(problemOf(error))),
+      ([loaded]) => {
+        if (!isCurrent) return;
+        calls.value = loaded.filter((ofAction) => ofAction.length > 0);
+        problem.value = undefined;
+      },
+      (error) => {
+        if (!isCurrent) return;
+        calls.value = undefined;
+        problem.value = problemOf(error);
+      },
     );
   });
-  return html`<div class="commands" hidden=${() => !content.value}>${() => content.value?.()}</div>`;
-}
-
-/** Renders the commands of the program first, and those of curl second. @param {import("../reference/calls.js").Call[]} calls */
-function commandsOf(calls) {
-  const program = calls[0]?.command ?? "arsenal";
-  const needsToken = calls.some(({ secretHeader }) => secretHeader);
-  return [
-    commandLines(program, calls.map(command)),
-    commandLines("curl", calls.map(curl)),
-    needsToken && html`<p class="note">For curl, put your token into the variable <code>TOKEN</code>.</p>`,
-  ];
+  const isCurl = cell(false);
+  const program = () => calls.value?.[0]?.[0]?.command ?? "arsenal";
+  const needsToken = () => isCurl.value && calls.value?.flat().some(({ secretHeader }) => secretHeader);
+  /** @param {unknown} title @param {boolean} value */
+  const tab = (title, value) =>
+    html`<button type="button" aria-pressed=${() => String(isCurl.value === value)} @click=${() => (isCurl.value = value)}>${title}</button>`;
+  return html`
+    <div class="commands" hidden=${() => !calls.value && !problem.value}>
+      <p hidden=${() => !calls.value}>
+        <span class="choice" role="group" aria-label="Program">${tab(program, false)}${tab("curl", true)}</span>
+        <span class="note" hidden=${() => !needsToken()}>Put your token into the variable <code>TOKEN</code>.</span>
+      </p>
+      ${() => calls.value?.map((ofAction) => commandBox(ofAction.map(isCurl.value ? curl : command)))}
+      ${() => problem.value && trouble(problem.value)}
+    </div>`;
 }

@@ -1,6 +1,6 @@
 /** The view of one experiment: its replay, its differences from a baseline, and its downloads. */
 import { poll, withQuery } from "../api.js";
-import { count, when } from "../format.js";
+import { clock, count, dateAndTime } from "../format.js";
 import { actions, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { save } from "../sandbox/files.js";
@@ -31,7 +31,7 @@ export function report(id, experiments, reloadList) {
     const view = replayView.peek();
     if (!data) return;
     if (view) view.update(data);
-    else replayView.value = replay(data);
+    else replayView.value = replay(data, dateAndTime);
     isOver.value = data.report.verdict !== "running";
   });
   const baseline = computed(() => (isOver.value ? place.value.query.baseline : undefined));
@@ -90,7 +90,7 @@ function baselineChoice(id, experiments) {
   /** @param {import("../view.js").Cell<Summary>} other */
   const option = (other) => {
     const { id, name, verdict, started_at } = other.peek();
-    return html`<option value=${id} .selected=${() => place.value.query.baseline === id}>Against ${name}, ${verdict}, ${when(Date.parse(started_at), Date.now())}</option>`;
+    return html`<option value=${id} .selected=${() => place.value.query.baseline === id}>Against ${name}, ${verdict}, ${() => clock(started_at)}</option>`;
   };
   return html`
     <select aria-label="Baseline" hidden=${() => candidates().length === 0} @change=${(/** @type {any} */ event) => choose({ baseline: event.target.value || undefined })}>

@@ -31,6 +31,6 @@ export function stoppedInWords({ data, failures }) {
   const done = `experiment ${list(quotedNames)} stopped`;
   if (failures.length === 0) return { done };
   const unconfirmed = failures.map(({ node }) => node);
-  const left = `${list(unconfirmed)} did not confirm the stop: faults of the experiment there end with their lease.`;
+  const left = `${list(unconfirmed)} did not confirm the stop. The faults of the experiment there end by themselves when their lease expires.`;
   return { done, left };
 }

@@ -1,4 +1,4 @@
-/** The page Clusters: the states, findings and differences of several clusters, and traces and profiles over them. */
+/** The page Fleet: the states, findings and differences of several clusters, and traces and profiles over them. */
 import { hasBuiltIn } from "../catalogue.js";
 import { clusters, hasOthers, OTHER } from "../clusters/chosen.js";
 import { overview } from "../clusters/overview.js";
@@ -54,13 +54,13 @@ export function clustersPage() {
     if (refused) return html`<p>${refusedNote(refused)}</p>`;
     if (!isListed.value) return html`<p class="empty waiting">Loading …</p>`;
     if (!hasOthers.value)
-      return html`<p class="empty">The settings name no other cluster. Add one as <code>[clusters.NAME]</code>.</p>`;
+      return html`<p class="empty">The fleet has only this cluster. To see another one here, add a section <code>[clusters.NAME]</code> to the settings.</p>`;
     return view.value && untracked(view.value.render);
   };
   return html`
     <section class="clusters">
       <header>
-        <h1>Clusters</h1>
+        <h1>Fleet</h1>
         <span class="choice" role="group" aria-label="Show" hidden=${() => !hasOthers.value}>${views.map((candidate) => html`<button aria-pressed=${() => String(view.value === candidate)} @click=${() => (location.hash = link("clusters", { view: candidate.name }))}>${candidate.title}</button>`)}</span>
       </header>
       ${content}

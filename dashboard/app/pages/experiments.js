@@ -3,17 +3,16 @@ import { madeUp, poll } from "../api.js";
 import { catalogue, hasBuiltIn } from "../catalogue.js";
 import { toneOf } from "../experiment/replay.js";
 import { EXPERIMENTS, report } from "../experiment/report.js";
-import { runningInWords } from "../experiment/running.js";
-import { runningExperiments } from "../faults.js";
-import { span, when } from "../format.js";
+import { runningInWords, stoppedInWords } from "../experiment/running.js";
+import { refresh, runningExperiments, STOP_EXPERIMENT } from "../faults.js";
+import { clock, span } from "../format.js";
 import { importField } from "../importing.js";
-import { now } from "../live.js";
-import { mark, state } from "../parts.js";
+import { actions, mark, state } from "../parts.js";
 import { link, place } from "../place.js";
 import { loadSheet } from "../sheets.js";
 import { hasCluster } from "../size.js";
 import { stopButton } from "../stop.js";
-import { computed, each, html, untracked } from "../view.js";
+import { cell, computed, each, html, untracked } from "../view.js";
 
 await loadSheet("replay");
 
@@ -46,11 +45,12 @@ function page() {
             (experiment) =>
               html`<p>${mark("warning", "running")}<a href=${() => link("experiments", { experiment: experiment.value.id })}>${() => runningInWords(experiment.value)}</a></p>`,
           )}
+          ${stopControl()}
         </div>
         ${stopButton()}
       </header>
       <aside aria-label="Experiments">
-        ${state(experiments, () => (summaries().length > 0 ? undefined : "None yet."))}
+        ${state(experiments, () => (summaries().length > 0 ? undefined : "No experiment has run yet."))}
         <ol class="sessions">${each(summaries, ({ id }) => id, experimentRow)}</ol>
         ${importControl(experiments.again)}
       </aside>
@@ -59,6 +59,19 @@ function page() {
         return untracked(() => (experimentId ? report(experimentId, summaries, experiments.again) : explanation()));
       }}
     </section>`;
+}
+
+/** Renders the button that stops the running experiment, and names the nodes that have not confirmed the stop. */
+function stopControl() {
+  const isRunning = computed(() => runningExperiments.value.length > 0);
+  const unconfirmed = cell(/** @type {string | undefined} */ (undefined));
+  /** @param {Parameters<typeof stoppedInWords>[0]} answer */
+  const done = (answer) => {
+    unconfirmed.value = stoppedInWords(answer).left;
+    refresh();
+  };
+  const button = () => actions([{ label: "Stop experiment", request: () => STOP_EXPERIMENT, done }]);
+  return html`${() => isRunning.value && untracked(button)}${() => unconfirmed.value && html`<p role="status">${mark("warning", "not confirmed")}${unconfirmed.value}</p>`}`;
 }
 
 /** Renders the introduction that is shown while no experiment is selected. */
@@ -82,13 +95,13 @@ function experimentRow(summary) {
   return html`
     <li><a data-row href=${() => link("experiments", { experiment: id })} title=${() => summary.value.problem} aria-current=${() => (place.value.query.experiment === id ? "true" : null)}>
       ${mark(() => toneOf(verdict()), verdict)}<bdi>${name}</bdi><span>${() => span(summary.value.duration_ms)}</span>
-      <small>${verdict}, ${stage}, ${() => when(Date.parse(started_at), now.value)}</small>
+      <small>${verdict}, ${stage}, ${() => clock(started_at)}</small>
     </a></li>`;
 }
 
 /** Renders the field that imports a replay from a file, and then opens the replay. @param {() => void} reloadList */
 function importControl(reloadList) {
-  const label = html`Import a JSON file of <code>experiment search</code>`;
+  const label = html`Import a replay that <code>experiment search</code> has saved`;
   const expected = "the JSON replay of an experiment";
   return importField({ label, path: IMPORTS_PATH, expected, body: (json) => json?.report && json }, (id) => {
     reloadList();

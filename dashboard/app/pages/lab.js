@@ -1,13 +1,13 @@
 /**
- * The page for experiments: sandboxes, faults, the clock and the seed of the simulated cluster, and
- * prepared problems.
+ * The page Lab: sandboxes, faults, the clock and the seed of the simulated cluster, and
+ * sample problems.
  */
 import { madeUp, mode } from "../api.js";
 import { clockPanel } from "../clock.js";
 import { description, loadOperations } from "../description.js";
 import { faultBoard, howToAllow } from "../fault-board.js";
-import { has, realFaults, refresh, silentNodes } from "../faults.js";
-import { clock, many } from "../format.js";
+import { has, realFaults, refresh, silentNodes, troubles } from "../faults.js";
+import { many } from "../format.js";
 import { simulation } from "../live.js";
 import { actions, mark, prose, state, trouble } from "../parts.js";
 import { choose, link } from "../place.js";
@@ -30,9 +30,9 @@ export function labPage() {
           <h1>Lab</h1>
           <p class="note">${() => {
             const report = known.value;
-            if (!isSimulated) return "The real cluster. Everything you do here takes effect.";
+            if (!isSimulated) return "This is the real cluster: everything that you do here takes effect.";
             return report
-              ? html`${many(report.nodes.length, "simulated node")}, seed <code>${report.seed}</code>: the same seed reproduces the behaviour of the links.`
+              ? html`${many(report.nodes.length, "simulated node")}, seed <code>${report.seed}</code>. The same seed reproduces the behaviour of the links.`
               : null;
           }}</p>
         </div>
@@ -51,21 +51,15 @@ export function labPage() {
       }}</div>
       <div class="right">${() =>
         description.value && (!isSimulated || isThere.value)
-          ? untracked(() => (isSimulated ? simulatedSide() : simulationSide()))
+          ? untracked(() => (isSimulated ? simulatedSide() : simulationForm("Try faults on simulated nodes")))
           : null}</div>
     </section>`;
 }
 
 /** The clock of the simulated cluster, and its end. */
 const simulatedSide = () => html`
-  <section>${clockPanel()}</section>
-  <section><h2>Another cluster</h2>${endSimulation()}</section>`;
-
-/** The way to a simulated cluster. */
-const simulationSide = () =>
-  simulationForm(
-    has("POST", "/api/v1/cluster/faults") ? "Or try it on simulated nodes first" : "Try faults on simulated nodes",
-  );
+  <section data-section="simulation">${clockPanel()}</section>
+  <section><h2>Start over</h2><p>To try another size or seed, end this simulated cluster and create a new one.</p>${endSimulation()}</section>`;
 
 /** Faults of real nodes, if they are allowed. */
 function realPart() {
@@ -75,7 +69,7 @@ function realPart() {
   });
   return html`
     ${() => (isAllowed.value ? untracked(faultBoard) : null)}
-    ${() => (isRefused.value ? untracked(() => html`<div class="panel">${howToAllow()}</div>`) : null)}
+    ${() => (isRefused.value ? untracked(() => html`<div class="panel" data-section="faults">${howToAllow()}</div>`) : null)}
     ${troublePanel()}`;
 }
 
@@ -93,7 +87,7 @@ function simulationForm(title) {
     simulation.again();
   };
   return html`
-    <div class="panel">
+    <div class="panel" data-section="simulation">
       <h2>${title}</h2>
       <p>A simulated cluster runs inside this node, separate from the real one. Fail, freeze and disconnect its nodes, slow its links down or pause its clock, and see the effect before it happens in the real cluster.</p>
       <p class="inline-form">
@@ -129,25 +123,35 @@ const endSimulation = () =>
     },
   ]);
 
-/** Prepared problems, for users who see the dashboard for the first time. */
+/** Sample problems, for users who see the dashboard for the first time. */
 function troublePanel() {
   if (!has("POST", "/api/v1/trouble")) return null;
-  /** @param {import("../types.d.ts").Trouble} trouble */
-  const started = ({ cut_between, not_cut }) => html`
-    <p class="note">${mark("ok", "started")}Started at ${clock(Date.now())}${cut_between ? `, with the link ${cut_between.join(" – ")} cut` : ""}. Wait half a minute, then <a href=${link("now")}>look for the problems</a>.</p>
-    ${not_cut ? html`<p class="note">No link was cut: ${prose(not_cut)}.</p>` : null}`;
+  const injected = cell(/** @type {import("../types.d.ts").Trouble | undefined} */ (undefined));
+  const isActive = computed(() => troubles().length > 0);
+  /** @type {import("../parts.js").Action} */
+  const inject = {
+    label: "Inject trouble",
+    request: () => ({ method: "POST", path: "/api/v1/trouble" }),
+    done: (trouble) => {
+      injected.value = trouble;
+      refresh();
+    },
+  };
+  /** @type {import("../parts.js").Action} */
+  const end = { label: "End trouble", request: () => ({ method: "DELETE", path: "/api/v1/trouble" }), done: refresh };
   return html`
-    <section>
-      <h2>Make trouble</h2>
-      <p>Creates problems to practise with: a growing mailbox, a stuck handler, an actor that fails repeatedly, and a cut link.</p>
-      ${actions([
-        {
-          label: "Make trouble",
-          request: () => ({ method: "POST", path: "/api/v1/trouble" }),
-          show: started,
-          done: refresh,
-        },
-        { label: "End", request: () => ({ method: "DELETE", path: "/api/v1/trouble" }), done: refresh },
-      ])}
+    <section data-section="trouble">
+      <h2>Trouble</h2>
+      <p>Sample problems to practise with: a growing mailbox, a stuck handler, an actor that fails repeatedly, and a cut link.</p>
+      ${() => {
+        const action = isActive.value ? end : inject;
+        return untracked(() => actions([action]));
+      }}
+      <div role="status">${() => isActive.value && injected.value && injectedNote(injected.value)}</div>
     </section>`;
 }
+
+/** Says what to do after the sample problems have started. @param {import("../types.d.ts").Trouble} trouble */
+const injectedNote = ({ cut_between, not_cut }) => html`
+  <p class="note">${mark("ok", "started")}The problems have started${cut_between ? `, and the link ${cut_between.join(" – ")} is cut` : ""}. Wait half a minute, then <a href=${link("now")}>look for them</a>.</p>
+  ${not_cut ? html`<p class="note">No link was cut: ${prose(not_cut)}.</p>` : null}`;

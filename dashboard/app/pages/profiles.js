@@ -6,6 +6,7 @@ import { mark, state } from "../parts.js";
 import { link, place } from "../place.js";
 import { opening } from "../profile/files.js";
 import { recordForm } from "../profile/form.js";
+import { PROFILES_PATH } from "../profile/kinds.js";
 import { result } from "../profile/result.js";
 import { KINDS, nameOfProfile } from "../profile/words.js";
 import { computed, each, html, untracked } from "../view.js";
@@ -16,7 +17,7 @@ import { computed, each, html, untracked } from "../view.js";
 export function profilesPage() {
   const id = computed(() => place.value.query.profile);
   /** @type {ReturnType<typeof poll<{ data: Summary[] }>>} */
-  const profiles = poll(() => "/api/v1/cluster/profiles", 5000);
+  const profiles = poll(() => PROFILES_PATH, 5000);
   const summaries = () => profiles.data.value?.data ?? [];
   const isMissing = computed(() => profiles.problem.value?.document.status === 404);
   const page = () => html`
@@ -25,7 +26,7 @@ export function profilesPage() {
         <h1>Profiles</h1>
         ${recordForm(profiles.again)}
         <h2>Recent profiles <span>kept until a restart</span></h2>
-        ${state(profiles, () => (summaries().length > 0 ? undefined : "None yet."))}
+        ${state(profiles, () => (summaries().length > 0 ? undefined : "No profile has been recorded yet."))}
         <ol class="sessions">${each(summaries, ({ id }) => id, profileRow)}</ol>
         ${opening(profiles.again)}
       </aside>
@@ -40,7 +41,7 @@ export function profilesPage() {
 /** Renders the introduction that is shown while no profile is selected. */
 const explanation = () => html`
   <div class="trace-page blank">
-    <p class="empty">A profile shows where the time goes, by actor, message and function. If the processor is busy, record <b>CPU</b>. If answers are slow although it is not, record <b>Waits</b>.</p>
+    <p class="empty">A profile shows where the time goes, by actor, message and function. If the processor is busy, record <b>CPU</b>. If answers are slow although the processor is idle, record <b>Waits</b>.</p>
   </div>`;
 
 /** Renders one entry of the list of profiles. @param {import("../view.js").Cell<Summary>} listed */

@@ -2,9 +2,10 @@
 
 import { choice, guarded, moment } from "../access/parts.js";
 import { withQuery } from "../api.js";
+import { callerInWords } from "../callers.js";
 import { OTHER } from "../clusters/chosen.js";
 import { description, loadOperations } from "../description.js";
-import { ago, list as inWords } from "../format.js";
+import { ago, dateAndTime, list as inWords } from "../format.js";
 import { problemOf } from "../http.js";
 import { copyButton } from "../json-view.js";
 import { now } from "../live.js";
@@ -24,7 +25,8 @@ const STATES = { valid: "Valid", expired: "Expired", revoked: "Revoked" };
 /** Overrides for the field `ttl`. In the empty field, the operation's own example would look like the default. */
 const TTL_FIELD = {
   examples: ["90d"],
-  description: "Such as `12h`, `30d` or `never`; if empty, 90 days, or the end of your own token.",
+  description:
+    "A duration such as `12h` or `30d`, or `never`; by default 90 days, or less if your own token expires earlier.",
 };
 
 /** Renders the page if the caller may list tokens. */
@@ -66,21 +68,21 @@ function tokenTable() {
     if (items().length > 0) return undefined;
     return stateFilter()
       ? `No token is ${stateFilter()}.`
-      : "No named tokens yet. Give each person and program one, so that it can expire and be revoked alone.";
+      : "There are no named tokens yet. Give each person and each program a token of its own, so that you can revoke one without affecting the others.";
   };
   const unansweredNodes = computed(() => inWords(list.data.value?.unanswered ?? []));
   return html`
     <div class="filters">
       ${choice("State", "state", STATES)}
       <button ref=${(/** @type {HTMLElement} */ button) => (newTokenButton = button)} disabled=${() => Boolean(created.value)} aria-expanded=${() => String(isCreating.value)} @click=${() => (isCreating.value = !isCreating.peek())}>New token</button>
-      <span class="note" hidden=${caller.peek()?.role === "admin"}>You see your own token, and those that descend from it.</span>
+      <span class="note" hidden=${caller.peek()?.role === "admin"}>You see your own token, and the tokens that were created with it.</span>
     </div>
     ${() => (isCreating.value ? untracked(() => createForm(onCreated)) : null)}
     ${() => created.value && newTokenView(created.value, forgetToken)}
     <div>
       <div role="status">${() => revoked.value && revocationNotice(revoked.value)}</div>
       ${state(list, emptyText)}
-      ${() => unansweredNodes.value && html`<p class="notice">${mark("warning", "partial")}<span>${unansweredNodes.value} did not answer: uses there are missing.</span></p>`}
+      ${() => unansweredNodes.value && html`<p class="notice">${mark("warning", "partial")}<span>${unansweredNodes.value} did not answer, so a token may have been used later than the table says.</span></p>`}
       <table aria-label="Tokens" data-old=${list.isOther} hidden=${() => items().length === 0}>
         <thead><tr><th>Name</th><th>Role</th><th>Scopes</th><th>State</th><th>Expires</th><th>Last used</th><th>Created by</th><td></td></tr></thead>
         ${each(
@@ -116,7 +118,7 @@ function createForm(onCreated) {
  */
 const newTokenView = ({ name, token }, forgetToken) => html`
   <div class="fresh-token" role="group" aria-label="The new token" tabindex="-1" ref=${(/** @type {HTMLElement} */ element) => queueMicrotask(() => element.focus())}>
-    <p>${mark("ok", "created")}<b>Copy the token of ${name} now.</b> It is shown only this once.</p>
+    <p>${mark("ok", "created")}<b>Copy the token of ${name} now.</b> It will not be shown again.</p>
     <code class="json" translate="no">${token}</code>
     <p>${copyButton(() => token, "Copy the token")} <button @click=${forgetToken}>Done</button></p>
   </div>`;
@@ -126,8 +128,8 @@ const newTokenView = ({ name, token }, forgetToken) => html`
  * @param {RevokedTokens} outcome
  */
 const revocationNotice = ({ revoked, unanswered = [] }) => html`
-  <p class="notice">${unanswered.length > 0 ? mark("warning", "partial") : mark("ok", "done")}<span>${revoked.length > 0 ? `Revoked ${inWords(revoked, 10)}.` : "It was revoked before."}
-    ${unanswered.length > 0 ? ` Not confirmed by ${inWords(unanswered)}: it takes effect there when the connection is back.` : ""}</span></p>`;
+  <p class="notice">${unanswered.length > 0 ? mark("warning", "partial") : mark("ok", "done")}<span>${revoked.length > 0 ? `Revoked ${inWords(revoked, 10)}.` : "The token was already revoked."}
+    ${unanswered.length > 0 ? ` ${inWords(unanswered)} did not confirm this. The revocation takes effect there when the connection is back.` : ""}</span></p>`;
 
 /**
  * Renders one token, with a button that revokes the token while it is valid.
@@ -147,16 +149,17 @@ function tokenRow(token, onRevoked) {
         done: onRevoked,
       },
     ]);
+  const titleOf = (/** @type {string | null | undefined} */ time) => time && dateAndTime(time);
   const lastUsedAt = () => token.value.last_used_at;
   return html`
     <tbody><tr data-row tabindex="-1" data-quiet=${() => !isValid.value}>
       <th scope="row">${name}</th>
       <td data-title="Role">${role}</td>
-      <td data-title="Scopes" class="long">${scopes.join(", ") || html`<span class="faint">all of the role</span>`}</td>
-      <td data-title="State" title=${() => token.value.revoked_at}><span aria-hidden="true">${mark(() => (isValid.value ? "ok" : "left"))}</span>${() => token.value.state}</td>
+      <td data-title="Scopes" class="long">${scopes.join(", ") || html`<span class="faint">all that the role allows</span>`}</td>
+      <td data-title="State" title=${() => titleOf(token.value.revoked_at)}><span aria-hidden="true">${mark(() => (isValid.value ? "ok" : "left"))}</span>${() => token.value.state}</td>
       <td data-title="Expires">${expires_at ? moment(expires_at) : "never"}</td>
-      <td data-title="Last used" title=${lastUsedAt}>${() => (lastUsedAt() ? `${ago(lastUsedAt(), now.value)} ago` : "no use known")}</td>
-      <td data-title="Created by" class="long" title=${created_at}><bdi>${created_by}</bdi></td>
+      <td data-title="Last used" title=${() => titleOf(lastUsedAt())}>${() => (lastUsedAt() ? `${ago(lastUsedAt(), now.value)} ago` : "no known use")}</td>
+      <td data-title="Created by" class="long" title=${() => titleOf(created_at)}><bdi>${callerInWords(created_by)}</bdi></td>
       <td class="does">${() => (isValid.value ? untracked(revokeButton) : null)}</td>
     </tr></tbody>`;
 }

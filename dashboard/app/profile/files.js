@@ -39,7 +39,7 @@ export function downloads(path, selection, profile) {
   return html`
     <span class="exports" hidden=${() => !profile()}><span class="note">Save as</span>
       <button @click=${() => download("svg")}>SVG</button><button @click=${() => download("pprof")}>pprof</button><button @click=${() => download("folded")}>Folded</button>
-      <button title="To open it again, for example after a restart" @click=${saveAsJson}>JSON</button>
+      <button title="You can open this file here again, for example after a restart" @click=${saveAsJson}>JSON</button>
       ${() => (problem.value ? trouble(problem.value) : null)}</span>`;
 }
 

@@ -1,13 +1,13 @@
 /** The form that records a profile, and the progress of the recording. */
 import { call, Problem } from "../api.js";
 import { sentTo } from "../clusters/chosen.js";
-import { byName, clock } from "../format.js";
+import { byName, clock, typedDuration } from "../format.js";
 import { sandboxNames, statuses, watchTypes } from "../live.js";
-import { actions, trouble } from "../parts.js";
+import { actions, mark, prose, trouble } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { hasCluster } from "../size.js";
-import { cell, html, onEnd } from "../view.js";
-import { KINDS } from "./words.js";
+import { cell, computed, html, onEnd } from "../view.js";
+import { kindChoice, PROFILES_PATH, watchKinds, watchObstacle } from "./kinds.js";
 
 /** @typedef {import("../types.d.ts").OperationRun} Run */
 
@@ -38,7 +38,7 @@ function recordRequest() {
     operation,
     at: moment,
   };
-  return { method: "POST", path: "/api/v1/cluster/profiles", body };
+  return { method: "POST", path: PROFILES_PATH, body };
 }
 
 /**
@@ -70,6 +70,13 @@ export async function endOf(startedRun, signal, onProgress, cluster) {
   }
   return latestRun;
 }
+
+/** Renders the reason why the chosen profile cannot be recorded, and the way to change that. @param {Problem} obstacle */
+const obstacleNote = ({ document: { detail, suggestion } }) => html`
+  <div class="obstacle" role="status">
+    <p>${mark("plain", "not available")}<b>Not available:</b> ${prose(detail)}.</p>
+    ${suggestion ? html`<p class="note">${prose(suggestion)}</p>` : null}
+  </div>`;
 
 /** Renders the form, which shows the progress while a profile is recorded. @param {() => void} reloadList */
 export function recordForm(reloadList) {
@@ -105,20 +112,21 @@ export function recordForm(reloadList) {
     );
   const kind = () => query().kind ?? "cpu";
   const seconds = () => Number(query().seconds ?? 10);
+  const obstacleOf = watchKinds();
+  const moment = computed(() => query().moment);
+  const pastObstacle = watchObstacle(() => (moment.value ? { at: moment.value } : undefined));
+  const obstacle = computed(() => obstacleOf(kind()) ?? pastObstacle.value);
   return html`
     <form class="start" @submit=${(/** @type {Event} */ event) => event.preventDefault()}>
-      <span class="choice" role="group" aria-label="What to measure">${Object.entries(KINDS).map(
-        ([value, { name }]) =>
-          html`<button type="button" aria-pressed=${() => String(kind() === value)} @click=${() => choose({ kind: value, moment: undefined })}>${name}</button>`,
-      )}</span>
-      <p class="note">${() => KINDS[kind()]?.answers}</p>
+      ${kindChoice(kind, (value) => choose({ kind: value, moment: undefined }), obstacleOf)}
       ${hasCluster ? filterSelect("nodes", "Nodes", "All nodes", () => statuses.value.keys()) : null}
       ${filterSelect("type", "Type", "All actors", () => types.value)}
-      ${hasCluster ? filterSelect("sandbox", "Sandbox", "In and outside of sandboxes", () => sandboxNames.value.values()) : null}
+      ${hasCluster ? filterSelect("sandbox", "Sandbox", "Any sandbox, or none", () => sandboxNames.value.values()) : null}
       ${filterSelect("operation", "Operation", "All operations", () => [])}
-      <label class="for">for <select aria-label="Duration" @change=${(/** @type {any} */ event) => choose({ seconds: event.target.value })}>${SECONDS.map((option) => html`<option value=${option} .selected=${() => option === seconds()}>${option} s</option>`)}</select>
-        ${() => (query().moment ? html` around ${clock(query().moment ?? 0)} <button type="button" class="plain" aria-label="From now instead" @click=${() => choose({ moment: undefined })}>×</button>` : null)}</label>
-      <div hidden=${() => Boolean(run.value)}>${actions([{ label: () => (query().moment ? "Show what ran" : "Record"), request: recordRequest, done: follow, show: () => "" }])}</div>
+      <label class="for">for <select aria-label="Duration" @change=${(/** @type {any} */ event) => choose({ seconds: event.target.value })}>${SECONDS.map((option) => html`<option value=${option} .selected=${() => option === seconds()}>${typedDuration(option * 1000)}</option>`)}</select>
+        ${() => (query().moment ? html` around ${clock(query().moment ?? 0)} <button type="button" class="plain" aria-label="Record from now on instead" title="Record from now on instead" @click=${() => choose({ moment: undefined })}>×</button>` : null)}</label>
+      ${() => obstacle.value && obstacleNote(obstacle.value)}
+      <div hidden=${() => Boolean(run.value || obstacle.value)}>${actions([{ label: () => (query().moment ? "Show what ran" : "Record"), request: recordRequest, done: follow, show: () => "" }])}</div>
       <p class="recording" hidden=${() => !run.value}><progress aria-label="Progress" max=${() => run.value?.progress?.total ?? 1} value=${() => run.value?.progress?.done ?? 0}></progress>
         <span role="status">${() => run.value?.progress?.step}</span><button type="button" @click=${cancel}>Cancel</button></p>
       ${() => (problem.value ? trouble(problem.value) : null)}

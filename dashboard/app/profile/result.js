@@ -126,13 +126,13 @@ function coverage({ started_at, duration_ms, nodes, failures, notes = [], kind }
     sum("lost") > 0 &&
       `${count(sum("lost"))} ${kind === "waits" ? "more waits ended too soon or did not answer" : "lost"}`,
   ];
-  const gaps = [...failures.map(({ node, detail }) => `The part of ${node} is missing: ${detail}.`), ...notes];
+  const gaps = [...failures.map(({ node, detail }) => `The profile lacks node ${node}: ${detail}.`), ...notes];
   return html`<p class="note">${parts.filter(Boolean).join(", ")}</p>${gaps.map((text) => html`<p class="notice">${mark("warning", "partial")}<span>${prose(text)}</span></p>`)}`;
 }
 
 /** Renders the note for a profile without stacks. @param {Summary} summary */
 const emptyNote = ({ kind }) =>
-  html`<p class="empty">Nothing that this profile covers ${kind === "waits" ? "waited" : "ran"} in this time.</p>`;
+  html`<p class="empty">The profile is empty: nothing that it covers ${kind === "waits" ? "was waiting" : "was running"} while it was recorded.</p>`;
 
 /**
  * Renders the flame graph with its filters and its legend.
@@ -158,7 +158,7 @@ function graphView(summary, tree, summaries) {
   const legend = () => legendOf(summary.kind, Boolean(query().callers), tree.value.totalBefore !== undefined);
   return html`
     <div class="filters">
-      <input type="search" data-filter aria-label="Find" placeholder="Name or file    /" .value=${() => query().find ?? ""} @input=${(/** @type {any} */ event) => choose({ find: event.target.value || undefined })}>
+      <input type="search" data-filter aria-label="Find" placeholder="Find a name or a file" .value=${() => query().find ?? ""} @input=${(/** @type {any} */ event) => choose({ find: event.target.value || undefined })}>
       ${summary.nodes.length > 1 ? nodeChoice(summary) : null}
       ${baselineChoice(summary, summaries)}
       <label><input type="checkbox" .checked=${() => Boolean(query().own)} @change=${(/** @type {any} */ event) => choose({ own: event.target.checked ? "1" : undefined })}> only your code</label>

@@ -7,9 +7,9 @@ import { bytes, span } from "../format.js";
  */
 export const KINDS = {
   cpu: { name: "CPU", answers: "Which functions use the processor?" },
-  waits: { name: "Waits", answers: "At which lines do handlers and operations wait: for locks, replies, sockets?" },
-  busy: { name: "Busy", answers: "Which actors keep threads busy, below which supervisors?" },
-  allocations: { name: "Memory", answers: "Which functions allocate? The program needs Arsenal's allocator." },
+  waits: { name: "Waits", answers: "At which lines do handlers and operations wait for locks, replies or sockets?" },
+  busy: { name: "Busy", answers: "Which actors keep threads busy, and which supervisors do they belong to?" },
+  allocations: { name: "Memory", answers: "Which functions allocate memory?" },
 };
 
 /**
@@ -42,8 +42,10 @@ export function nameOfProfile({ title, kind, type, sandbox, operation }) {
  * @param {boolean} isCompared
  */
 export function legendOf(kind, isOfCallers, isCompared) {
-  if (isCompared) return "Red has a larger share than in the baseline, blue a smaller one; the stronger, the more.";
-  if (kind === "busy") return "Width is share; an actor is supervised by the one above it. Click a box to zoom in.";
-  const waitsNote = kind === "waits" ? " The times of all handlers add up. Olive is the kind of a wait." : "";
-  return `Width is share; a box is called by the one ${isOfCallers ? "below" : "above"} it.${waitsNote} Teal is an actor, message or operation, blue your code, grey a library. Click a box to zoom in.`;
+  if (isCompared)
+    return "A red box has a larger share than in the baseline, and a blue box a smaller one. A stronger colour means a larger difference.";
+  if (kind === "busy")
+    return "The width of a box is its share of the total. The box above an actor is its supervisor. Click a box to zoom in.";
+  const waitsNote = kind === "waits" ? " The times of all handlers add up. An olive box says what is waited for." : "";
+  return `The width of a box is its share of the total, and the box ${isOfCallers ? "below" : "above"} it is its caller.${waitsNote} Actors, messages and operations are teal, your code is blue, and libraries are grey. Click a box to zoom in.`;
 }

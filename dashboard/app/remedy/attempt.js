@@ -1,8 +1,9 @@
 /** Renders an attempt of a remedy: the call that a rule made, proposed or would have made. */
 import { madeUp } from "../api.js";
+import { callerInWords } from "../callers.js";
 import { hasBuiltIn } from "../catalogue.js";
 import { clusterNow } from "../cluster-time.js";
-import { span, when } from "../format.js";
+import { clock, span } from "../format.js";
 import { mark, prose } from "../parts.js";
 import { isMonitor, WITHHELD } from "../session.js";
 import { waitStack } from "../stack.js";
@@ -29,10 +30,10 @@ const OUTCOMES = {
   rejected: { state: "plain", text: "Rejected" },
   withdrawn: { state: "plain", text: "Withdrawn" },
   running: { state: "plain", text: "Running" },
-  proving: { state: "plain", text: "Called, watching the finding" },
+  proving: { state: "plain", text: "Done, checking whether it helped" },
   helped: { state: "ok", text: "Helped" },
   not_helped: { state: "critical", text: "Did not help" },
-  unproven: { state: "warning", text: "Unproven" },
+  unproven: { state: "warning", text: "Effect unknown" },
   failed: { state: "critical", text: "Failed" },
   not_run: { state: "warning", text: "Not run" },
   undone: { state: "ok", text: "Undone" },
@@ -55,6 +56,7 @@ export const withheld = () => (isMonitor.value ? html`<p class="note">Arguments 
 export function attemptLines(attempt) {
   const { id, rule, target, call, outcome, detail, error, exhausted, approved_by } = attempt;
   const { state, text } = OUTCOMES[outcome] ?? { state: "plain", text: outcome };
+  const kind = ["proposed", "approved", "rejected", "withdrawn"].includes(outcome) ? "Proposal" : "Attempt";
   const expiry = () => {
     const remainingMs = attempt.ends_at_ms - clusterNow.value;
     return remainingMs < 1000 ? ", expired" : `, expires in ${span(remainingMs)}`;
@@ -62,9 +64,9 @@ export function attemptLines(attempt) {
   return html`
     <p data-outcome=${outcome}>${mark(state, text)}<b>${text}:</b> ${callText(call.operation, call.arguments)} for <bdi>${target}</bdi></p>
     ${detail ? html`<p>${prose(detail)}</p>` : null}
-    ${error ? html`<div class="trouble"><p><b>The call has failed:</b> ${prose(error)}</p></div>` : null}
+    ${error ? html`<div class="trouble"><p><b>The call failed:</b> ${prose(error)}</p></div>` : null}
     ${exhausted ? html`<p><b>The rule has given up:</b> ${prose(exhausted)}</p>` : null}
-    <p class="note">No. ${id}, rule ${rule}, ${when(attempt.created_at_ms, clusterNow.peek())}${approved_by ? `, approved by ${approved_by}` : ""}${outcome === "proposed" ? expiry : ""}</p>`;
+    <p class="note">${kind} ${id} of the rule ${rule}, ${() => clock(attempt.created_at_ms)}${approved_by ? `, approved by ${callerInWords(approved_by)}` : ""}${outcome === "proposed" ? expiry : ""}</p>`;
 }
 
 /** Renders the finding that was saved with an attempt. @param {() => Attempt | undefined} attempt */

@@ -1,6 +1,6 @@
 /** The proposals of remedies on the page Now, which a person approves or rejects. */
 import { askAgain, poll, withQuery } from "../api.js";
-import { actions, mark, prose, refusedNote, state, trouble } from "../parts.js";
+import { actions, mark, refusedNote, state, trouble } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { past } from "../rewind.js";
 import { caller, canSignIn, isMonitor, readRefusal } from "../session.js";
@@ -142,7 +142,7 @@ function pinnedProposal(decision, buttons, close) {
         if (!isUnknown()) return state(source);
         return html`<p>${mark("warning", "unknown")}There is no such proposal. It may be too old, or the link is for another server.</p>`;
       }}
-      ${() => (latest.value?.proposal && proposal.value?.outcome === "approved" ? html`<p class="note">Closed: ${prose(proposal.value.detail)}</p>` : null)}
+      ${() => (latest.value?.proposal && proposal.value?.outcome === "approved" ? html`<p class="note">The proposal was approved. This is the state of its call:</p>` : null)}
       ${() => (latest.value ? [attemptLines(latest.value), withheld()] : null)}
       ${savedEvidence(() => latest.value)}
       ${() => (problem.value ? trouble(problem.value) : null)}

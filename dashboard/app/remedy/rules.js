@@ -1,9 +1,10 @@
-/** The view Remedies of the page Health: the rules, their reasons for acting or not, and their history. */
+/** The view Remedies: the rules, their reasons for acting or not, and their history. */
 import { watchAlerts } from "../alerts.js";
 import { askAgain, poll, withQuery } from "../api.js";
+import { callerInWords } from "../callers.js";
 import { clusterNow } from "../cluster-time.js";
 import { kindOf } from "../findings.js";
-import { clock, count, list, many, span, when } from "../format.js";
+import { clock, count, list, many, span } from "../format.js";
 import { actions, mark, prose, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { cell, computed, each, html, steady, untracked } from "../view.js";
@@ -14,6 +15,13 @@ import { ATTEMPTS, attemptLines, callText, savedEvidence, withheld } from "./att
 const RULES_PATH = "/api/v1/health/remedies";
 const PAUSE_PATH = "/api/v1/health/remedy-pause";
 const MODES = ["off", "observe", "ask", "act"];
+/** The heading for each reason why a rule acts on an alert or not, if its name alone is unclear. @type {Record<string, string>} */
+const REASON_TITLES = {
+  gone: "finding gone",
+  on_purpose: "injected fault",
+  upgrade: "upgrade under way",
+  exhausted: "given up",
+};
 const HISTORY_ENTRIES_INITIAL = 20;
 const HISTORY_ENTRIES_MAX = 1000;
 
@@ -34,7 +42,7 @@ export function remediesView() {
     const activePause = paused.value;
     return [
       activePause
-        ? html`<p class="notice">${mark("warning", "paused")}<span><b>Paused</b> by ${activePause.by} since ${when(activePause.paused_at_ms, clusterNow.peek())}${activePause.reason ? `: ${activePause.reason}` : ""}</span></p>`
+        ? html`<p class="notice">${mark("warning", "paused")}<span><b>Paused</b> by ${callerInWords(activePause.by)} since ${clock(activePause.paused_at_ms)}${activePause.reason ? `: ${activePause.reason}` : ""}</span></p>`
         : null,
       actions([
         activePause
@@ -51,6 +59,7 @@ export function remediesView() {
   const content = () => html`
     <div>
       <h2>Rules <span>${() => `${count(current()?.attempts_left)} of ${count(current()?.attempts_per_hour)} attempts left this hour`}</span></h2>
+      <p class="notice note"><span>The mode decides what a rule does about an alert: <b>observe</b> only records the call that it would make, <b>ask</b> proposes the call to you, and <b>act</b> makes it.</span></p>
       ${() => blockedNotice(current()?.blocked)}${pauseControls}${withheld}
       <ol>${each(
         () => current()?.rules ?? [],
@@ -62,22 +71,44 @@ export function remediesView() {
   return html`${state(overview)}<div class="remedies">${() => (isLoaded.value ? untracked(content) : null)}</div>`;
 }
 
+/** Writes a number of seconds as a duration. @param {number} seconds */
+const duration = (seconds) => span(seconds * 1000);
+
+/** Describes the findings that a rule answers. @param {Row["rule"]["when"]} condition */
+function conditionInWords({ code, detector, type, labels }) {
+  const pairs = Object.entries(labels ?? {}).map(([name, value]) => `${name}=${value}`);
+  return [
+    detector ? `a finding of the detector “${detector}”` : `the finding “${kindOf(code)}”`,
+    type ? ` for the actor type ${type}` : "",
+    pairs.length > 0 ? ` with the ${pairs.length === 1 ? "label" : "labels"} ${list(pairs, pairs.length)}` : "",
+  ].join("");
+}
+
+/** Describes the limits of a rule, a sentence for each. @param {Row["rule"]} rule */
+const limitsInWords = ({ budget, proof_s, unguarded = [], experiments = [] }) =>
+  [
+    `An attempt has helped if the finding stays away for ${duration(proof_s)}.`,
+    `The rule makes at most ${many(budget.attempts, "attempt")} for each target.`,
+    budget.attempts > 1 &&
+      `It waits ${duration(budget.pause_s)} after the first, and twice as long after each further one.`,
+    `The count begins again after ${duration(budget.period_s)} without the finding.`,
+    unguarded.length > 0 && `These guards are switched off: ${list(unguarded.map(kindOf))}.`,
+    experiments.length > 0 && `The rule also acts during these experiments: ${list(experiments)}.`,
+  ].filter(Boolean);
+
 /** Describes a rule in words: its condition, its steps and its limits. @param {Row["rule"]} rule */
-function definitionView({ when: { code, detector, type, labels }, after_s, steps, undo, budget, proof_s, ...rest }) {
-  const condition = [
-    detector ? `detector ${detector}` : kindOf(code),
-    ...(type ? [`type ${type}`] : []),
-    ...Object.entries(labels ?? {}).map(([name, value]) => `${name}=${value}`),
-  ];
-  const duration = (/** @type {number} */ seconds) => span(seconds * 1000);
-  const limits = [
-    `${many(budget.attempts, "attempt")} for each target, first pause ${duration(budget.pause_s)}, renewed after ${duration(budget.period_s)}. Proof: ${duration(proof_s)}.`,
-    rest.unguarded?.length > 0 ? ` Guards off: ${list(rest.unguarded.map(kindOf))}.` : "",
-    rest.experiments?.length > 0 ? ` Acts in the experiments ${list(rest.experiments)}.` : "",
-  ];
+function definitionView(rule) {
+  const { when, after_s, steps, undo } = rule;
+  const trigger = after_s > 0 ? `lasts for ${duration(after_s)}` : "appears";
+  const calls = steps.map((step, index) => [
+    index > 0 ? " If that does not help, call " : "",
+    callText(step.call, step.arguments),
+    ".",
+  ]);
+  const undoing = undo && [" When the finding has gone, call ", callText(undo.call, undo.arguments), "."];
   return html`
-    <p>After ${duration(after_s)} of ${condition.join(", ")}: ${steps.map((step, index) => [index > 0 ? ", then " : "", callText(step.call, step.arguments)])}${undo ? ["; undone by ", callText(undo.call, undo.arguments)] : null}</p>
-    <p class="note">${limits}</p>`;
+    <p>If ${conditionInWords(when)} ${trigger}, call ${calls}${undoing}</p>
+    <details><summary>Limits</summary><p class="note">${limitsInWords(rule).join(" ")}</p></details>`;
 }
 
 /** Summarises the activity of a rule in the last seven days. @param {Row} row */
@@ -87,7 +118,7 @@ function weekSummary({ would_have, proposals, attempts, helped }) {
     proposals > 0 && many(proposals, "proposal"),
     attempts > 0 && `${many(attempts, "attempt")}, ${count(helped)} helped`,
   ];
-  return `Last 7 days: ${parts.filter(Boolean).join(", ") || "nothing"}`;
+  return `Last 7 days: ${parts.filter(Boolean).join(", ") || "no activity"}`;
 }
 
 /**
@@ -125,7 +156,7 @@ function ruleRow(row) {
   return html`
     <li data-rule=${name}>
       <header>
-        <b>${name}</b><span class="note">${() => (row.value.author ? `set by ${row.value.author}` : "built in")}</span>
+        <b>${name}</b><span class="note">${() => (row.value.author ? `set by ${callerInWords(row.value.author)}` : "built in")}</span>
         <button class="plain" title="Show its history" @click=${showHistory}>${() => weekSummary(row.value)}</button>
         <select aria-label=${`Mode of ${name}`} @change=${(/** @type {any} */ { target }) => (unsavedMode.value = target.value === rule.peek().mode ? "" : target.value)}>${MODES.map((mode) => html`<option .selected=${() => mode === (unsavedMode.value || rule.value.mode)}>${mode}</option>`)}</select>
       </header>
@@ -135,7 +166,7 @@ function ruleRow(row) {
         (target) => target,
         (target) => html`
         <div>
-          <p class="notice">${mark("critical", "exhausted")}<span>Has given up on <bdi>${target}</bdi></span></p>
+          <p class="notice">${mark("critical", "exhausted")}<span>The rule has given up on <bdi>${target}</bdi>.</span></p>
           ${actions([{ label: "Reset", access: "admin", request: () => ({ method: "POST", path: `${path}/reset`, body: { target: target.peek() } }), done: askAgain }])}
         </div>`,
       )}
@@ -150,20 +181,20 @@ function firingAlertsView() {
   const explanationsView = (explanations) => [
     explanations.map(
       ({ state, reason, target, rule, mode, call }) => html`
-      <p><b>${kindOf(state)}:</b> ${prose(reason)} ${call ? callText(call.operation, call.arguments) : null}</p>
+      <p><b>${REASON_TITLES[state] ?? kindOf(state)}:</b> ${prose(reason)} ${call ? callText(call.operation, call.arguments) : null}</p>
       <p class="note">${[target, rule && `rule ${rule}`, mode && `mode ${mode}`, `at ${clock(clusterNow.peek())}`].filter(Boolean).join(", ")}</p>`,
     ),
   ];
   return html`
-    <h2>Firing alerts <span>why something is done, or not</span></h2>
-    ${state(alerts, () => (firing().length === 0 ? "No alerts." : undefined))}
+    <h2>Firing alerts <span>and what the rules do about them</span></h2>
+    ${state(alerts, () => (firing().length === 0 ? "No alert is firing." : undefined))}
     <ol class="whys">${each(
       firing,
       ({ id }) => id,
       (alert) => html`
       <li>
         <p>${mark(() => alert.value.finding.level)}${() => prose(alert.value.finding.summary)}</p>
-        ${actions([{ label: "Why?", request: () => ({ method: "GET", path: `/api/v1/health/alerts/${encodeURIComponent(alert.peek().id)}/remedies` }), show: explanationsView }])}
+        ${actions([{ label: "Explain", request: () => ({ method: "GET", path: `/api/v1/health/alerts/${encodeURIComponent(alert.peek().id)}/remedies` }), show: explanationsView }])}
       </li>`,
     )}</ol>`;
 }
@@ -177,7 +208,7 @@ function historyView() {
   const attempts = () => history.data.value ?? [];
   return html`
     <h2 id="remedy-history" tabindex="-1">History ${() => (rule.value ? html`<span>of ${rule.value}</span><button class="plain" @click=${() => choose({ rule: undefined })}>Show all rules</button>` : null)}</h2>
-    ${state(history, () => (attempts().length === 0 ? "Nothing yet." : undefined))}
+    ${state(history, () => (attempts().length === 0 ? "No rule has acted, proposed or observed anything yet." : undefined))}
     <ol aria-label="History">${each(
       attempts,
       ({ id }) => id,

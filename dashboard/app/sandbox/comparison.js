@@ -53,7 +53,7 @@ export function barsOf(report) {
 export function outcomeInWords({ sent, replied, replies_per_second, failed, skipped, has_no_reply }) {
   const speed = replies_per_second ? ` (${rate(replies_per_second)} per second)` : "";
   const answered = has_no_reply ? "" : replied > 0 ? `, ${count(replied)} answered${speed}` : ", no replies";
-  const missed = skipped ? `, ${count(skipped)} not sent because too many were waiting` : "";
+  const missed = skipped ? `, ${count(skipped)} skipped because too many were waiting for a reply` : "";
   return `${count(sent)} sent${answered}, ${count(failed)} failed${missed}`;
 }
 

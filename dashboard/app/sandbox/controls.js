@@ -39,7 +39,7 @@ const CONTROLS = [
     title: "Restart",
     label: "Restart",
     change: (sandbox) => ({ node: only(nodesOf(sandbox)), only: only(blueprintsOf(sandbox.children)) }),
-    sure: "The selected processes end and start again; without a selection, all of them.",
+    sure: "The selected actors stop and start again, and lose their state. If you have selected none, all actors do.",
   },
   {
     operation: "sandbox.migrate",
@@ -50,14 +50,17 @@ const CONTROLS = [
       to: only(nodesUp()),
       blueprint: only(blueprintsOf(sandbox.children)),
     }),
+    isFor: () => nodesUp().length !== 1,
   },
   {
     operation: "sandbox.extend",
     title: "Extend",
-    label: "Set the time",
+    label: "Set the time to live",
     change: () => ({
       time_to_live_s: {
-        description: "Time in seconds after which it is deleted; if empty, it stays until you delete it.",
+        examples: [], // an example would look like the value of the empty field
+        description:
+          "The sandbox is deleted after this time, counted from now; if the field is empty, it stays until you delete it.",
       },
     }),
     fill: ({ time_to_live_s }) => ({ time_to_live_s }),
@@ -81,10 +84,10 @@ const CONTROLS = [
 ];
 
 const LIFETIMES = /** @type {const} */ ([
-  [600, "10 min"],
-  [3600, "1 h"],
-  [86_400, "1 day"],
-  [undefined, "no end"],
+  [600, "10m"],
+  [3600, "1h"],
+  [86_400, "1d"],
+  [undefined, "for ever"],
 ]);
 
 /** @param {string} id @param {() => Sandbox} sandbox @param {Panel} panel */
@@ -116,7 +119,7 @@ export function controls(id, sandbox, panel) {
           label: "Delete",
           request: () => ({ method: "DELETE", path }),
           sure: () =>
-            `${many(wantedIn(sandbox()), "process", "processes")} of “${sandbox().name}” end, and the state is lost.`,
+            `This stops ${many(wantedIn(sandbox()), "actor")} of “${sandbox().name}”. All state in the sandbox is lost.`,
           done: (deleted) => panel.gone(sandbox(), deleted),
         },
       ])}
@@ -180,5 +183,7 @@ const programInWords = (program) => (program ? html`<code>${program.path}</code>
 
 /** The present program, and that to which a sandbox can return. @param {() => Sandbox} sandbox */
 const programNote = (sandbox) => html`
-  <p class="note">Runs ${() => programInWords(sandbox().program)}. ${() =>
-    sandbox().was_reloaded ? html`Before: ${programInWords(sandbox().previous_program)}.` : null}</p>`;
+  <p class="note">The sandbox runs ${() => programInWords(sandbox().program)}. ${() =>
+    sandbox().was_reloaded
+      ? html`Before the last reload, it ran ${programInWords(sandbox().previous_program)}.`
+      : null}</p>`;

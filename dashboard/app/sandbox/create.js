@@ -37,7 +37,7 @@ export function createForm(done) {
       said.value =
         lost.length > 0
           ? html`${mark("warning", "incomplete")}This node does not know these fields of ${file.name}, so they are left out: ${lost.join(", ")}.`
-          : html`${mark("ok", "done")}The form has the definition of ${file.name}.`;
+          : html`${mark("ok", "done")}The form was filled from ${file.name}.`;
     } catch (error) {
       said.value = html`${mark("critical", "failed")}${prose(/** @type {Error} */ (error).message)}`;
     }
@@ -49,7 +49,7 @@ export function createForm(done) {
   return html`
     <div class="create" role="group" aria-label="New sandbox">
       <div>
-        <p class="note">Select the actors to start:</p>
+        <p class="note">Add the actors that the sandbox is to start:</p>
         <ul class="blueprints">${() => blueprints.value.map(({ value, hint }) => html`<li><button type="button" @click=${() => add(value)}>+ ${value}</button><span class="note">${prose(hint)}</span></li>`)}</ul>
         <p><button type="button" @click=${() => input?.click()}>Import a definition …</button><input type="file" hidden accept=".json,application/json" aria-label="File with a definition" ref=${(/** @type {HTMLInputElement} */ element) => (input = element)} @change=${open}></p>
         <p class="note" role="status">${() => said.value}</p>

@@ -1,4 +1,4 @@
-/** The details of the open sandbox: its processes on each node, its controls, experiments and events. */
+/** The details of the open sandbox: its actors on each node, its controls, experiments and events. */
 import { bytes, count, many, UNKNOWN } from "../format.js";
 import { mark, prose, state } from "../parts.js";
 import { choose, link } from "../place.js";
@@ -28,7 +28,7 @@ export function detail(id, sandbox, panel) {
         controls(id, sandbox, panel),
         reason(sandbox),
         nodeTable(id, sandbox),
-        html`<div class="halves"><section><h3>Processes</h3>${scaleList(id, sandbox, panel.again)}</section><section><h3>Last events</h3>${eventList(id)}</section></div>`,
+        html`<div class="halves"><section><h3>Actors</h3>${scaleList(id, sandbox, panel.again)}</section><section><h3>Last events</h3>${eventList(id)}</section></div>`,
         experiment(id, sandbox, panel.again),
       ]);
     }}</div>`;
@@ -36,7 +36,7 @@ export function detail(id, sandbox, panel) {
 
 /** Shown if the sandbox vanishes while it is open. The focus follows if its element has gone, too. */
 const goneNote = () => html`
-  <p class="notice">${mark("warning", "gone")}<span>This sandbox does not exist (any more). It was deleted, or its time was over.</span></p>
+  <p class="notice">${mark("warning", "gone")}<span>This sandbox does not exist. It may have been deleted, or its time to live may have ended.</span></p>
   <p><button ref=${(/** @type {HTMLElement} */ button) => setTimeout(() => document.activeElement === document.body && button.focus({ preventScroll: true }))} @click=${() => choose({ sandbox: undefined })}>Close</button></p>`;
 
 /** The reason for the state, and what can be done. @param {() => Sandbox} sandbox */
@@ -60,9 +60,9 @@ function nodeTable(id, sandbox) {
   /** Nodes know the memory and the CPU time only of sandboxes with a process of their own. */
   const isMeasured = computed(() => sandbox().isolation === "process");
   return html`
-    <div class="table" tabindex="0" role="group" aria-label="Processes on each node">
+    <div class="table" tabindex="0" role="group" aria-label="Actors on each node">
       <table class="placement">
-        <thead><tr><th>Node</th><th>Runs</th><th class="wide">Placement</th><th class="number">Restarts</th><th class="number">Waiting</th><th class="number" hidden=${() => !isMeasured.value}>Memory</th><th class="number" hidden=${() => !isMeasured.value}>CPU</th><th>Last error</th></tr></thead>
+        <thead><tr><th>Node</th><th>Running</th><th class="wide">Blueprints</th><th class="number">Restarts</th><th class="number">Waiting messages</th><th class="number" hidden=${() => !isMeasured.value}>Memory</th><th class="number" hidden=${() => !isMeasured.value}>CPU</th><th>Last error</th></tr></thead>
         <tbody>${each(
           () => sandbox().shares.slice(0, shown.value),
           ({ node }) => node,

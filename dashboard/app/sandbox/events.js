@@ -43,7 +43,7 @@ export function eventList(id) {
         // The id of the sandbox would be in every line.
         const { state, text } = tell({ ...change, path: "" });
         const pid = "pid" in change ? String(change.pid) : undefined;
-        return html`<li><time datetime=${at}>${clock(at)}</time>${mark(state)}<span>${prose(text)}${pid ? html`<button class="link" @click=${() => choose({ actor: pid })}>actor</button>` : null}</span></li>`;
+        return html`<li><time datetime=${at}>${() => clock(at)}</time>${mark(state)}<span>${prose(text)}${pid ? html`<button class="link" @click=${() => choose({ actor: pid })}>Show the actor</button>` : null}</span></li>`;
       },
     )}</ol>`;
 }

@@ -38,7 +38,7 @@ export function experiment(id, sandbox, again) {
       <section><h3>Send messages</h3>${loadForm(id, sandbox, started)}</section>
       <div>
         <section><h3>Report</h3>${reportView(id, sandbox, wanted)}</section>
-        ${hasOperation("sandbox.fault") ? html`<section><h3>Begin a fault</h3>${faultsNow(id, sandbox, again)}${faultForm(id, sandbox, again)}</section>` : null}
+        ${hasOperation("sandbox.fault") ? html`<section><h3>Faults</h3>${faultsNow(id, sandbox, again)}${faultForm(id, sandbox, again)}</section>` : null}
       </div>
     </div>`;
 }
@@ -46,13 +46,19 @@ export function experiment(id, sandbox, again) {
 /** @param {string} id @param {() => Sandbox} sandbox @param {(report: Report) => void} started */
 function loadForm(id, sandbox, started) {
   const blueprints = blueprintsOf(sandbox().children);
-  const form = operationForm("sandbox.load", { id }, { only: LOAD, change: { to: { enum: blueprints } } });
+  // The descriptions of the API name other operations, and forms of a value that these inputs do not take.
+  const change = {
+    message: { description: "The message that each actor receives." },
+    to: { enum: blueprints, description: "The blueprint whose actors receive the messages." },
+    run: { description: "A name for this run, by which reports compare it with others; by default its time." },
+  };
+  const form = operationForm("sandbox.load", { id }, { only: LOAD, change });
   if (!form) return null;
-  if (blueprints.length === 0) return html`<p class="empty">The sandbox has no processes.</p>`;
+  if (blueprints.length === 0) return html`<p class="empty">The sandbox has no actors.</p>`;
   form.fill({ to: blueprints[0] }); // the schema of its messages makes their form
   return html`
     ${form.view}
-    <p class="note">In the message, <code>$number</code> stands for its number, and <code>$process</code> for its receiver.</p>
+    <p class="note">In the message, <code>$number</code> is replaced by the number of the message, and <code>$process</code> by the id of the actor that receives it.</p>
     ${actions([
       {
         label: "Send",
@@ -66,14 +72,14 @@ function loadForm(id, sandbox, started) {
     ])}`;
 }
 
-/** The faults that go on, and their end. @param {string} id @param {() => Sandbox} sandbox @param {() => void} again */
+/** The active faults, and the button that ends them. @param {string} id @param {() => Sandbox} sandbox @param {() => void} again */
 function faultsNow(id, sandbox, again) {
   const faults = computed(() => faultsInWords(sandbox()));
   const isAny = computed(() => faults.value.length > 0);
   const request = () => ({ method: "DELETE", path: `/api/v1/cluster/sandboxes/${encodeURIComponent(id)}/faults` });
   const view = () => html`
-    <ul aria-label="Faults that go on">${() => faults.value.map((text) => html`<li>${mark("warning", "goes on")}${text}</li>`)}</ul>
-    ${hasOperation("sandbox.end_fault") ? actions([{ label: "End the faults", request, done: again }]) : null}`;
+    <ul aria-label="Active faults">${() => faults.value.map((text) => html`<li>${mark("warning", "active")}${text}</li>`)}</ul>
+    ${hasOperation("sandbox.end_fault") ? actions([{ label: "End faults", request, done: again }]) : null}`;
   return html`${() => (isAny.value ? untracked(view) : null)}`;
 }
 
@@ -86,21 +92,25 @@ function faultForm(id, sandbox, again) {
   const about = computed(() => schema["x-enum-descriptions"]?.[schema.enum.indexOf(kind.value)] ?? "");
   const isFinal = () => kind.value === "kill" && (sandbox().restart?.strategy ?? "never") === "never";
   /** @param {import("../types.d.ts").SandboxFaultResult} result */
-  const begun = ({ faults }) => {
+  const injected = ({ faults }) => {
     const actors = faults.reduce((sum, { actors }) => sum + actors, 0);
     const nodes = list(faults.filter(({ actors }) => actors > 0).map(({ node }) => node));
-    return html`<p class="note">${mark("ok", "done")}${actors > 0 ? `Concerns ${many(actors, "actor")} on ${nodes}.` : "Begun."}</p>`;
+    return html`<p class="note">${mark("ok", "done")}${actors > 0 ? `The fault affects ${many(actors, "actor")} on ${nodes}.` : "The fault was injected."}</p>`;
   };
   return html`
     <p><span class="choice" role="group" aria-label="Kind of fault">${kinds.map((each) => html`<button aria-pressed=${() => String(kind.value === each)} @click=${() => (kind.value = each)}>${each}</button>`)}</span></p>
-    <p class="note">${() => prose(about.value)}${() => (isFinal() ? " This sandbox does not start failed processes again: use Restart afterwards." : "")}</p>
+    <p class="note">${() => prose(about.value)}${() => (isFinal() ? " This sandbox does not restart failed actors, so use Restart afterwards." : "")}</p>
     ${() => {
       const now = kind.value;
       const only = FIELDS[now];
       const change = {
-        to: { enum: blueprintsOf(untracked(sandbox).children) },
+        to: {
+          enum: blueprintsOf(untracked(sandbox).children),
+          description: "The blueprint whose actors are affected.",
+        },
+        duration_ms: { description: "The fault ends by itself after this time." },
         // The description says so in its second sentence, which forms leave out.
-        ...(now === "kill" && { count: { description: "Number of processes on each node; one if absent." } }),
+        ...(now === "kill" && { count: { description: "The number of actors on each node; by default one." } }),
       };
       return untracked(() => {
         const form = operationForm("sandbox.fault", { id, kind: now }, { change, ...(only && { only }) });
@@ -109,10 +119,10 @@ function faultForm(id, sandbox, again) {
               form.view,
               actions([
                 {
-                  label: `Begin: ${now}`,
+                  label: "Inject fault",
                   request: form.request,
                   failed: form.failed,
-                  show: begun,
+                  show: injected,
                   done: () => {
                     form.forgive();
                     again();

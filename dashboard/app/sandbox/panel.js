@@ -61,7 +61,7 @@ export function sandboxPanel() {
   let heading;
   /** @param {Sandbox} sandbox @param {Deleted} deleted */
   const gone = ({ name }, { stopped, pending }) => {
-    said.value = html`“${named(name)}” was deleted: ${many(stopped, "process", "processes")} ended.${pending.length > 0 ? ` ${pending.join(", ")} did not answer: the processes there end as soon as the node responds.` : ""}`;
+    said.value = html`“${named(name)}” was deleted: ${many(stopped, "actor")} stopped.${pending.length > 0 ? ` ${pending.join(", ")} did not answer. The actors there stop as soon as their node answers again.` : ""}`;
     choose({ sandbox: undefined });
     again();
     // The focused button has gone with the row.
@@ -78,7 +78,7 @@ export function sandboxPanel() {
   };
 
   return html`
-    <section class="sandbox-panel" aria-labelledby="sandboxes">
+    <section class="sandbox-panel" aria-labelledby="sandboxes" data-section="sandboxes">
       <header>
         <h2 id="sandboxes" tabindex="-1" ref=${(/** @type {HTMLElement} */ element) => (heading = element)}>Sandboxes <span>${() => (list.data.value?.data.next_cursor ? `more than ${LIMIT}` : all.value.length || "")}</span></h2>
         <input type="search" data-filter placeholder="Filter by name" aria-label="Filter sandboxes by name" maxlength="64" .value=${() => query().name ?? ""} @input=${(/** @type {any} */ { target }) => choose({ name: target.value || undefined })}>
@@ -96,7 +96,7 @@ export function sandboxPanel() {
           if (all.value.length > 0) return undefined;
           return isFiltered()
             ? "No sandbox matches the filter."
-            : "No sandboxes. A sandbox starts actors on several nodes, and ends them together.";
+            : "There are no sandboxes. A sandbox is a group of actors on several nodes, which you start, test and delete together.";
         },
         (node) => (statuses.value.get(node) ?? "up") !== "up",
       )}

@@ -66,7 +66,7 @@ export function reportView(id, sandbox, { run, baseline, runs }) {
   return html`
     <p class="inline-form">
       ${picker("Run", run, "the last one", () => runs.value.toReversed().map((value) => ({ value, hint: "" })))}
-      ${picker("Compare with", baseline, "RUN or SANDBOX/RUN", () => [
+      ${picker("Compare with", baseline, "run, or sandbox/run", () => [
         ...runs.value
           .toReversed()
           .filter((name) => name !== shown.value?.run)
@@ -79,7 +79,7 @@ export function reportView(id, sandbox, { run, baseline, runs }) {
     ${() => (wrong.value ? html`<p class="wrong" role="alert">${prose(wrong.value)}</p>` : null)}
     ${lostNote}
     ${() => (isRunning.value && hasOperation("sandbox.stop_load") ? untracked(stopButton) : null)}
-    ${() => (shown.value ? reportOf(shown.value) : html`<p class="empty">No messages were sent yet. Send some to see their latencies and failures.</p>`)}`;
+    ${() => (shown.value ? reportOf(shown.value) : html`<p class="empty">No messages have been sent yet. Send some to see their latencies and failures.</p>`)}`;
 }
 
 let made = 0;
@@ -96,16 +96,16 @@ function reportOf(report) {
   const errors = errorsOf(report);
   return html`
     <div class="report" data-state=${state}>
-      <p>${mark(failed > 0 ? "warning" : "ok", failed > 0 ? "with failures" : "without failures")}<b>${named(run)}</b> ${state === "running" ? "runs" : "ran"} ${timeInWords(report)}, from ${clock(started_at)}</p>
+      <p>${mark(failed > 0 ? "warning" : "ok", failed > 0 ? "with failures" : "without failures")}<b>${named(run)}</b> ${state === "running" ? "has been running" : "ran"} ${timeInWords(report)}, starting at ${clock(started_at)}</p>
       <p>${outcomeInWords(report)}</p>
       ${report.has_no_reply ? html`<p class="note">This message has no reply, so there are no latencies.</p>` : null}
       ${report.replied > 0 ? latencies(report) : null}
       ${longest_ms == null ? null : html`<p class="note">The longest reply took ${span(longest_ms)}.</p>`}
       ${baseline ? html`<p>Compared with <b>${named(baseline.run)}</b>: ${baselineInWords(report)}.</p>` : null}
       ${errors.length > 0 ? html`<ul class="errors" aria-label="Errors">${errors.map(([error, times]) => html`<li><b>${count(times)} ×</b><span>${prose(error)}</span></li>`)}</ul>` : null}
-      ${process_failures > 0 ? html`<p>${mark("warning", "failures")}${many(process_failures, "process", "processes")} failed meanwhile.</p>` : null}
-      ${faults.length > 0 ? html`<p class="note">Faults in this time: ${list([...new Set(faults.map(({ kind, at }) => `${kind} at ${clock(at)}`))])}.</p>` : null}
-      ${missing.length > 0 ? html`<p class="note">${mark("warning", "incomplete")}The part of ${list(missing)} is missing.</p>` : null}
+      ${process_failures > 0 ? html`<p>${mark("warning", "failures")}${many(process_failures, "actor")} failed during the run.</p>` : null}
+      ${faults.length > 0 ? html`<p class="note">Faults during the run: ${list([...new Set(faults.map(({ kind, at }) => `${kind} at ${clock(at)}`))])}.</p>` : null}
+      ${missing.length > 0 ? html`<p class="note">${mark("warning", "incomplete")}The report lacks the numbers of ${list(missing)}.</p>` : null}
     </div>`;
 }
 

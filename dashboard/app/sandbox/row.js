@@ -1,6 +1,6 @@
 /** One sandbox in the list: its state, its nodes and its age. It opens to its details. */
 import { clusterNow } from "../cluster-time.js";
-import { count } from "../format.js";
+import { count, dateAndTime } from "../format.js";
 import { mark, named, prose } from "../parts.js";
 import { choose, link } from "../place.js";
 import { computed, html, untracked } from "../view.js";
@@ -31,6 +31,11 @@ export function row(listed, panel) {
   });
   const isKnown = () => Boolean(sandbox.value.created_at);
   const parts = computed(() => partsOf(sandbox.value));
+  const why = () => sandbox.value.reason ?? childrenInWords(sandbox.value.children);
+  const lifetime = () => {
+    const { expires_at, created_at } = sandbox.value;
+    return expires_at ? `Will be deleted at ${dateAndTime(expires_at)}` : `Created at ${dateAndTime(created_at)}`;
+  };
   const turn = () => choose({ sandbox: isOpen.peek() ? undefined : id });
   /** Shows a sandbox that is open from the start: that of a link, or a new one. @param {HTMLElement} element */
   const find = (element) => {
@@ -45,15 +50,15 @@ export function row(listed, panel) {
     <li data-open=${() => isOpen.value} ref=${find}>
       <div class="sandbox-row">
         <button class="plain" data-row aria-expanded=${() => String(isOpen.value)} @click=${turn}>${named(() => sandbox.value.name)}</button>
-        <p class="state"><i class="mark" data-state=${() => levelOf(sandbox.value)} aria-hidden="true"></i><span>${() => sandbox.value.state}</span><span class="why" title=${() => sandbox.value.reason}>${() => prose(sandbox.value.reason ?? childrenInWords(sandbox.value.children))}</span></p>
+        <p class="state"><i class="mark" data-state=${() => levelOf(sandbox.value)} aria-hidden="true"></i><span>${() => sandbox.value.state}</span><span class="why" title=${why}>${() => prose(why())}</span></p>
         <p class="shares">${() =>
           parts.value.slice(0, NODES_MAX).map((part) => {
             const text = partInWords(part);
-            // The processes of an isolated sandbox run on nodes of its own.
+            // The actors of an isolated sandbox run on nodes of its own.
             const node = sandbox.value.isolation === "process" ? undefined : part.node;
             return html`<a href=${link("actors", { name: id, node })} title=${`${part.node}: ${text} ${part.word}`}>${mark(part.level, part.word)}<bdi>${part.node}</bdi> ${text}</a>`;
           })}${() => (parts.value.length > NODES_MAX ? html`<span class="note">and ${count(parts.value.length - NODES_MAX)} more nodes</span>` : null)}</p>
-        <p class="age" title=${() => (sandbox.value.expires_at ? `is deleted at ${sandbox.value.expires_at}` : `created at ${sandbox.value.created_at}`)}>${() => (isKnown() ? ageInWords(sandbox.value, clusterNow.value) : "")}</p>
+        <p class="age" title=${lifetime}>${() => (isKnown() ? ageInWords(sandbox.value, clusterNow.value) : "")}</p>
       </div>
       ${() => (isOpen.value ? untracked(() => detail(id, () => sandbox.value, panel)) : null)}
     </li>`;

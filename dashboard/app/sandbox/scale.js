@@ -1,4 +1,4 @@
-/** The children of a sandbox, each with a field for the number of its processes. */
+/** The children of a sandbox, each with a field for the number of its actors. */
 import { actions, named } from "../parts.js";
 import { field } from "../schema.js";
 import { each, effect, html, untracked } from "../view.js";

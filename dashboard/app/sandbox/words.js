@@ -15,9 +15,9 @@ const LEVELS = { running: "ok", degraded: "warning", paused: "plain", failed: "c
 export const levelOf = ({ state }) => LEVELS[state] ?? "plain";
 
 /**
- * The processes on a node. Lists have no reports, so the number that runs is known only after a
- * process has failed.
- * @param {Share} share @param {boolean} hasEnded true if the whole sandbox has failed, which ends all its processes
+ * The actors on a node. Lists have no reports, so the number that runs is known only after an
+ * actor has failed.
+ * @param {Share} share @param {boolean} hasEnded true if the whole sandbox has failed, which ends all its actors
  * @returns {Part}
  */
 export function partOf({ node, state, processes, failed, report }, hasEnded = false) {
@@ -45,7 +45,7 @@ export const partsOf = ({ shares, state }) =>
     .toSorted((one, other) => URGENCY.indexOf(one.level) - URGENCY.indexOf(other.level));
 
 /**
- * The faults that go on, each kind once: "delay on a and b since 14:03:05".
+ * The active faults, each kind once: "delay on a and b since 14:03:05 UTC".
  * @param {Pick<Sandbox, "shares">} sandbox
  */
 export const faultsInWords = ({ shares }) =>
@@ -59,7 +59,7 @@ export const faultsInWords = ({ shares }) =>
     return `${kind} on ${list(nodes)} since ${clock(Math.min(...all.map(({ at }) => Date.parse(at))))}`;
   });
 
-/** Number of processes that should run. @param {Pick<Sandbox, "shares">} sandbox */
+/** Number of actors that should run. @param {Pick<Sandbox, "shares">} sandbox */
 export const wantedIn = ({ shares }) => shares.reduce((sum, share) => sum + partOf(share).wanted, 0);
 
 /** "58 min left" or "3 h old" @param {Pick<Sandbox, "created_at" | "expires_at">} sandbox @param {number} now */

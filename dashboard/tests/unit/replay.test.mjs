@@ -6,7 +6,7 @@ import { merged, stoppedInWords } from "../../app/experiment/running.js";
 const read = (/** @type {string} */ path) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 const script = read("crates/experiments/page/replay.js");
 /** Loaded from its text, as in an exported file: an import in it would fail. @type {typeof import("../../app/experiment/replay.js")} */
-const { barsOf, duration, latestAt, packed, ticksOf, timelineOf, viewAt } = await import(
+const { barsOf, duration, latestAt, packed, ticksOf, timelineOf, viewAt, withOutages } = await import(
   `data:text/javascript,${encodeURIComponent(script)}`
 );
 
@@ -51,6 +51,37 @@ test("a new value continues a bar, and a new state starts one", () => {
   );
   const bars = barsOf(lane.beliefs, "check", () => "").map(({ from, to, tone }) => `${from} ${to} ${tone}`);
   assert.deepEqual(bars, ["0 2 ok", "2 3 critical", "3 Infinity ok"]);
+});
+
+test("a node believes nothing while it is killed", () => {
+  const faults = Object.entries({ isolate: 0, kill: 40 }).map(([kind, at_ms]) => {
+    return { fault: kind, kind, nodes: ["a"], at_ms, for_ms: 20 };
+  });
+  const { lane } = timeline([[0, "quorum", "", "whole"]], faults);
+  const bars = withOutages(
+    barsOf(lane.beliefs, "quorum", () => ""),
+    lane.faults,
+  );
+  assert.deepEqual(
+    bars.map(({ from, to, tone }) => `${from} ${to} ${tone}`),
+    ["0 40 ok", "60 Infinity ok", "40 60 outage"],
+  );
+});
+
+test("a check that must hold finally has failed only if the experiment has failed by it", () => {
+  /** @param {string} holds @param {string} verdict @param {string} state the result of the check */
+  const statesOf = (holds, verdict, state) => {
+    const events = ["failed", "held", "failed"].map((reading, at_ms) => {
+      return { at_ms, node: "a", kind: "check", subject: "sum", state: reading, text: "", is_bad: true };
+    });
+    const report = { duration_ms: 9, faults: [], verdict, checks: [{ name: "sum", holds, state }] };
+    const { lanes } = timelineOf(/** @type {any} */ ({ report, nodes: ["a"], events }));
+    return lanes[0]?.beliefs.map((belief) => belief.state).join();
+  };
+  assert.equal(statesOf("finally", "running", "failed"), "not yet,held,not yet");
+  assert.equal(statesOf("finally", "passed", "held"), "not yet,held,not yet");
+  assert.equal(statesOf("finally", "failed", "failed"), "not yet,held,failed");
+  assert.equal(statesOf("always", "failed", "failed"), "failed,held,failed");
 });
 
 test("overlapping bars take further rows, up to a limit", () => {

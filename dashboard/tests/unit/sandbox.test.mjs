@@ -151,7 +151,7 @@ test("latencies have bars on one scale", () => {
 
 test("runs are described and compared in words", () => {
   assert.equal(outcomeInWords(run), "20 sent, 18 answered (18 per second), 2 failed");
-  assert.match(outcomeInWords({ ...run, skipped: 7 }), /7 not sent/);
+  assert.match(outcomeInWords({ ...run, skipped: 7 }), /7 skipped/);
   assert.equal(outcomeInWords({ ...run, replied: 0, failed: 0 }), "20 sent, no replies, 0 failed");
   assert.equal(outcomeInWords({ ...run, replied: 0, has_no_reply: true }), "20 sent, 2 failed");
   assert.deepEqual([1.5, 0.2, 25, 0, null, undefined].map(slowerBy), [
