@@ -4,11 +4,11 @@
 set -eu
 node="$1"
 
-left="$(arsenal supervisor list-children --node "$node" --all -o name)"
+left="$(arsenal child list --node "$node" --all -o name)"
 echo "on $node:" $left
 arsenal supervisor drain "$node" --yes
 while [ -n "$left" ]; do
     sleep 1
-    left="$(arsenal supervisor list-children --node "$node" --all -o name)"
+    left="$(arsenal child list --node "$node" --all -o name)"
 done
 echo "$node runs no children"

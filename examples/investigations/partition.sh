@@ -1,10 +1,10 @@
 #!/bin/sh
-# Shows who does not reach whom, removes cut links, and waits until the cluster is whole.
+# Shows which nodes cannot reach each other, ends all injected faults, and waits until the cluster is whole.
 set -eu
 
 # Prints the problems of links and sides. A failure of `arsenal` ends the script.
 problems() {
-    findings="$(arsenal cluster findings --columns code,summary --no-headers)"
+    findings="$(arsenal findings --columns code,summary --no-headers)"
     echo "$findings" | grep -E '^(partition|link_cut|minority|split_brain) ' || true
 }
 
@@ -12,8 +12,9 @@ found="$(problems)"
 echo "$found"
 arsenal cluster partitions
 
-# Links that were cut for a test. For a broken network, the lines above name the nodes to look at.
-arsenal fault delete --yes
+# This restores only links that were cut for a test. If the network itself is broken, the lines above name
+# the nodes to look at.
+arsenal fault end --yes
 while [ -n "$found" ]; do
     sleep 1
     found="$(problems)"
