@@ -139,6 +139,10 @@ export function list(names, most = 4) {
   return names.length < 2 ? (names[0] ?? "") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 }
 
+/** Turns a clause of the server into a sentence. @param {string} text */
+export const asSentence = (text) =>
+  text.replace(/^[a-z]+(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1)).replace(/[^.!?]$/, "$&.");
+
 /** "1 actor", "3 actors" @param {number} n @param {string} one @param {string} many */
 export const many = (n, one, many = `${one}s`) => `${count(n)} ${n === 1 ? one : many}`;
 

@@ -139,6 +139,10 @@ function choice(options, schema, place) {
         ${options.map(({ text, hint }, i) => html`<option value=${String(i)} title=${hint || null} .selected=${() => chosen.value === i}>${text}</option>`)}
         ${() => other.value && html`<option value="-1" selected>${other.value.text}</option>`}
       </select>`;
+  const meaning = () => {
+    const hint = options[chosen.value]?.hint;
+    return hint && html`<p class="meaning">${prose(hint)}</p>`;
+  };
   return {
     ...wrong,
     isGroup: isShort,
@@ -148,7 +152,7 @@ function choice(options, schema, place) {
       set(value === undefined ? first : i);
       if (i < 0 && value !== undefined && value !== null) other.value = { value, text: textOf(value), hint: "" };
     },
-    view: [view, wrong.view],
+    view: [view, html`${meaning}`, wrong.view],
   };
 }
 
@@ -223,7 +227,7 @@ function duration(schema, place, unit) {
     value,
     fill,
     blame: (path, message) => inner.blame(path, durationFault(untracked(value), unit, schema) ?? message),
-    view: html`<div class="duration" @change=${complete}>${inner.view}</div>`,
+    view: html`<div class="typed-duration" @change=${complete}>${inner.view}</div>`,
   };
 }
 

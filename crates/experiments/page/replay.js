@@ -26,10 +26,12 @@ const OUTCOMES = /** @type {const} */ (["acknowledged", "rejected", "failed", "u
 const OUTCOME_TONES = { acknowledged: "ok", rejected: "plain", failed: "critical", unknown: "warning" };
 /** The state of a `finally` check that does not hold, but still has time to. */
 const NOT_YET = "not yet";
+/** The state of a check that does not hold and need not, as a `sometimes` check. */
+const NOT_HELD = "not held";
 /** The states of each tone, from the best tone to the worst. All other states are warnings. */
 const TONES = {
   ok: ["passed", "held", "whole", "solo", "up"],
-  plain: ["running", "unknown", "left", NOT_YET],
+  plain: ["running", "unknown", "left", NOT_YET, NOT_HELD],
   warning: [],
   critical: ["failed", "critical", "minority", "split_brain", "down", "partitioned"],
 };
@@ -41,12 +43,6 @@ const UNKNOWN = "–";
 /** Returns the tone of a verdict or a state, which decides its colour and shape. @param {string} state */
 export const toneOf = (state) =>
   Object.entries(TONES).find(([, states]) => states.some((each) => each === state))?.[0] ?? "warning";
-
-/**
- * Returns the tone of a change. A reading of a check may fail without harm, as that of a `sometimes` check does.
- * @param {Change} change
- */
-const toneOfChange = ({ state, is_bad }) => (state === "failed" && !is_bad ? "plain" : toneOf(state));
 
 /** Formats a time since the start, exact to the millisecond. @param {number} ms */
 const moment = (ms) => `${Math.round(ms) / 1000} s`;
@@ -64,8 +60,8 @@ const amount = (count) => count?.toLocaleString("en") ?? UNKNOWN;
 const inUtc = (timestamp) => `${new Date(timestamp).toJSON()?.slice(0, 19).replace("T", " ")} UTC`;
 
 /**
- * Returns the events, in which an unmet `finally` check is not met yet. Such a check has failed only in the readings
- * that were the last ones when the experiment failed by it.
+ * Returns the events with other states for the readings of checks that have failed without harm. A `finally` check has
+ * failed only from its last readings on, and only if the experiment has failed by it.
  * @param {Report} report @param {readonly Change[]} events
  */
 function withPendingChecks({ checks = [], verdict, failed_at_ms }, events) {
@@ -76,11 +72,21 @@ function withPendingChecks({ checks = [], verdict, failed_at_ms }, events) {
   const lastReadings = new Map(readings.map((event) => [JSON.stringify([event.node, event.subject]), event]));
   const decisive = new Set(verdict === "running" ? [] : lastReadings.values());
   return events.map((event) => {
-    if (!isReading(event) || event.state !== "failed") return event;
+    if (event.state !== "failed") return event;
+    if (!isReading(event)) return event.is_bad ? event : { ...event, state: NOT_HELD };
     const isAfterFailure = event.at_ms > (failed_at_ms ?? Infinity);
     const hasFailed = finalChecks.get(event.subject)?.state === "failed" && (decisive.has(event) || isAfterFailure);
     return hasFailed ? event : { ...event, state: NOT_YET };
   });
+}
+
+/** Describes a change. @param {Change} change @param {Change | undefined} before the previous one of its subject */
+function changeInWords({ node, kind, subject, state, text }, before) {
+  const words = state.replaceAll("_", " ");
+  if (kind === "member") return `${node} sees ${subject} as ${words}`;
+  if (kind === "quorum") return `the quorum on ${node} becomes “${words}”`;
+  if (kind === "check") return `the check “${subject}” on ${node} becomes “${words}”`;
+  return `${node} ${state === "gone" ? "stops reporting" : "reports"} “${text || before?.text || subject}”`;
 }
 
 /**
@@ -118,8 +124,7 @@ export function timelineOf({ report, nodes, events }) {
     if (before) before.to = belief.from;
     latest.set(key, belief);
     if (event.state !== "gone") laneOf(event.node).beliefs.push(belief);
-    const subject = event.kind === "finding" ? event.text || before?.text : event.subject || event.kind;
-    stops.push({ at: event.at_ms, text: `on ${event.node}, ${subject ?? event.subject}: ${event.state}` });
+    stops.push({ at: event.at_ms, text: changeInWords(event, before) });
   }
   return { end, lanes: [...lanes.values()], stops: stops.sort((one, other) => one.at - other.at) };
 }
@@ -162,7 +167,7 @@ export function barsOf(beliefs, kind, label) {
   /** @type {Bar[]} */
   const bars = [];
   for (const belief of beliefs.filter((each) => each.kind === kind)) {
-    const bar = { from: belief.from, to: belief.to, tone: toneOfChange(belief), text: label(belief) };
+    const bar = { from: belief.from, to: belief.to, tone: toneOf(belief.state), text: label(belief) };
     const key = `${belief.state} ${bar.tone} ${belief.subject}`;
     const before = latest.get(key);
     if (before?.to === bar.from) before.to = bar.to;
@@ -232,7 +237,7 @@ const scrollable = (name, label) => ({ class: name, tabindex: "0", role: "group"
 /** Creates the title with the verdict, the facts of the run, its problem and its notes. @param {Replay} data @param {typeof inUtc} formatTime */
 function heading({ report, omitted }, formatTime) {
   const { name, verdict, problem, stage, seed, runner, started_at, duration_ms, notes } = report;
-  const facts = [stage, `seed ${seed}`, duration(duration_ms), runner && `run by ${runner}`];
+  const facts = [stage, `seed ${seed}`, duration(duration_ms), runner && `run by node ${runner}`];
   if (stage === "real") facts.push(formatTime(started_at));
   const gaps =
     omitted > 0
@@ -305,9 +310,11 @@ function loadLane({ slices, slice_ms }, end) {
 function callsAt({ report, slices, slice_ms }, at) {
   if (report.load.length === 0) return [];
   const index = Math.floor(at / slice_ms);
+  const counts = slices[index];
+  if (!counts) return ["Calls:", ...OUTCOMES.map((name) => marked(OUTCOME_TONES[name], name))];
   return [
     `Calls from ${moment(index * slice_ms)} to ${moment((index + 1) * slice_ms)}:`,
-    ...OUTCOMES.map((name) => marked(OUTCOME_TONES[name], `${amount(slices[index]?.[name])} ${name}`)),
+    ...OUTCOMES.map((name) => marked(OUTCOME_TONES[name], `${amount(counts[name])} ${name}`)),
   ];
 }
 
@@ -323,7 +330,7 @@ function card({ node, faults, still, beliefs }) {
     ),
     Findings: finding.map(({ state, text }) => marked(toneOf(state), prose(text))),
     Checks: check.map((reading) =>
-      marked(toneOfChange(reading), `${reading.subject}: ${reading.state} `, element("small", {}, reading.text)),
+      marked(toneOf(reading.state), `${reading.subject}: ${reading.state} `, element("small", {}, reading.text)),
     ),
   };
   const terms = Object.entries(rows).flatMap(([name, all]) =>
@@ -332,12 +339,7 @@ function card({ node, faults, still, beliefs }) {
   return element(
     "div",
     { "data-still": still },
-    element(
-      "h3",
-      {},
-      element("bdi", {}, node),
-      still && [` is ${still} `, element("small", {}, "This was its last view.")],
-    ),
+    element("h3", {}, element("bdi", {}, node), still && [` is ${still} `, element("small", {}, "(its last view)")]),
     terms.length > 0 ? element("dl", {}, terms) : element("small", {}, "Nothing has been recorded yet."),
   );
 }
@@ -383,7 +385,7 @@ function results(report, go) {
   }));
   /** @param {Check} check */
   const resultOf = ({ holds, state }) => {
-    const isPending = holds === "finally" && state === "failed" && report.verdict === "running";
+    const isPending = holds === "finally" && state !== "held" && report.verdict === "running";
     return isPending ? marked("plain", NOT_YET) : marked(toneOf(state), state);
   };
   const checks = report.checks.map((check) => ({

@@ -12,7 +12,7 @@ import { now } from "../live.js";
 import { LIMIT, paged } from "../paged.js";
 import { actions, mark, state, trouble } from "../parts.js";
 import { place } from "../place.js";
-import { operationForm } from "../sandbox/form.js";
+import { operationForm, schemaOf } from "../sandbox/form.js";
 import { caller } from "../session.js";
 import { cell, computed, each, html, onEnd, untracked } from "../view.js";
 
@@ -95,6 +95,18 @@ function tokenTable() {
     </div>`;
 }
 
+/** Returns the overrides for the field `role`, which leave out the role that only an administrator can give. */
+function roleField() {
+  const { enum: roles = [], "x-enum-descriptions": meanings = [] } = schemaOf("token.create", "role").schema;
+  const isOffered = (/** @type {unknown} */ _, /** @type {number} */ index) =>
+    roles[index] !== "admin" || caller.peek()?.role === "admin";
+  return {
+    enum: roles.filter(isOffered),
+    "x-enum-descriptions": meanings.filter(isOffered),
+    description: "The role decides what the token may do; choose one to see its rights.",
+  };
+}
+
 /**
  * Renders the form of `token.create` once the OpenAPI document has loaded.
  * @param {(token: CreatedToken) => void} onCreated
@@ -103,7 +115,7 @@ function createForm(onCreated) {
   const failure = cell(/** @type {unknown} */ (null));
   loadOperations().catch((error) => (failure.value = trouble(problemOf(error))));
   const fields = () => {
-    const form = operationForm("token.create", {}, { change: { ttl: TTL_FIELD } });
+    const form = operationForm("token.create", {}, { change: { role: roleField(), ttl: TTL_FIELD } });
     return (
       form && [form.view, actions([{ label: "Create", request: form.request, failed: form.failed, done: onCreated }])]
     );

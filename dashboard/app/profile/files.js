@@ -37,7 +37,7 @@ export function downloads(path, selection, profile) {
     save(`${kind}-${id}.json`, JSON.stringify(profile()), "application/json");
   };
   return html`
-    <span class="exports" hidden=${() => !profile()}><span class="note">Save as</span>
+    <span class="exports" hidden=${() => !profile()?.stacks.length}><span class="note">Save as</span>
       <button @click=${() => download("svg")}>SVG</button><button @click=${() => download("pprof")}>pprof</button><button @click=${() => download("folded")}>Folded</button>
       <button title="You can open this file here again, for example after a restart" @click=${saveAsJson}>JSON</button>
       ${() => (problem.value ? trouble(problem.value) : null)}</span>`;

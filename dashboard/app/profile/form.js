@@ -1,7 +1,7 @@
 /** The form that records a profile, and the progress of the recording. */
 import { call, Problem } from "../api.js";
 import { sentTo } from "../clusters/chosen.js";
-import { byName, clock, typedDuration } from "../format.js";
+import { asSentence, byName, clock, typedDuration } from "../format.js";
 import { sandboxNames, statuses, watchTypes } from "../live.js";
 import { actions, mark, prose, trouble } from "../parts.js";
 import { choose, link, place } from "../place.js";
@@ -74,8 +74,8 @@ export async function endOf(startedRun, signal, onProgress, cluster) {
 /** Renders the reason why the chosen profile cannot be recorded, and the way to change that. @param {Problem} obstacle */
 const obstacleNote = ({ document: { detail, suggestion } }) => html`
   <div class="obstacle" role="status">
-    <p>${mark("plain", "not available")}<b>Not available:</b> ${prose(detail)}.</p>
-    ${suggestion ? html`<p class="note">${prose(suggestion)}</p>` : null}
+    <p>${mark("plain", "not available")}<b>Not available.</b> ${prose(asSentence(detail ?? ""))}</p>
+    ${suggestion ? html`<p class="note">${prose(asSentence(suggestion))}</p>` : null}
   </div>`;
 
 /** Renders the form, which shows the progress while a profile is recorded. @param {() => void} reloadList */
@@ -124,7 +124,7 @@ export function recordForm(reloadList) {
       ${hasCluster ? filterSelect("sandbox", "Sandbox", "Any sandbox, or none", () => sandboxNames.value.values()) : null}
       ${filterSelect("operation", "Operation", "All operations", () => [])}
       <label class="for">for <select aria-label="Duration" @change=${(/** @type {any} */ event) => choose({ seconds: event.target.value })}>${SECONDS.map((option) => html`<option value=${option} .selected=${() => option === seconds()}>${typedDuration(option * 1000)}</option>`)}</select>
-        ${() => (query().moment ? html` around ${clock(query().moment ?? 0)} <button type="button" class="plain" aria-label="Record from now on instead" title="Record from now on instead" @click=${() => choose({ moment: undefined })}>×</button>` : null)}</label>
+        ${() => (query().moment ? html`${` around ${clock(query().moment ?? 0)} `}<button type="button" class="plain" aria-label="Record from now on instead" title="Record from now on instead" @click=${() => choose({ moment: undefined })}>×</button>` : null)}</label>
       ${() => obstacle.value && obstacleNote(obstacle.value)}
       <div hidden=${() => Boolean(run.value || obstacle.value)}>${actions([{ label: () => (query().moment ? "Show what ran" : "Record"), request: recordRequest, done: follow, show: () => "" }])}</div>
       <p class="recording" hidden=${() => !run.value}><progress aria-label="Progress" max=${() => run.value?.progress?.total ?? 1} value=${() => run.value?.progress?.done ?? 0}></progress>

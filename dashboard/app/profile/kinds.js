@@ -1,7 +1,7 @@
 /** The choice of the kind of a profile, which offers only the kinds that the program can record. */
 import { call, lookedAt, madeUp } from "../api.js";
 import { OTHER } from "../clusters/chosen.js";
-import { problemOf } from "../http.js";
+import { Problem, problemOf } from "../http.js";
 import { caller, readRefusal, relayRefusal } from "../session.js";
 import { cell, effect, html, onEnd } from "../view.js";
 import { KINDS } from "./words.js";
@@ -11,12 +11,22 @@ export const PROFILES_PATH = "/api/v1/cluster/profiles";
 const UNCERTAIN_KINDS = ["cpu", "allocations"];
 
 /**
+ * Returns the refusal in a dry run that has succeeded only because a node could not be asked.
+ * @param {{ nodes?: { node: string, reachable: boolean }[], preview?: { failures?: import("../http.js").Failure[] } }} dryRun
+ */
+function refusalIn({ nodes = [], preview }) {
+  const refusals = (preview?.failures ?? []).filter(({ code }) => code === "conflict");
+  const wouldRecord = nodes.some(({ node, reachable }) => reachable && !refusals.some((each) => each.node === node));
+  return wouldRecord || !refusals[0] ? undefined : new Problem({ detail: refusals[0].detail });
+}
+
+/**
  * Returns a cell with the problem for which no node can record a profile, or with `undefined`. A dry run finds that
  * out. It is made only for a caller who may record, because a refusal would be a line in the audit log.
  * @param {() => object | undefined} body that of the request which records the profile
  */
 export function watchObstacle(body) {
-  const obstacle = cell(/** @type {import("../http.js").Problem | undefined} */ (undefined));
+  const obstacle = cell(/** @type {Problem | undefined} */ (undefined));
   effect(() => {
     lookedAt(); // a switch to another cluster reruns this effect
     obstacle.value = undefined;
@@ -25,10 +35,13 @@ export function watchObstacle(body) {
     if (!request.body || !mayRecord || madeUp()) return;
     const controller = new AbortController();
     onEnd(() => controller.abort());
-    call(request, { dryRun: true, signal: controller.signal }).catch((error) => {
-      // Other errors, such as a lost connection, say nothing about the kind.
-      if (problemOf(error).document.code === "conflict") obstacle.value = problemOf(error);
-    });
+    call(request, { dryRun: true, signal: controller.signal }).then(
+      ({ data }) => (obstacle.value = refusalIn(data)),
+      (error) => {
+        // Other errors, such as a lost connection, say nothing about the kind.
+        if (problemOf(error).document.code === "conflict") obstacle.value = problemOf(error);
+      },
+    );
   });
   return obstacle;
 }

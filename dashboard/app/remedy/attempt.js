@@ -3,7 +3,7 @@ import { madeUp } from "../api.js";
 import { callerInWords } from "../callers.js";
 import { hasBuiltIn } from "../catalogue.js";
 import { clusterNow } from "../cluster-time.js";
-import { clock, span } from "../format.js";
+import { asSentence, clock, span } from "../format.js";
 import { mark, prose } from "../parts.js";
 import { isMonitor, WITHHELD } from "../session.js";
 import { waitStack } from "../stack.js";
@@ -63,7 +63,7 @@ export function attemptLines(attempt) {
   };
   return html`
     <p data-outcome=${outcome}>${mark(state, text)}<b>${text}:</b> ${callText(call.operation, call.arguments)} for <bdi>${target}</bdi></p>
-    ${detail ? html`<p>${prose(detail)}</p>` : null}
+    ${detail ? html`<p>${prose(asSentence(detail))}</p>` : null}
     ${error ? html`<div class="trouble"><p><b>The call failed:</b> ${prose(error)}</p></div>` : null}
     ${exhausted ? html`<p><b>The rule has given up:</b> ${prose(exhausted)}</p>` : null}
     <p class="note">${kind} ${id} of the rule ${rule}, ${() => clock(attempt.created_at_ms)}${approved_by ? `, approved by ${callerInWords(approved_by)}` : ""}${outcome === "proposed" ? expiry : ""}</p>`;

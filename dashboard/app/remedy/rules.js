@@ -4,7 +4,7 @@ import { askAgain, poll, withQuery } from "../api.js";
 import { callerInWords } from "../callers.js";
 import { clusterNow } from "../cluster-time.js";
 import { kindOf } from "../findings.js";
-import { clock, count, list, many, span } from "../format.js";
+import { asSentence, clock, count, list, many, span } from "../format.js";
 import { actions, mark, prose, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { cell, computed, each, html, steady, untracked } from "../view.js";
@@ -15,13 +15,6 @@ import { ATTEMPTS, attemptLines, callText, savedEvidence, withheld } from "./att
 const RULES_PATH = "/api/v1/health/remedies";
 const PAUSE_PATH = "/api/v1/health/remedy-pause";
 const MODES = ["off", "observe", "ask", "act"];
-/** The heading for each reason why a rule acts on an alert or not, if its name alone is unclear. @type {Record<string, string>} */
-const REASON_TITLES = {
-  gone: "finding gone",
-  on_purpose: "injected fault",
-  upgrade: "upgrade under way",
-  exhausted: "given up",
-};
 const HISTORY_ENTRIES_INITIAL = 20;
 const HISTORY_ENTRIES_MAX = 1000;
 
@@ -156,9 +149,9 @@ function ruleRow(row) {
   return html`
     <li data-rule=${name}>
       <header>
+        <select aria-label=${`Mode of ${name}`} @change=${(/** @type {any} */ { target }) => (unsavedMode.value = target.value === rule.peek().mode ? "" : target.value)}>${MODES.map((mode) => html`<option .selected=${() => mode === (unsavedMode.value || rule.value.mode)}>${mode}</option>`)}</select>
         <b>${name}</b><span class="note">${() => (row.value.author ? `set by ${callerInWords(row.value.author)}` : "built in")}</span>
         <button class="plain" title="Show its history" @click=${showHistory}>${() => weekSummary(row.value)}</button>
-        <select aria-label=${`Mode of ${name}`} @change=${(/** @type {any} */ { target }) => (unsavedMode.value = target.value === rule.peek().mode ? "" : target.value)}>${MODES.map((mode) => html`<option .selected=${() => mode === (unsavedMode.value || rule.value.mode)}>${mode}</option>`)}</select>
       </header>
       ${() => definitionView(rule.value)}${saveButton}${() => blockedNotice(row.value.blocked)}
       ${each(
@@ -180,9 +173,9 @@ function firingAlertsView() {
   /** @param {import("../types.d.ts").RemedyExplanation[]} explanations */
   const explanationsView = (explanations) => [
     explanations.map(
-      ({ state, reason, target, rule, mode, call }) => html`
-      <p><b>${REASON_TITLES[state] ?? kindOf(state)}:</b> ${prose(reason)} ${call ? callText(call.operation, call.arguments) : null}</p>
-      <p class="note">${[target, rule && `rule ${rule}`, mode && `mode ${mode}`, `at ${clock(clusterNow.peek())}`].filter(Boolean).join(", ")}</p>`,
+      ({ reason, target, rule, mode, call }) => html`
+      <p>${prose(asSentence(reason))} ${call ? callText(call.operation, call.arguments) : null}</p>
+      <p class="note">${[`Checked at ${clock(clusterNow.peek())}`, target && `target ${target}`, rule && `rule ${rule}`, mode && `mode ${mode}`].filter(Boolean).join(", ")}</p>`,
     ),
   ];
   return html`

@@ -1,5 +1,9 @@
-// The page Tokens, the audit on the page Events, and the dashboard of a caller with a named token.
+// The page Tokens, the audit, and the dashboard of a caller with a named token.
 import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { dirname } from "node:path";
+import { promisify } from "node:util";
+import { program } from "./cluster.mjs";
 import { cluster, findBarriers, says, scene, unlock } from "./stage.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -20,7 +24,7 @@ async function signInWith(page, name, grant) {
   await press(page.locator("body > header"), "Sign in");
   await page.getByRole("dialog").getByLabel("Token").fill(token);
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: `token:${name}` }).waitFor();
+  await page.locator("button.who", { hasText: name }).waitFor();
 }
 
 scene("a token is real, shown once, and revoked", { at: "#/tokens?simulated=", isSignedIn: true }, async (page) => {
@@ -28,8 +32,9 @@ scene("a token is real, shown once, and revoked", { at: "#/tokens?simulated=", i
   await page.getByText("changes here are real").waitFor();
   await press(page, "New token");
   const form = page.getByRole("group", { name: "New token" });
-  await form.getByLabel("name").fill("Grace");
-  await form.getByLabel("role").selectOption({ label: "operate" });
+  await form.getByLabel("Name").fill("Grace");
+  await form.getByLabel("Role").selectOption({ label: "operate" });
+  await form.getByText("May also change").waitFor();
   await form.locator(".add").click();
   await form.locator(".row input").fill("trace");
   await press(form, "Create");
@@ -38,7 +43,7 @@ scene("a token is real, shown once, and revoked", { at: "#/tokens?simulated=", i
   await press(form, "Create");
   await form.locator(".wrong").getByText("a-z").waitFor();
   await checkBarriers(page);
-  await form.getByLabel("name").fill("grace");
+  await form.getByLabel("Name").fill("grace");
   await press(form, "Create");
 
   await press(page, "Copy the token");
@@ -77,7 +82,7 @@ scene("the audit is searched, paged and verified", { at: "#/events", isSignedIn:
   for (let sent = 0; sent < 102; sent++) await cluster.call("POST", path, { message: "get", mode: "call" });
   await cluster.call("DELETE", `/api/v1/processes/${pid}`);
 
-  await press(page, "Audit");
+  await page.locator("#rail").getByRole("link", { name: "Audit" }).click();
   const search = page.getByLabel("Any text");
   await search.fill(path);
   await search.press("Enter");
@@ -94,6 +99,29 @@ scene("the audit is searched, paged and verified", { at: "#/events", isSignedIn:
   await press(page, "Refusals");
   await page.getByText("No entry matches").waitFor();
 });
+
+scene(
+  "the commands that verify the audit work as they are copied",
+  { at: "#/events?view=audit", isSignedIn: true },
+  async (page) => {
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    const env = {
+      PATH: `${dirname(program)}:${process.env.PATH}`,
+      TOKEN: cluster.token,
+      ARSENAL_TOKEN_FILE: cluster.tokenFile,
+      ARSENAL_OUTPUT: "json",
+    };
+    await press(page, "Copy as command");
+    for (const name of ["arsenal", "curl"]) {
+      await press(page.locator(".commands"), name);
+      await press(page.locator(".command", { hasText: new RegExp(`^${name} `) }), "Copy");
+      await page.getByText("Copied", { exact: true }).waitFor();
+      const command = await page.evaluate(() => navigator.clipboard.readText());
+      const { stdout } = await promisify(execFile)("sh", ["-c", command], { env });
+      assert.match(stdout, /"intact": ?true/, command);
+    }
+  },
+);
 
 scene("the audit shows all digits of a large number", { at: "healthz", isSignedIn: true }, async (page) => {
   /** The body is text, because a number of JavaScript cannot hold the argument. @param {string} start */
@@ -130,7 +158,12 @@ scene("the audit names silent nodes and broken chains", { at: "healthz", isSigne
   });
   await page.goto("/#/events?view=audit");
   await press(page, "Verify");
-  for (const text of ["c did not answer", "not intact", "Changes on b: line 7 is missing", "Not checked: c"])
+  for (const text of [
+    "c did not answer",
+    "not intact",
+    "Changes on b: line 7 is missing",
+    "The log of c could not be checked",
+  ])
     await page.getByText(text).waitFor();
 });
 
@@ -155,7 +188,7 @@ scene("a monitor sees all pages without a refusal, until its token is revoked", 
     await page.goto(`/#/${at}`);
     await page.locator("#middle").getByText(text).filter({ visible: true }).first().waitFor();
   }
-  await press(page, "token:wall");
+  await page.locator("button.who").click();
   await page.getByText("Role: monitor").waitFor();
   assert.deepEqual((await cluster.call("GET", "/api/v1/access/audit?kind=refusal&by=token:wall")).data.items, []);
   await cluster.call("DELETE", `/api/v1/processes/${pid}`);
@@ -163,11 +196,19 @@ scene("a monitor sees all pages without a refusal, until its token is revoked", 
   await page.getByRole("dialog").getByText("Your session has ended").waitFor();
 });
 
+scene("an operator is not offered the role admin for a new token", { at: "#/tokens" }, async (page) => {
+  await signInWith(page, "deputy", { role: "operate" });
+  await press(page, "New token");
+  const role = page.getByRole("group", { name: "New token" }).locator('[data-name="role"]');
+  await role.waitFor();
+  assert.deepEqual(await role.getByRole("button").allInnerTexts(), ["monitor", "read", "operate"]);
+});
+
 scene("a token with scopes is told what it lacks", { at: "#/tokens" }, async (page) => {
   await signInWith(page, "narrow", { role: "admin", scopes: ["audit", "trace.list"] });
   await page.getByText("needs the scope “token.list”").waitFor();
   await says(page, "Your token may not read the state");
-  await press(page, "token:narrow");
+  await page.locator("button.who").click();
   await page.getByText("Scopes: audit, trace.list").waitFor();
   await press(page, "Sign out");
   await says(page, "All 3 nodes are up");

@@ -17,7 +17,7 @@ const press = (within, name) => within.getByRole("button", { name, exact: true }
 /** @param {Page} page @param {string | RegExp} text */
 const shows = (page, text) => page.locator("main").getByText(text).filter({ visible: true }).first().waitFor();
 /** @param {Page} page */
-const pagesOf = (page) => page.locator("#rail > a:not(.skip, .brand)").allInnerTexts();
+const pagesOf = (page) => page.locator("#rail li a").allInnerTexts();
 /** @param {Page} page @param {string} name */
 async function switchTo(page, name) {
   await page.locator(".switch").click();
@@ -53,7 +53,7 @@ describe("several clusters", { skip }, () => {
     await switchTo(page, "shop");
     await press(page, "Command");
     assert.match(await page.getByRole("group", { name: "Code" }).innerText(), /--cluster shop/);
-    assert.equal((await pagesOf(page))[0], "Operations");
+    assert.deepEqual((await pagesOf(page)).slice(0, 2), ["Fleet", "Operations"]);
     await switchTo(page, "gone");
     await shows(page, "gone cannot be shown");
   });
@@ -94,7 +94,10 @@ describe("several clusters", { skip }, () => {
     const drawer = page.locator(".drawer");
     await drawer.locator(".stack").getByText("Stuck::handle").first().waitFor();
     assert.equal(await page.title(), "eu – Now");
-    assert.match((await drawer.locator(".curl").first().textContent()) ?? "", /Arsenal-Cluster: ?eu/);
+    await drawer.getByRole("button", { name: "Copy as command" }).first().click();
+    await drawer.locator(".command", { hasText: "--cluster eu" }).first().waitFor();
+    await press(drawer, "curl");
+    await drawer.locator(".command", { hasText: "Arsenal-Cluster: eu" }).first().waitFor();
 
     await page.goBack();
     await finding.getByRole("button", { name: /^Kill/ }).click();
@@ -120,7 +123,7 @@ describe("several clusters", { skip }, () => {
     await press(page, "Start");
     await shows(page, "Waiting for messages");
     for (const { call } of both) await call("POST", "/api/v1/processes/till/message", { message: "get" });
-    await press(page, "End now");
+    await press(page, "Stop");
     await shows(page, "2 messages; ended");
     await page.getByRole("option", { name: "on one/a" }).waitFor();
     await page.getByRole("option", { name: "on eu/a" }).click();
@@ -128,7 +131,7 @@ describe("several clusters", { skip }, () => {
 
     await press(page, "Profile");
     await press(page, "Waits");
-    await page.getByLabel("Duration").selectOption("1");
+    await page.getByLabel("Duration").selectOption("1s");
     await press(page, "Record");
     await page.getByRole("row", { name: /Stuck::handle timer/ }).waitFor();
   });

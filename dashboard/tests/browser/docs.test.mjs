@@ -6,7 +6,7 @@ import { after } from "node:test";
 import { promisify } from "node:util";
 import { startCluster } from "./cluster.mjs";
 import { shop, startProxy, startService } from "./service.mjs";
-import { findBarriers, hasGreeting, scene } from "./stage.mjs";
+import { cluster, findBarriers, hasGreeting, scene } from "./stage.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -79,6 +79,37 @@ scene("/docs: a change asks for the token, and is sent after the sign-in", DOCS,
   await press(page, "Sign out");
   await page.getByRole("button", { name: "Sign in" }).waitFor();
   assert.deepEqual(await page.context().cookies(), []);
+});
+
+scene(
+  "/docs: it follows the sign-in and the sign-out of the dashboard",
+  { ...DOCS, isSignedIn: true },
+  async (page) => {
+    await page.getByRole("button", { name: "Sign out" }).waitFor();
+    await page.request.delete("/-/session", { headers: { "Arsenal-Csrf": "1" } });
+    await page.reload();
+    await page.getByRole("button", { name: "Sign in" }).waitFor();
+  },
+);
+
+scene("/docs: a duration is typed with its unit, and the command of the operation takes it", DOCS, async (page) => {
+  const { pid } = await cluster.call("POST", "/api/v1/processes", { blueprint: "counter", arguments: { start: 4711 } });
+  try {
+    await page.goto("/docs/#/operations/process.state");
+    await page.locator("article > .sheet > header").getByText("arsenal actor state").waitFor();
+    await page.getByRole("textbox", { name: "Actor id" }).fill(pid);
+    await page.getByRole("textbox", { name: "Time limit" }).fill("20s");
+    await page.locator(".field", { hasText: "1ms to 30s" }).getByText("timeout_ms").waitFor();
+    const code = page.getByRole("group", { name: "Code" });
+    await code.getByText("timeout_ms=20000").waitFor();
+    await press(page, "Command");
+    await code.getByText("--time-limit").waitFor();
+    const env = { PATH: `${dirname(shop)}:${process.env.PATH}`, ARSENAL_TOKEN_FILE: cluster.tokenFile };
+    const { stdout } = await promisify(execFile)("sh", ["-c", (await code.textContent()) ?? ""], { env });
+    assert.match(stdout, /4,?711/);
+  } finally {
+    await cluster.call("DELETE", `/api/v1/processes/${pid}`);
+  }
 });
 
 scene("/docs: an address with a code signs in once, and the code is removed from it", DOCS, async (page) => {
@@ -191,7 +222,7 @@ scene("/docs: a stream that changes something has a dry run, and gets its header
   await giveToken(page);
   await answered(page, "It would run");
   await press(page, "Follow");
-  await answered(page, "2 events; it has ended");
+  await answered(page, "2 events; the stream has ended");
   await answered(page, '"Łódź"');
 
   const pieces = ["--x-pieces", "a", "--x-pieces", "Łódź", "--server", service.url];
@@ -217,7 +248,7 @@ scene("/docs: under a prefix and without sessions, the token is asked for and st
     await page.getByText("Dollars of the United States.").waitFor();
     assert.deepEqual(proxy.strays, []);
     await page.reload();
-    await page.getByRole("dialog").getByText("or the one in the file").waitFor();
+    await page.getByRole("dialog").getByText("The admin token is in the file").waitFor();
   } finally {
     proxy.stop();
   }

@@ -45,7 +45,9 @@ async function explore(page, scheme) {
   await page.getByText("What each node believed at 5 s").waitFor();
   await page.getByText(`seats is ${MARKUP}`).waitFor();
   await page.getByRole("row", { name: "freeze b 2 s 4 s – – 7 0 1 2" }).waitFor();
-  assert.match(await views(), /down: b.*seats: failed <\/script>.*b is frozen.*whole/s);
+  assert.match(await views(), /down: b.*seats: failed\s<\/script>.*b is frozen.*whole/s);
+  await page.getByTitle("frozen, 2 s to 6 s").waitFor();
+  await page.getByTitle("whole, 6 s to 10 s").waitFor();
   assert.deepEqual(await findBarriers(page, scheme), []);
   await page.getByRole("button", { name: "Previous event" }).click();
   await page.getByRole("slider").press("ArrowLeft");
@@ -94,37 +96,42 @@ scene("a replay is imported, compared, saved, deleted and opened from disk", sig
   }
 });
 
-scene("STOP counts and ends a running experiment, whose replay grows until then", signedIn, async (page) => {
-  // Earlier scenes leave trouble in this cluster.
-  const { findings } = await cluster.call("GET", "/api/v1/cluster/findings");
-  const ignore = [
-    "crash_loop",
-    "mailbox_growth",
-    "stuck_handler",
-    ...findings.map((/** @type {any} */ finding) => finding.code),
-  ];
-  const faults = [{ kind: "isolate", node: "c", at: "0s", for: "30s" }];
-  const run = cluster.call("POST", "/api/v1/cluster/experiments", { name: "alone", duration: "40s", faults, ignore });
-  const watch = async () => {
-    await page.getByRole("link", { name: "The experiment “alone” is running: isolate c" }).click();
-    await page.getByRole("heading", { name: "alone running" }).waitFor();
-    const slider = page.getByRole("slider");
-    await slider.press("Home");
-    const end = await slider.getAttribute("max");
-    await page.locator(`input[type=range]:focus:not([max="${end}"])`).waitFor();
-    assert.equal(await slider.inputValue(), "0");
+scene(
+  "“End all faults” counts and stops a running experiment, whose replay grows until then",
+  signedIn,
+  async (page) => {
+    // Earlier scenes leave trouble in this cluster.
+    const { findings } = await cluster.call("GET", "/api/v1/cluster/findings");
+    const ignore = [
+      "crash_loop",
+      "mailbox_growth",
+      "stuck_handler",
+      ...findings.map((/** @type {any} */ finding) => finding.code),
+    ];
+    const faults = [{ kind: "isolate", node: "c", at: "0s", for: "30s" }];
+    const run = cluster.call("POST", "/api/v1/cluster/experiments", { name: "alone", duration: "40s", faults, ignore });
+    const watch = async () => {
+      await page.getByRole("link", { name: "The experiment “alone” is running: isolate c" }).click();
+      await page.getByRole("heading", { name: "alone running" }).waitFor();
+      const slider = page.getByRole("slider");
+      await slider.press("Home");
+      const end = await slider.getAttribute("max");
+      await page.locator(`input[type=range]:focus:not([max="${end}"])`).waitFor();
+      assert.equal(await slider.inputValue(), "0");
 
-    const stop = page.getByRole("button", { name: /^Stop: / });
-    const named = String(await stop.getAttribute("aria-label"));
-    assert.equal(named.match(/alone/g)?.length, 1, named);
-    await stop.click();
-    await page.getByText("experiment “alone” stopped").waitFor();
-    await page.getByRole("heading", { name: "alone aborted" }).waitFor();
-    await page.getByRole("button", { name: /^Stop: (?!.*alone)/ }).waitFor();
-  };
-  try {
-    await Promise.all([run, watch()]);
-  } finally {
-    await cluster.call("DELETE", "/api/v1/cluster/running-experiment");
-  }
-});
+      await page.getByRole("button", { name: "Stop experiment" }).waitFor();
+      const stop = page.getByRole("button", { name: /^End all faults/ });
+      const named = String(await stop.getAttribute("title"));
+      assert.equal(named.match(/alone/g)?.length, 1, named);
+      await stop.click();
+      await page.getByText("experiment “alone” stopped").waitFor();
+      await page.getByRole("heading", { name: "alone aborted" }).waitFor();
+      await stop.and(page.locator(':not([title*="alone"])')).waitFor();
+    };
+    try {
+      await Promise.all([run, watch()]);
+    } finally {
+      await cluster.call("DELETE", "/api/v1/cluster/running-experiment");
+    }
+  },
+);

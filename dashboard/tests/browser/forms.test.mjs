@@ -160,7 +160,7 @@ async function send({ method, path, body }) {
   return { status: answer.status, data: parsed(await answer.text(), type) };
 }
 
-/** @typedef {{ name: string, message: string }} Blame an error at the outermost field of this name */
+/** @typedef {{ name: string, message: string, isDuration: boolean }} Blame an error at the outermost field of this name */
 
 /**
  * Runs in the page, in a single step, because there are hundreds: opens a form by its address, runs it, and
@@ -212,8 +212,8 @@ async function runInPage({ address, id, label, result, ms }) {
   const blames = [...article.querySelectorAll("form .wrong")].map((wrong) => {
     let name = "";
     for (let at = wrong.closest(".field"); at; at = at.parentElement?.closest(".field") ?? null)
-      name = at.querySelector(".name")?.textContent ?? "";
-    return { name, message: wrong.textContent ?? "" };
+      name = at.getAttribute("data-name") ?? "";
+    return { name, message: wrong.textContent ?? "", isDuration: Boolean(wrong.closest(".typed-duration")) };
   });
   return { view: view.matches(".json-view") ? JSON.parse(text) : text, blames };
 }
@@ -321,9 +321,14 @@ const fieldOf = ({ in: place, name, pointer }) => (place === "body" && pointer?.
  */
 function checkProblem({ view, blames }, { detail, violations = [] }) {
   assert.ok(view.includes(withoutMarks(detail)), `"${detail}" is not in "${view}"`);
+  /** The field of a duration names its range in durations, where the server has numbers. @param {Blame} blame @param {string} message */
+  const says = (blame, message) =>
+    blame.isDuration
+      ? /^must be (\d+(ms|s|m|h|d) to|at least|at most) \d+(ms|s|m|h|d)$/.test(blame.message)
+      : blame.message.endsWith(withoutMarks(message));
   for (const { name, message } of violations.map((/** @type {any} */ each) => ({ ...each, name: fieldOf(each) })))
     assert.ok(
-      blames.some((each) => each.name === name && each.message.endsWith(withoutMarks(message))),
+      blames.some((each) => each.name === name && says(each, message)),
       `"${message}" is not at the field ${name}: ${JSON.stringify(blames)}`,
     );
 }

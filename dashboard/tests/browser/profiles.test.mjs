@@ -94,6 +94,23 @@ scene("a saved profile opens under the name of its file", { isSignedIn: true }, 
   await page.getByRole("heading", { name: "monday.json" }).waitFor();
 });
 
+scene(
+  "a profile that the program cannot record has the reason in place of its button",
+  { at: "#/profiles", isSignedIn: true },
+  async (page) => {
+    const record = page.getByRole("button", { name: "Record", exact: true });
+    await page.getByRole("button", { name: "Memory" }).click();
+    await page.locator(".obstacle").getByText("global_allocator").waitFor();
+    assert.equal(await record.isVisible(), false);
+    await page.getByRole("button", { name: "Waits" }).click();
+    await record.waitFor();
+
+    await page.goto(`/#/profiles?moment=${new Date().toISOString()}`);
+    await page.locator(".obstacle").getByText("--always-profile").waitFor();
+    assert.equal(await page.getByRole("button", { name: "Show what ran" }).isVisible(), false);
+  },
+);
+
 scene("a stuck handler shows where it waits, and a profile of waits has it", { isSignedIn: true }, async (page) => {
   const { pid } = await cluster.call("POST", "/api/v1/processes", {
     blueprint: "stuck",
@@ -104,13 +121,13 @@ scene("a stuck handler shows where it waits, and a profile of waits has it", { i
     await page.locator(".drawer .stack").getByText("waits for a timer").waitFor();
     await page.locator("main .evidence").getByText("It waits for a timer").waitFor();
     await page.goto("/#/now");
-    const stack = page.locator(".findings .waits:visible").first();
+    const stack = page.locator(".findings details:visible", { has: page.getByText("Stack", { exact: true }) }).first();
     await stack.getByText("Stack", { exact: true }).click();
     const functionName = await stack.locator("li code").first().boundingBox();
     assert.ok(functionName && functionName.width > functionName.height, "the name of a function runs down the page");
     await page.goto("/#/profiles?kind=waits&seconds=1&type=Stuck");
     await unlock(page);
-    await page.getByRole("button", { name: "Record" }).click();
+    await page.getByRole("button", { name: "Record", exact: true }).click();
     await page.getByRole("row", { name: /100.0 %.*Stuck::handle timer/ }).waitFor();
   } finally {
     await cluster.call("DELETE", `/api/v1/processes/${pid}?mode=kill`);

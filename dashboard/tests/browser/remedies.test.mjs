@@ -1,4 +1,4 @@
-// A proposal on the page Now, its link, and its attempt on the page Health.
+// A proposal on the page Now, its link, and its attempt in the view Remedies.
 import assert from "node:assert/strict";
 import { cluster, findBarriers, scene, unlock } from "./stage.mjs";
 
@@ -31,8 +31,8 @@ scene("a proposal is refused, then approved, and its link says so", { isSignedIn
     assert.deepEqual(await findBarriers(page, "light"), []);
 
     await page.goto(`/#/now?proposal=${id}`);
-    const { detail } = await cluster.call("GET", `${HEALTH}/remedy-attempts/${id}`);
-    await top.getByText(`Closed: ${detail}`).waitFor();
+    await top.getByText("The proposal was approved").waitFor();
+    await top.getByText(/^Attempt \d+ of the rule trouble-stuck, .* UTC.*, approved by a dashboard user$/).waitFor();
     assert.equal(await top.getByRole("button", { name: /^Approve/ }).count(), 0);
     await page.goto("/#/now?proposal=999999");
     await page.getByText("There is no such proposal").waitFor();

@@ -21,11 +21,11 @@ scene(
     await page.getByRole("button", { name: "New sandbox" }).click();
     const form = page.getByRole("group", { name: "New sandbox" });
     await form.getByRole("button", { name: "+ counter" }).click();
-    await form.getByRole("textbox", { name: "name", exact: true }).fill(name);
+    await form.getByRole("textbox", { name: "Name", exact: true }).fill(name);
     await form.getByRole("button", { name: "Create", exact: true }).click();
 
     const details = page.getByRole("group", { name: `Details of ${name}` });
-    const nodes = details.getByRole("group", { name: "Processes on each node" });
+    const nodes = details.getByRole("group", { name: "Actors on each node" });
     await nodes.getByRole("row").nth(3).waitFor(); // the heading, and three nodes
     const { id } = (await find(name)) ?? assert.fail("the sandbox was not created");
 
@@ -42,20 +42,20 @@ scene(
     await details.getByRole("button", { name: "Resume" }).click();
     await details.getByRole("button", { name: "Pause" }).waitFor();
 
-    // The form of the message comes from a running process.
+    // The form of the message comes from a running actor.
     await details.getByRole("combobox", { name: "Which message" }).selectOption("get");
-    await details.getByRole("textbox", { name: "duration_s" }).fill("1");
-    await details.getByRole("textbox", { name: "run", exact: true }).fill("first");
+    await details.getByRole("textbox", { name: "Duration" }).fill("1s");
+    await details.getByRole("textbox", { name: "Run", exact: true }).fill("first");
     await details.getByRole("button", { name: "Send", exact: true }).click();
     await details.getByText("60 sent, 60 answered").waitFor();
     await details.getByRole("table", { name: "Time to the reply" }).getByRole("row", { name: /^p99/ }).waitFor();
-    await details.getByRole("textbox", { name: "run", exact: true }).fill("second");
+    await details.getByRole("textbox", { name: "Run", exact: true }).fill("second");
     await details.getByRole("button", { name: "Send", exact: true }).click();
     await details.getByText("Compared with first").waitFor();
-    await details.getByRole("textbox", { name: "duration_s" }).fill("600");
-    await details.getByRole("textbox", { name: "run", exact: true }).fill("third");
+    await details.getByRole("textbox", { name: "Duration" }).fill("10m");
+    await details.getByRole("textbox", { name: "Run", exact: true }).fill("third");
     await details.getByRole("button", { name: "Send", exact: true }).click();
-    await details.getByText("third runs for").waitFor();
+    await details.getByText("third has been running for").waitFor();
     const stop = details.getByRole("button", { name: "Stop", exact: true });
     await stop.click();
     await details.getByText("third ran for").waitFor();
@@ -78,7 +78,7 @@ scene(
 
     await details.getByRole("button", { name: "Delete" }).click();
     await details.locator(".sure").getByRole("button", { name: "Delete" }).click();
-    await page.getByRole("status").getByText(`“${name}” was deleted: 6 processes ended.`).waitFor();
+    await page.getByRole("status").getByText(`“${name}” was deleted: 6 actors stopped.`).waitFor();
     await details.waitFor({ state: "detached" });
     assert.equal(await find(name), undefined);
   },
@@ -128,7 +128,7 @@ scene("a sandbox that vanishes while it is open is reported", {}, async (page) =
   await details.waitFor({ state: "detached" });
 });
 
-scene("processes are moved and restarted, and the time to live is set", { isSignedIn: true }, async (page) => {
+scene("actors are moved and restarted, and the time to live is set", { isSignedIn: true }, async (page) => {
   const children = [{ blueprint: "counter", count: 3 }];
   const { id } = await cluster.call("POST", SANDBOXES, { name: "moving", children });
   const look = () => cluster.call("GET", `${SANDBOXES}/${id}`);
@@ -149,12 +149,19 @@ scene("processes are moved and restarted, and the time to live is set", { isSign
   await move.getByRole("button", { name: "Move", exact: true }).click();
   await details.getByRole("row", { name: /^running b 2 counter × 2/ }).waitFor();
 
-  const extend = await open("Extend", "Set the time");
-  await extend.getByRole("button", { name: "1 h", exact: true }).click();
-  await extend.getByRole("button", { name: "Set the time", exact: true }).click();
+  const extend = await open("Extend", "Set the time to live");
+  const lifetime = extend.getByRole("textbox", { name: "Time to live" });
+  await lifetime.fill("31d");
+  await extend.getByRole("button", { name: "Set the time to live", exact: true }).click();
+  await extend.locator(".wrong", { hasText: "must be 1s to 30d" }).waitFor();
+  await lifetime.fill("120");
+  await lifetime.blur();
+  assert.equal(await lifetime.inputValue(), "2m");
+  await extend.getByRole("button", { name: "1h", exact: true }).click();
+  await extend.getByRole("button", { name: "Set the time to live", exact: true }).click();
   await page.getByText("60 min left").waitFor();
   assert.equal((await look()).time_to_live_s, 3600);
-  await extend.getByRole("button", { name: "no end", exact: true }).click();
+  await extend.getByRole("button", { name: "for ever", exact: true }).click();
   await extend.getByRole("button", { name: "Keep it for ever", exact: true }).click();
   await extend.getByText("Keep it for ever: done").waitFor();
   assert.equal((await look()).time_to_live_s, undefined);
@@ -175,7 +182,7 @@ scene("runs and faults of other users are shown", { isSignedIn: true }, async (p
   await unlock(page);
   await page.goto(`/#/lab?sandbox=${id}`);
   const details = page.getByRole("group", { name: "Details of shared" });
-  await details.getByText("No messages were sent yet").waitFor();
+  await details.getByText("No messages have been sent yet").waitFor();
   const load = { message: { add: 1 }, rate: 20, duration_s: 1 };
   for (const run of ["first", "second"]) {
     await cluster.call("POST", `${SANDBOXES}/${id}/load`, { ...load, run });
@@ -193,9 +200,9 @@ scene("runs and faults of other users are shown", { isSignedIn: true }, async (p
   await details.getByText("third ran for").waitFor();
 
   await cluster.call("POST", `${SANDBOXES}/${id}/faults`, { kind: "delay", delay_ms: 5, duration_ms: 600_000 });
-  const faults = details.getByRole("list", { name: "Faults that go on" });
+  const faults = details.getByRole("list", { name: "Active faults" });
   await faults.getByText(/^delay on [abc] since/).waitFor();
-  await details.getByRole("button", { name: "End the faults" }).click();
+  await details.getByRole("button", { name: "End faults" }).click();
   await faults.waitFor({ state: "detached" });
   await cluster.call("DELETE", `${SANDBOXES}/${id}`);
 });

@@ -34,7 +34,7 @@ for (const [name, at] of [
     async (page) => {
       await markCounter(page);
       const form = page.getByRole("form", { name: "Try it" });
-      const blueprint = form.getByLabel("blueprint", { exact: true });
+      const blueprint = form.getByLabel("Blueprint", { exact: true });
       await blueprint.fill("counter");
       await form.locator("input[type=password]").fill(SECRET);
       await page.waitForURL(/\*\*\*/);
@@ -59,6 +59,10 @@ scene("lab: the command for a new sandbox has no secret", { at: "#/lab", isSigne
   await form.getByRole("button", { name: "+ counter" }).click();
   await form.locator(".row summary").click();
   await form.locator("input[type=password]").fill(SECRET);
-  await form.locator(".curl").getByText('"start":"***"').waitFor();
+  await form.getByRole("button", { name: "Copy as command" }).click();
+  await form.locator(".command", { hasText: "--secret children.0.arguments.start" }).waitFor();
+  await assertHidden(page);
+  await form.getByRole("button", { name: "curl" }).click();
+  await form.locator(".command", { hasText: '"start":"***"' }).waitFor();
   await assertHidden(page);
 });

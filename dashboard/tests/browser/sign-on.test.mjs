@@ -157,7 +157,7 @@ describe("single sign-on", () => {
     address.searchParams.set("state", "other");
     await page.goto(address.href);
     await signInAs(page, "ada");
-    await page.getByText("has not begun this sign-in").waitFor();
+    await page.getByText("has not started this sign-in").waitFor();
     assert.equal((await page.request.get(`${SERVER}/api/v1/caller`)).status(), 401);
     await page.goto(page.url().replace("state=other", `state=${state}`));
     await page.getByRole("button", { name: "sso:ada" }).waitFor();

@@ -32,7 +32,7 @@ test("the latest change of a subject holds, and a finding can go", () => {
   const states = [0, 9, 10, 30, 100].map((at) => viewAt(lane, at).beliefs.map(({ state }) => state));
   assert.deepEqual(states, [[], ["up"], ["down", "critical"], ["down"], ["down"]]);
   assert.equal(latestAt(stops, 4), "");
-  assert.equal(latestAt(stops, 50), "0.03 s: on a, b is down: gone");
+  assert.equal(latestAt(stops, 50), "0.03 s: a stops reporting “b is down”");
 });
 
 test("a node does not run while it is frozen or killed, up to the last moment", () => {
@@ -72,7 +72,7 @@ test("a check that must hold finally has failed only if the experiment has faile
   /** @param {string} holds @param {string} verdict @param {string} state the result of the check */
   const statesOf = (holds, verdict, state) => {
     const events = ["failed", "held", "failed"].map((reading, at_ms) => {
-      return { at_ms, node: "a", kind: "check", subject: "sum", state: reading, text: "", is_bad: true };
+      return { at_ms, node: "a", kind: "check", subject: "sum", state: reading, text: "", is_bad: holds !== "sometimes" };
     });
     const report = { duration_ms: 9, faults: [], verdict, checks: [{ name: "sum", holds, state }] };
     const { lanes } = timelineOf(/** @type {any} */ ({ report, nodes: ["a"], events }));
@@ -81,6 +81,7 @@ test("a check that must hold finally has failed only if the experiment has faile
   assert.equal(statesOf("finally", "running", "failed"), "not yet,held,not yet");
   assert.equal(statesOf("finally", "passed", "held"), "not yet,held,not yet");
   assert.equal(statesOf("finally", "failed", "failed"), "not yet,held,failed");
+  assert.equal(statesOf("sometimes", "passed", "held"), "not held,held,not held");
   assert.equal(statesOf("always", "failed", "failed"), "failed,held,failed");
 });
 
