@@ -127,6 +127,8 @@ mod typed_call;
 pub mod unattended;
 mod unknown_names;
 pub mod versions;
+#[doc(hidden)]
+pub mod vocabulary;
 
 #[doc(hidden)]
 pub use arsenal_macros::{ArsenalMessage, ArsenalState};

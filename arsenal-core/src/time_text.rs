@@ -3,7 +3,10 @@
 //! Only spellings with a single meaning are accepted. A date such as `01/02/2026` is refused, because it
 //! means January in some countries and February in others.
 
-use std::{ops::Range, time::UNIX_EPOCH};
+use std::{
+    ops::Range,
+    time::{Duration, UNIX_EPOCH},
+};
 
 /// The numbers that are read as Unix time in seconds: the years 2001 to 2128, which all have ten digits.
 /// A thousand times these numbers are read as milliseconds. Any other number is probably something else.
@@ -11,6 +14,44 @@ const UNIX_SECONDS: Range<i64> = 1_000_000_000..5_000_000_000;
 
 /// The names that stand for the offset zero.
 const UTC_NAMES: [&str; 3] = ["Z", "UTC", "GMT"];
+
+/// Maximum length of the text of a duration. `humantime` panics on some sums beyond 2^64 seconds, which only a longer
+/// text can express.
+const DURATION_BYTES_MAX: usize = 24;
+
+/// The spellings of a time, for the error about a text that has none of them.
+pub const TIME_SPELLINGS: &str =
+    "a time such as `2026-11-24 09:00 +01:00`, or a duration before now such as `10m`";
+
+/// Reads a time as every query takes it: as [`parse_time`] does, or as an age. All times are in milliseconds since 1970.
+pub fn parse_time_or_age(text: &str, now_ms: i64) -> Option<i64> {
+    parse_time(text).or_else(|| {
+        let age_ms = i64::try_from(parse_age(text)?.as_millis()).unwrap_or(i64::MAX);
+        Some(now_ms.saturating_sub(age_ms).max(0))
+    })
+}
+
+/// Reads a distance from now: `2h`, `2 hours ago` or `now`.
+pub fn parse_age(text: &str) -> Option<Duration> {
+    let text = text.trim();
+    if text.eq_ignore_ascii_case("now") {
+        return Some(Duration::ZERO);
+    }
+    parse_bounded_duration(text.strip_suffix(" ago").unwrap_or(text))
+}
+
+/// Reads a duration with a unit, in upper or lower case: `500ms`, `1.5s` or `1h 30m`.
+pub fn parse_duration(text: &str) -> Option<Duration> {
+    // To humantime, `M` is a month and `m` a minute.
+    parse_bounded_duration(&text.trim().to_lowercase())
+}
+
+fn parse_bounded_duration(text: &str) -> Option<Duration> {
+    if text.len() > DURATION_BYTES_MAX {
+        return None;
+    }
+    humantime::parse_duration(text).ok()
+}
 
 /// Reads a time, in milliseconds since 1970; `None` if the text is no time.
 ///
@@ -134,6 +175,18 @@ fn parse_digits(text: &str) -> Option<i64> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_age_counts_back_from_now() {
+        let now_ms = 1_798_078_927_000;
+        for text in ["10m", " 10 minutes ago", "600s", "2026-12-24T02:12:07Z"] {
+            assert_eq!(parse_time_or_age(text, now_ms), Some(now_ms - 600_000), "{text}");
+        }
+        assert_eq!(parse_time_or_age("Now", now_ms), Some(now_ms));
+        assert_eq!(parse_time_or_age("900y", now_ms), Some(0));
+        assert_eq!(parse_time_or_age("10", now_ms), None);
+        assert_eq!(parse_time_or_age("18446744073709551615s1000ms", now_ms), None);
+    }
 
     #[test]
     fn all_spellings_of_a_time_are_the_same() {

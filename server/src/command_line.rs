@@ -53,7 +53,7 @@ enum Command {
 impl CommandLine {
     /// Describes the commands that run in the program itself.
     pub(crate) fn program(Title { name, version }: Title, own: &OwnSettings) -> clap::Command {
-        let program = Self::command().name(name).version(version);
+        let program = arsenal_cli::with_examples(Self::command().name(name).version(version));
         if own.is_empty() {
             return program;
         }

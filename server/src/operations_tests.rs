@@ -1,10 +1,11 @@
 //! Generates the list of operations in `docs/operations.md` from the registry.
 
-use std::fmt::Write as _;
+use std::{collections::BTreeMap, fmt::Write as _};
 
 use arsenal_core::{
     registry::Registry,
     spec::{Location, OperationSpec},
+    vocabulary::command_of,
 };
 
 use crate::docs_tables;
@@ -12,30 +13,30 @@ use crate::docs_tables;
 #[test]
 fn operations_are_listed_as_they_are_registered() {
     let registry = Registry::from_linked().unwrap().documented();
+    let mut groups: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for spec in registry.operations() {
+        groups.entry(command_of(spec.name).group).or_default().push(row(spec));
+    }
     let mut text = String::new();
-    for (tag, operations) in registry.by_tag() {
-        let rows: String = operations.iter().map(|spec| row(spec)).collect();
-        write!(
-            text,
-            "\n### {tag}\n\n| Command | Result | HTTP | Role |\n|---|---|---|---|\n{rows}"
-        )
-        .unwrap();
+    for (group, mut rows) in groups {
+        rows.sort();
+        let head = "| Command | Result | Operation and route | Role |\n|---|---|---|---|";
+        write!(text, "\n### {group}\n\n{head}\n{}", rows.concat()).unwrap();
     }
     text.push('\n');
     docs_tables::check("operations.md", "operations", &text);
 }
 
 fn row(spec: &OperationSpec) -> String {
-    let verb = spec.name.split_once('.').map_or(spec.name, |(_, verb)| verb);
     let in_path = spec.parameters.iter().filter(|parameter| parameter.location == Location::Path);
     let values = in_path
         .fold(String::new(), |values, parameter| values + " " + &parameter.name.to_uppercase());
     let role = spec.access.as_str();
     format!(
-        "| `{} {}{values}` | {} | `{} {}` | {role} |\n",
-        spec.tag.replace('_', "-"),
-        verb.replace('_', "-"),
+        "| `{}{values}` | {} | `{}`<br>`{} {}` | {role} |\n",
+        command_of(spec.name),
         spec.summary.trim_end_matches('.'),
+        spec.name,
         spec.method.as_str(),
         spec.path,
     )

@@ -3,11 +3,17 @@
 use std::sync::Arc;
 
 use super::DescribedOperation;
-use crate::{lean::SharedSort as _, registry::Registry, spec::OperationSpec};
+use crate::{
+    lean::SharedSort as _,
+    registry::Registry,
+    spec::OperationSpec,
+    vocabulary::{command_of, meanings},
+};
 
 /// Weights of a word, by the best place where it occurs. The name of an operation is more
 /// significant than the text about it.
 const IS_WORD_OF_NAME: u32 = 16;
+const MEANS_WORD_OF_NAME: u32 = 12;
 const IN_NAME: u32 = 8;
 const IN_PATH: u32 = 4;
 const IN_SUMMARY: u32 = 3;
@@ -19,7 +25,8 @@ impl Registry {
     /// has no word, returns all operations, sorted by name. Case is ignored.
     ///
     /// A word may be part of another word. It is weighted by the best place where it occurs: as a
-    /// whole word of the name (the tag is one) 16, elsewhere in the name 8, in a path 4, in the
+    /// whole word of the name (the tag is one, and so are the words of the operation's command) 16,
+    /// as a plural or a synonym of such a word 12, elsewhere in the name 8, in a path 4, in the
     /// summary 3, in the name of a parameter 2, in the description of the operation or of a
     /// parameter 1. The weight of an operation is the sum over all words; operations of equal
     /// weight are sorted by name.
@@ -31,7 +38,7 @@ impl Registry {
 
 /// As [`Registry::search`], for operations of any program that are sorted by name.
 pub fn search(all: Vec<Arc<DescribedOperation>>, text: &str) -> Vec<Arc<DescribedOperation>> {
-    let words: Vec<String> = text.split_whitespace().map(str::to_lowercase).collect();
+    let words: Vec<SearchWord> = text.split_whitespace().map(SearchWord::new).collect();
     if words.is_empty() {
         return all;
     }
@@ -43,14 +50,31 @@ pub fn search(all: Vec<Arc<DescribedOperation>>, text: &str) -> Vec<Arc<Describe
     ranked.into_iter().map(|(_, operation)| operation).collect()
 }
 
+/// A word of a search, in lower case.
+struct SearchWord {
+    typed: String,
+    /// The word, its singular and its synonyms.
+    meanings: Vec<String>,
+}
+
+impl SearchWord {
+    fn new(word: &str) -> Self {
+        let typed = word.to_lowercase();
+        Self { meanings: meanings(&typed), typed }
+    }
+}
+
 /// Returns the weight of an operation; `None` if a word does not occur.
-fn rank(spec: &DescribedOperation, words: &[String]) -> Option<u32> {
+fn rank(spec: &DescribedOperation, words: &[SearchWord]) -> Option<u32> {
     let places = places(spec);
-    let best = |word: &String| {
-        if places.words_of_name.contains(word) {
+    let best = |word: &SearchWord| {
+        if places.words_of_name.contains(&word.typed) {
             return Some(IS_WORD_OF_NAME);
         }
-        let matching = places.texts.iter().filter(|(_, text)| text.contains(word.as_str()));
+        if word.meanings.iter().any(|meaning| places.words_of_name.contains(meaning)) {
+            return Some(MEANS_WORD_OF_NAME);
+        }
+        let matching = places.texts.iter().filter(|(_, text)| text.contains(word.typed.as_str()));
         matching.map(|(weight, _)| *weight).max()
     };
     words.iter().map(best).sum()
@@ -66,7 +90,11 @@ struct Places {
 fn places(spec: &DescribedOperation) -> Places {
     let name = spec.name.to_lowercase();
     let words_of_name = name.split(['.', '_', '-']).chain([&*spec.tag, &*name]);
-    let words_of_name = words_of_name.map(str::to_lowercase).collect();
+    let mut words_of_name: Vec<String> = words_of_name.map(str::to_lowercase).collect();
+    if spec.is_built_in {
+        let command = command_of(&spec.name).to_string();
+        words_of_name.extend(command.split([' ', '-']).map(str::to_owned));
+    }
     let parameters =
         spec.spec().into_iter().flat_map(|linked| linked.parameters).flat_map(|parameter| {
             [(IN_PARAMETER_NAME, parameter.name), (IN_TEXT, parameter.description)]
@@ -119,6 +147,12 @@ mod tests {
         );
         assert_eq!(found("item list")[0], "item.list");
         assert_eq!(found("things"), ["item.add", "item.list", "cargo.move"]);
+    }
+
+    #[test]
+    fn plurals_and_synonyms_find_the_words_of_a_name() {
+        assert_eq!(found("remove items"), ["item.delete"]);
+        assert_eq!(found("describe item"), ["item.show"]);
     }
 
     #[test]

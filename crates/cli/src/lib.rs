@@ -19,16 +19,19 @@ mod offer;
 mod output;
 mod program;
 mod program_name;
+mod refusal;
 mod saved;
 pub mod settings;
 mod shell;
 #[cfg(feature = "cluster")]
 pub mod top;
+#[cfg(test)]
+mod vocabulary_tests;
 mod waiting;
 
 pub use error::{Exit, Failure};
 #[doc(hidden)]
-pub use help::standalone;
+pub use help::{standalone, with_examples};
 pub use program::{is_ours, run};
 
 arsenal_core::own_crate!();

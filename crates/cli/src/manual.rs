@@ -5,7 +5,7 @@ use roff::{Roff, bold, italic, roman};
 
 use crate::{
     catalogue::{Catalogue, Operation, Place},
-    commands::{flag, kebab},
+    commands::flag,
     help::exit_codes,
 };
 
@@ -42,10 +42,14 @@ pub(crate) fn page(program: &Command, catalogue: &Catalogue) -> String {
         roff.text([bold(command.get_name())]);
         roff.text([roman(about)]);
     }
-    for (tag, operations) in catalogue.by_tag() {
-        roff.control("SH", [format!("OPERATIONS: {}", kebab(tag)).as_str()]);
-        for operation in operations {
-            describe(&mut roff, operation);
+    for (group, mut members) in catalogue.by_group() {
+        members.retain(|member| !member.is_alias());
+        if members.is_empty() {
+            continue;
+        }
+        roff.control("SH", [format!("OPERATIONS: {group}").as_str()]);
+        for member in members {
+            describe(&mut roff, member.operation);
         }
     }
     roff.control("SH", ["ENVIRONMENT"]);
@@ -55,7 +59,11 @@ pub(crate) fn page(program: &Command, catalogue: &Catalogue) -> String {
         roff.text([roman(meaning)]);
     }
     roff.control("SH", ["EXIT STATUS"]);
-    roff.text([roman(exit_codes(program, catalogue))]);
+    for (code, meaning) in exit_codes(program, catalogue) {
+        roff.control("TP", []);
+        roff.text([bold(code.to_string())]);
+        roff.text([roman(meaning)]);
+    }
     roff.render()
 }
 
@@ -64,8 +72,7 @@ fn describe(roff: &mut Roff, operation: &Operation) {
     let in_path = details.parameters.iter().filter(|parameter| parameter.place == Place::Path);
     let values = in_path.fold(String::new(), |values, parameter| values + " " + &flag(parameter));
     roff.control("TP", []);
-    let name = format!("{} {}", kebab(operation.tag()), kebab(operation.verb()));
-    roff.text([bold(name), italic(values)]);
+    roff.text([bold(operation.command.to_string()), italic(values)]);
     roff.text([roman(&operation.summary)]);
     let others = details.parameters.iter().filter(|parameter| parameter.place != Place::Path);
     let flags: Vec<String> = others.map(flag).collect();

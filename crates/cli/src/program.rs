@@ -1,22 +1,26 @@
 //! Parses a command line, and runs what it asks for.
 
-use std::{ffi::OsString, path::Path, process::ExitCode};
-
-use arsenal_client::Client;
-use clap::{
-    ArgMatches, Command, FromArgMatches as _,
-    error::{ContextKind, ContextValue, ErrorKind},
+use std::{
+    ffi::OsString,
+    io::{self, IsTerminal as _},
+    process::ExitCode,
 };
 
+use arsenal_client::Client;
+use clap::{ArgMatches, Command, FromArgMatches as _, error::ErrorKind};
+
 use crate::{
-    catalogue::{Cache, Catalogue, Operation},
-    commands::{self, OwnCommand, chosen, is_own, kebab, reordered, server_flags, whole, with_own},
+    catalogue::{Cache, Catalogue, Details, Operation},
+    commands::{
+        self, OwnCommand, Parsed, chosen, is_own, reordered, server_flags, whole, with_own,
+        words_after_program,
+    },
     error::Failure,
     harmless::escaped_json,
     manual,
     output::{Format, Screen, say, write},
     program_name::name_program,
-    shell,
+    refusal, shell,
     waiting::unless_interrupted,
 };
 
@@ -46,21 +50,17 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
         shell::complete(|| whole(program, &catalogue, &words));
         return ExitCode::SUCCESS;
     }
-    let (catalogue, parsed) = runtime.block_on(parsed(program, &reordered(arguments)));
-    let matches = match parsed {
+    let (catalogue, parsed) = runtime.block_on(parsed(program, reordered(arguments)));
+    let matches = match parsed.outcome {
         Ok(matches) => matches,
-        Err(refusal) => {
-            // Help is an error in `clap`, too. If printing fails, only the exit code remains.
-            drop(refusal.print());
-            hint_at_operations(program, &catalogue, arguments, &refusal);
-            hint_at_server(arguments, &refusal);
-            hint_at_file_flag(&catalogue, arguments, &refusal);
-            return ExitCode::from(u8::try_from(refusal.exit_code()).unwrap_or(2));
-        }
+        Err(error) => return refusal::print(program, &catalogue, &parsed.words, &error),
     };
     let explain = |failure| explain_missing_token(failure, arguments);
     let code = match chosen(program, &catalogue, &matches) {
         Some((operation, matches)) => {
+            if parsed.is_guessed && io::stderr().is_terminal() {
+                say(format_args!("understood as `{}`", operation.command));
+            }
             let running = commands::run_operation(program, &catalogue, operation, matches);
             let done = runtime.block_on(running);
             // An open operation asks for no token of Arsenal.
@@ -68,7 +68,8 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
                 if operation.callers().audience.is_open() { done } else { done.map_err(explain) };
             let format = matches.try_get_one::<Format>("output").ok().flatten();
             let is_json = matches!(format, Some(Format::Json | Format::Jsonl));
-            ended(program, &done, Some(operation), is_json)
+            let done = done.map_err(|failure| with_commands(failure, &catalogue, is_json));
+            ended(program, &done, Some(&details_as_typed(operation, matches)), is_json)
         }
         None => {
             let done = own(program, &catalogue, &matches, &runtime).map_err(explain);
@@ -81,11 +82,8 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
 }
 
 /// Parses the arguments with the operations of this program and of the server.
-async fn parsed(
-    program: &Command,
-    arguments: &[OsString],
-) -> (Catalogue, Result<ArgMatches, clap::Error>) {
-    let words = words_of(arguments);
+async fn parsed(program: &Command, arguments: Vec<OsString>) -> (Catalogue, Parsed) {
+    let words = words_after_program(&arguments);
     let mut client = commands::describing_client(&words);
     let is_help = words.iter().any(|word| ["-h", "--help", "help"].contains(&word.as_str()));
     let is_own = is_own(program, words.first().map_or("", String::as_str));
@@ -100,86 +98,51 @@ async fn parsed(
         let relayed = client.insert(own.with_cluster(cluster));
         served = Cache::of_client(relayed).refreshed(relayed, false).await;
     }
-    let parse = |served: Vec<Operation>| {
-        let catalogue = Catalogue::linked().overlaid(served);
-        let parsed = whole(program, &catalogue, &words).try_get_matches_from(arguments);
-        (catalogue, parsed)
-    };
-    let (catalogue, parsed) = parse(served);
+    let mut catalogue = Catalogue::linked().overlaid(served);
+    let as_typed = commands::parse(program, &catalogue, &arguments);
     match client {
-        Some(client) if is_outdated(program, &catalogue, &parsed) => {
-            parse(asked_again(&client).await)
+        Some(client) if is_outdated(program, &catalogue, &as_typed.outcome) => {
+            catalogue = Catalogue::linked().overlaid(asked_again(&client).await);
         }
-        _ => (catalogue, parsed),
+        _ if as_typed.outcome.is_ok() => return (catalogue, as_typed),
+        _ => {}
     }
+    // A guess comes last, so that it never takes the words of an operation that the server has.
+    let parsed = commands::parse_or_guess(program, &catalogue, arguments);
+    (catalogue, parsed)
 }
 
-/// Returns the arguments after the name of the program, as texts.
-fn words_of(arguments: &[OsString]) -> Vec<String> {
-    arguments.iter().skip(1).map(|word| word.to_string_lossy().into_owned()).collect()
+/// Returns the details of an operation in which each duration has the flag that the user has typed, for messages.
+fn details_as_typed(operation: &Operation, matches: &ArgMatches) -> Details {
+    let mut details = operation.details().into_owned();
+    for parameter in &mut details.parameters {
+        let texts = matches.try_get_many::<String>(&commands::argument_id(parameter));
+        if texts.is_ok_and(|texts| texts.is_some()) {
+            parameter.duration_flag = None;
+        }
+    }
+    details
+}
+
+/// Names commands where a server's error names operations. A program that reads JSON gets the error unchanged.
+fn with_commands(mut failure: Failure, catalogue: &Catalogue, is_json: bool) -> Failure {
+    if let Some(problem) = failure.problem.as_mut().filter(|_| !is_json) {
+        problem.suggestion =
+            problem.suggestion.take().map(|text| catalogue.with_commands_in(&text));
+    }
+    failure
 }
 
 /// Replaces the advice of a server to send a token, if an empty variable is the reason why none was sent.
 fn explain_missing_token(mut failure: Failure, arguments: &[OsString]) -> Failure {
     if let Some(problem) = &mut failure.problem
         && commands::asks_for_token(problem)
-        && let Some(note) = server_flags(&words_of(&reordered(arguments))).empty_token_note()
+        && let Some(note) =
+            server_flags(&words_after_program(&reordered(arguments))).empty_token_note()
     {
         problem.suggestion = Some(note);
     }
     failure
-}
-
-/// Lists the operations of a group that lacks the one that was typed.
-fn hint_at_operations(
-    program: &Command,
-    catalogue: &Catalogue,
-    arguments: &[OsString],
-    refusal: &clap::Error,
-) {
-    let group = arguments.get(1).map(|word| word.to_string_lossy()).unwrap_or_default();
-    let operations = catalogue.by_tag().into_iter().find(|(tag, _)| kebab(tag) == group);
-    if refusal.kind() != ErrorKind::InvalidSubcommand {
-        return;
-    }
-    let name = program.get_name();
-    match operations {
-        Some((_, operations)) => {
-            let verbs: Vec<String> = operations.iter().map(|one| kebab(one.verb())).collect();
-            let verbs = verbs.join(", ");
-            say(format_args!(
-                "\n`{name} {group}` has {verbs}. `{name} --help` lists all operations."
-            ));
-        }
-        None => say(format_args!(
-            "\nThe operations of another program are known while it runs; see --server."
-        )),
-    }
-}
-
-/// Names the choices of servers, if an unknown command may be an operation of a server that was not asked.
-fn hint_at_server(arguments: &[OsString], refusal: &clap::Error) {
-    let flags = server_flags(&words_of(&reordered(arguments)));
-    let has_several_contexts = flags.context.as_ref().is_some_and(|names| names.contains(','));
-    if refusal.kind() != ErrorKind::InvalidSubcommand || has_several_contexts {
-        return;
-    }
-    match flags.place_without_token() {
-        Ok(place) => commands::note_other_servers(&place),
-        Err(failure) => say(format_args!("{failure}")),
-    }
-}
-
-/// Names the flag for files, if a file was typed without that flag for an operation that can take one.
-fn hint_at_file_flag(catalogue: &Catalogue, arguments: &[OsString], refusal: &clap::Error) {
-    let Some(ContextValue::String(word)) = refusal.get(ContextKind::InvalidArg) else { return };
-    let path = Path::new(word);
-    let is_file = !word.starts_with('-') && (path.extension().is_some() || path.is_file());
-    let operation = commands::typed_operation(catalogue, &words_of(&reordered(arguments)));
-    let takes_file = operation.is_some_and(|operation| operation.details().has_body());
-    if refusal.kind() == ErrorKind::UnknownArgument && is_file && takes_file {
-        say(format_args!("\nTo take the values from a file, write `-f {word}`."));
-    }
 }
 
 async fn asked_again(client: &Client) -> Vec<Operation> {
@@ -230,12 +193,12 @@ fn own(
 fn ended(
     program: &Command,
     done: &Result<(), Failure>,
-    operation: Option<&Operation>,
+    details: Option<&Details>,
     is_json: bool,
 ) -> ExitCode {
     match done {
         Ok(()) => ExitCode::SUCCESS,
-        Err(failure) => fail(program, failure, operation, is_json),
+        Err(failure) => fail(program, failure, details, is_json),
     }
 }
 
@@ -243,7 +206,7 @@ fn ended(
 fn fail(
     program: &Command,
     failure: &Failure,
-    operation: Option<&Operation>,
+    details: Option<&Details>,
     is_json: bool,
 ) -> ExitCode {
     match &failure.problem {
@@ -254,8 +217,7 @@ fn fail(
             ));
         }
         _ => {
-            let details = operation.map(Operation::details);
-            let message = commands::message(failure, details.as_deref());
+            let message = commands::message(failure, details);
             if !message.is_empty() {
                 say(format_args!("{}: {message}", program.get_name()));
             }

@@ -64,7 +64,10 @@ pub(crate) fn run(title: Title, planned: Planned) -> ExitCode {
 /// Returns the help of a program that only serves.
 fn help(program: &str, table: Table) -> String {
     let flags = table.help();
-    format!("{ABOUT}\n\nUsage: {program} [{SERVE}] [FLAGS]\n\nFlags:{flags}\n\n{SOURCES}")
+    let example = format!("Example:\n  {program} {SERVE} --http 127.0.0.1:8080");
+    format!(
+        "{ABOUT}\n\nUsage: {program} [{SERVE}] [FLAGS]\n\nFlags:{flags}\n\n{SOURCES}\n\n{example}"
+    )
 }
 
 /// Prints a text on standard output, and returns success even if the reader has closed the pipe.
@@ -109,6 +112,7 @@ mod commands {
             .subcommand(Command::new(SERVE).about(ABOUT).args(table.arguments()));
         #[cfg(feature = "mcp")]
         let program = program.subcommand(crate::mcp::command());
+        let program = arsenal_cli::with_examples(program);
         let arguments: Vec<OsString> = env::args_os().collect();
         // `is_ours` is true if `arsenal_cli` handles the arguments: they name none of the commands above, or a shell
         // asks for completions. Such a shell passes no command.

@@ -6,15 +6,18 @@ use arsenal_core::{
     media_types::{FORM_MEDIA_TYPE, MULTIPART_MEDIA_TYPE},
     openapi::BASE_PATH,
     schema::SchemaNode,
+    vocabulary::BUILT_IN_TAGS,
 };
 use serde::Deserialize as _;
 use serde_json::{Map, Value, json};
 
 use super::{
     answer::AnswerSchema,
-    callers::{Callers, Scheme},
+    callers::{Audience, Callers, Scheme},
     kind::Kind,
-    operation::{BodyFormats, Details, Operation, Parameter, Place, with_flags},
+    operation::{
+        BodyFormats, Details, Operation, Parameter, Place, with_duration_flags, with_flags,
+    },
     responses, schema,
 };
 use crate::harmless::{is_harmful, plain, plain_lines};
@@ -80,6 +83,10 @@ fn operation(path: &str, method: &str, object: &Value, shared: &Shared<'_>) -> O
     let aliases: Option<Vec<String>> =
         object.get("x-aliases").and_then(|aliases| Vec::deserialize(aliases).ok());
     let callers = Callers::documented(&name, object, &shared.schemes);
+    // Documents for the public name no packages, and those of 0.1 name none at all.
+    let is_built_in = object.get("x-arsenal-package").is_none()
+        && !matches!(callers.audience, Audience::Public | Audience::Callers)
+        && name.split_once('.').is_some_and(|(tag, _)| BUILT_IN_TAGS.contains(&tag));
     let details = Details {
         description: text("description"),
         method: method.to_ascii_uppercase(),
@@ -96,6 +103,7 @@ fn operation(path: &str, method: &str, object: &Value, shared: &Shared<'_>) -> O
         body_limit: object
             .pointer("/x-arsenal-limits/body_bytes")
             .and_then(|bytes| usize::deserialize(bytes).ok()),
+        is_built_in,
         is_stream: is("x-arsenal-stream"),
         is_idempotent: is("x-arsenal-idempotent"),
         is_deprecated: is("deprecated"),
@@ -112,7 +120,7 @@ fn operation(path: &str, method: &str, object: &Value, shared: &Shared<'_>) -> O
             responses::documented(object)
         },
     };
-    Some(Operation::served(name, text("summary"), details))
+    Some(Operation::served(name, text("summary"), with_duration_flags(details)))
 }
 
 /// Returns a path template as the program has written it. OpenAPI has no `{*name}`, so a document marks the parameter.

@@ -11,7 +11,7 @@ use serde_json::{Map, Value};
 use super::{
     answer::AnswerSchema,
     callers::Callers,
-    operation::{BodyFormats, Details, Parameter, Place, with_flags},
+    operation::{BodyFormats, Details, Parameter, Place, with_duration_flags, with_flags},
     responses, schema,
 };
 
@@ -47,7 +47,7 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
         }]
     });
     let callers = Callers::linked(spec);
-    Details {
+    with_duration_flags(Details {
         description: spec.description.to_owned(),
         method: spec.method.as_str().to_owned(),
         path: spec.path.to_owned(),
@@ -55,6 +55,7 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
         access: spec.access.as_str().to_owned(),
         timeout_ms: milliseconds(spec.timeout),
         body_limit: Some(spec.limits.body_bytes_max),
+        is_built_in: spec.is_built_in(),
         is_stream: spec.is_stream(),
         is_idempotent: spec.is_idempotent,
         is_deprecated: spec.is_deprecated,
@@ -70,7 +71,7 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
             multipart: formats.multipart,
         },
         responses: responses::linked(spec),
-    }
+    })
 }
 
 /// Returns the schema of the operation's answer.

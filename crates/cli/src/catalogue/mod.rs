@@ -7,6 +7,7 @@ mod callers;
 mod document;
 mod kind;
 mod linked;
+mod names;
 mod operation;
 mod responses;
 mod schema;
@@ -19,6 +20,7 @@ pub(crate) use answer::{is_document, is_file};
 pub(crate) use cache::{Cache, now};
 pub(crate) use callers::{Audience, Callers, Carrier, Scheme};
 pub(crate) use kind::Kind;
+pub(crate) use names::NamedOperation;
 #[cfg(test)]
 pub(crate) use operation::BodyFormats;
 pub(crate) use operation::{Details, Operation, Parameter, Place};
@@ -39,7 +41,7 @@ impl Catalogue {
     pub(crate) fn linked() -> Self {
         let shown = Registry::linked().filter(|spec| !spec.is_internal);
         let named = shown.map(|spec| (spec.name.to_owned(), Operation::linked(spec)));
-        Self { operations: named.collect_inserting(), ..Self::default() }
+        Self { operations: named.collect_inserting(), ..Self::default() }.with_command_names()
     }
 
     /// Returns the operations of the committed OpenAPI document.
@@ -66,7 +68,7 @@ impl Catalogue {
         }
         let named = served.into_iter().map(|operation| (operation.name.clone(), operation));
         self.operations.extend(named);
-        self
+        self.with_command_names()
     }
 
     /// Returns true if the server has shown only what the public may call.
@@ -122,13 +124,9 @@ impl Catalogue {
         })
     }
 
-    /// Returns the operations of each tag.
-    pub(crate) fn by_tag(&self) -> BTreeMap<&str, Vec<&Operation>> {
-        let mut tags: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
-        for operation in self.operations.values() {
-            tags.entry(operation.tag()).or_default().push(operation);
-        }
-        tags
+    /// Returns all operations, sorted by name.
+    pub(crate) fn operations(&self) -> impl Iterator<Item = &Operation> {
+        self.operations.values()
     }
 
     /// Returns true if another route has the value of a capture as a fixed segment in its place, and

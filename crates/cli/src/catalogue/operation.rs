@@ -2,7 +2,12 @@
 
 use std::borrow::Cow;
 
-use arsenal_core::{effect::Effect, registry::Registry, spec::OperationSpec};
+use arsenal_core::{
+    effect::Effect,
+    registry::Registry,
+    spec::OperationSpec,
+    vocabulary::{CommandName, TimeUnit, duration_flag},
+};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -13,6 +18,8 @@ use super::{answer::AnswerSchema, callers::Callers, kind::Kind, linked, response
 pub(crate) struct Operation {
     /// The name, `<tag>.<verb>`.
     pub name: String,
+    /// The words that name the operation on the command line.
+    pub command: CommandName,
     /// The first line of the operation's description.
     pub summary: String,
     /// The parameters, or where they come from.
@@ -59,6 +66,8 @@ pub(crate) struct Details {
     /// The size limit of the body; absent if the server does not tell it.
     #[serde(default)]
     pub body_limit: Option<usize>,
+    /// True for an operation of Arsenal itself, and false for one of the user's program.
+    pub is_built_in: bool,
     /// True if the operation answers with a stream of events.
     pub is_stream: bool,
     /// True if a repeated request can be recognised by its key.
@@ -99,6 +108,8 @@ pub(crate) struct Parameter {
     pub name: String,
     /// The name of the parameter's flag. Parameters in two parts of a request may have the same name.
     pub flag: String,
+    /// The flag that takes the value as a duration with a unit. If there is one, help leaves `flag` out.
+    pub duration_flag: Option<String>,
     /// The part of the request that contains the value.
     pub place: Place,
     /// The description.
@@ -117,6 +128,8 @@ pub(crate) struct Parameter {
     pub secret_fields: Vec<String>,
     /// The value that applies if the parameter is left out.
     pub default: Option<String>,
+    /// A value that shows how the parameter is written.
+    pub example: Option<String>,
     /// The operation that lists the possible values.
     pub values: Option<String>,
     /// The media type of a body that is not JSON.
@@ -171,6 +184,24 @@ pub(super) fn with_flags(mut parameters: Vec<Parameter>, callers: &Callers) -> V
     parameters
 }
 
+/// Gives the durations of a built-in operation the flags that are named without a unit.
+pub(super) fn with_duration_flags(mut details: Details) -> Details {
+    if !details.is_built_in {
+        return details;
+    }
+    for parameter in &mut details.parameters {
+        parameter.duration_flag = duration_flag(&parameter.name).map(str::to_owned);
+    }
+    details
+}
+
+impl Parameter {
+    /// Returns the unit, if the parameter is a number that counts a duration.
+    pub(crate) fn time_unit(&self) -> Option<TimeUnit> {
+        TimeUnit::of(&self.name).filter(|_| matches!(self.kind, Kind::Number { .. }))
+    }
+}
+
 /// Puts a hyphen before each capital that follows a small letter.
 fn with_words_apart(name: &str) -> String {
     let mut apart = String::new();
@@ -188,6 +219,7 @@ impl Operation {
     pub(crate) fn linked(spec: &'static OperationSpec) -> Self {
         Self {
             name: spec.name.to_owned(),
+            command: CommandName::spelled_like(spec.name),
             summary: spec.summary.to_owned(),
             details: Source::Linked(spec),
             is_missing_there: false,
@@ -196,7 +228,17 @@ impl Operation {
 
     /// Describes an operation of a server.
     pub(crate) fn served(name: String, summary: String, details: Details) -> Self {
-        Self { name, summary, details: Source::Served(Box::new(details)), is_missing_there: false }
+        let command = CommandName::spelled_like(&name);
+        let details = Source::Served(Box::new(details));
+        Self { name, command, summary, details, is_missing_there: false }
+    }
+
+    /// Returns true for an operation of Arsenal itself, without computing its schemas.
+    pub(crate) fn is_built_in(&self) -> bool {
+        match &self.details {
+            Source::Linked(spec) => spec.is_built_in(),
+            Source::Served(details) => details.is_built_in,
+        }
     }
 
     /// Returns everything else about the operation.

@@ -152,7 +152,7 @@ mod tests {
 
     #[test]
     fn built_in_operations_return_plain_values() {
-        for operation in Catalogue::built_in().by_tag().into_values().flatten() {
+        for operation in Catalogue::built_in().operations() {
             assert_eq!(operation.details().responses, [], "{}", operation.name);
         }
     }

@@ -35,6 +35,7 @@ pub(super) fn parameter(name: &str, schema: &Value, definitions: &Map<String, Va
         kind: Kind::of(node),
         length: node.resolved().map(length).unwrap_or_default(),
         default: schema.get("default").filter(|default| !default.is_null()).map(plain),
+        example: schema.pointer("/examples/0").map(plain),
         values: text(schema, VALUES).or(values),
         ..Parameter::default()
     }
@@ -72,7 +73,7 @@ pub(super) fn of_body(
         .collect()
 }
 
-/// Returns a default as it would be typed.
+/// Returns a value as it would be typed.
 fn plain(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }

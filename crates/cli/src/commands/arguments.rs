@@ -7,17 +7,17 @@ use std::{fmt::Write as _, path::Path};
 use arsenal_client::{Method, Request};
 use arsenal_core::{
     address::past_fixed_route, cookies, media_types::BYTES_MEDIA_TYPE, path_template,
-    sizes::json_length,
+    sizes::json_length, vocabulary::TimeUnit,
 };
 use clap::ArgMatches;
 use serde_json::{Map, Value, value::RawValue};
 
 use super::{
-    exact,
+    durations, exact,
     file::{self, BodyFile, BodySource, ExpectedFile},
     flags::RequestFlags,
     lines::Document,
-    nulls, secrets, tree,
+    nulls, parameters, secrets,
     upload::FileArgument,
     values,
 };
@@ -64,23 +64,21 @@ pub(super) fn request(
     let mut body_flags = BodyFlags::default();
     let mut files = Vec::new();
     for parameter in &details.parameters {
-        let Ok(Some(texts)) = matches.try_get_many::<String>(&tree::id(parameter)) else {
-            continue;
-        };
+        let Some(texts) = typed_texts(details, parameter, matches) else { continue };
         if parameter.is_secret {
             return Err(secrets::typed(parameter, details));
         }
-        let texts: Vec<&str> = texts.map(String::as_str).collect();
+        let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
         // An empty segment would lead to another route, or to none.
         if parameter.place == Place::Path && last_of(&texts).is_empty() {
-            return Err(Failure::usage(format!("{} is empty", tree::flag(parameter))));
+            return Err(Failure::usage(format!("{} is empty", parameters::flag(parameter))));
         }
         if flags.null.iter().any(|name| *name == parameter.name || *name == parameter.flag)
             && parameter.place == Place::Field
         {
             return Err(Failure::usage(format!(
                 "give {} a value or null, not both",
-                tree::flag(parameter)
+                parameters::flag(parameter)
             )));
         }
         if parameter.place == Place::Field && parameter.kind.has_files() {
@@ -120,9 +118,42 @@ pub(super) fn request(
             files: Vec::new(),
         },
     };
+    if let Some(value) = &mut body.value {
+        durations::count_in_body(value, details);
+    }
     nulls::add(&mut body.value, details, &flags.null)?;
     let (request, value) = secrets::add((request, body.value), details, &flags.secret)?;
     Ok((with_request_options(request, flags), Body { value, files, ..body }))
+}
+
+/// Returns the texts that the command line has for a parameter. A duration with a unit becomes the number that the
+/// parameter takes.
+fn typed_texts(
+    details: &Details,
+    parameter: &Parameter,
+    matches: &ArgMatches,
+) -> Option<Vec<String>> {
+    let ids = [parameters::id(parameter), parameters::duration_id(parameter)];
+    let texts = ids.iter().find_map(|id| matches.try_get_many::<String>(id).ok().flatten())?;
+    let unit = parameter.time_unit().or_else(|| unit_of_threshold(details, parameter, matches));
+    let as_sent = |text: &String| {
+        let count = unit.and_then(|unit| durations::count(text, unit));
+        count.map_or_else(|| text.clone(), |count| count.to_string())
+    };
+    Some(texts.map(as_sent).collect())
+}
+
+/// Returns the unit of a value of `threshold set`, if the threshold is a duration, as `handling_ms` is.
+fn unit_of_threshold(
+    details: &Details,
+    parameter: &Parameter,
+    matches: &ArgMatches,
+) -> Option<TimeUnit> {
+    let is_level =
+        details.is_built_in && ["warning", "critical"].contains(&parameter.name.as_str());
+    let name = details.parameter("name").filter(|_| is_level)?;
+    let threshold = matches.try_get_one::<String>(&parameters::id(name)).ok().flatten()?;
+    TimeUnit::of(threshold)
 }
 
 /// Adds a cookie to a request.
@@ -154,7 +185,7 @@ fn route(catalogue: &Catalogue, details: &Details, matches: &ArgMatches) -> Stri
         let mut in_path =
             details.parameters.iter().filter(|parameter| parameter.place == Place::Path);
         let parameter = in_path.find(|parameter| parameter.name == name)?;
-        matches.try_get_one::<String>(&tree::id(parameter)).ok().flatten()
+        matches.try_get_one::<String>(&parameters::id(parameter)).ok().flatten()
     };
     let names = path_template::segments(&details.path).filter_map(path_template::Segment::name);
     let values: Vec<(&str, &String)> =
@@ -195,7 +226,7 @@ fn refuse_broken_json(parameter: &Parameter, texts: &[&str]) -> Result<(), Failu
     }
     for text in texts.iter().filter(|text| text.trim_start().starts_with(['{', '['])) {
         if let Err(error) = exact::json(text) {
-            let flag = tree::flag(parameter);
+            let flag = parameters::flag(parameter);
             let hint = file::lookalike_hint(text, error.line());
             return Err(Failure::usage(format!("{flag} is not valid JSON: {error}{hint}")));
         }

@@ -141,6 +141,11 @@ impl<'a> Batches<'a> {
         }
     }
 
+    /// Returns the sentence about a list that has passed [`check`](Self::check).
+    pub(super) fn verdict(&self) -> String {
+        format!("{} that were checked, and are valid: {}", self.list.name, self.len())
+    }
+
     /// Sends the batches in their order. Returns the sum of the answers.
     ///
     /// # Errors

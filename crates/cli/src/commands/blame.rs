@@ -6,7 +6,7 @@
 use arsenal_client::{Problem, Violation};
 use serde_json::Value;
 
-use super::tree;
+use super::{durations, parameters};
 use crate::{
     catalogue::{Details, Kind, Parameter, Place},
     error::Failure,
@@ -63,8 +63,18 @@ fn violation_table(violations: &[Violation], details: Option<&Details>) -> Vec<S
         violations.iter().map(|violation| source_of(violation, details)).collect();
     let width = sources.iter().map(String::len).max().unwrap_or_default();
     let rows = sources.iter().zip(violations);
-    rows.map(|(source, violation)| format!("  {source:width$}  {}", plain(&violation.message)))
+    rows.map(|(source, violation)| format!("  {source:width$}  {}", complaint(violation, details)))
         .collect()
+}
+
+/// Returns the message of a violation. For a flag that takes a duration, its bounds are durations, too.
+fn complaint(violation: &Violation, details: Option<&Details>) -> String {
+    let parameter = details.and_then(|details| parameter_of(violation, details));
+    let with_duration_flag = parameter.filter(|parameter| parameter.duration_flag.is_some());
+    match with_duration_flag.and_then(Parameter::time_unit) {
+        Some(unit) => plain(&durations::with_units(&violation.message, unit)),
+        None => plain(&violation.message),
+    }
 }
 
 /// Returns the flag that has given an invalid value, and the position within that flag's value, as in
@@ -72,7 +82,7 @@ fn violation_table(violations: &[Violation], details: Option<&Details>) -> Vec<S
 fn source_of(violation: &Violation, details: Option<&Details>) -> String {
     let parameter = details.and_then(|details| parameter_of(violation, details));
     let flag = match parameter {
-        Some(parameter) => tree::flag(parameter),
+        Some(parameter) => parameters::flag(parameter),
         None if violation.name.is_empty() => format!("the {}", violation.place),
         None => violation.name.clone(),
     };

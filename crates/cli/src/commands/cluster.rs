@@ -16,17 +16,17 @@ use crate::{
 /// The commands that only a program with a cluster has.
 #[derive(Debug, Subcommand)]
 pub(crate) enum ClusterCommand {
-    /// Shows a live view in the terminal: problems, busy and stuck processes, and any nodes
+    /// Shows findings, actors and nodes live in the terminal
     Top {
         #[command(flatten)]
         options: TopOptions,
-        /// Shows another cluster that the server knows
+        /// Shows another cluster of the fleet
         #[arg(long, value_name = "NAME", help_heading = "Server")]
         cluster: Option<String>,
         #[command(flatten)]
         server: ServerFlags,
     },
-    /// Writes a new program, operation or experiment, or adds Arsenal to a ractor program
+    /// Writes a new program, or adds Arsenal to a ractor program
     #[command(subcommand, mut_subcommand("app", new::with_features))]
     New(New),
 }

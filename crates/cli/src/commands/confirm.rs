@@ -1,13 +1,49 @@
-//! Asks before an operation removes something or changes the cluster.
+//! Asks before an operation removes something, changes the cluster, or loses the state of an actor.
 
 use std::io::{self, IsTerminal as _, Write as _};
 
+use arsenal_core::effect::Effect;
+
 use super::run::Call;
 use crate::{
-    catalogue::Place,
+    catalogue::{Operation, Place},
     error::Failure,
     output::{Tree, cell, say},
 };
+
+/// The built-in operations that lose state without removing anything, each with a warning.
+///
+/// Scripts have always run them without `--yes`, so only a person at a terminal is asked.
+const LOSSES: [(&str, &str); 8] = [
+    (
+        "process.restart",
+        "The actor loses its waiting messages, and any state that it has not saved.",
+    ),
+    ("remedy.approve", "The proposed call may restart or stop actors."),
+    ("sandbox.fault", "The fault may lose messages, or end actors with their state."),
+    ("sandbox.reload", "The actors restart, and may lose their state."),
+    ("sandbox.restart", "The actors lose their state and their waiting messages."),
+    ("sandbox.scale", "Actors beyond the new number end, and lose their state."),
+    ("simulation.fail_node", "The actors of the node lose their state."),
+    (
+        "supervisor.restart_child",
+        "The actor loses its waiting messages, and any state that it has not saved.",
+    ),
+];
+
+/// Returns the warning for an operation that loses state without removing anything.
+pub(crate) fn loss_by(operation: &Operation) -> Option<&'static str> {
+    let (_, warning) = LOSSES.iter().find(|(name, _)| *name == operation.name)?;
+    operation.is_built_in().then_some(warning)
+}
+
+/// Returns true if a call runs only after [`confirm`].
+pub(super) fn is_to_be_confirmed(call: &Call<'_>) -> bool {
+    // A script that was started in a terminal has that as its input, but usually reads the output of the command itself.
+    let is_at_terminal = io::stdin().is_terminal() && io::stdout().is_terminal();
+    call.details.effect() == Effect::Destroys
+        || (is_at_terminal && loss_by(call.operation).is_some())
+}
 
 /// Asks the user to confirm a call, unless `--yes` is given.
 ///
@@ -22,7 +58,7 @@ pub(super) async fn confirm(call: &Call<'_>, dry_run: Option<Tree>) -> Result<()
         return Ok(());
     }
     if !io::stdin().is_terminal() {
-        let name = &call.operation.name;
+        let name = &call.operation.command;
         let subject = if call.details.has_cluster == Some(true) { "cluster" } else { "server" };
         let effect = if call.details.callers.audience.is_open() {
             String::from("it removes something")
@@ -38,7 +74,14 @@ pub(super) async fn confirm(call: &Call<'_>, dry_run: Option<Tree>) -> Result<()
         None if call.upload.is_some() => Tree::Null,
         None => call.client.call::<Tree>(&call.request.clone().dry_run()).await?.value,
     };
-    say(format_args!("{}", call.operation.summary));
+    say(format_args!("{}", call.paste.catalogue.with_commands_in(&call.operation.summary)));
+    if let Some(warning) = loss_by(call.operation) {
+        say(format_args!("{warning}"));
+    }
+    // In Kubernetes, a drained node stays in its cluster.
+    if call.operation.name == "node.drain" && call.operation.is_built_in() {
+        say(format_args!("To keep the node and only move its children, use `supervisor drain`."));
+    }
     drop(write!(io::stderr().lock(), "{}", question(call, &dry_run)));
     let answer = read_line().await.trim().to_ascii_lowercase();
     if answer == "y" || answer == "yes" { Ok(()) } else { Err(Failure::failed("not run")) }

@@ -13,7 +13,7 @@ use crate::{
     settings::{Context, Contexts, KeptCredentials, ServerFlags, Servers, contexts_file, expanded},
 };
 
-/// Names servers, and chooses the one that commands use
+/// Saves servers under names, and chooses the one to use
 #[derive(Clone, Debug, Subcommand)]
 pub(crate) enum ContextCommand {
     /// Lists the saved servers and the programs on this machine; a star marks the current one

@@ -4,6 +4,7 @@ use std::{path::PathBuf, time::Duration};
 
 use clap::Args;
 
+use super::durations;
 use crate::{
     output::OutputFlags,
     settings::{CallerFlags, ServerFlags},
@@ -32,19 +33,19 @@ pub(crate) struct RequestFlags {
     /// Sends the request to this node
     #[arg(long, value_name = "NODE")]
     pub(crate) node: Option<String>,
-    /// Asks another cluster that the server knows
+    /// Asks another cluster of the fleet
     #[arg(long, value_name = "NAME")]
     pub(crate) cluster: Option<String>,
     /// Reads from all contexts side by side; `--context eu,us` chooses some
     #[arg(long)]
     pub(crate) all_contexts: bool,
     /// Stops waiting after this time, such as 500ms or 10s
-    #[arg(long, value_name = "TIME", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "DURATION", value_parser = durations::parsed)]
     pub(crate) timeout: Option<Duration>,
     /// Checks the request, without running it
     #[arg(long)]
     pub(crate) dry_run: bool,
-    /// Runs operations that remove something without asking
+    /// Runs the command without asking first
     #[arg(short, long)]
     pub(crate) yes: bool,
     /// Takes the values from a file (JSON, YAML or TOML); `-` reads standard input
@@ -66,7 +67,7 @@ pub(crate) struct RequestFlags {
     #[arg(long)]
     pub(crate) no_wait: bool,
     /// Repeats the request, every two seconds or as often as given
-    #[arg(short, long, value_name = "TIME", num_args = 0..=1, require_equals = true, default_missing_value = "2s", value_parser = humantime::parse_duration)]
+    #[arg(short, long, value_name = "DURATION", num_args = 0..=1, require_equals = true, default_missing_value = "2s", value_parser = durations::parsed)]
     pub(crate) watch: Option<Duration>,
     /// Repeats a change safely: a request with the same key runs once
     #[arg(long, value_name = "KEY")]

@@ -45,7 +45,7 @@ pub(super) async fn follow(call: &Call<'_>) -> Result<(), Failure> {
         return Err(cancel(call, &client, &id).await);
     }
 
-    let bar = Bar::new(&call.operation.name);
+    let bar = Bar::new(&call.operation.command.to_string());
     let ended_run = tokio::select! {
         biased;
         ended_run = client.follow(run, |run| bar.show(&run.progress)) => ended_run.map_err(Failure::from),

@@ -12,11 +12,13 @@ mod confirm;
 mod connect;
 mod contexts;
 mod download;
+pub(crate) mod durations;
 mod empty_keys;
 mod exact;
 mod experiment;
 mod file;
 mod flags;
+pub(crate) mod guess;
 mod issued;
 mod lines;
 pub(crate) mod login;
@@ -24,6 +26,7 @@ mod long;
 mod long_list;
 mod nulls;
 mod pages;
+mod parameters;
 mod paste;
 mod receive;
 mod report;
@@ -43,27 +46,29 @@ use clap::Subcommand;
 pub(crate) use connect::note_other_servers;
 pub(crate) use contexts::{ContextCommand, run as run_context};
 pub use lines::Document;
+pub(crate) use parameters::{flag, id as argument_id};
+pub(crate) use paste::shell_quoted;
 pub(crate) use run::run as run_operation;
 pub(crate) use size::exceeds_server;
-pub(crate) use tree::{flag, groups, kebab};
+pub(crate) use tree::{groups, kebab};
 pub(crate) use whole::{
-    chosen, describing_client, is_own, other_cluster, reordered, server_flags, typed_operation,
-    whole, with_own,
+    Parsed, chosen, describing_client, is_own, other_cluster, parse, parse_or_guess, reordered,
+    server_flags, typed_operation, whole, with_own, words_after_program,
 };
 
 /// The commands that are not operations.
 #[derive(Debug, Subcommand)]
 pub(crate) enum OwnCommand {
-    /// Names servers, and chooses the one that commands use
+    /// Saves servers under names, and chooses the one to use
     #[command(subcommand)]
     Context(ContextCommand),
-    /// Sends any request, with the credentials of the command line
+    /// Sends any HTTP request, with your credentials
     Api(ApiFlags),
     /// Prints the script that completes commands in a shell
     Completions {
         /// bash, zsh, fish, elvish or powershell
         shell: String,
     },
-    /// Prints the manual page, with all operations
+    /// Prints the manual page, with all commands
     Man,
 }

@@ -9,7 +9,7 @@ use arsenal_core::path_template;
 use clap::Command;
 use percent_encoding::percent_decode_str;
 
-use super::whole::words_of;
+use super::{durations, whole::words_of};
 use crate::{
     catalogue::{Catalogue, Details, Kind, Operation, Place},
     harmless::is_harmful,
@@ -202,14 +202,32 @@ fn parameter_flag(
     let takes_any_json = parameter.kind == Kind::Any && place == Place::Field;
     let text = match value.text() {
         Some(text) if !takes_any_json => text.to_owned(),
-        Some(_) | None => to_json(value),
+        Some(_) | None => with_commas(&parameter.kind, value).unwrap_or_else(|| to_json(value)),
     };
+    if let Some(flag) = &parameter.duration_flag
+        && let Some(unit) = parameter.time_unit()
+        && let Ok(count) = text.parse()
+    {
+        return Some(flag_words(flag, &durations::spelled(count, unit)));
+    }
     // A switch takes its value only after `=`.
     if parameter.kind == Kind::Boolean {
         Some(vec![format!("--{}={text}", parameter.flag)])
     } else {
         Some(flag_words(&parameter.flag, &text))
     }
+}
+
+/// Returns a list of simple words as people type it: `a,b`. Returns `None` for any other value.
+fn with_commas(kind: &Kind, list: &Tree) -> Option<String> {
+    let Kind::List(item_kind) = kind else { return None };
+    let is_simple = |word: &&str| {
+        !word.is_empty()
+            && word.chars().all(|letter| letter.is_alphanumeric() || "-_.".contains(letter))
+    };
+    let items = list.items().filter(|items| !items.is_empty() && item_kind.is_without_commas())?;
+    let words: Option<Vec<&str>> = items.iter().map(|item| item.text().filter(is_simple)).collect();
+    Some(words?.join(","))
 }
 
 /// Returns a flag with its value. A value that begins with a dash is joined to the flag by `=`.
@@ -232,7 +250,7 @@ fn to_json(value: &Tree) -> String {
 }
 
 /// Returns a word that a POSIX shell reads as exactly this text.
-fn shell_quoted(word: &str) -> String {
+pub(crate) fn shell_quoted(word: &str) -> String {
     let needs_no_quotes =
         |letter: char| letter.is_ascii_alphanumeric() || "_-+=.,:/@%".contains(letter);
     // zsh expands a word that begins with `=` to the path of a program.

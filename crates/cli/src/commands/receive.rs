@@ -100,7 +100,7 @@ impl Call<'_> {
     }
 
     async fn receive(&self, request: &Request) -> Result<Received, Failure> {
-        let name = &self.operation.name;
+        let name = &self.operation.command.to_string();
         let answer = match &self.upload {
             Some(upload) => upload.send(&self.client, request, name, self.longest_wait()).await?,
             None => self.in_time(self.client.send(request)).await?,
@@ -178,7 +178,8 @@ impl Call<'_> {
             .timeout
             .unwrap_or_else(|| Duration::from_millis(self.details.timeout_ms));
         let longest_wait = self.longest_wait();
-        let waiting = waiting::with_spinner(&self.operation.name, limit, step);
+        let command = self.operation.command.to_string();
+        let waiting = waiting::with_spinner(&command, limit, step);
         let outcome = timeout(longest_wait, waiting).await.map_err(|_elapsed| {
             let server = self.client.server();
             let message = format!("{server} did not answer within {} s", longest_wait.as_secs());
@@ -251,7 +252,7 @@ impl Call<'_> {
             return self.foreign(about);
         };
         let server = self.client.server();
-        let name = &self.operation.name;
+        let name = &self.operation.command;
         Failure::failed(format!(
             "{server} answered with status {} and a redirect to {target}, which is not the answer of `{name}`; check the address",
             about.status
@@ -261,7 +262,7 @@ impl Call<'_> {
     /// Returns the failure for an answer that is not the operation's, such as a page of a proxy.
     pub(super) fn foreign(&self, about: &About) -> Failure {
         let server = self.client.server();
-        let name = &self.operation.name;
+        let name = &self.operation.command;
         let content = if about.media_type.is_empty() { "nothing" } else { &about.media_type };
         Failure::failed(format!(
             "{server} answered with {content}, which is not the answer of `{name}`; check the address"

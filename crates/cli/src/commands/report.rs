@@ -47,7 +47,7 @@ pub(super) fn report(
         match call.details.effect() {
             Effect::Reads => say(format_args!("nothing found")),
             Effect::Changes | Effect::Destroys => {
-                say(format_args!("{}: nothing was affected", call.operation.name));
+                say(format_args!("{}: nothing was affected", call.operation.command));
             }
         }
     }
@@ -100,7 +100,7 @@ fn headline(call: &Call<'_>, answer: &Tree, about: &About, exit: Exit) -> String
     if is_comparison {
         return String::from("they differ");
     }
-    format!("`{}` ran, but did not fully succeed", call.operation.name)
+    format!("`{}` ran, but did not fully succeed", call.operation.command)
 }
 
 /// Adds each field of `value` that its schema marks as a report of unfinished work, down to `depth` levels.

@@ -7,7 +7,8 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use arsenal_client::{About, Client, Request};
 use arsenal_core::{
-    effect::Effect, for_readers, registry::Registry, schema::SchemaView, time_text::lacks_offset,
+    effect::Effect, for_readers, schema::SchemaView, time_text::lacks_offset,
+    vocabulary::CommandName,
 };
 use clap::{ArgMatches, Command, FromArgMatches as _, parser::ValueSource};
 use serde_json::Value;
@@ -17,22 +18,24 @@ use super::{
     arguments,
     batches::Batches,
     body,
-    confirm::confirm,
+    confirm::{confirm, is_to_be_confirmed},
     connect::{Connection, connect},
     download::Destination,
     experiment,
     flags::CommonFlags,
     login::with_sign_in_advice,
-    long,
+    long, parameters,
     paste::CommandWriter,
     report::report,
-    several, size, stream, tree,
+    several, size, stream,
     upload::Upload,
 };
 use crate::{
     catalogue::{Catalogue, Details, Operation, is_document, is_file, is_json, now},
     error::{Exit, Failure},
-    output::{Format, Reading, Screen, Tree, any, harmless, pretty_json, say, write, write_file},
+    output::{
+        Format, Origin, Reading, Screen, Tree, any, harmless, pretty_json, say, write, write_file,
+    },
     settings::{CallerFlags, Credential},
     waiting::unless_interrupted,
 };
@@ -177,7 +180,7 @@ fn switch_for_tables(call: &Call<'_>, matches: &ArgMatches) -> Option<&'static s
     let switch = for_readers::switch_of(&call.operation.name)?;
     let parameter = call.details.parameters.iter().find(|parameter| parameter.name == switch)?;
     let is_table = call.flags.output.drops_data() && call.flags.output.output != Format::Name;
-    (is_table && matches.value_source(&tree::id(parameter)) != Some(ValueSource::CommandLine))
+    (is_table && matches.value_source(&parameters::id(parameter)) != Some(ValueSource::CommandLine))
         .then_some(switch)
 }
 
@@ -224,7 +227,7 @@ async fn carry_out(call: &Call<'_>, batches: Option<Batches<'_>>) -> Result<(), 
     if let Some(batches) = batches {
         return unless_interrupted(call.in_batches(batches)).await;
     }
-    if call.details.effect() == Effect::Destroys && !call.flags.request.dry_run {
+    if is_to_be_confirmed(call) && !call.flags.request.dry_run {
         unless_interrupted(confirm(call, None)).await?;
     }
     match call.flags.request.watch {
@@ -254,7 +257,7 @@ fn refuse_ignored_flags(
     details: &Details,
     flags: &CommonFlags,
 ) -> Result<(), Failure> {
-    let name = &operation.name;
+    let name = &operation.command;
     if flags.request.no_wait && !details.is_long {
         return Err(Failure::usage(format!("`{name}` is not a long operation, and always waits")));
     }
@@ -299,14 +302,14 @@ fn refuse_ignored_flags(
 /// this machine, and a filter that is off by some hours would just find nothing.
 fn note_times_in_utc(operation: &Operation, details: &Details, matches: &ArgMatches) {
     // An operation of the program may read its times in any way.
-    if !Registry::linked().any(|spec| spec.name == operation.name && spec.is_built_in()) {
+    if !operation.is_built_in() {
         return;
     }
     for parameter in &details.parameters {
         if !TIME_PARAMETERS.contains(&parameter.name.as_str()) {
             continue;
         }
-        let Ok(Some(values)) = matches.try_get_many::<String>(&tree::id(parameter)) else {
+        let Ok(Some(values)) = matches.try_get_many::<String>(&parameters::id(parameter)) else {
             continue;
         };
         if values.into_iter().any(|value| lacks_offset(value)) {
@@ -323,6 +326,9 @@ impl Call<'_> {
     async fn in_batches(&self, mut batches: Batches<'_>) -> Result<(), Failure> {
         let (plan, about) = batches.check(self).await?;
         if self.flags.request.dry_run {
+            if self.flags.output.drops_data() {
+                say(format_args!("{}", batches.verdict()));
+            }
             return self.finish(plan.as_ref(), &self.schema, &about);
         }
         if self.details.effect() == Effect::Destroys {
@@ -339,7 +345,7 @@ impl Call<'_> {
         schema: &SchemaView<'_>,
         about: &About,
     ) -> Result<(), Failure> {
-        let name = &self.operation.name;
+        let name = &self.operation.command;
         let flags = &self.flags;
         let is_for_people = flags.output.drops_data();
         if flags.request.dry_run && is_for_people && !size::is_from_cluster(about) {
@@ -405,6 +411,17 @@ impl Call<'_> {
         }
     }
 
+    /// Returns the source of the answer.
+    pub(super) fn origin(&self) -> Origin<'_> {
+        if self.flags.request.dry_run {
+            Origin::DryRun
+        } else if self.operation.is_built_in() {
+            Origin::BuiltIn(&self.operation.name, self.paste.catalogue)
+        } else {
+            Origin::Program
+        }
+    }
+
     /// Returns an answer as text, in the format that the flags choose.
     fn text(
         &self,
@@ -429,14 +446,20 @@ impl Call<'_> {
         let has_actors = findings.is_some_and(|operation| !operation.is_missing_there);
         let is_built_in = has_actors && ACTOR_TAGS.contains(&self.operation.tag());
         let is_alone = is_built_in && !size::is_from_cluster(about);
-        let reading = Reading { schema: schema.clone(), now_ms, is_alone, command: &command };
+        let reading = Reading {
+            schema: schema.clone(),
+            now_ms,
+            is_alone,
+            command: &command,
+            origin: self.origin(),
+        };
         self.flags.output.text(answer, &reading, screen)
     }
 }
 
 /// Returns the failure for a change that has run, and whose answer did not reach standard output.
-fn unprintable(operation: &str, cause: &Failure) -> Failure {
-    Failure::failed(format!("`{operation}` ran, but its answer cannot be printed: {cause}"))
+fn unprintable(command: &CommandName, cause: &Failure) -> Failure {
+    Failure::failed(format!("`{command}` ran, but its answer cannot be printed: {cause}"))
 }
 
 /// Returns the time of this machine in milliseconds since 1970.

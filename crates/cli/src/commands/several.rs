@@ -61,7 +61,7 @@ pub(super) fn check(
     if !details.is_repeatable() {
         return Err(Failure::usage(format!(
             "`{}` takes one context at a time: it is no plain read",
-            operation.name
+            operation.command
         )));
     }
     let CommonFlags { request, server, .. } = flags;
@@ -185,8 +185,13 @@ fn print(
     let since_epoch = now().duration_since(UNIX_EPOCH).ok();
     let now_ms = since_epoch.and_then(|duration| i64::try_from(duration.as_millis()).ok());
     let command = |next: &Tree| call.paste.suggested(next);
-    let reading =
-        Reading { schema: call.schema.clone(), now_ms, is_alone: false, command: &command };
+    let reading = Reading {
+        schema: call.schema.clone(),
+        now_ms,
+        is_alone: false,
+        command: &command,
+        origin: call.origin(),
+    };
     let screen = Screen::of(&call.flags.output);
     let text = call.flags.output.side_by_side(&fan_out, &reading, &screen)?;
     if text.is_empty() {

@@ -1,52 +1,36 @@
-//! The commands for the operations of a catalogue: `<group> <operation>`, with a flag for each
-//! parameter.
+//! The commands for the operations of a catalogue: `<group> <verb>`, with a flag for each parameter.
 
-use arsenal_core::effect::Effect;
-use clap::{
-    Arg, ArgAction, Args as _, Command,
-    builder::{PossibleValue, TypedValueParser},
-    error::ErrorKind,
-};
+use arsenal_core::{effect::Effect, vocabulary::CommandName};
+use clap::{Arg, Args as _, Command};
 
-use super::{completion, experiment, flags::CommonFlags};
+use super::{confirm::loss_by, experiment, flags::CommonFlags, parameters};
 use crate::{
-    catalogue::{Audience, Callers, Catalogue, Details, Kind, Operation, Parameter, Place},
+    catalogue::{Audience, Callers, Catalogue, Details, NamedOperation, Operation, Place},
+    help,
     offer::SEARCH,
 };
 
 /// Short names of usual verbs, for groups that do not use them otherwise.
 pub(super) const SHORT: [(&str, &str); 3] = [("list", "ls"), ("inspect", "get"), ("delete", "rm")];
 
-/// Returns a command for each tag. Flags are only built for the operations of the tag `wanted`:
+/// Returns a command for each first word of an operation's name. Flags are only built below the word `wanted`:
 /// a command line names one operation, and there may be thousands.
 pub(crate) fn groups(catalogue: &Catalogue, wanted: Option<&str>) -> Vec<Command> {
-    let tags = catalogue.by_tag();
-    let groups = tags.into_iter().map(|(tag, operations)| {
-        let is_wanted = wanted.is_some_and(|wanted| kebab(wanted) == kebab(tag));
-        let mut verbs: Vec<String> = operations.iter().map(|one| kebab(one.verb())).collect();
-        let search = SEARCH
-            .get()
-            .filter(|_| tag == "experiment" && !verbs.iter().any(|verb| verb == "search"));
-        verbs.extend(search.map(|_| String::from("search")));
-        let missing_verbs: Vec<String> = operations
-            .iter()
-            .filter(|operation| operation.is_missing_there)
-            .map(|operation| kebab(operation.verb()))
-            .collect();
-        let mut served_verbs = verbs.clone();
-        served_verbs.retain(|verb| !missing_verbs.contains(verb));
-        let commands = operations.iter().map(|operation| {
-            let command = with_names(operation, &verbs, catalogue);
-            if is_wanted { with_flags(command, &operation.details()) } else { command }
-        });
-        named(Command::new(kebab(tag)), tag)
-            .about(served_verbs.join(", "))
-            .hide(operations.iter().all(|operation| operation.is_missing_there))
-            .subcommand_required(true)
-            .arg_required_else_help(true)
-            .subcommands(commands.chain(search.map(|offer| (offer.command)())))
-    });
-    groups.collect()
+    let wanted = wanted.map(kebab);
+    let group_command = |(word, members): (String, Vec<NamedOperation<'_>>)| {
+        let builder = GroupBuilder {
+            catalogue,
+            members: &members,
+            has_flags: wanted.as_ref() == Some(&word),
+        };
+        match members.as_slice() {
+            [only] if only.name.verb.is_none() => {
+                builder.operation_command(only).hide(only.operation.is_missing_there)
+            }
+            _ => builder.group_command(&word),
+        }
+    };
+    catalogue.by_group().into_iter().map(group_command).collect()
 }
 
 /// Returns a name as users type it on the command line, with hyphens.
@@ -54,28 +38,70 @@ pub(crate) fn kebab(name: &str) -> String {
     name.replace('_', "-")
 }
 
-/// Accepts the name as programs spell it, too.
-fn named(command: Command, name: &str) -> Command {
-    if name.contains('_') { command.alias(name.to_owned()) } else { command }
+/// Builds the commands of the operations whose names begin with the same word.
+struct GroupBuilder<'a> {
+    catalogue: &'a Catalogue,
+    members: &'a [NamedOperation<'a>],
+    has_flags: bool,
 }
 
-fn with_names(operation: &Operation, verbs: &[String], catalogue: &Catalogue) -> Command {
-    let verb = operation.verb();
-    let remark = match (operation.is_missing_there, catalogue.is_public_view()) {
-        (false, _) => "",
-        (true, true) => " (not for the public)",
-        (true, false) => " (not on this server)",
-    };
-    let command = named(Command::new(kebab(verb)), verb)
-        .about(format!("{}{remark}", operation.summary.trim_end_matches('.')));
-    let short = SHORT.iter().find(|(long, _)| *long == verb);
-    match short.filter(|(_, short)| !verbs.iter().any(|verb| verb == short)) {
-        Some((_, short)) => command.visible_alias(*short),
-        None => command,
+impl GroupBuilder<'_> {
+    /// Returns the command of the group, with all its operations.
+    fn group_command(&self, word: &str) -> Command {
+        let search = SEARCH.get().filter(|_| word == "experiment" && !self.has_verb("search"));
+        let is_offered =
+            |member: &&NamedOperation<'_>| !member.is_alias() && !member.operation.is_missing_there;
+        let offered: Vec<&NamedOperation<'_>> = self.members.iter().filter(is_offered).collect();
+        let has_own_operations = offered.iter().any(|member| !member.operation.is_built_in());
+        let sentence = help::sentence_of_group(word).filter(|_| !has_own_operations);
+        let about = sentence.map_or_else(|| verbs_in_words(&offered), str::to_owned);
+        let mut tags = self.members.iter().map(|member| member.operation.tag());
+        let tag_with_underscore = tags.find(|tag| tag.contains('_') && kebab(tag) == word);
+        let commands = self.members.iter().map(|member| self.operation_command(member));
+        Command::new(word.to_owned())
+            .aliases(tag_with_underscore.map(str::to_owned))
+            .about(about)
+            .hide(offered.is_empty())
+            .subcommand_required(true)
+            .arg_required_else_help(true)
+            .subcommands(commands.chain(search.map(|offer| (offer.command)())))
+    }
+
+    /// Returns the command of one operation.
+    fn operation_command(&self, member: &NamedOperation<'_>) -> Command {
+        let NamedOperation { name: CommandName { group, verb, .. }, operation } = member;
+        let word = verb.as_ref().unwrap_or(group);
+        let remark = match (operation.is_missing_there, self.catalogue.is_public_view()) {
+            (false, _) => "",
+            (true, true) => " (not for the public)",
+            (true, false) => " (not on this server)",
+        };
+        let summary = self.catalogue.with_commands_in(operation.summary.trim_end_matches('.'));
+        let mut command =
+            Command::new(word.clone()).about(format!("{summary}{remark}")).hide(member.is_alias());
+        // Programs spell the verb with underscores.
+        if operation.verb().contains('_') && kebab(operation.verb()) == *word {
+            command = command.alias(operation.verb().to_owned());
+        }
+        let short = SHORT.iter().find(|(long, short)| long == word && !self.has_verb(short));
+        command = command.visible_aliases(short.map(|(_, short)| *short));
+        if self.has_flags { with_flags(command, operation, self.catalogue) } else { command }
+    }
+
+    fn has_verb(&self, verb: &str) -> bool {
+        self.members.iter().any(|member| member.name.verb.as_deref() == Some(verb))
     }
 }
 
-fn with_flags(command: Command, details: &Details) -> Command {
+/// Returns the verbs of a group as a list with commas.
+fn verbs_in_words(members: &[&NamedOperation<'_>]) -> String {
+    let verbs: Vec<&str> =
+        members.iter().filter_map(|member| member.name.verb.as_deref()).collect();
+    verbs.join(", ")
+}
+
+fn with_flags(command: Command, operation: &Operation, catalogue: &Catalogue) -> Command {
+    let details = &*operation.details();
     let about = command.get_about().map(ToString::to_string).unwrap_or_default();
     let about = if details.is_deprecated { about + " (deprecated)" } else { about };
     let command = command.about(about.clone());
@@ -84,15 +110,19 @@ fn with_flags(command: Command, details: &Details) -> Command {
     } else {
         format!(", role `{}`", details.access)
     };
-    let call = format!("{} {}{role}", details.method, details.path);
-    let description = flowing(&details.description);
+    let call = format!("Operation {}: {} {}{role}", operation.name, details.method, details.path);
+    let description = catalogue.with_commands_in(&parameters::flowing(&details.description));
     let callers = callers_in_words(&details.callers);
     let long = [about.as_str(), &description, &call, &callers];
     let long = long.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n\n");
-    let own: Vec<Arg> = details.parameters.iter().filter_map(argument).collect();
+    let own: Vec<Arg> = details
+        .parameters
+        .iter()
+        .flat_map(|parameter| parameters::arguments(catalogue, parameter))
+        .collect();
     let taken: Vec<String> =
         own.iter().filter_map(|own| own.get_long().map(str::to_owned)).collect();
-    let useless = useless(details);
+    let useless = useless(operation, details);
     let common = CommonFlags::augment_args(Command::new("common"));
     let common = common.get_arguments().map(|arg| {
         let long = arg.get_long().unwrap_or_default().to_owned();
@@ -155,7 +185,7 @@ fn is_rare(long: &str, details: &Details) -> bool {
 
 /// Returns the common flags that make no difference for an operation, so that its help leaves them
 /// out.
-fn useless(details: &Details) -> Vec<&'static str> {
+fn useless(operation: &Operation, details: &Details) -> Vec<&'static str> {
     // A read with a body, such as `clusters check`, has a dry run that checks the body.
     let is_read = details.effect() == Effect::Reads && !details.has_body();
     let has_schemes = !details.callers.schemes.is_empty();
@@ -181,7 +211,7 @@ fn useless(details: &Details) -> Vec<&'static str> {
         ("all", details.parameter("cursor").is_none()),
         ("skip-invalid", details.batched().is_none()),
         ("dry-run", is_read),
-        ("yes", details.effect() != Effect::Destroys),
+        ("yes", details.effect() != Effect::Destroys && loss_by(operation).is_none()),
         ("watch", !details.is_repeatable()),
         ("all-contexts", !details.is_repeatable()),
         ("no-wait", !details.is_long),
@@ -190,203 +220,15 @@ fn useless(details: &Details) -> Vec<&'static str> {
     rules.into_iter().filter(|(_, is_useless)| *is_useless).map(|(flag, _)| flag).collect()
 }
 
-/// Returns the name of a parameter among all arguments of a command.
-pub(super) fn id(parameter: &Parameter) -> String {
-    format!("{}={}", parameter.flag, parameter.name)
-}
-
-/// Returns the flag of a parameter, as users type it; the name of the argument for a path.
-pub(crate) fn flag(parameter: &Parameter) -> String {
-    match parameter.place {
-        Place::Path => format!("<{}>", parameter.name.to_uppercase()),
-        Place::Raw => String::from("--file"),
-        Place::Query | Place::Header | Place::Cookie | Place::Field | Place::Body => {
-            format!("--{}", parameter.flag)
-        }
-    }
-}
-
-fn argument(parameter: &Parameter) -> Option<Arg> {
-    let arg = Arg::new(id(parameter)).help(help(parameter, true)).long_help(help(parameter, false));
-    let arg = match parameter.place {
-        // Undecoded bodies come from a file only.
-        Place::Raw => return None,
-        Place::Path => arg.required(true).value_name(parameter.name.to_uppercase()),
-        Place::Query | Place::Header | Place::Cookie | Place::Field | Place::Body => {
-            let arg = arg.long(parameter.flag.clone()).help_heading("Parameters");
-            let is_other =
-                parameter.name.replace('_', "-") == parameter.flag && parameter.name.contains('_');
-            if is_other { arg.alias(parameter.name.clone()) } else { arg }
-        }
-    };
-    let arg = arg.value_parser(Offered(choices(&parameter.kind))).allow_negative_numbers(true);
-    let kind = &parameter.kind;
-    let arg = if parameter.place == Place::Path { arg } else { arg.value_name(shown(kind)) };
-    let is_switch = *kind == Kind::Boolean && parameter.place != Place::Path;
-    let arg = if is_switch {
-        arg.num_args(0..=1).require_equals(true).default_missing_value("true")
-    } else if matches!(kind, Kind::List(_)) {
-        arg.action(ArgAction::Append)
-    } else {
-        arg
-    };
-    Some(completion::offering(arg, parameter))
-}
-
-fn shown(kind: &Kind) -> &'static str {
-    match kind {
-        Kind::Any => "JSON",
-        Kind::Boolean => "BOOL",
-        Kind::Number { .. } => "NUMBER",
-        Kind::Text | Kind::Word => "TEXT",
-        Kind::File => "FILE",
-        Kind::Choice(_) => "VALUE",
-        Kind::List(item) => shown(item),
-        Kind::Object(..) => "NAME=VALUE,…",
-    }
-}
-
-fn choices(kind: &Kind) -> Vec<String> {
-    match kind {
-        Kind::Choice(texts) => texts.clone(),
-        Kind::List(item) => choices(item),
-        Kind::Any
-        | Kind::Boolean
-        | Kind::Number { .. }
-        | Kind::Text
-        | Kind::Word
-        | Kind::File
-        | Kind::Object(..) => Vec::new(),
-    }
-}
-
-fn help(parameter: &Parameter, is_short: bool) -> String {
-    let about = flowing(parameter.description.trim());
-    let first = about.split_once(". ").or_else(|| about.split_once(".\n"));
-    let about = first.filter(|_| is_short).map_or(about.as_str(), |(first, _)| first);
-    let mut remarks = Vec::new();
-    if parameter.is_required && parameter.place != Place::Path {
-        remarks.push(String::from("required"));
-    }
-    if parameter.is_secret {
-        remarks.push(format!("only as --secret {}[=FILE]", parameter.flag));
-    }
-    for field in &parameter.secret_fields {
-        remarks.push(format!("{field}: --secret {}.{field}[=FILE]", parameter.flag));
-    }
-    if let Kind::Number { range } = &parameter.kind
-        && !range.is_empty()
-    {
-        remarks.push(range.clone());
-    }
-    if matches!(parameter.kind, Kind::List(_)) {
-        remarks.push(String::from("repeatable"));
-    }
-    if !is_short {
-        remarks.extend(Some(parameter.length.clone()).filter(|length| !length.is_empty()));
-        remarks.extend(fields(&parameter.kind));
-    }
-    if let Some(default) = &parameter.default {
-        remarks.push(format!("default: {default}"));
-    }
-    let about = about.trim_end_matches('.').to_owned();
-    remarks.iter().fold(about, |about, remark| about + " [" + remark + "]")
-}
-
-/// Returns the names of the fields of an object, or of the objects in a list.
-fn fields(kind: &Kind) -> Option<String> {
-    match kind {
-        Kind::List(item) => fields(item),
-        Kind::Object(fields, _) if !fields.is_empty() => {
-            let names: Vec<&str> = fields.keys().map(String::as_str).collect();
-            Some(format!("names: {}", names.join(", ")))
-        }
-        Kind::Any
-        | Kind::Boolean
-        | Kind::Number { .. }
-        | Kind::Text
-        | Kind::Word
-        | Kind::File
-        | Kind::Choice(_)
-        | Kind::Object(..) => None,
-    }
-}
-
-/// Joins the lines of each paragraph, so that the terminal can break them anew.
-fn flowing(text: &str) -> String {
-    let mut flowing = String::new();
-    for line in text.lines() {
-        let line = line.trim_end();
-        // Lists and code keep their lines.
-        let begins_anew =
-            line.is_empty() || line.starts_with(['*', '-', ' ', '|']) || line.starts_with("```");
-        let is_joined = !flowing.is_empty() && !flowing.ends_with('\n') && !begins_anew;
-        flowing.push_str(if is_joined {
-            " "
-        } else if flowing.is_empty() || flowing.ends_with("\n\n") {
-            ""
-        } else {
-            "\n"
-        });
-        flowing.push_str(line);
-        if line.is_empty() {
-            flowing.push('\n');
-        }
-    }
-    flowing.trim_end().to_owned()
-}
-
-/// Accepts every text and offers some. The server alone judges values, so that there is one message
-/// for each mistake, and all mistakes at once.
-#[derive(Clone)]
-struct Offered(Vec<String>);
-
-impl TypedValueParser for Offered {
-    type Value = String;
-
-    fn parse_ref(
-        &self,
-        command: &Command,
-        _: Option<&Arg>,
-        value: &std::ffi::OsStr,
-    ) -> Result<String, clap::Error> {
-        let text = value.to_str().map(str::to_owned);
-        text.ok_or_else(|| clap::Error::new(ErrorKind::InvalidUtf8).with_cmd(command))
-    }
-
-    fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
-        if self.0.is_empty() {
-            return None;
-        }
-        Some(Box::new(self.0.iter().map(PossibleValue::new)))
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn paragraphs_flow_and_lists_do_not() {
-        let text = "One\ntwo.\n\nThree:\n\n* a\n* b\nc";
-        assert_eq!(flowing(text), "One two.\n\nThree:\n\n* a\n* b c");
-    }
-
-    #[test]
-    fn the_help_of_a_flag_has_its_rules() {
-        let list = Kind::List(Box::new(Kind::Text));
-        let description = String::from("The tags.");
-        let length = String::from("1 to 8 items");
-        let tags = Parameter { kind: list, description, length, ..Parameter::default() };
-        assert_eq!(help(&tags, true), "The tags [repeatable]");
-        assert_eq!(help(&tags, false), "The tags [repeatable] [1 to 8 items]");
-    }
-
-    #[test]
     fn every_operation_has_a_valid_command() {
-        let catalogue = Catalogue::linked();
-        for tag in catalogue.by_tag().keys() {
-            Command::new("test").subcommands(groups(&catalogue, Some(tag))).debug_assert();
+        let catalogue = Catalogue::built_in();
+        for group in catalogue.by_group().keys() {
+            Command::new("test").subcommands(groups(&catalogue, Some(group))).debug_assert();
         }
     }
 }

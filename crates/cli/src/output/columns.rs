@@ -9,6 +9,7 @@ use super::{
     rows::{CONTEXT, NODE, Rows},
     tree::Tree,
     units::{amount, readable, without_unit},
+    wording,
 };
 use crate::harmless::plain;
 
@@ -122,7 +123,10 @@ impl Rows<'_> {
     /// Returns the path of the column that an ordinary table shows under a heading.
     fn path_with_heading(&self, heading: &str) -> Option<String> {
         let has_heading = |path: &str, declared_heading| {
-            self.readable_heading(path, declared_heading).eq_ignore_ascii_case(heading)
+            let of_field = self.readable_heading(path, declared_heading);
+            [wording::heading(&of_field), of_field]
+                .iter()
+                .any(|known| known.eq_ignore_ascii_case(heading))
         };
         for declared in self.schema.columns() {
             if has_heading(declared.path, declared.heading) {

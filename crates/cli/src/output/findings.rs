@@ -68,7 +68,7 @@ impl FindingRow<'_> {
         sentences.push(self.text("advice"));
         if self.options.is_wide {
             sentences.extend(self.labelled("id:", "id"));
-            sentences.extend(self.labelled("processes:", "processes"));
+            sentences.extend(self.labelled("actors:", "processes"));
         }
         sentences
     }

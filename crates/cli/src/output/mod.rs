@@ -1,6 +1,7 @@
 //! Results on standard output, in the format that the user wants. Everything else that people should
 //! know goes to standard error.
 
+mod briefs;
 mod columns;
 mod file;
 mod findings;
@@ -18,6 +19,7 @@ mod table;
 mod tests;
 mod tree;
 pub(crate) mod units;
+mod wording;
 
 use std::cell::Cell;
 
@@ -31,8 +33,8 @@ pub(crate) use rows::{any, is_empty, listed};
 pub(crate) use screen::{Screen, say, write, write_bytes};
 pub(crate) use tree::Tree;
 
-use self::rows::Rows;
-use crate::{error::Failure, harmless::plain_lines};
+use self::{briefs::Brief, rows::Rows, sections::Section};
+use crate::{catalogue::Catalogue, error::Failure, harmless::plain_lines, help::wrapped};
 
 /// The paths of values that say something only in a cluster.
 const CLUSTER_ONLY_PATHS: [&str; 4] = ["node", "nodes", "looked_at.nodes", "looked_at.sandboxes"];
@@ -108,14 +110,30 @@ pub(crate) struct Reading<'a> {
     pub(crate) is_alone: bool,
     /// Returns the command for a suggested request.
     pub(crate) command: &'a dyn Fn(&Tree) -> Option<String>,
+    /// The source of the answer.
+    pub(crate) origin: Origin<'a>,
+}
+
+/// The source of an answer. Tables change the words of Arsenal's own answers, and never those of the user's program.
+#[derive(Clone, Copy)]
+pub(crate) enum Origin<'a> {
+    /// An operation of the program.
+    Program,
+    /// A built-in operation, and the catalogue with its commands.
+    BuiltIn(&'a str, &'a Catalogue),
+    /// A cluster's plan for a request that did not run.
+    DryRun,
 }
 
 /// The choices that apply to all tables of one answer.
+#[expect(clippy::struct_excessive_bools, reason = "independent choices")]
 struct TableOptions<'a> {
     /// The width of the terminal; `None` if the output is no terminal.
     width: Option<usize>,
     /// True for `-o wide`.
     is_wide: bool,
+    /// True if labels and headings have the words of the glossary, and not the names of the fields.
+    has_plain_words: bool,
     has_headers: bool,
     has_colors: bool,
     /// The names given with `--columns`; empty if there are none.
@@ -172,12 +190,40 @@ impl OutputFlags {
             Format::Toml => Ok(harmless(formats::toml(answer, "items")?, screen)),
             Format::Jsonl => Ok(lines().items.iter().map(formats::json_line).collect()),
             Format::Name => Ok(lines().ids().map(|id| id + "\n").collect()),
-            Format::Table | Format::Wide => self.tables(
-                |options| sections::of_answer(answer, &reading.schema, options),
-                reading,
-                screen,
-            ),
+            Format::Table | Format::Wide => {
+                self.tables(|options| self.sections(answer, reading, options), reading, screen)
+            }
         }
+    }
+
+    /// Returns true for the default table, which is made for people alone.
+    fn is_for_reading(&self) -> bool {
+        self.output == Format::Table && self.columns.is_empty()
+    }
+
+    /// Returns the sections of an answer. In the default table, sentences replace the remarks of Arsenal's own answers.
+    fn sections<'a>(
+        &self,
+        answer: &Tree,
+        reading: &Reading<'a>,
+        options: &TableOptions<'_>,
+    ) -> Result<Vec<Section<'a>>, Failure> {
+        let Brief { rest, sentences } = match reading.origin {
+            Origin::BuiltIn(operation, catalogue) if self.is_for_reading() => {
+                briefs::of_answer(operation, answer, &|text| catalogue.with_commands_in(text))
+            }
+            Origin::DryRun if self.is_for_reading() => briefs::of_dry_run(answer),
+            Origin::Program | Origin::BuiltIn(..) | Origin::DryRun => {
+                return sections::of_answer(answer, &reading.schema, options);
+            }
+        };
+        let mut sections = sections::of_answer(&rest, &reading.schema, options)?;
+        if !sentences.is_empty() {
+            let width = options.width.unwrap_or(usize::MAX);
+            let lines = sentences.iter().flat_map(|sentence| wrapped(sentence, width));
+            sections.push(Section::Text(lines.collect::<Vec<String>>().join("\n")));
+        }
+        Ok(sections)
     }
 
     /// Returns the answers of several contexts as text. `answers` has them under `data`, by context. In a
@@ -210,13 +256,14 @@ impl OutputFlags {
     /// on standard error says so.
     fn tables<'a>(
         &self,
-        sections: impl FnOnce(&TableOptions<'_>) -> Result<Vec<sections::Section<'a>>, Failure>,
+        sections: impl FnOnce(&TableOptions<'_>) -> Result<Vec<Section<'a>>, Failure>,
         reading: &Reading<'_>,
         screen: &Screen,
     ) -> Result<String, Failure> {
         let options = TableOptions {
             width: screen.width,
             is_wide: self.output == Format::Wide,
+            has_plain_words: self.is_for_reading() && matches!(reading.origin, Origin::BuiltIn(..)),
             has_headers: !self.no_headers,
             has_colors: screen.has_colors,
             columns: &self.columns,

@@ -13,6 +13,7 @@ use super::{
     selection, stack,
     tree::Tree,
     units::{readable, without_unit, word_for_empty},
+    wording,
 };
 use crate::{error::Failure, harmless::plain};
 
@@ -129,7 +130,11 @@ fn of_value<'a>(
     let mut builder = SectionBuilder { fields: Vec::new(), sections: Vec::new(), options };
     for (name, member) in members {
         if !is_redundant_countdown(name, value, options) {
-            builder.add(name, member, &schema.field(name));
+            builder.add(
+                &FieldName::below(None, name, schema, options),
+                member,
+                &schema.field(name),
+            );
         }
     }
     let SectionBuilder { fields, mut sections, .. } = builder;
@@ -152,6 +157,52 @@ fn is_redundant_countdown(name: &str, object: &Tree, options: &TableOptions<'_>)
     has_time && shows_relative_times
 }
 
+/// The name of a value within an answer.
+struct FieldName {
+    /// The names of fields, with dots between them.
+    path: String,
+    /// The label of the object that has the value, with the separator that follows it.
+    label_prefix: String,
+    /// The last name of the path.
+    name: String,
+    /// True if the name is written in the words of the glossary. The keys of a map are the user's text, and stay as they are.
+    has_plain_words: bool,
+}
+
+impl FieldName {
+    /// Returns the name of a field of an object, which has a schema and perhaps a name of its own.
+    fn below(
+        parent: Option<&Self>,
+        name: &str,
+        object_schema: &SchemaView<'_>,
+        options: &TableOptions<'_>,
+    ) -> Self {
+        let has_plain_words = options.has_plain_words && object_schema.names().contains(&name);
+        let is_apart =
+            has_plain_words || (options.has_plain_words && object_schema.values().is_known());
+        let separator = if is_apart { ' ' } else { '.' };
+        Self {
+            path: parent
+                .map_or_else(|| name.to_owned(), |parent| format!("{}.{name}", parent.path)),
+            label_prefix: parent
+                .map(|parent| format!("{}{separator}", parent.label()))
+                .unwrap_or_default(),
+            name: name.to_owned(),
+            has_plain_words,
+        }
+    }
+
+    fn label(&self) -> String {
+        self.label_with(&self.name)
+    }
+
+    /// Returns the label with another last name, such as the name without its unit.
+    fn label_with(&self, name: &str) -> String {
+        let words = if self.has_plain_words { wording::label(name) } else { name.to_owned() };
+        plain(&format!("{}{words}", self.label_prefix))
+    }
+}
+
 /// Collects the fields and the other sections of one object.
 struct SectionBuilder<'a, 'o> {
     fields: Vec<Field>,
@@ -161,8 +212,9 @@ struct SectionBuilder<'a, 'o> {
 }
 
 impl<'a> SectionBuilder<'a, '_> {
-    /// Adds the value at a path of the object.
-    fn add(&mut self, path: &str, value: &Tree, schema: &SchemaView<'a>) {
+    /// Adds a value of the object.
+    fn add(&mut self, field: &FieldName, value: &Tree, schema: &SchemaView<'a>) {
+        let path = &field.path;
         if self.options.hides(path) && !is_table(value) {
             return;
         }
@@ -178,54 +230,63 @@ impl<'a> SectionBuilder<'a, '_> {
         let abbreviates_schema = path.ends_with("_schema") && !is_exact && !self.options.is_wide;
         match value {
             Tree::Object(_) if abbreviates_schema => {
-                self.push_field(path, String::from("a JSON Schema; `-o json` has it"));
+                self.push_field(field.label(), String::from("a JSON Schema; `-o json` has it"));
             }
             Tree::Object(members) if !members.is_empty() => {
                 for (name, member) in members {
-                    self.add(&format!("{path}.{name}"), member, &schema.field(name));
+                    let inner = FieldName::below(Some(field), name, schema, self.options);
+                    self.add(&inner, member, &schema.field(name));
                 }
             }
             Tree::List(items) if items.is_empty() || is_table(value) => {
-                self.add_table(path, items, schema);
+                self.add_table(field, items, schema);
             }
-            _ if is_exact => self.push_field(path, cell(value)),
+            _ if is_exact => self.push_field(field.label(), cell(value)),
+            Tree::Boolean(is_true) if field.has_plain_words => {
+                self.push_field(field.label(), String::from(if *is_true { "yes" } else { "no" }));
+            }
             Tree::Null
             | Tree::Boolean(_)
             | Tree::Number(_)
             | Tree::Text(_)
             | Tree::List(_)
-            | Tree::Object(_) => self.add_readable(path, value, schema),
+            | Tree::Object(_) => self.add_readable(field, value, schema),
         }
     }
 
     /// Adds a list of objects. An empty list also gets its table, whose columns `--columns` may name.
-    fn add_table(&mut self, path: &str, items: &[Tree], schema: &SchemaView<'a>) {
+    fn add_table(&mut self, field: &FieldName, items: &[Tree], schema: &SchemaView<'a>) {
         let mut rows = Rows::new(&[], schema.items());
         flatten_tree(items, 0, &mut rows.items);
-        self.sections.push(Section::Table { title: plain(path), rows });
+        self.sections.push(Section::Table { title: field.label(), rows });
         if items.is_empty() {
-            self.push_field(path, plain(word_for_empty(schema).unwrap_or(EMPTY_LIST)));
+            self.push_field(field.label(), plain(word_for_empty(schema).unwrap_or(EMPTY_LIST)));
         }
     }
 
     /// Adds a simple value as people read it. If the text has a unit, the label loses its own.
-    fn add_readable(&mut self, path: &str, value: &Tree, schema: &SchemaView<'a>) {
-        let name = last_name(path);
+    fn add_readable(&mut self, field: &FieldName, value: &Tree, schema: &SchemaView<'a>) {
+        let name = last_name(&field.path);
         let text = readable(value, schema, name, self.options.now_ms);
         let is_converted = text != cell(value);
-        let label = if is_converted { without_unit(path, schema.unit(name)) } else { path };
+        let full_label = field.label();
+        let label = if is_converted {
+            field.label_with(without_unit(&field.name, schema.unit(name)))
+        } else {
+            full_label.clone()
+        };
         // Without its unit, `retry_ms` would have the same label as a field `retry` before it.
         let namesake =
-            self.fields.last().filter(|previous| previous.label == label && label != path);
+            self.fields.last().filter(|previous| previous.label == label && label != full_label);
         match namesake {
             Some(previous) if previous.value == text => {}
-            Some(_) => self.push_field(path, text),
+            Some(_) => self.push_field(full_label, text),
             None => self.push_field(label, text),
         }
     }
 
-    fn push_field(&mut self, label: &str, value: String) {
-        self.fields.push(Field { label: plain(label), value });
+    fn push_field(&mut self, label: String, value: String) {
+        self.fields.push(Field { label, value });
     }
 }
 

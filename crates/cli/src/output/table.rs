@@ -11,6 +11,7 @@ use super::{
     findings, log,
     rows::Rows,
     sections::{Field, Section},
+    wording,
 };
 use crate::help::wrapped;
 
@@ -100,6 +101,11 @@ fn draw_fields(fields: &[Field], options: &TableOptions<'_>) -> String {
 fn draw_table(rows: &Rows<'_>, options: &TableOptions<'_>) -> String {
     let mut columns = rows.columns(options);
     columns.retain(|column| !options.hides(&column.path));
+    if options.has_plain_words && !rows.schema.names().is_empty() {
+        for column in &mut columns {
+            column.heading = wording::heading(&column.heading);
+        }
+    }
     let order = if rows.schema.columns().is_empty() {
         ColumnOrder::OfFields
     } else {

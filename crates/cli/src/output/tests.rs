@@ -19,10 +19,11 @@ fn render(
     flags: &str,
     width: Option<usize>,
 ) -> Result<String, Failure> {
-    render_as(false, schema, answer, flags, width)
+    render_as(Origin::Program, false, schema, answer, flags, width)
 }
 
 fn render_as(
+    origin: Origin<'_>,
     is_alone: bool,
     schema: &Value,
     answer: &str,
@@ -39,6 +40,7 @@ fn render_as(
         now_ms: Some(NOW_MS),
         is_alone,
         command: &command,
+        origin,
     };
     let screen = Screen { width, is_repeated: true, ..Screen::default() };
     let flags = OutputFlags { output, columns, ..OutputFlags::default() };
@@ -70,7 +72,10 @@ fn built_in_answers_fit_and_look_as_reviewed() {
             let words: Vec<&str> = command.split(' ').take(2).collect();
             let operation = catalogue.get(&words.join(".").replace('-', "_")).unwrap();
             let schema = operation.answer_schema(&operation.details());
-            format!("$ arsenal {command}\n{}", render(&schema, &answer, "table", width).unwrap())
+            let origin = Origin::BuiltIn(&operation.name, &catalogue);
+            let table = render_as(origin, false, &schema, &answer, "table", width).unwrap();
+            let command = command.replacen(&words.join(" "), &operation.command.to_string(), 1);
+            format!("$ arsenal {command}\n{table}")
         });
         let drawn = drawn.collect::<Vec<_>>().join("\n");
         let path =
@@ -99,7 +104,9 @@ fn tables_of_a_program_without_a_cluster_name_no_node() {
             .map(|entry| entry.answer_schema(&entry.details()))
             .unwrap();
         let has_word = |is_alone| {
-            render_as(is_alone, &schema, &sample(command), "table", None).unwrap().contains(word)
+            render_as(Origin::Program, is_alone, &schema, &sample(command), "table", None)
+                .unwrap()
+                .contains(word)
         };
         assert_eq!([false, true].map(has_word), [true, false], "{word}");
     }
@@ -109,7 +116,7 @@ fn tables_of_a_program_without_a_cluster_name_no_node() {
 #[test]
 fn every_built_in_list_with_many_fields_names_its_columns() {
     let mut lists = 0;
-    for operation in Catalogue::built_in().by_tag().into_values().flatten() {
+    for operation in Catalogue::built_in().operations() {
         let schema = operation.answer_schema(&operation.details());
         let whole = SchemaView::new(&schema, &schema);
         let places = ["items", "data", "data.items"].map(|path| whole.at(path).items());

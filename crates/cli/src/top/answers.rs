@@ -126,12 +126,20 @@ pub(super) struct ClusterFailure {
 }
 
 /// An operation that helps with a finding.
-#[derive(Clone, Debug, Default, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(default)]
 pub(super) struct Step {
     pub label: String,
     pub method: String,
     pub path: String,
+    pub body: Option<serde_json::Value>,
+}
+
+impl Step {
+    /// Returns true if the step does something, and does not only read.
+    pub(super) fn is_change(&self) -> bool {
+        self.method != "GET"
+    }
 }
 
 /// An answer that was put together from several nodes.

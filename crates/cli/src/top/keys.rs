@@ -5,13 +5,13 @@
 use crossterm::event::{KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
 
 use super::{
-    answers::Process,
+    actions::{self, Action},
     forest,
-    model::{Dialog, Followed, LogView, Model, Page, Selected, Topic, Victim},
-    query::{self, Filter, Sort},
+    model::{Dialog, Followed, LogView, Model, Page, Selected, Topic},
+    query::{Filter, Sort},
     receive,
-    update::{self, Effect},
-    words::{self, Level},
+    update::Effect,
+    words::Level,
 };
 
 /// The longest filter. The server refuses longer names.
@@ -42,20 +42,25 @@ pub(super) fn press(model: &mut Model, key: KeyEvent) -> Vec<Effect> {
             type_filter(model, key.code, before);
             Vec::new()
         }
-        Dialog::Confirm(victim) => {
-            if key.code == KeyCode::Char('y') {
-                model.victim = Some(victim);
-                let request = query::request(model, Topic::Kill);
-                return request
-                    .and_then(|request| update::ask(model, Topic::Kill, request))
-                    .into_iter()
-                    .collect();
-            }
-            model.victim = None;
-            receive::notify(model, Level::Plain, format!("{} was not killed", victim.name));
+        Dialog::Menu(offered) => {
+            let chosen = digit_index(key.code).and_then(|index| offered.into_iter().nth(index));
+            chosen.map(|action| actions::rehearse(model, action)).unwrap_or_default()
+        }
+        Dialog::Confirm(action) if key.code == KeyCode::Char('y') => {
+            actions::send(model, action, Topic::Action)
+        }
+        Dialog::Confirm(action) => {
+            model.action = None;
+            receive::notify(model, Level::Plain, format!("Not done: {}", action.label()));
             Vec::new()
         }
     }
+}
+
+/// Returns 0 for the key `1`, and so on.
+fn digit_index(key: KeyCode) -> Option<usize> {
+    let digit = key.as_char()?.to_digit(10)?;
+    usize::try_from(digit).ok()?.checked_sub(1)
 }
 
 fn on_page(model: &mut Model, key: KeyCode) -> Vec<Effect> {
@@ -72,7 +77,10 @@ fn on_page(model: &mut Model, key: KeyCode) -> Vec<Effect> {
         }
         KeyCode::Char('p' | ' ') => pause(model),
         KeyCode::Char('l') => open_log(model),
-        KeyCode::Char('k') => return rehearse(model),
+        KeyCode::Char('d') => actions::open_menu(model),
+        KeyCode::Char('k') => return actions::begin_with_actor(model, Action::Kill),
+        KeyCode::Char('R') => return actions::begin_with_actor(model, Action::Restart),
+        KeyCode::Char('A') => return actions::begin_acknowledgement(model),
         KeyCode::Char('t') if model.page == Page::Tree && is_list => open(model, Page::Actors),
         KeyCode::Char('t') => open(model, Page::Tree),
         KeyCode::Tab => step(model, 1),
@@ -87,9 +95,7 @@ fn on_page(model: &mut Model, key: KeyCode) -> Vec<Effect> {
         KeyCode::Right if is_list => turn(model, Some(true)),
         KeyCode::Enter if is_list => enter(model),
         KeyCode::Char(letter) => {
-            let number = letter.to_digit(10).and_then(|digit| usize::try_from(digit).ok());
-            if let Some(page) = number.and_then(|number| model.pages().get(number.checked_sub(1)?))
-            {
+            if let Some(page) = digit_index(key).and_then(|index| model.pages().get(index)) {
                 open(model, *page);
             } else if let Some(sort) = Sort::of(letter) {
                 model.sort = sort;
@@ -225,8 +231,8 @@ fn enter(model: &mut Model) {
     }
 }
 
-/// The processes that the selected row is about.
-fn subjects(model: &Model) -> Vec<String> {
+/// The actors that the selected row is about.
+pub(super) fn subjects(model: &Model) -> Vec<String> {
     if let Some(followed) = &model.followed {
         return vec![followed.pid.clone()];
     }
@@ -250,48 +256,4 @@ fn subjects(model: &Model) -> Vec<String> {
         Page::Actors | Page::Tree | Page::Nodes => None,
     };
     finding.and_then(|finding| finding.processes.clone()).unwrap_or_default()
-}
-
-/// Asks the server whether the selected process may be killed. The user is asked after that, so that
-/// nobody confirms what is refused.
-fn rehearse(model: &mut Model) -> Vec<Effect> {
-    let subjects = subjects(model);
-    let [pid] = &*subjects else {
-        let text = "Select one process to kill it";
-        receive::notify(model, Level::Plain, text);
-        return Vec::new();
-    };
-    let listed = model.data.processes.data.items.iter().find(|process| process.pid == *pid);
-    let followed = model.followed.as_ref().and_then(|followed| followed.process.as_ref());
-    let victim = match followed.or(listed) {
-        Some(process) if process.protected => {
-            let text = format!("{} is protected: its node needs it", words::name_of(process));
-            receive::notify(model, Level::Warning, text);
-            return Vec::new();
-        }
-        Some(process) => victim_of(process),
-        None => {
-            let row = model.tree.iter().find(|row| row.id == *pid);
-            let name = row.map_or(pid, |row| &row.title).clone();
-            let node = pid.split('.').next().unwrap_or_default().to_owned();
-            let children = row.map_or(0, |row| row.below);
-            Victim { pid: pid.clone(), name, node, waiting: None, children }
-        }
-    };
-    if model.asked.contains_key(&Topic::Kill) || model.asked.contains_key(&Topic::Rehearsal) {
-        return Vec::new();
-    }
-    model.victim = Some(victim);
-    let request = query::request(model, Topic::Rehearsal);
-    request.and_then(|request| update::ask(model, Topic::Rehearsal, request)).into_iter().collect()
-}
-
-fn victim_of(process: &Process) -> Victim {
-    Victim {
-        pid: process.pid.clone(),
-        name: words::name_of(process),
-        node: process.node.clone(),
-        waiting: process.counts.as_ref().and_then(|counts| counts.mailbox_depth),
-        children: process.children,
-    }
 }

@@ -3,6 +3,7 @@
 //! [`update`] decides and [`draw`] draws; both are pure. [`life`] has the terminal, the clock and the
 //! requests.
 
+mod actions;
 mod answers;
 mod draw;
 mod forest;
@@ -23,6 +24,7 @@ use std::{io::IsTerminal as _, time::Duration};
 
 use arsenal_client::{Client, Error, Request};
 
+use crate::commands::durations;
 use model::Model;
 pub use model::Page;
 use query::Filter;
@@ -34,7 +36,7 @@ const INTERVAL_MIN: Duration = Duration::from_millis(250);
 #[derive(Clone, Debug, clap::Args)]
 pub struct TopOptions {
     /// The time between two updates, such as `500ms` or `2s`.
-    #[arg(long, value_name = "TIME", default_value = "1s", value_parser = interval)]
+    #[arg(long, value_name = "DURATION", default_value = "1s", value_parser = interval)]
     pub interval: Duration,
     /// The first page.
     #[arg(long, value_enum, default_value_t)]
@@ -51,7 +53,7 @@ pub struct TopOptions {
 }
 
 fn interval(text: &str) -> Result<Duration, String> {
-    let interval = humantime::parse_duration(text).map_err(|error| error.to_string())?;
+    let interval = durations::parsed(text)?;
     if interval < INTERVAL_MIN {
         return Err(format!("the shortest is {}", humantime::format_duration(INTERVAL_MIN)));
     }

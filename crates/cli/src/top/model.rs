@@ -8,6 +8,7 @@ use std::{
 use arsenal_client::{Event, Request};
 
 use super::{
+    actions::Action,
     answers::{
         Alert, Alerts, Clusters, Findings, Gathered, LogLines, Node, Process, Processes, Status,
         Topology, Trees,
@@ -73,9 +74,9 @@ pub(super) enum Topic {
     /// The followed actor.
     Actor,
     Log,
-    /// Whether a process may be killed.
+    /// The dry run of the user's action.
     Rehearsal,
-    Kill,
+    Action,
 }
 
 /// The dialog that is open above the page.
@@ -86,18 +87,10 @@ pub(super) enum Dialog {
     Help,
     /// The filter is being typed. It has the one from before.
     Typing(String),
-    /// The user is asked whether the process should be killed.
-    Confirm(Victim),
-}
-
-/// A process that the user wants to kill, with what would be lost.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Victim {
-    pub pid: String,
-    pub name: String,
-    pub node: String,
-    pub waiting: Option<u64>,
-    pub children: u64,
+    /// The user chooses one of these actions by its digit.
+    Menu(Vec<Action>),
+    /// The user is asked whether the action should run.
+    Confirm(Action),
 }
 
 /// The actor that is followed on a page of its own.
@@ -213,8 +206,8 @@ pub(super) struct Model {
     pub turned: BTreeMap<String, bool>,
     /// Events that arrived during a pause.
     pub held: VecDeque<Event>,
-    /// The process that the server is asked about before the user is.
-    pub victim: Option<Victim>,
+    /// The action whose dry run or request is on its way.
+    pub action: Option<Action>,
 }
 
 impl Model {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use arsenal_client::{Method, Request};
+use arsenal_client::Request;
 
 use super::model::{Model, Page, Topic};
 
@@ -124,10 +124,6 @@ pub(super) fn topics(model: &Model) -> Vec<Topic> {
 /// The request of a kind. There is none if nothing of the kind is shown.
 pub(super) fn request(model: &Model, topic: Topic) -> Option<Request> {
     let get = |path: &str| Request::get(format!("/api/v1/{path}")).timeout(PATIENCE);
-    let end = |pid: &str| {
-        let request = Request::new(Method::DELETE, "/api/v1/processes/{pid}").path("pid", pid);
-        request.query("mode", "kill").timeout(PATIENCE * 2)
-    };
     let wait_ms = if model.is_plain { 2500 } else { 500 };
     Some(match topic {
         Topic::Clusters => get("clusters").query("wait_ms", wait_ms),
@@ -160,7 +156,7 @@ pub(super) fn request(model: &Model, topic: Topic) -> Option<Request> {
                 |request, (name, value)| request.query(name, value),
             )
         }
-        Topic::Rehearsal => end(&model.victim.as_ref()?.pid).dry_run(),
-        Topic::Kill => end(&model.victim.as_ref()?.pid),
+        Topic::Rehearsal => model.action.as_ref()?.request()?.dry_run(),
+        Topic::Action => model.action.as_ref()?.request()?,
     })
 }

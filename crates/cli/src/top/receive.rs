@@ -72,8 +72,8 @@ pub(super) fn answer(
         // An unexpected answer comes from a proxy without its node, or from another program.
         Err(error) => return lost(model, topic, &error),
     };
-    if matches!(topic, Topic::Rehearsal | Topic::Kill) {
-        model.victim = None;
+    if matches!(topic, Topic::Rehearsal | Topic::Action) {
+        model.action = None;
         notify(model, Level::Critical, error);
     } else {
         model.problems.insert(topic, error);
@@ -102,13 +102,13 @@ fn reached<T>(model: &mut Model, answer: &Answer<T>) {
 
 /// The node does not answer: the next one is asked.
 fn lost(model: &mut Model, topic: Topic, error: &Error) -> Vec<Effect> {
-    let victim = model.victim.take().map(|victim| victim.name).unwrap_or_default();
-    if topic == Topic::Kill || model.asked.contains_key(&Topic::Kill) {
-        let has_arrived = topic != Topic::Kill || !matches!(error, Error::Unreachable { .. });
+    let label = model.action.take().map(|action| action.label()).unwrap_or_default();
+    if topic == Topic::Action || model.asked.contains_key(&Topic::Action) {
+        let has_arrived = topic != Topic::Action || !matches!(error, Error::Unreachable { .. });
         let text = if has_arrived {
-            format!("It is not known whether {victim} was killed: {error}")
+            format!("It is not known whether “{label}” was done: {error}")
         } else {
-            format!("{victim} was not killed: {error}")
+            format!("“{label}” was not done: {error}")
         };
         notify(model, Level::Critical, text);
     }
@@ -174,20 +174,18 @@ fn take(model: &mut Model, topic: Topic, body: &[u8]) -> Result<(), serde_json::
         Topic::Rehearsal => {
             // If the user has begun to type in the meantime, a `y` would answer the question.
             if model.dialog == Dialog::None {
-                model.dialog = model.victim.clone().map_or(Dialog::None, Dialog::Confirm);
+                model.dialog = model.action.clone().map_or(Dialog::None, Dialog::Confirm);
             } else {
-                model.victim = None;
+                model.action = None;
             }
         }
-        Topic::Kill => {
-            let end: Value = read(body)?;
-            let name = model.victim.take().map(|victim| victim.name).unwrap_or_default();
-            let detail = end.get("detail").and_then(Value::as_str);
-            let (level, text) = match detail {
-                None => (Level::Ok, format!("{name} was killed")),
-                Some(detail) => (Level::Warning, format!("{name} has not ended yet: {detail}")),
-            };
-            notify(model, level, text);
+        Topic::Action => {
+            // An operation of the program may answer without a body.
+            let answer: Value = read(body).unwrap_or_default();
+            if let Some((level, text)) = model.action.take().map(|action| action.outcome(&answer)) {
+                notify(model, level, text);
+            }
+            model.due.clear();
         }
     }
     Ok(())

@@ -1,9 +1,12 @@
 //! Numbers, states and events in the words that the dashboard uses. Unknown values are a dash,
 //! never zero.
 
+use std::sync::LazyLock;
+
 use serde_json::Value;
 
 use super::answers::{Counts, Finding, Node, Process, Quorum};
+use crate::catalogue::Catalogue;
 pub(super) use crate::output::units::{bytes, span, time_of};
 
 /// Stands for an unknown value.
@@ -259,6 +262,12 @@ pub(super) fn tell(change: &Value) -> (Level, String) {
         }
         other => (Level::Plain, other.replace('_', " ")),
     }
+}
+
+/// Returns a text with commands in place of the operations that it names.
+pub(super) fn with_commands(text: &str) -> String {
+    static CATALOGUE: LazyLock<Catalogue> = LazyLock::new(Catalogue::linked);
+    CATALOGUE.with_commands_in(text)
 }
 
 #[cfg(test)]

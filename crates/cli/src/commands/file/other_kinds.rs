@@ -74,7 +74,7 @@ impl ExpectedFile<'_> {
 
     /// Finds the operation by its route. This describes every operation, so it is only done for an error.
     fn operation(&self) -> Option<&Operation> {
-        self.catalogue.by_tag().into_values().flatten().find(|operation| {
+        self.catalogue.operations().find(|operation| {
             let other = operation.details();
             other.method == self.details.method && other.path == self.details.path
         })
@@ -91,7 +91,7 @@ impl fmt::Display for ExpectedFile<'_> {
         }
         // The summary often says where such a file comes from.
         match self.operation() {
-            Some(operation) => write!(formatter, "\n{}: {}", operation.name, operation.summary),
+            Some(operation) => write!(formatter, "\n{}: {}", operation.command, operation.summary),
             None => Ok(()),
         }
     }

@@ -1,9 +1,11 @@
 //! Builds the whole command line: the commands of the program, and a command for each operation.
 //!
-//! An operation `tag.verb` becomes the command `tag verb`, and all operations of a tag form a group. A
-//! group can have the name of another command. `call tag verb` reaches the operation in any case.
+//! An operation `tag.verb` becomes the command `tag verb`, or the one that the catalogue has chosen for it. Commands with the
+//! same first word form a group. A group can have the name of another command. `call tag verb` reaches the operation in any case.
 
 mod unparsed;
+
+use std::ffi::OsString;
 
 use arsenal_core::registry::Registry;
 use clap::{Arg, ArgMatches, Command, Subcommand as _};
@@ -13,11 +15,10 @@ pub(crate) use self::unparsed::{
     describing_client, other_cluster, reordered, server_flags, typed_operation,
 };
 use super::login::LoginCommand;
-use super::{OwnCommand, groups, kebab};
+use super::{OwnCommand, groups, guess, kebab};
 use crate::{
     catalogue::{Catalogue, Operation},
     help,
-    output::{OutputFlags, Screen},
 };
 
 /// The command below which every operation can be reached, even if its group has the name of another
@@ -35,6 +36,53 @@ const RESERVED_NAMES: [&str; 2] = [CALL, "help"];
 /// takes no command away from a program.
 const FIRST_COMMANDS: [&str; 6] = ["api", "completions", "context", "man", "new", "top"];
 
+/// The number of mistakes that guesses mend in one command line.
+const CORRECTIONS_MAX: usize = 6;
+
+/// The outcome of parsing a command line.
+pub(crate) struct Parsed {
+    /// The words after the name of the program, as they were understood.
+    pub(crate) words: Vec<String>,
+    pub(crate) outcome: Result<ArgMatches, clap::Error>,
+    /// True if the words are not those that the user has typed.
+    pub(crate) is_guessed: bool,
+}
+
+/// Parses a command line as it was typed. The first argument is the name of the program.
+pub(crate) fn parse(program: &Command, catalogue: &Catalogue, arguments: &[OsString]) -> Parsed {
+    let words = words_after_program(arguments);
+    let outcome = whole(program, catalogue, &words).try_get_matches_from(arguments);
+    Parsed { words, outcome, is_guessed: false }
+}
+
+/// Parses a command line, or the one that the user has clearly meant.
+pub(crate) fn parse_or_guess(
+    program: &Command,
+    catalogue: &Catalogue,
+    mut arguments: Vec<OsString>,
+) -> Parsed {
+    let mut parsed = parse(program, catalogue, &arguments);
+    // A guess works on texts, and would damage a path that is no UTF-8.
+    if arguments.iter().any(|argument| argument.to_str().is_none()) {
+        return parsed;
+    }
+    for _ in 0..CORRECTIONS_MAX {
+        let Err(error) = &parsed.outcome else { break };
+        let whole = whole(program, catalogue, &parsed.words);
+        let commands = guess::Commands { whole: &whole, program, catalogue };
+        let Some(words) = guess::corrected(commands, &parsed.words, error) else { break };
+        arguments.truncate(1);
+        arguments.extend(words.into_iter().map(OsString::from));
+        parsed = Parsed { is_guessed: true, ..parse(program, catalogue, &arguments) };
+    }
+    parsed
+}
+
+/// Returns the arguments after the name of the program, as texts.
+pub(crate) fn words_after_program(arguments: &[OsString]) -> Vec<String> {
+    arguments.iter().skip(1).map(|word| word.to_string_lossy().into_owned()).collect()
+}
+
 /// Returns the whole command line for the words that the user has typed.
 ///
 /// Only the commands of the group that the words name get their flags, because no other flag is parsed.
@@ -48,9 +96,8 @@ pub(crate) fn whole(program: &Command, catalogue: &Catalogue, words: &[String]) 
     let program = with_own(program);
     let top_level_groups: Vec<Command> =
         all_groups.iter().filter(|group| !is_taken(&program, group.get_name())).cloned().collect();
-    let top_level_names: Vec<String> =
-        top_level_groups.iter().map(|group| group.get_name().to_owned()).collect();
-    let is_call_needed = top_level_groups.len() < all_groups.len();
+    let is_call_needed =
+        all_groups.iter().any(|group| !group.is_hide_set() && is_taken(&program, group.get_name()));
     let call = Command::new(CALL)
         .about("Calls an operation whose group has the name of another command")
         .hide(!is_call_needed)
@@ -59,8 +106,8 @@ pub(crate) fn whole(program: &Command, catalogue: &Catalogue, words: &[String]) 
         .subcommands(all_groups);
     let program = program.subcommands(top_level_groups).subcommand(call);
 
-    let has_colors = Screen::of(&OutputFlags::default()).has_colors;
-    let overview = help::overview(&program, catalogue, &top_level_names, has_colors);
+    let program = help::with_examples_below(program, catalogue, typed_group);
+    let overview = help::overview(&program, catalogue, help::Extent::OneScreen);
     program.override_help(overview)
 }
 
@@ -86,21 +133,20 @@ pub(crate) fn chosen<'a>(
         (name, _) if is_own(program, name) => return None,
         top_level_group => top_level_group,
     };
-    let (verb, arguments) = group_matches.subcommand()?;
-    let (_tag, operations) = catalogue.by_tag().into_iter().find(|(tag, _)| kebab(tag) == group)?;
-    let operation = operations.into_iter().find(|operation| kebab(operation.verb()) == verb)?;
-    Some((operation, arguments))
+    let (words, arguments) = match group_matches.subcommand() {
+        Some((verb, arguments)) => (format!("{group} {verb}"), arguments),
+        None => (group.to_owned(), group_matches),
+    };
+    Some((catalogue.called_by_words(&words)?, arguments))
 }
 
 /// Returns the words that name an operation on the command line.
 pub(super) fn words_of(program: &Command, operation: &Operation) -> Vec<String> {
-    let group = kebab(operation.tag());
-    let verb = kebab(operation.verb());
-    if is_taken(&with_own(program), &group) {
-        vec![CALL.to_owned(), group, verb]
-    } else {
-        vec![group, verb]
+    let mut words = operation.command.words();
+    if is_taken(&with_own(program), &operation.command.group) {
+        words.insert(0, CALL.to_owned());
     }
+    words
 }
 
 /// Returns true if a group cannot have this name at the top level. `program` has all other commands.
@@ -172,19 +218,21 @@ mod tests {
                 let command = whole(&Command::new("shop"), &catalogue, &words[1..]);
                 command.try_get_matches_from(words).unwrap_err().to_string()
             };
-            assert_eq!(help("shop --help").contains("cluster"), has_cluster);
+            let without_words = whole(&Command::new("shop"), &catalogue, &[]);
+            let exit_codes = help::topic("exit-codes", &without_words, &catalogue).unwrap();
+            assert_eq!(exit_codes.contains("nodes"), has_cluster);
             assert_eq!(help("shop job list --help").contains("--node"), has_cluster);
         }
     }
 
     #[test]
     fn the_first_page_of_the_help_lists_only_what_the_server_has() {
-        let served =
-            Operation::served("cluster.findings".into(), String::new(), Details::default());
+        let details = Details { is_built_in: true, ..Details::default() };
+        let served = Operation::served("cluster.findings".into(), "Lists.".into(), details);
         let catalogue = Catalogue::built_in().overlaid(vec![served]);
         let command = whole(&Command::new("shop"), &catalogue, &[String::from("--help")]);
         let help = command.try_get_matches_from(["shop", "--help"]).unwrap_err().to_string();
-        assert!(help.contains("  findings\n") && !help.contains("topology"), "{help}");
+        assert!(help.contains("  findings ") && !help.contains("sandbox"), "{help}");
     }
 
     #[test]

@@ -6,7 +6,11 @@
 use std::{collections::VecDeque, ffi::OsString};
 
 use arsenal_client::Client;
-use arsenal_core::{registry::Registry, spec::OperationSpec};
+use arsenal_core::{
+    registry::Registry,
+    spec::OperationSpec,
+    vocabulary::{CommandName, command_of},
+};
 
 use super::CALL;
 use crate::{
@@ -50,20 +54,22 @@ impl<'a> CommandWords<'a> {
 
     /// Returns the operation with this name that is linked into this program.
     fn linked_operation(self) -> Option<&'static OperationSpec> {
-        let typed_group = kebab(self.group);
-        let typed_verb = kebab(self.verb?);
-        Registry::linked().find(|spec| {
-            let Some((tag, verb)) = spec.name.split_once('.') else { return false };
-            kebab(tag) == typed_group && kebab(verb) == typed_verb
-        })
+        Registry::linked().find(|spec| self.spell(&CommandName::spelled_like(spec.name)))
     }
 
-    /// Returns true if the words name this operation, by its verb or by the short form of its verb.
+    /// Returns true if the words name this operation, by any of its names.
     fn name_operation(self, operation: &Operation) -> bool {
+        self.spell(&CommandName::spelled_like(&operation.name))
+            || (operation.is_built_in() && self.spell(&command_of(&operation.name)))
+    }
+
+    /// Returns true if the words are those of a command, perhaps with the short form of its verb.
+    fn spell(self, command: &CommandName) -> bool {
         let typed_verb = kebab(self.verb.unwrap_or_default());
-        let has_verb = kebab(operation.verb()) == typed_verb
-            || SHORT.contains(&(operation.verb(), &typed_verb));
-        kebab(operation.tag()) == kebab(self.group) && has_verb
+        let has_verb = command.verb.as_ref().is_none_or(|verb| {
+            *verb == typed_verb || SHORT.contains(&(verb.as_str(), typed_verb.as_str()))
+        });
+        command.group == kebab(self.group) && has_verb
     }
 }
 
@@ -73,7 +79,7 @@ pub(crate) fn typed_operation<'a>(
     words: &[String],
 ) -> Option<&'a Operation> {
     let typed = CommandWords::find(words)?;
-    catalogue.by_tag().into_values().flatten().find(|operation| typed.name_operation(operation))
+    catalogue.operations().find(|operation| typed.name_operation(operation))
 }
 
 /// Returns the flags that choose the server.

@@ -138,7 +138,8 @@ pub(super) fn alerts(pen: &mut Pen<'_>, model: &Model) {
         pen.ends((&text, pen.theme.of(level)), (&end, Style::new()), place == selected);
         if place == selected {
             let note = alert.acknowledged.as_ref().and_then(|care| care.note.as_deref());
-            for line in [note.unwrap_or(&alert.finding.evidence), &alert.finding.advice] {
+            let advice = words::with_commands(&alert.finding.advice);
+            for line in [note.unwrap_or(&alert.finding.evidence), &advice] {
                 let text = cut(&format!("  {line}"), columns);
                 pen.line(Span::styled(text, FAINT), false);
             }
@@ -154,7 +155,7 @@ fn state(alert: &Alert) -> (String, Level) {
     let level = Level::of(&alert.finding.level);
     match alert {
         Alert { is_firing: false, .. } => (String::from("ended"), Level::Plain),
-        Alert { acknowledged: Some(care), .. } => (format!("{} takes care", care.by), level),
+        Alert { acknowledged: Some(care), .. } => (format!("acknowledged by {}", care.by), level),
         Alert { silenced_by: Some(_), .. } => (String::from("silenced"), level),
         _ => (String::from("fires"), level),
     }

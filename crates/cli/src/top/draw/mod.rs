@@ -56,7 +56,8 @@ pub(super) fn draw(frame: &mut Frame<'_>, model: &Model, theme: Theme) {
     pen.area = Rect { y: area.y + 2, height: area.height - 3, ..area };
     match &model.dialog {
         Dialog::Help => dialog::help(&mut pen),
-        Dialog::Confirm(victim) => dialog::confirm(&mut pen, victim, model.cluster.as_deref()),
+        Dialog::Menu(actions) => dialog::menu(&mut pen, actions),
+        Dialog::Confirm(action) => dialog::confirm(&mut pen, action, model.cluster.as_deref()),
         Dialog::None | Dialog::Typing(_) => {}
     }
 }
@@ -141,13 +142,14 @@ fn footer(pen: &mut Pen<'_>, model: &Model) {
     let keys: &[&str] = if model.log.is_some() {
         &["Esc back", "/ search", "l all lines", "p pause", "q quit"]
     } else if model.followed.is_some() {
-        &["Esc back", "l log", "k kill", "p pause", "? help", "q quit"]
+        &["Esc back", "l log", "R restart", "k kill", "p pause", "? help", "q quit"]
     } else {
         &[
             "? help",
             "q quit",
             "/ filter",
             "Enter follow",
+            "d do",
             "l log",
             "k kill",
             "p pause",

@@ -76,8 +76,7 @@ fn problems(pen: &mut Pen<'_>, model: &Model, room: usize) {
     let columns = pen.columns();
     let all = &findings.all;
     // The selected one is explained, the others have their advice if there is room for all.
-    let explained =
-        all.get(selected).map(|finding| explanation(finding, columns, model.cluster.as_deref()));
+    let explained = all.get(selected).map(|finding| explanation(finding, columns, model.is_plain));
     let explained = explained.unwrap_or_default();
     let has_advice = all.len() * 2 + explained.len() <= room;
     let mut left = room;
@@ -92,7 +91,7 @@ fn problems(pen: &mut Pen<'_>, model: &Model, room: usize) {
         let more = if place == selected {
             explained.clone()
         } else if has_advice {
-            vec![format!("→ {}", finding.advice)]
+            vec![format!("→ {}", words::with_commands(&finding.advice))]
         } else {
             Vec::new()
         };
@@ -118,20 +117,19 @@ fn one(pen: &mut Pen<'_>, model: &Model, finding: &Finding, is_selected: bool) {
     };
     let care = model.data.alerts.firing.iter().find(|alert| alert.id == finding.id);
     let care = care.and_then(|Alert { acknowledged, .. }| acknowledged.as_ref());
-    let care = care.map(|care| format!("{} takes care, ", care.by)).unwrap_or_default();
+    let care = care.map(|care| format!("acknowledged by {}, ", care.by)).unwrap_or_default();
     let text = format!("{}{}{nodes}", pen::sign(level), finding.summary);
     let style = pen.theme.of(level);
     pen.ends((&text, style), (&format!("{care}{since}"), Style::new()), is_selected);
 }
 
-/// Evidence, consequence, advice, and the operations that help.
-fn explanation(finding: &Finding, columns: usize, cluster: Option<&str>) -> Vec<String> {
+/// Evidence, consequence, advice, and the first step that a key can take.
+fn explanation(finding: &Finding, columns: usize, is_plain: bool) -> Vec<String> {
     let wide = columns.saturating_sub(4);
     let mut lines = text::wrap(&format!("{}. {}", finding.evidence, finding.meaning), wide);
-    lines.extend(text::wrap(&format!("→ {}", finding.advice), wide));
-    if let Some(step) = finding.next.iter().find(|step| step.method != "GET") {
-        let place = cluster.map(|name| format!(" (Arsenal-Cluster: {name})")).unwrap_or_default();
-        lines.push(format!("  {}{place}: {} {}", step.label, step.method, step.path));
+    lines.extend(text::wrap(&format!("→ {}", words::with_commands(&finding.advice)), wide));
+    if let Some(step) = finding.next.iter().find(|step| step.is_change() && !is_plain) {
+        lines.push(format!("  Press d: {}", step.label));
     }
     lines
 }

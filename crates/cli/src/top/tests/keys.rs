@@ -63,20 +63,57 @@ fn a_kill_is_checked_then_confirmed_then_done() {
     assert!(format!("{rehearsal:?}").contains("Arsenal-Dry-Run"), "{rehearsal:?}");
     assert_eq!(view.model.dialog, Dialog::None);
     view.answers(Topic::Rehearsal, &json!({}));
-    assert!(matches!(&view.model.dialog, Dialog::Confirm(victim) if victim.name == "orders"));
+    assert!(
+        matches!(&view.model.dialog, Dialog::Confirm(action) if action.label() == "Kill orders")
+    );
 
     // Only `y` kills.
     view.press(KeyCode::Enter);
-    assert!(view.asked(Topic::Kill).is_empty());
+    assert!(view.asked(Topic::Action).is_empty());
 
     view.types("k");
     view.answers(Topic::Rehearsal, &json!({}));
     view.types("y");
-    let kill = view.asked(Topic::Kill).remove(0);
+    let kill = view.asked(Topic::Action).remove(0);
     assert_eq!(kill.method(), &Method::DELETE);
     assert_eq!(kill.path_and_query(), "/api/v1/processes/b.1.orders?mode=kill");
-    view.answers(Topic::Kill, &json!({ "ended": true }));
+    view.answers(Topic::Action, &json!({ "ended": true }));
     assert!(view.screen().contains("orders was killed"));
+}
+
+#[test]
+fn a_restart_says_what_is_lost_before_it_is_done() {
+    let mut view = view();
+    view.types("R");
+    view.answers(Topic::Rehearsal, &json!({}));
+    assert!(view.screen().contains("loses any state"), "{}", view.screen());
+    view.types("y");
+    let restart = view.asked(Topic::Action).remove(0);
+    assert_eq!(restart.path_and_query(), "/api/v1/processes/b.1.orders/restart");
+}
+
+#[test]
+fn the_menu_of_a_finding_has_its_steps_and_those_of_its_alert() {
+    let mut view = View::of((80, 24), &findings(), &actors());
+    let alert = json!({ "id": "link_cut:b-c", "finding": findings()[0] });
+    view.answers(Topic::Alerts, &json!({ "firing": [alert] }));
+    for (keys, method, path) in [
+        ("d1", Method::DELETE, "/api/v1/cluster/faults?between=b&between=c"),
+        ("d2", Method::POST, "/api/v1/health/alerts/link_cut%3Ab-c/acknowledge"),
+        ("A", Method::POST, "/api/v1/health/alerts/link_cut%3Ab-c/acknowledge"),
+        ("d3", Method::POST, "/api/v1/health/silences"),
+    ] {
+        view.types(keys);
+        assert!(view.asked(Topic::Action).is_empty(), "{keys} has run without a question");
+        view.answers(Topic::Rehearsal, &json!({}));
+        view.types("y");
+        let request = view.asked(Topic::Action).remove(0);
+        assert_eq!((request.method(), &*request.path_and_query()), (&method, path));
+        view.answers(Topic::Action, &json!({}));
+        assert!(view.screen().contains("Done: "), "{}", view.screen());
+    }
+    view.types("d4");
+    assert!(view.asked(Topic::Rehearsal).is_empty());
 }
 
 #[test]
@@ -85,7 +122,7 @@ fn a_letter_of_a_filter_kills_nothing() {
     view.types("k/pa");
     view.answers(Topic::Rehearsal, &json!({}));
     view.types("y");
-    assert!(view.asked(Topic::Kill).is_empty());
+    assert!(view.asked(Topic::Action).is_empty());
     assert_eq!(view.model.filter.0, "pay");
 }
 

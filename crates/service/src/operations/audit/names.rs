@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use arsenal_core::{
     described::DescribedOperation, error::Code, nearest::meant, registry::Registry,
+    vocabulary::command_of,
 };
 
 /// The prefix of a value that is searched for exactly as it is written.
@@ -51,7 +52,18 @@ pub(super) fn look_up_operation(
     let local = registry.operations().iter().flat_map(|spec| [spec.name, spec.tag]);
     let remote = on_other_nodes.iter().flat_map(|operation| [&*operation.name, &*operation.tag]);
     let known_names: Vec<&str> = local.chain(remote).collect();
-    look_up(text, &known_names)
+    let lookup = look_up(text, &known_names);
+    if matches!(lookup, NameLookup::Known(_)) {
+        return lookup;
+    }
+    let built_in = registry.operations().iter().filter(|spec| spec.is_built_in());
+    let by_command = built_in.map(|spec| spec.name).find(|name| is_command_of(text, name));
+    by_command.map_or(lookup, |name| NameLookup::Known(name.to_owned()))
+}
+
+/// Returns true if a text is the command of a built-in operation, such as `actor stop` for `process.stop`.
+fn is_command_of(text: &str, operation: &str) -> bool {
+    normalise(&command_of(operation).to_string()) == normalise(text)
 }
 
 /// Looks up an outcome: a word such as `ok`, or the code of an error of Arsenal or of the program.
@@ -119,6 +131,7 @@ mod tests {
             assert_eq!(look_up(text, &names), known("supervisor.start_child"), "{text}");
         }
         assert_eq!(look_up("supervisors", &names), unknown(Some("supervisor")));
+        assert!(is_command_of("Child Start", "supervisor.start_child"));
         assert_eq!(look_up("zebra", &names), unknown(None));
     }
 

@@ -4,12 +4,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use arsenal_core::{
     error::{Violation, ViolationPlace},
-    time_text::parse_time,
+    time_text::{self, TIME_SPELLINGS, parse_time},
 };
-
-/// Maximum length of the text of a duration. `humantime` panics on some sums beyond 2^64 seconds, which only a longer
-/// text can express.
-const DURATION_BYTES_MAX: usize = 16;
 
 /// Maximum number of digits of a bare number of seconds. Ten digits are Unix time.
 const SECONDS_DIGITS_MAX: usize = 9;
@@ -96,10 +92,7 @@ fn read_bound(text: &str, now: SystemTime) -> Result<i64, String> {
         ));
     }
     let Some(age) = parse_age(text) else {
-        return Err(format!(
-            "must be a time such as `2026-11-24 09:00 +01:00`, or a duration before now such as `2h` or \
-             `7d`, not `{text}`"
-        ));
+        return Err(format!("must be {TIME_SPELLINGS}, not `{text}`"));
     };
     let since_epoch = now.duration_since(UNIX_EPOCH).unwrap_or_default().saturating_sub(age);
     Ok(i64::try_from(since_epoch.as_millis()).unwrap_or(i64::MAX))
@@ -131,19 +124,12 @@ fn resembles_date(number: &str) -> bool {
     is_year(first_half) || has_year_last
 }
 
-/// Reads a distance from now: `2h`, `2 hours ago`, `now`, or a bare number of seconds.
+/// Reads a distance from now, which may also be a bare number of seconds.
 fn parse_age(text: &str) -> Option<Duration> {
-    if text.eq_ignore_ascii_case("now") {
-        return Some(Duration::ZERO);
+    match text.parse() {
+        Ok(seconds) => (text.len() <= SECONDS_DIGITS_MAX).then(|| Duration::from_secs(seconds)),
+        Err(_) => time_text::parse_age(text),
     }
-    if let Ok(seconds) = text.parse() {
-        return (text.len() <= SECONDS_DIGITS_MAX).then(|| Duration::from_secs(seconds));
-    }
-    let duration = text.strip_suffix(" ago").unwrap_or(text);
-    if duration.len() > DURATION_BYTES_MAX {
-        return None;
-    }
-    humantime::parse_duration(duration).ok()
 }
 
 /// Explains a range whose end is not after its beginning, with the times that were understood.

@@ -1,0 +1,131 @@
+//! The habits of other command lines that synonyms do not explain.
+
+use arsenal_core::vocabulary::meanings;
+
+use super::{Commands, Typed};
+use crate::catalogue::Operation;
+
+/// Stands in a command for the value that follows the typed phrase. Without such a value, it is left out with its flag.
+const VALUE: &str = "VALUE";
+
+/// Typed phrases with their commands. The first phrase that fits wins.
+///
+/// In a phrase of two words, the first word may also be typed as a synonym, and the two in either order. The second word is
+/// taken literally, because `kill` is a synonym of `stop`, and the two must not be mixed up.
+const PHRASES: &[(&str, &str)] = &[
+    ("actor kill", "actor stop --mode kill"),
+    ("actor delete", "actor stop"),
+    ("actor rm", "actor stop"),
+    ("actor logs", "log search --actor VALUE"),
+    ("actor log", "log search --actor VALUE"),
+    ("actor top", "health top"),
+    ("actor tree", "supervisor trees"),
+    ("alert silence", "silence create --alert VALUE"),
+    ("alert mute", "silence create --alert VALUE"),
+    ("auth login", "login"),
+    ("auth logout", "logout"),
+    ("auth status", "caller show"),
+    ("auth whoami", "caller show"),
+    ("cluster info", "status"),
+    ("cluster nodes", "node list"),
+    ("config current-context", "context show"),
+    ("config delete-context", "context remove"),
+    ("config get-contexts", "context list"),
+    ("config set-context", "context set"),
+    ("config use-context", "context use"),
+    ("config view", "context show"),
+    ("context current", "context show"),
+    ("context switch", "context use"),
+    ("event get", "cluster activity --replay 20"),
+    ("event list", "cluster activity --replay 20"),
+    ("experiment start", "experiment run"),
+    ("log get", "log search --actor VALUE"),
+    ("log list", "log search"),
+    ("node drain", "supervisor drain"),
+    ("node logs", "log search --node VALUE"),
+    ("node top", "health metrics"),
+    ("node uncordon", "supervisor undrain"),
+    ("node undrain", "supervisor undrain"),
+    ("profile cpu", "profile create --kind cpu"),
+    ("run cancel", "operation cancel-run"),
+    ("run view", "operation show-run"),
+    ("api-resources", "operation list"),
+    ("cluster-info", "status"),
+    ("completion", "completions"),
+    ("drain", "supervisor drain"),
+    ("events", "cluster activity --replay 20"),
+    ("explain", "operation show"),
+    ("health", "status"),
+    ("logs", "log search --actor VALUE"),
+    ("ps", "actor list"),
+    ("uncordon", "supervisor undrain"),
+    ("version", "--version"),
+    ("whoami", "caller show"),
+];
+
+/// The flags that turn a search in the log into a stream.
+const FOLLOW_FLAGS: [&str; 2] = ["-f", "--follow"];
+
+/// Returns the command line for the first phrase that the typed words begin with.
+pub(super) fn translated(commands: Commands<'_>, typed: &Typed) -> Option<Vec<String>> {
+    // A command that exists keeps its meaning, whatever is wrong with its flags.
+    let exact_length = commands.named_exactly(&typed.names).map_or(0, |(_, length)| length);
+    PHRASES.iter().find_map(|(phrase, command)| {
+        let length = phrase.split(' ').count();
+        let fits = length > exact_length && begins_with(commands, typed, phrase);
+        (fits && is_arsenals(commands, command)).then(|| filled(command, typed, length))
+    })
+}
+
+/// Returns true if the typed words begin with a phrase.
+fn begins_with(commands: Commands<'_>, typed: &Typed, phrase: &str) -> bool {
+    let Some(first) = typed.name(0) else { return false };
+    let second = typed.name(1);
+    let Some((noun, verb)) = phrase.split_once(' ') else {
+        // In `logs follow` and `health metrcs`, the second word is meant as a verb of the group.
+        let has_verb = second.is_some_and(|second| {
+            let is_group = commands.whole.find_subcommand(&first).is_some();
+            is_group || commands.by_noun_and_verb(&first, &second, false).is_some()
+        });
+        return first == phrase && !has_verb;
+    };
+    let Some(second) = second else { return false };
+    let means_noun = |word: &str| meanings(word).iter().any(|meaning| meaning == noun);
+    (means_noun(&first) && second == verb) || (first == verb && means_noun(&second))
+}
+
+/// Returns true if the program has a command, and has not given its words a meaning of its own.
+fn is_arsenals(commands: Commands<'_>, command: &str) -> bool {
+    let words: Vec<String> = command.split(' ').map(str::to_owned).collect();
+    let Some((_, length)) = commands.named_exactly(&words) else { return command == "--version" };
+    let name = words.into_iter().take(length).collect::<Vec<String>>().join(" ");
+    commands.catalogue.called_by_words(&name).is_none_or(Operation::is_built_in)
+}
+
+/// Returns the command line that has a command in place of the first `phrase_length` typed words.
+fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
+    let mut words = typed.with_command(command, phrase_length);
+    if command.ends_with(VALUE) {
+        let placeholder_index = command.split(' ').count() - 1;
+        // The typed value stands right behind the placeholder.
+        words.remove(placeholder_index);
+        if typed.names.len() == phrase_length {
+            words.remove(placeholder_index - 1);
+        }
+    }
+    let follow_index = words.iter().position(|word| FOLLOW_FLAGS.contains(&word.as_str()));
+    if let Some(index) = follow_index.filter(|_| command.starts_with("log search")) {
+        words.remove(index);
+        words.splice(1..2, [String::from("follow")]);
+        // The value may follow the flag: `logs -f stock`.
+        if words.get(2).is_some_and(|word| !word.starts_with('-')) {
+            words.insert(2, String::from("--actor"));
+        }
+    }
+    words
+}
+
+#[cfg(test)]
+pub(super) fn commands_of_phrases() -> impl Iterator<Item = &'static str> {
+    PHRASES.iter().map(|(_, command)| *command)
+}

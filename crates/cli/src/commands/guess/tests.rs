@@ -1,0 +1,118 @@
+//! Guesses against the commands of the built-in operations.
+
+use super::*;
+use crate::{
+    catalogue::Details,
+    commands::{parse_or_guess, whole},
+};
+
+fn program() -> Command {
+    Command::new("arsenal").version("1").subcommands([Command::new("dev"), Command::new("serve")])
+}
+
+fn words_of(line: &str) -> Vec<String> {
+    line.split(' ').map(str::to_owned).collect()
+}
+
+/// Returns the command line that runs for a typed one, or the refusal.
+fn understood_with(catalogue: &Catalogue, line: &str) -> Result<String, String> {
+    let program = program();
+    let arguments = words_of(&format!("arsenal {line}")).into_iter().map(Into::into).collect();
+    let parsed = parse_or_guess(&program, catalogue, arguments);
+    match parsed.outcome {
+        Ok(_) => Ok(parsed.words.join(" ")),
+        Err(error) if error.kind() == ErrorKind::InvalidSubcommand => {
+            let whole = whole(&program, catalogue, &parsed.words);
+            Err(refusal(Commands { whole: &whole, program: &program, catalogue }, &parsed.words))
+        }
+        Err(error) => Err(error.to_string()),
+    }
+}
+
+#[test]
+fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
+    let catalogue = Catalogue::built_in();
+    for (typed, meant) in [
+        ("get nodes", "node list"),
+        ("get node b -o wide", "node show b -o wide"),
+        ("get pods -A", "actor list --all"),
+        ("describe actor/a/b", "actor show a/b"),
+        ("actors", "actor list"),
+        ("actor view stock --json", "actor show stock --output json"),
+        ("Actor List", "actor list"),
+        ("process kill stock", "actor stop --mode kill stock"),
+        ("terminate actor stock", "actor stop stock"),
+        ("delete pod stock", "actor stop stock"),
+        ("get children", "child list"),
+        ("problems", "findings"),
+        ("get findings", "findings"),
+        ("health", "status"),
+        ("get proposals", "remedy proposals"),
+        ("run list", "operation list-runs"),
+        ("logs", "log search"),
+        ("logs stock --tail=5", "log search --actor stock --limit 5"),
+        ("logs -f stock --tail 5", "log follow --actor stock --replay 5"),
+        ("logs follow", "log follow"),
+        ("top nodes", "health metrics"),
+        ("drain node b", "supervisor drain b"),
+        ("drain b", "supervisor drain b"),
+        ("alert ack x", "alert acknowledge x"),
+        ("alert silence x --for 1h", "silence create --alert x --duration 1h"),
+        ("token delete ci", "token revoke ci"),
+        ("create sandbox try", "sandbox create --name=try"),
+        ("fault add a b", "fault inject --between=a --between=b"),
+        ("config use-context prod", "context use prod"),
+        ("auth status", "caller show"),
+    ] {
+        assert_eq!(understood_with(&catalogue, typed).as_deref(), Ok(meant), "{typed}");
+    }
+}
+
+#[test]
+fn an_unclear_guess_runs_nothing_and_names_the_commands() {
+    let catalogue = Catalogue::built_in();
+    for (typed, suggested) in [
+        ("restart stock", "actor restart"),
+        ("kill node b", "node leave"),
+        ("node delete b", "node leave"),
+        ("child stop visits", "child delete"),
+        ("cordon b", "supervisor drain"),
+        ("actr lst", "actor list"),
+        ("health metrcs", "health metrics"),
+        ("apply -f x.yaml", "sandbox create"),
+    ] {
+        let refusal = understood_with(&catalogue, typed).unwrap_err();
+        assert!(refusal.contains(&format!("  arsenal {suggested} ")), "{typed}: {refusal}");
+    }
+}
+
+#[test]
+fn a_guess_never_changes_the_meaning_of_a_command_or_a_value() {
+    let catalogue = Catalogue::built_in();
+    let understood = |line: &str| understood_with(&catalogue, line);
+    assert_eq!(understood("node drain b --json").unwrap(), "node drain b --output json");
+    // The two numbers could be taken in either order.
+    understood("threshold set mailbox_depth 5 10").unwrap_err();
+    understood("actor stop stock other").unwrap_err();
+}
+
+#[test]
+fn a_phrase_does_not_reach_an_operation_of_the_program() {
+    let own = Operation::served("actor.stop".into(), String::new(), Details::default());
+    let catalogue = Catalogue::default().overlaid(vec![own]);
+    assert_eq!(understood_with(&catalogue, "stop actor").unwrap(), "actor stop");
+    understood_with(&catalogue, "delete actor").unwrap_err();
+}
+
+#[test]
+#[cfg(feature = "cluster")]
+fn the_tables_name_only_commands_that_exist() {
+    let catalogue = Catalogue::built_in();
+    let program = program();
+    let whole = whole(&program, &catalogue, &[]);
+    let commands = Commands { whole: &whole, program: &program, catalogue: &catalogue };
+    for command in phrases::commands_of_phrases().chain(suggestions::commands_of_tables()) {
+        let exists = commands.named_exactly(&words_of(command)).is_some();
+        assert!(exists || command == "--version", "{command}");
+    }
+}

@@ -1,0 +1,68 @@
+//! Prints why a command line was not run, or the help that it has asked for.
+
+use std::{path::Path, process::ExitCode};
+
+use clap::{
+    Command,
+    error::{ContextKind, ContextValue, ErrorKind},
+};
+
+use crate::{
+    catalogue::Catalogue,
+    commands::{self, guess, server_flags, whole},
+    error::Exit,
+    help,
+    output::{Screen, say, write},
+};
+
+/// Prints an error of clap with what helps against it, and returns the exit code. `words` are those after the name of the program.
+pub(crate) fn print(
+    program: &Command,
+    catalogue: &Catalogue,
+    words: &[String],
+    error: &clap::Error,
+) -> ExitCode {
+    if error.kind() != ErrorKind::InvalidSubcommand {
+        // Help is an error in `clap`, too. If printing fails, only the exit code remains.
+        drop(error.print());
+        hint_at_file_flag(catalogue, words, error);
+        return ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(Exit::Usage as u8));
+    }
+    let whole = whole(program, catalogue, words);
+    // A guess has turned `help TOPIC` into `TOPIC --help`.
+    if let [topic, flag] = words
+        && flag == "--help"
+        && let Some(page) = help::topic(topic, &whole, catalogue)
+    {
+        drop(write(&page, &Screen::default()));
+        return ExitCode::SUCCESS;
+    }
+    let commands = guess::Commands { whole: &whole, program, catalogue };
+    say(format_args!("{}", guess::refusal(commands, words)));
+    hint_at_server(words);
+    ExitCode::from(Exit::Usage as u8)
+}
+
+/// Names the choices of servers, as an unknown command may be an operation of a server that was not asked.
+fn hint_at_server(words: &[String]) {
+    let flags = server_flags(words);
+    if flags.context.as_ref().is_some_and(|names| names.contains(',')) {
+        return;
+    }
+    match flags.place_without_token() {
+        Ok(place) => commands::note_other_servers(&place),
+        Err(failure) => say(format_args!("{failure}")),
+    }
+}
+
+/// Names the flag for files, if a file was typed without that flag for an operation that can take one.
+fn hint_at_file_flag(catalogue: &Catalogue, words: &[String], error: &clap::Error) {
+    let Some(ContextValue::String(word)) = error.get(ContextKind::InvalidArg) else { return };
+    let path = Path::new(word);
+    let is_file = !word.starts_with('-') && (path.extension().is_some() || path.is_file());
+    let operation = commands::typed_operation(catalogue, words);
+    let takes_file = operation.is_some_and(|operation| operation.details().has_body());
+    if error.kind() == ErrorKind::UnknownArgument && is_file && takes_file {
+        say(format_args!("\nTo take the values from a file, write `-f {word}`."));
+    }
+}
