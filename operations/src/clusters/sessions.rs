@@ -113,12 +113,12 @@ impl SessionChoice {
                     }
                     joined.add(&selection.reader.name, session);
                 }
-                Ok(None) => joined.notes.push(selection.note_of_omission("tracing session")),
+                Ok(None) => joined.notes.push(selection.note_of_omission("trace")),
                 Err(error) => joined.sessions.failures.push(selection.reader.failure(&error)),
             }
         }
         if joined.sessions.sessions.is_empty() && joined.sessions.failures.is_empty() {
-            return Err(OperationError::not_found("no cluster has a tracing session")
+            return Err(OperationError::not_found("no cluster has a trace")
                 .suggest("start a session in each cluster with `trace.create`"));
         }
         Ok(joined)

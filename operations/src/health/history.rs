@@ -6,7 +6,7 @@ use arsenal_core::{
 };
 use arsenal_node::{
     Node,
-    health::{self as open, Aggregate, Range, Series, read_time},
+    health::{self as open, Aggregate, Range, Series, read_time_or_age},
 };
 
 use super::history_shares::call_history_of_node;
@@ -50,9 +50,11 @@ pub(crate) async fn show_history(
     /// Only this node.
     node: Option<NodeName>,
 ) -> Result<open::MeasurementHistory, OperationError> {
-    let now = second(Node::of(&context)?.clock().millis());
-    let to = read_second("to", to.as_deref())?.unwrap_or(now).min(now);
-    let from = read_second("from", from.as_deref())?.unwrap_or_else(|| to.saturating_sub(LAST));
+    let now_ms = Node::of(&context)?.clock().millis();
+    let now = second(now_ms);
+    let to = read_second("to", to.as_deref(), now_ms)?.unwrap_or(now).min(now);
+    let from =
+        read_second("from", from.as_deref(), now_ms)?.unwrap_or_else(|| to.saturating_sub(LAST));
     if from > to {
         let message = "must not be after the end of the range";
         return Err(OperationError::invalid_input([Violation::of(
@@ -77,8 +79,12 @@ fn second(ms: i64) -> u32 {
     u32::try_from(ms.max(0) / 1000).unwrap_or(u32::MAX)
 }
 
-fn read_second(name: &'static str, text: Option<&str>) -> Result<Option<u32>, OperationError> {
-    text.map(|text| read_time(name, text).map(second)).transpose()
+fn read_second(
+    name: &'static str,
+    text: Option<&str>,
+    now_ms: i64,
+) -> Result<Option<u32>, OperationError> {
+    text.map(|text| read_time_or_age(name, text, now_ms).map(second)).transpose()
 }
 
 #[cfg(test)]
@@ -87,6 +93,6 @@ mod tests {
 
     #[test]
     fn a_time_in_the_far_future_is_not_read_as_1970() {
-        assert_eq!(read_second("to", Some("9999-12-31")).unwrap(), Some(u32::MAX));
+        assert_eq!(read_second("to", Some("9999-12-31"), 0).unwrap(), Some(u32::MAX));
     }
 }

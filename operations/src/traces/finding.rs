@@ -42,7 +42,7 @@ fn found(id: SessionId, asked: FanOut<Vec<SessionShare>>) -> Result<Found, Opera
         (false, _) => Ok(Found { shares, failures }),
         (true, false) => Err(OperationError::of_failures(nodes.answered, failures)),
         (true, true) => {
-            let detail = format!("no node has a tracing session `{id}`");
+            let detail = format!("no node has a trace `{id}`");
             Err(OperationError::not_found(detail))
         }
     }

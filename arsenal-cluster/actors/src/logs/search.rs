@@ -3,13 +3,9 @@
 use std::{ops::Range, sync::Arc, time::UNIX_EPOCH};
 
 use arsenal_core::{
-    OperationError,
-    answer::NodeAnswer,
-    error::{Violation, ViolationPlace},
-    lean::SharedSort as _,
-    secret::text_without_secrets,
+    OperationError, answer::NodeAnswer, lean::SharedSort as _, secret::text_without_secrets,
 };
-use arsenal_node::health::read_time;
+use arsenal_node::health::read_time_or_age;
 use litemap::LiteMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -23,7 +19,7 @@ use super::{
 use crate::{
     frame_budget::{FirstRow, FrameBudget},
     limits::is_same_message,
-    process::{Pattern, ProcessId, ProcessTable, millis},
+    process::{Pattern, ProcessId, ProcessTable},
     recording::clock,
 };
 
@@ -221,13 +217,7 @@ fn micros_of(table: &ProcessTable, name: &'static str, text: &str) -> Result<u64
         return Ok(u64::try_from(exact.duration_since(UNIX_EPOCH).unwrap_or_default().as_micros())
             .unwrap_or(u64::MAX));
     }
-    let ms = match humantime::parse_duration(text.trim_end_matches(" ago")) {
-        Ok(age) => table.clock.millis().saturating_sub_unsigned(millis(age)),
-        Err(_) => read_time(name, text).map_err(|_no_time| {
-            let message = format!("must be a time, such as 2026-11-24T09:00:00Z, or an age, such as `10m`, not `{text:.64}`");
-            OperationError::invalid_input([Violation::of(ViolationPlace::Query, name, message)])
-        })?,
-    };
+    let ms = read_time_or_age(name, text, table.clock.millis())?;
     Ok(u64::try_from(ms).unwrap_or(0).saturating_mul(1_000))
 }
 

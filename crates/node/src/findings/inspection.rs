@@ -39,7 +39,7 @@ use super::{
 };
 use crate::{
     component::{Component, ComponentError},
-    health::{Monitor, ThresholdName, read_time, time_of},
+    health::{Monitor, ThresholdName, read_time_or_age, time_of},
     node::service,
 };
 
@@ -258,8 +258,8 @@ impl Inspection {
     /// `invalid_input` if `at` is not a time or lies in the future, and `gone` if the node does not
     /// remember that moment.
     pub fn moment(&self, at: &str) -> Result<Evidence, OperationError> {
-        let at_ms = read_time("at", at)?;
         let node = &self.monitor.node;
+        let at_ms = read_time_or_age("at", at, node.clock().millis())?;
         if at_ms > node.clock().millis() + AHEAD_MAX_MS {
             let violation = Violation::of(ViolationPlace::Query, "at", "must not be in the future");
             return Err(OperationError::invalid_input([violation]));

@@ -49,7 +49,7 @@ pub use self::{
     thresholds::{
         THRESHOLD, ThresholdKey, ThresholdName, ThresholdRow, ThresholdSetting, Thresholds,
     },
-    time::{read_time, time_of},
+    time::{read_time, read_time_or_age, time_of, time_of_ms},
 };
 use crate::readable::readable;
 

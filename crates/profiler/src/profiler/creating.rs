@@ -46,7 +46,9 @@ impl Profiler {
         nodes: Option<Vec<NodeName>>,
         title: Option<String>,
     ) -> Result<Profile, OperationError> {
-        plan.validate(context, self.recorder.node.clock().millis()).await?;
+        let now_ms = self.recorder.node.clock().millis();
+        let plan = plan.with_fixed_moment(now_ms);
+        plan.validate(context, now_ms).await?;
         let nodes = nodes_to_profile(context, nodes)?;
         let mut summary = self.initial_summary(&plan, title);
         let calls = nodes.iter().map(|node| call_record_share(context, node.clone(), plan.clone()));

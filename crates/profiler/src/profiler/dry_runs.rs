@@ -35,7 +35,9 @@ impl Profiler {
         plan: &ProfilePlan,
         nodes: Option<Vec<NodeName>>,
     ) -> Result<Vec<NodeName>, OperationError> {
-        plan.validate(context, self.recorder.node.clock().millis()).await?;
+        let now_ms = self.recorder.node.clock().millis();
+        let plan = plan.clone().with_fixed_moment(now_ms);
+        plan.validate(context, now_ms).await?;
         let nodes: Vec<NodeName> = nodes_to_profile(context, nodes)?.into_iter().collect();
         let checks = nodes.iter().map(|node| call_check_share(context, node.clone(), plan.clone()));
         let mut failures = Vec::new();

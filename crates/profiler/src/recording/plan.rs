@@ -6,8 +6,9 @@ use arsenal_actors::trace::TypePattern;
 use arsenal_core::{
     error::{Code, Violation},
     prelude::*,
+    time_text::{parse_age, parse_time_or_age},
 };
-use arsenal_node::health::read_time;
+use arsenal_node::health::{read_time, time_of_ms};
 use serde::Serialize;
 use serde_json::json;
 
@@ -62,6 +63,17 @@ impl ProfilePlan {
     /// Returns the time that the profile covers.
     pub(crate) fn duration(&self) -> Duration {
         Duration::from_millis(self.duration_ms.into())
+    }
+
+    /// Replaces an age in `at` by the time that it stands for, so that all nodes look at the same moment.
+    pub(crate) fn with_fixed_moment(mut self, now_ms: i64) -> Self {
+        if let Some(at) = &mut self.at
+            && parse_age(at).is_some()
+            && let Some(moment_ms) = parse_time_or_age(at, now_ms)
+        {
+            *at = time_of_ms(moment_ms);
+        }
+        self
     }
 
     /// Returns `at` in ms since 1970, or `None` if the profile is to be recorded now.

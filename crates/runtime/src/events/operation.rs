@@ -2,6 +2,7 @@
 
 use arsenal_core::{answer::Stream, prelude::*};
 use arsenal_membership::open::{ClusterEvent, EventFilter, EventKind};
+use arsenal_node::health::{read_time_or_age, time_of_ms};
 
 use super::{Start, follow};
 use crate::node::ClusterNode;
@@ -41,12 +42,9 @@ pub async fn activity(
     /// Only the activity of this node.
     #[expect(unused_variables, reason = "used by the target")]
     node: Option<NodeName>,
-    /// Starts with events since this time (RFC 3339, UTC). Ignored if the request has a
-    /// `Last-Event-ID`.
-    #[param(
-        pattern = r"^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z$",
-        example = "2026-11-24T09:00:00Z"
-    )]
+    /// Starts with the events since this time, such as `2026-11-24 09:00` (UTC) or `10m`. Ignored if the request
+    /// has a `Last-Event-ID`.
+    #[param(length(max = 64), example = "2026-11-24T09:00:00Z")]
     since: Option<String>,
     /// Starts with this many of the last events of each node, if neither `since` nor
     /// `Last-Event-ID` is set.
@@ -58,7 +56,9 @@ pub async fn activity(
     // Only the previous release asks with an empty list, and its stream would end at a kind that it does not know.
     let kinds = kinds.map(|kinds| if kinds.is_empty() { RELEASED_KINDS.to_vec() } else { kinds });
     let filter = EventFilter::new(kinds.into_iter().flatten(), None);
-    let since = since.map(|since| log.id(log.before(&since)).to_string());
+    let now_ms = runtime.clock().millis();
+    let since_ms = since.map(|since| read_time_or_age("since", &since, now_ms)).transpose()?;
+    let since = since_ms.map(|since_ms| log.id(log.before(&time_of_ms(since_ms))).to_string());
     let start = Start { last: context.last_event_id().or(since.as_deref()), replay };
     follow(log, filter, start, *runtime.clock())
 }
