@@ -82,8 +82,9 @@ DEPENDENT_PARAMETERS = {
 GRAMMARS = (
     "a name must",
     "a trace id has",
-    "is neither a process id",
+    "is neither an actor id",
     "is not the id of",
+    "must be a duration",
     "must be a time",
     "must have 1 to 64 of the characters",
     "number out of range",

@@ -383,7 +383,7 @@ class AnyRactor(unittest.TestCase):
             expected = [("Dropped", "not_helped"), ("Kept", "helped"), ("jam", "helped")]
             until("attempts", outcomes, expected.__eq__)
             self.assertEqual(program.ask("GET", "/processes/kept-again")["type"], "Kept")
-            self.assertIn("started no other", program.fetch("GET", "/api/v1/cluster/findings"))
+            self.assertIn("has not replaced it", program.fetch("GET", "/api/v1/cluster/findings"))
             for actor, reason in [("Orphan", "no supervisor"), ("Burden", "would end with it")]:
                 (alert,) = [it for it in program.findings(set()) if actor in it]
                 self.assertIn(

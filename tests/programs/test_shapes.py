@@ -133,14 +133,14 @@ class OverTime(unittest.TestCase):
         name = "stuck_handler:Watcher.Read"
         watcher = findings(program)[name]
         self.assertIn("Watcher `watcher`", watcher["summary"])
-        self.assertIn("is woken and goes on", watcher["evidence"])
+        self.assertIn("is still being woken and continues", watcher["evidence"])
         self.assertIn('#[arsenal::observed(handling(Read = "endless"))]', watcher["advice"])
         explanation = program.fetch("GET", f"/api/v1/health/alerts/{name}/remedies")
         self.assertIn("may be healthy", explanation)
 
     def check_growth(self):
         expected = {
-            "growth:Session": "None has ever ended. The newest, `session-",
+            "growth:Session": "None of them has ever ended. The newest, `session-",
             "growth:troubled.runtime_tasks": "more each minute",
             "growth:troubled.open_files": "files in /dev",
         }

@@ -49,7 +49,7 @@ fn a_node_that_was_never_met_may_take_its_time_to_start() {
     };
     assert_eq!(found_at("2026-11-24T09:00:09.000Z"), None);
     let late = found_at("2026-11-24T09:00:10.000Z").unwrap();
-    assert!(late.summary.ends_with("not started, or in a cluster of its own"), "{}", late.summary);
+    assert!(late.summary.ends_with("not started, or in a separate cluster"), "{}", late.summary);
 }
 
 #[test]
@@ -106,11 +106,11 @@ fn a_finding_says_what_where_since_when_and_what_to_do() {
     );
     assert!(tree.advice.contains("src/tree.rs:12"), "{}", tree.advice);
     let lost = only(&found, "sandbox_lost:b");
-    assert_eq!(lost.summary, "Sandbox checkout has lost processes on b");
+    assert_eq!(lost.summary, "Sandbox checkout has lost actors on b");
     let down = only(&found, "node_down:c");
     assert_eq!(
         (down.summary.as_str(), down.evidence.as_str()),
-        ("Node c is down", "Its connection was closed; 32 processes ran there")
+        ("Node c is down", "Its connection was closed; 32 actors ran there")
     );
 }
 

@@ -162,7 +162,7 @@ fn assert_routes(node: &Client) {
         suggestion.starts_with("did you mean `GET /api/v1/cluster/processes`?"),
         "{suggestion}"
     );
-    assert!(suggestion.ends_with("POST: Starts a process from a blueprint."), "{suggestion}");
+    assert!(suggestion.ends_with("POST: Starts an actor from a blueprint."), "{suggestion}");
     assert!(node.get("/far/away").problem(404, "not_found")["suggestion"].is_string());
     for (method, path, allowed) in [
         ("PUT", SANDBOXES, "GET, HEAD, POST"),

@@ -20,15 +20,13 @@ fn what_is_printed_works_as_pasted() {
     // The demo workload has one counter per node.
     until_counters(&nodes[2], &[("a", 1), ("b", 1), ("c", 1)]);
 
-    let post = dev.until_printed("-X POST");
-    let (_, post) = post.split_once("curl ").unwrap();
-    let trouble: Value = serde_json::from_str(&pasted(&format!("curl {post}"))).unwrap();
+    let printed = dev.until_printed("trouble inject");
+    let inject = printed.trim_start_matches("add problems").trim_start();
+    let trouble: Value = serde_json::from_str(&pasted(&format!("{inject} -o json"))).unwrap();
     assert!(trouble["sandbox"].is_string(), "{trouble}");
-    let cut = json!({ "between": ["a", "b"], "duration_ms": 600_000 });
-    let own =
-        format!("curl {} --json '{cut}'", post.trim_end().replace("trouble", "cluster/faults"));
-    assert!(pasted(&own).contains("ends_at"));
-    let ended = pasted(&format!("curl {}", post.replace("-X POST", "-X DELETE")));
+    let cut = json!({ "between": ["a", "b"] });
+    pasted(&inject.replace("trouble inject", "fault inject --between a,b --duration 10m --yes"));
+    let ended = pasted(&inject.replace("trouble inject", "trouble end --yes -o json"));
     let ended: Value = serde_json::from_str(&ended).unwrap();
     assert_eq!(ended["sandboxes"], json!([trouble["sandbox"]]), "{ended}");
     let faults = nodes[2].get("/api/v1/cluster/faults").ok(200)["data"]["faults"].take();

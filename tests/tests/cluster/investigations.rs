@@ -50,7 +50,7 @@ fn a_stuck_process_is_found_and_replaced() {
     });
     let text = script(&cluster, "stuck-process.sh", &[]);
     assert!(text.contains(&format!("stuck: {pid}")) && text.contains("hanging"), "{text}");
-    assert!(text.ends_with("no process is stuck\n"), "{text}");
+    assert!(text.ends_with("no actor is stuck\n"), "{text}");
 }
 
 #[test]

@@ -75,9 +75,12 @@ fn assert_stopped(cluster: &Cluster, node: &str) {
     let read = client.get("/api/v1/cluster/processes");
     assert_eq!((read.status, read.header("arsenal-stale")), (200, "true"));
     let refused = client.post(SANDBOXES, &counters(1, &[node])).problem(503, "split_brain");
-    assert!(refused["suggestion"].as_str().unwrap().contains(RESOLVE), "{refused}");
+    assert!(
+        refused["suggestion"].as_str().unwrap().contains("`cluster.resolve_partition`"),
+        "{refused}"
+    );
     let status = client.get("/api/v1/cluster/status").ok(200);
-    assert!(status["advice"].as_str().unwrap().contains(RESOLVE), "{status}");
+    assert!(status["advice"].as_str().unwrap().contains("`cluster.resolve_partition`"), "{status}");
 
     let shown = until("both are connected", || {
         let shown = client.get(PARTITIONS).ok(200);

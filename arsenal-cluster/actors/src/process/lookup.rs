@@ -61,8 +61,7 @@ impl ProcessTable {
     }
 
     fn by_id(&self, id: &ProcessId) -> Result<AnyActor, OperationError> {
-        let not_found =
-            |why: String| OperationError::not_found(format!("no process `{id}`: {why}"));
+        let not_found = |why: String| OperationError::not_found(format!("no actor `{id}`: {why}"));
         if id.node != self.node {
             return Err(not_found(format!("this is node `{}`", self.node)));
         }
@@ -165,7 +164,7 @@ fn elsewhere(name: &ProcessName, node: &NodeName) -> OperationError {
 fn gone(id: &ProcessId, ended: &Ended) -> OperationError {
     let what = ended.name.as_ref().map_or_else(String::new, |name| format!(" (`{name}`)"));
     let how = how_it_ended(&ended.end, ago(ended));
-    OperationError::new(Code::Gone, format!("the process `{id}`{what} is gone: {how}"))
+    OperationError::new(Code::Gone, format!("the actor `{id}`{what} is gone: {how}"))
 }
 
 /// Returns the time since the end, as text.

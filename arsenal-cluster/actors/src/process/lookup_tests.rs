@@ -164,7 +164,7 @@ async fn what_has_ended_is_gone_and_says_how() {
     let error = table.find(&table.id(local).to_string().parse().unwrap()).unwrap_err();
     assert_eq!(*error.code(), Code::Gone);
     let detail = error.detail();
-    let start = format!("the process `a.5.{local}` (`lookup-fragile`) is gone: it failed ");
+    let start = format!("the actor `a.5.{local}` (`lookup-fragile`) is gone: it failed ");
     assert!(detail.starts_with(&start) && detail.ends_with(": asked to fail"), "{detail}");
 }
 

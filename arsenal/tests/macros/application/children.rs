@@ -120,8 +120,12 @@ fn a_node_names_all_mistakes_of_its_declarations() {
         Program::new().declare(pool).declare(Entities::of::<Account>()).test(async |_| {});
     };
     let message = catch_unwind(start).unwrap_err().downcast::<String>().unwrap();
-    for mistake in ["Store`; add it", "no placement rule `nearest`", "`key` ", "two with this name"]
-    {
+    for mistake in [
+        "Store`; add it",
+        "no placement rule `nearest`",
+        "`key` ",
+        "two declarations with this name",
+    ] {
         assert!(message.contains(mistake), "{message}");
     }
 }

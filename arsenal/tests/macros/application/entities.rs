@@ -84,8 +84,8 @@ fn a_full_node_leads_to_the_messages_that_keep_its_entities_running() {
         refusal_of("bob").await;
 
         let finding = read("cluster.findings").await["findings"][0].take();
-        assert_eq!(finding["summary"], "Entities of account find no room");
-        let turnover = "Of 1 that started there, 0 stopped as idle, which takes 2 s without";
+        assert_eq!(finding["summary"], "Entities of account have reached their limit on a node");
+        let turnover = "Of 1 that started there, 0 stopped for being idle, which takes 2 s without";
         assert!(finding["evidence"].to_string().contains(turnover), "{finding}");
         assert_eq!(finding["next"][0]["path"], "/api/v1/cluster/messages?type=Account");
     });
@@ -122,8 +122,8 @@ fn a_finding_lists_the_shutdown_that_has_moved_its_entities() {
         let mut all = findings.as_array().unwrap().iter();
         let failing = all.find(|finding| finding["code"] == "entities_failing").unwrap();
         let changes = column(&failing["changes"], "summary");
-        assert!(changes.contains(&"b began to shut down"), "{changes:?}");
-        let moved = "with only the state that it had saved: b shuts down";
+        assert!(changes.contains(&"b began to leave the cluster"), "{changes:?}");
+        let moved = "with only the state that it had saved: b is leaving the cluster";
         assert!(changes.iter().any(|change| change.ends_with(moved)), "{changes:?}");
     });
 }

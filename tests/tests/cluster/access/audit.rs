@@ -161,7 +161,12 @@ fn on_a_full_disk_a_change_says_that_it_is_unwritten_or_is_refused() {
             assert_eq!((answer.status, answer.header("arsenal-audit")), (200, "unwritten"));
         }
         assert!(admin.get("/metrics").text().contains("arsenal_audit_failing 1"));
-        assert!(admin.get("/api/v1/cluster/findings").text().contains("the audit is not written"));
+        assert!(
+            admin
+                .get("/api/v1/cluster/findings")
+                .text()
+                .contains("the audit log cannot be written")
+        );
         fs::rename(&aside, &file).unwrap();
         note(admin, "afterwards").ok(200);
         assert_eq!((&checks(admin)[0]["omitted"], problems(admin).len()), (&json!(1), 0));

@@ -70,7 +70,7 @@ fn scopes_that_allow_nothing_are_refused(admin: &Client) {
             "audit,token",
             "`audit` needs the role `admin`, `token` needs the role `operate`",
         ),
-        ("read", "all", "write `*` for all that the role allows"),
+        ("read", "all", "write `*` for everything that the role allows"),
         ("read", "none", "the scope `caller` allows only what every token may do"),
     ] {
         let refusal = try_create(admin, "idle", &json!({ "role": role, "scopes": [scopes] }));

@@ -64,7 +64,7 @@ fn a_killed_runner_leaves_no_fault() {
     let mut cluster = Cluster::start_all_with(3, &["--allow-faults"]);
     let run = begin(&cluster);
     cluster.kill("a");
-    assert_aborted_without_faults(&cluster, &run, "lost the runner a");
+    assert_aborted_without_faults(&cluster, &run, "lost contact with the runner a");
     cluster.start_node("a");
     cluster.until_whole();
     until_read(cluster.node("a"), &run, |body| {
@@ -79,7 +79,7 @@ fn a_frozen_runner_leaves_no_fault_and_does_not_go_on() {
     cluster.freeze("a");
     cluster.until_seen("b", "c", &["up"]);
     cluster.thaw("a");
-    assert_aborted_without_faults(&cluster, &run, "stood still");
+    assert_aborted_without_faults(&cluster, &run, "was frozen");
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn a_node_that_dies_behind_a_cut_keeps_the_next_fault_from_taking_the_majority()
     until_read(cluster.node("c"), RUNNING, |body| body["data"][0]["faults"] == json!(["cut a-b"]));
     cluster.kill("b");
     let runs = until_read(cluster.node("a"), RUNS, |body| body["data"][0]["verdict"] == "aborted");
-    assert!(runs.to_string().contains("with b down, it would take the majority"), "{runs}");
+    assert!(runs.to_string().contains("with b down, it would leave no majority"), "{runs}");
     let report = until_read(cluster.node("a"), "/api/v1/cluster/findings", |body| {
         body["findings"][0]["id"] == "node_down:b"
     });
@@ -115,7 +115,7 @@ fn a_node_that_dies_behind_a_cut_keeps_the_next_fault_from_taking_the_majority()
 fn guards_refuse_and_an_isolated_node_can_stop_the_run() {
     let cluster = Cluster::start_all_with(3, &["--allow-faults"]);
     let refused = [
-        (vec![fault("isolate", "b"), fault("isolate", "c")], "would take the majority"),
+        (vec![fault("isolate", "b"), fault("isolate", "c")], "would leave no majority"),
         (vec![fault("kill", "b")], "arsenal dev"),
         (vec![fault("full_disk", "b")], "only the simulator"),
     ];

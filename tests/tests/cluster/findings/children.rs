@@ -80,7 +80,10 @@ fn a_child_on_the_wrong_node_is_found() {
     cluster.start_node("c");
     cluster.until_whole();
     let found = until_first(&cluster, "a", "child_misplaced:clock");
-    assert!(found["evidence"].as_str().unwrap().starts_with("It should run on c"), "{found}");
+    assert!(
+        found["evidence"].as_str().unwrap().starts_with("The child should run on c"),
+        "{found}"
+    );
     cluster.node("a").post("/api/v1/supervisor/resume", &json!({})).ok(200);
     until_gone(&cluster, "a", "child_misplaced:clock");
 }

@@ -95,10 +95,10 @@ fn a_merged_profile_has_the_cluster_as_its_first_frame() {
             assert_eq!(last_note, "Cluster `depot` has no profile, and is left out.");
         }
     }
-    // These clusters have profiles, but no tracing session.
+    // These clusters have profiles, but no trace.
     shop.node().read("/api/v1/clusters/trace").problem(404, "not_found");
     shop.node().post("/api/v1/processes/worker/trace", &json!({})).ok(201);
-    let notes = json!(["Cluster `depot` has no tracing session, and is left out."]);
+    let notes = json!(["Cluster `depot` has no trace, and is left out."]);
     assert_eq!(shop.node().read("/api/v1/clusters/trace").ok(200)["notes"], notes);
     assert_eq!(
         shop.node().read("/api/v1/clusters/trace/export").ok(200)["metadata"]["notes"],

@@ -31,7 +31,7 @@ fn a_sandbox_changes_on_any_node() {
     let call = json!({ "message": "get", "mode": "call", "timeout_ms": 300 });
     let counter = format!("/api/v1/processes/{id}.counter.1/message");
     let unanswered = c.post(&counter, &call).problem(504, "distributed_timeout");
-    assert!(unanswered["detail"].as_str().unwrap().contains("it is paused"), "{unanswered}");
+    assert!(unanswered["detail"].as_str().unwrap().contains("the actor is paused"), "{unanswered}");
     assert_eq!(c.post(&format!("{path}/resume"), &json!({})).ok(200)["state"], "running");
     assert_eq!(c.post(&counter, &call).ok(200)["reply"], 0);
 

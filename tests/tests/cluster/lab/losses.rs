@@ -28,7 +28,7 @@ fn lose(killed: &str, created_by: &str) {
             if running(&sandbox) == expected { Ok(()) } else { Err(sandbox.to_string()) }
         });
         let over = until_state(seen_by, &failed, "failed");
-        let reason = format!("node `{killed}` was lost, with 2 of its processes");
+        let reason = format!("node `{killed}` was lost, with 2 of the sandbox's actors");
         assert_eq!(over["reason"], json!(reason));
     });
     assert!(took < TEN_SECONDS, "{took:?}");

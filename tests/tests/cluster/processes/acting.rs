@@ -71,7 +71,7 @@ fn what_would_take_a_protected_process_with_it_is_refused() {
         let above = a.post("/test/guarding/c", &json!({})).ok(201);
         let above = format!("/processes/{}", above.as_str().unwrap());
         let refused = a.delete(&format!("{above}?mode=kill")).problem(403, "forbidden");
-        assert!(refused["detail"].as_str().unwrap().contains("below it"), "{refused}");
+        assert!(refused["detail"].as_str().unwrap().contains("which is protected"), "{refused}");
         assert_eq!(a.get(&above).ok(200)["children"], 1);
     });
 }
@@ -120,7 +120,7 @@ fn a_process_starts_again_with_its_name_and_a_new_state() {
         let branch = format!("/processes/{}", branch["pid"].as_str().unwrap());
         let refused = a.post(&format!("{branch}/restart"), &json!({})).problem(409, "conflict");
         assert!(refused["detail"].as_str().unwrap().contains("blueprint"), "{refused}");
-        assert!(refused["suggestion"].as_str().unwrap().contains("DELETE"), "{refused}");
+        assert!(refused["suggestion"].as_str().unwrap().contains("`process.stop`"), "{refused}");
     });
 }
 

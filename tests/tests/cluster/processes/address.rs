@@ -69,15 +69,15 @@ fn an_address_that_leads_to_no_or_to_several_processes_says_so() {
         if answer.status == 409 { Ok(answer) } else { Err(answer.text()) }
     });
     let conflict = conflict.problem(409, "conflict");
-    assert_eq!(conflict["detail"], "2 nodes have a process `twice`: `twice@b`, `twice@c`");
+    assert_eq!(conflict["detail"], "2 nodes have an actor `twice`: `twice@b`, `twice@c`");
     assert_eq!(conflict["suggestion"], "name one of them: `twice@b`, `twice@c`");
     assert_eq!(inspect(&a, "twice@b").ok(200)["pid"], on_b);
     assert_eq!(inspect(&a, "twice@c").ok(200)["pid"], on_c);
 
     let nobody = detail(&inspect(&a, "nobody"), 404, "not_found");
-    assert_eq!(nobody, "no process is called `nobody`");
+    assert_eq!(nobody, "no actor is called `nobody`");
     let nobody = detail(&inspect(&a, "nobody@c"), 404, "not_found");
-    assert_eq!(nobody, "no process is called `nobody` on node `c`");
+    assert_eq!(nobody, "no actor is called `nobody` on node `c`");
     detail(&inspect(&a, "zz.1.2"), 404, "not_found");
     let control = inspect(&a, "a\nb").problem(422, "invalid_input");
     assert_eq!(control["violations"][0]["name"], "pid", "{control}");
@@ -95,7 +95,7 @@ fn an_address_that_leads_to_no_or_to_several_processes_says_so() {
     let again = stop();
     assert_eq!((again.ok(200), again.header("idempotency-replayed")), (json!("c"), "true"));
     let ended = detail(&inspect(&a, &on_c), 410, "gone");
-    assert!(ended.starts_with(&format!("the process `{on_c}` (`twice`) is gone: it was stopped ")));
+    assert!(ended.starts_with(&format!("the actor `{on_c}` (`twice`) is gone: it was stopped ")));
     assert_eq!(inspect(&a, "twice").ok(200)["pid"], on_b, "the name is free on node c");
 
     cluster.kill("b");

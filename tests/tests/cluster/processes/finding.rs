@@ -90,7 +90,7 @@ fn what_is_started_again_and_again_is_on_top() {
         }
         let top = a.list("sort=restarts&limit=1").remove(0);
         assert_eq!((&top["type"], &top["counts"]["restarts"]), (&json!("Tree"), &json!(4)));
-        assert!(reasons(&top).contains("replaced a failed process"), "{top}");
+        assert!(reasons(&top).contains("replaced a failed actor"), "{top}");
         let above = a.list("sort=children_failed&limit=1").remove(0);
         assert_eq!(above["health"]["status"], "warning");
         assert!(reasons(&above).contains("4 of its children failed in a row"), "{above}");

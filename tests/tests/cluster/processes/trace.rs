@@ -185,7 +185,7 @@ fn what_nodes_ask_of_each_other_is_checked_like_any_request() {
         a.post(path, &other).problem(409, "conflict");
         a.delete("/traces/00000000000000aa").ok(200);
         let over = a.post(path, &on).problem(409, "conflict");
-        assert!(over["detail"].as_str().unwrap().contains("is over"), "{over}");
+        assert!(over["detail"].as_str().unwrap().contains("has ended"), "{over}");
         assert_eq!(a.get("/traces").ok(200)["data"].as_array().unwrap().len(), 1);
     });
 }

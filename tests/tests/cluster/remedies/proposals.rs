@@ -75,7 +75,7 @@ fn a_proposal_is_for_one_process_and_needs_the_right_to_its_call() {
     let mut activity = a.events("/api/v1/cluster/events?include_activity=true&kind=changed");
     assert!(approve().status.success());
     assert!((0..20).any(|_| activity.one().data["change"]["by"] == "remedy:stuck-handler"));
-    assert!(String::from_utf8(approve().stderr).unwrap().contains("it has become attempt"));
+    assert!(String::from_utf8(approve().stderr).unwrap().contains("was carried out as attempt"));
     assert_eq!(until_helped(a, "stuck-handler", "process.restart")["proposal"], second["id"]);
 }
 

@@ -18,7 +18,7 @@ fn a_clock_that_stands_answers_what_needs_no_time() {
     assert_eq!(paused["paused"], true);
     assert_eq!(b.get(STATUS).ok(200)["quorum"]["verdict"], "whole");
     let refused = b.get("/api/v1/cluster/nodes/c").problem(504, "distributed_timeout");
-    assert!(refused["suggestion"].as_str().unwrap().contains("clock/step"), "{refused}");
+    assert!(refused["suggestion"].as_str().unwrap().contains("simulation.step_clock"), "{refused}");
 
     assert_eq!(ran(&refused), json!([["b", "unknown"]]));
     let fan_out = b.get("/api/v1/cluster/processes").problem(504, "distributed_timeout");

@@ -12,7 +12,7 @@ fn what_needs_a_simulation_says_that_there_is_none() {
     let absent = |answer: &crate::harness::Answer| {
         let problem = answer.problem(409, "conflict");
         let suggestion = problem["suggestion"].as_str().unwrap();
-        assert!(suggestion.contains("POST /api/v1/simulation"), "{problem}");
+        assert!(suggestion.contains("`simulation.create`"), "{problem}");
     };
     absent(&real.request("GET", STATUS).header("arsenal-mode", "simulated").send());
     absent(&real.post(MODE, &json!({ "mode": "simulated" })));

@@ -52,7 +52,10 @@ fn nodes_fail_recover_freeze_and_thaw() {
     assert_eq!(refused.header("arsenal-mode"), "simulated");
     assert_eq!(refused.header("arsenal-node"), "c");
     let refused = refused.problem(503, "node_unavailable");
-    assert!(refused["suggestion"].as_str().unwrap().contains("nodes/c/thaw"), "{refused}");
+    assert!(
+        refused["suggestion"].as_str().unwrap().contains("node `c` with `simulation.thaw_node`"),
+        "{refused}"
+    );
     a.until_verdict("majority");
     act("c", "recover").problem(409, "conflict");
     assert_eq!(act("c", "thaw").ok(200)["state"], "running");
@@ -62,7 +65,13 @@ fn nodes_fail_recover_freeze_and_thaw() {
     assert_eq!(act("a", "fail").ok(200)["state"], "failed");
     for action in ["freeze", "thaw"] {
         let refused = act("a", action).problem(409, "conflict");
-        assert!(refused["suggestion"].as_str().unwrap().contains("nodes/a/recover"), "{refused}");
+        assert!(
+            refused["suggestion"]
+                .as_str()
+                .unwrap()
+                .contains("node `a` with `simulation.recover_node`"),
+            "{refused}"
+        );
     }
     let any = real.request("GET", STATUS).header("arsenal-mode", "simulated").send();
     assert_eq!(any.header("arsenal-node"), "b", "the first running node");

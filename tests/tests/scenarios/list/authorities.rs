@@ -122,7 +122,7 @@ fn join_of_a_solo_node(scene: &mut Scene<'_>) {
     scene.change("a", "b", "ok");
     let status = scene.ask("a", &Request::get("/api/v1/cluster/status")).body;
     let advice = status["advice"].as_str().unwrap_or_default();
-    assert!(advice.contains("one node alone decides"), "{status}");
+    assert!(advice.contains("only one voter"), "{status}");
     scene.kill("a");
     scene.until_verdict("b", "minority");
     scene.change("b", "b", "minority_partition");

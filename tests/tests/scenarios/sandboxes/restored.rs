@@ -68,8 +68,8 @@ fn a_process_that_does_not_start_is_a_finding_with_every_restart_strategy() {
         (json!({ "children": unknown }), "no blueprint `unknown`"),
         (json!({ "children": below }), "no blueprint `unknown`"),
         (json!({ "children": unknown, "restart": tireless }), "no blueprint `unknown`"),
-        (json!({ "isolation": "process" }), "starts no processes"),
-        (json!({ "isolation": "process", "restart": tireless }), "starts no processes"),
+        (json!({ "isolation": "process" }), "cannot start separate processes"),
+        (json!({ "isolation": "process", "restart": tireless }), "cannot start separate processes"),
     ]) {
         let id = &format!("x-0000000{number}");
         lab.put(id, &record(id, ["x", "y"], &more));

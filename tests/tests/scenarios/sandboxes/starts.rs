@@ -39,7 +39,7 @@ fn assert_stopped_until_restart(lab: &mut Lab, id: &str) {
     for _ in 0..2 {
         lab.pass(Duration::from_secs(15));
         let found = lab.until_found();
-        assert!(found["evidence"].to_string().contains("died while it started"), "{found}");
+        assert!(found["evidence"].to_string().contains("died while it was starting"), "{found}");
         assert_eq!((lab.processes(), lab.state(id)), ([0; 3], json!("degraded")));
         lab.0.world_mut().kill(1);
         lab.0.start(1).unwrap();

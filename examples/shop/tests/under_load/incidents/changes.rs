@@ -33,7 +33,8 @@ fn a_state_that_the_next_version_cannot_read_is_named_before_the_last_node_resta
     for node in [2, 1] {
         nodes.restart(node, &[NEXT_RELEASE, ("INCIDENT", "new_state_field")]);
     }
-    let words = ["wishlist", "missing field `currency`", "Stop a rolling upgrade"];
+    let words =
+        ["wishlist", "missing field `currency`", "If a rolling upgrade is in progress, stop it"];
     Investigation::begin(&nodes, 0, "state_lost", &words);
 }
 

@@ -58,6 +58,6 @@ fn a_supervisor_that_stops_does_not_hide_the_failure_below_it() {
         &nodes,
         0,
         "failures",
-        &["giving up", "Its supervisor Office then stopped, and took Mailer with it"],
+        &["giving up", "Its supervisor Office then stopped, which also ended Mailer"],
     );
 }
