@@ -1,7 +1,7 @@
 //! Compiles the Rust blocks of the README and of the manual as doctests.
 //!
 //! A block with nothing to run is `no_run`, which saves linking it. A block with a test is
-//! `test_harness`.
+//! `test_harness`. The blocks of the guides are parts of programs, which `tests/test_guides.py` builds and runs.
 
 /// Declares the pages with Rust blocks, by their paths in the repository.
 macro_rules! pages {
@@ -19,9 +19,6 @@ macro_rules! pages {
 
 pages! {
     Readme: "README.md",
-    GuideOperations: "docs/guide/operations.md",
-    GuideActors: "docs/guide/actors.md",
-    GuidePublicApi: "docs/guide/public-api.md",
     Actors: "docs/actors.md",
     Answers: "docs/answers.md",
     Applications: "docs/applications.md",
@@ -53,7 +50,7 @@ mod tests {
     fn every_rust_block_is_compiled_as_it_is_shown() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
         let mut pages = vec!["README.md".to_owned()];
-        for folder in ["docs", "docs/guide"] {
+        for folder in ["docs", "docs/tasks"] {
             let files = fs::read_dir(root.join(folder)).unwrap().map(|file| file.unwrap().path());
             for file in files.filter(|file| file.is_file()) {
                 pages.push(format!("{folder}/{}", file.file_name().unwrap().display()));

@@ -83,23 +83,3 @@ fn the_feed_has_the_sales() {
         assert_eq!(sales.next().await, Some(order));
     });
 }
-
-#[test]
-fn the_guide_quotes_the_code() {
-    let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let files = [
-        include_str!("cart.rs"),
-        include_str!("main.rs"),
-        include_str!("operations.rs"),
-        include_str!("stock.rs"),
-        include_str!("tests.rs"),
-    ];
-    let code = words(&files.concat());
-    let blocks: Vec<_> =
-        include_str!("../../../docs/guide/application.md").split("```rs").skip(1).collect();
-    assert!(!blocks.is_empty());
-    for block in blocks {
-        let (quoted, _) = block.split_once("```").unwrap();
-        assert!(code.contains(&words(quoted)), "{quoted}");
-    }
-}
