@@ -78,6 +78,12 @@ check_python() {
     python3 -B -m unittest discover -s tests/faults
 }
 
+stage_book() {
+    has_python && cargo_tool mdbook && cargo_tool lychee ||
+        { skip "the book and all links" "Python 3.11, mdBook and lychee"; return; }
+    .ci/book
+}
+
 stage_licences() {
     if cargo_tool cargo-deny; then
         cargo deny "${locked[@]}" check --allow duplicate --hide-inclusion-graph licenses bans sources
@@ -155,11 +161,35 @@ stage_readme() {
     tests/test_first_steps.py
 }
 
+# cargo would compile Arsenal again for each program of a guide. So the test links them with the libraries of three builds,
+# one for each size, which other stages need anyway.
+stage_guides() {
+    has_python || { skip "the guides" "Python 3.11"; return; }
+    by_apt curl:curl jq:jq openssl:openssl
+    local builds="$work/builds" as_json=--message-format=json-render-diagnostics
+    mkdir "$builds"
+    with_whole_core build "" -p realworld "$as_json" >"$builds/service.json"
+    on_troubled --features shapes "$as_json" >"$builds/actors.json"
+    in_workspace test --no-run --test '*' "$as_json" >"$builds/cluster.json"
+    wait_for_background
+    GUIDES_BUILDS="$builds" tests/test_guides.py
+}
+
+stage_guides_with_cargo() {
+    has_python || { skip "the guides with the real cargo" "Python 3.11"; return; }
+    by_apt curl:curl jq:jq openssl:openssl
+    tests/test_guides.py Guides
+}
+
 # Builds the program with troubles, which has a workspace and a target folder of its own. Takes features and flags.
 build_troubled() {
-    # As test_programs.py builds it, so that they share the result.
+    on_troubled --features "${1:-companions}" -- "${@:2}"
+}
+
+# Runs `cargo rustc` as test_programs.py does, so that they share the result.
+on_troubled() {
     RUSTC_WORKSPACE_WRAPPER=clippy-driver cargo rustc --locked --manifest-path tests/programs/Cargo.toml \
-        --target-dir "$target/programs" --features "${1:-companions}" -- "${@:2}"
+        --target-dir "$target/programs" "$@"
 }
 
 # These programs have to be watched for minutes, and do next to nothing meanwhile.

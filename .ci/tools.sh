@@ -42,7 +42,7 @@ by_pip() {
         echo "$*" >"$venv/installed"
 }
 
-# Installs a subcommand of cargo if it is missing. conda-forge has it compiled, which saves ten minutes.
+# Installs a program that is written in Rust, if it is missing. conda-forge has it compiled, which saves ten minutes.
 cargo_tool() {
     has "$1" && return
     if has micromamba && micromamba create --quiet --yes --prefix "$target/$1" --channel conda-forge "$1"; then
