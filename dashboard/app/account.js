@@ -1,10 +1,12 @@
 /** Sign-in and the lock of the controls, in the header of every page. */
 import { addressOf, mode, Problem } from "./api.js";
+import { clock } from "./format.js";
 import { signOnButton } from "./notes.js";
 import { sign, trouble } from "./parts.js";
 import {
   asking,
   caller,
+  callerName,
   canSignIn,
   isAtTokens,
   isMonitor,
@@ -21,7 +23,14 @@ import { cell, computed, html, untracked } from "./view.js";
 /** Formats a remaining time as minutes and seconds: `4:05`. @param {number} ms */
 const countdown = (ms) => `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, "0")}`;
 
-const SIGNED_OUT_HERE = "This browser is signed out. Other servers accept a copy of its session until they hear of it.";
+const SIGNED_OUT_HERE =
+  "This browser is signed out. Servers that were not reached accept its session until they learn of the sign-out.";
+
+/** Returns the name on the account button: that of the token or of the person, without an article. */
+function buttonLabel() {
+  const words = callerName.value;
+  return /“(.*)”/s.exec(words)?.[1] ?? words.replace(/^the (.)/, (_, letter) => letter.toUpperCase());
+}
 
 export function account() {
   const isUnlocked = computed(() => unlockedFor.value > 0);
@@ -35,7 +44,7 @@ export function account() {
           : html`<button class="lock" title="Controls are locked to prevent accidental changes" aria-label="Unlock controls" @click=${unlock}>${sign("lock")}<span>Unlock controls</span></button>`}
     ${() =>
       isSignedIn.value
-        ? html`<button class="who" popovertarget="who" title="Your sign-in">${sign("person")}<span>${() => caller.value?.name}</span></button>`
+        ? html`<button class="who" popovertarget="who" title="Your sign-in">${sign("person")}<span title=${buttonLabel}>${buttonLabel}</span></button>`
         : html`<button class="who" @click=${() => (asking.value = {})}>${sign("person")}<span>Sign in</span></button>`}
     <div id="who" popover>${() => (isSignedIn.value ? about() : null)}</div>`;
 }
@@ -53,13 +62,9 @@ function about() {
   };
   const scopes = () => caller.value?.limited_to?.scopes.join(", ");
   return html`
-    <p>Signed in as <b>${() => caller.value?.name}</b></p>
-    <p class="note">Role: ${() => roleOf(caller.value)}${() => {
-      const time = until();
-      return time
-        ? `, until ${new Date(time).toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" })}`
-        : "";
-    }}</p>
+    <p>Signed in as <b>${callerName}</b></p>
+    <p class="note">Role: ${() => roleOf(caller.value)}</p>
+    <p class="note" hidden=${() => !until()}>The session ends at ${() => clock(until() ?? 0, "minute")}.</p>
     <p class="note" hidden=${() => !scopes()}>Scopes: ${scopes}</p>
     <p class="note" hidden=${() => !isMonitor.value}>Arguments, states, message contents and values are withheld.</p>
     <p><button @click=${end}>Sign out</button></p>`;
@@ -97,7 +102,7 @@ function dialog() {
     isRunning.value = false;
   };
   const cannot = () =>
-    html`<p>This node runs a version without sign-in. You can read everything here. To make changes, run the command that each control shows.</p>`;
+    html`<p>This node runs a version without sign-in. You can read everything here. To make a change, copy the command beside its button.</p>`;
   return html`
     <dialog class="box" aria-labelledby="sign-in-title" ref=${open} @close=${closed}>
       <form @submit=${send}>
@@ -107,7 +112,7 @@ function dialog() {
           isPossible.value
             ? html`
               <label>Token<input name="token" type="password" autocomplete="current-password" spellcheck="false" required autofocus></label>
-              <p class="note">${hasCluster ? html`Use a named token, or the one in the file <code>token</code> in the data directory of the node. <code>arsenal dev</code> prints the path.` : "The address that the program prints at its start signs in without a token, once."}</p>
+              <p class="note">${hasCluster ? html`Use a named token, or the admin token from the file <code>token</code> in the node's data directory. <code>arsenal dev</code> prints the path of that file.` : "You can also open the address that the program printed at its start. It signs you in once, without a token."}</p>
               ${() => (problem.value ? trouble(problem.value) : null)}
               <p class="buttons"><button class="primary" disabled=${() => isRunning.value}>${() => (isRunning.value ? "Signing in …" : "Sign in")}</button><button type="button" @click=${close}>Cancel</button>${signOnButton(addressOf("/"))}</p>`
             : html`${cannot()}<p class="buttons"><button type="button" @click=${close}>Close</button></p>`}

@@ -11,7 +11,7 @@ import { often, tell, thingOf } from "./findings.js";
 export const LANES = /** @type {const} */ ({
   nodes: "Nodes",
   actors: "Actors",
-  people: "People and tools",
+  people: "Requests",
   alerts: "Alerts",
 });
 /** @typedef {keyof typeof LANES} Lane */
@@ -60,7 +60,7 @@ export function subjectOf(change) {
       : { label, page: "operations", query: { operation } };
   }
   return ["verdict", "voters", "split_brain", "split_brain_resolved"].includes(kind)
-    ? { label: "cluster", page: "cluster", query: {} }
+    ? { label: "nodes", page: "cluster", query: {} }
     : undefined;
 }
 

@@ -14,7 +14,7 @@ const LIMIT = 200;
 const STATES = {
   starting: "starting",
   running: "running",
-  waiting: "waits for its restart",
+  waiting: "waiting to restart",
   gave_up: "given up",
   moving: "moving",
   done: "done",
@@ -51,26 +51,26 @@ export function childrenView() {
         return `${count(running ?? 0)} of ${many(children, "child", "children")} running${moves}`;
       }}${() => (drained().length > 0 ? `; drained: ${drained().join(", ")}` : "")}
         <a href=${() => link("operations", { operation: "supervisor.start_child" })}>Start a child</a></p>
-      <label><input type="checkbox" .checked=${() => isTroubled.value} @change=${(/** @type {any} */ { target }) => (isTroubled.value = target.checked)}> Only those that do not run</label>
+      <label><input type="checkbox" .checked=${() => isTroubled.value} @change=${(/** @type {any} */ { target }) => (isTroubled.value = target.checked)}> Only children that are not running</label>
       ${state(list, () =>
         list.data.value && items().length === 0
           ? isTroubled.value
-            ? "All children run."
-            : "The cluster keeps no children running. Start one with the operation supervisor.start_child."
+            ? "All children are running."
+            : "There are no children. A child is an actor that the cluster keeps running, on whichever node is up."
           : undefined,
       )}
-      <table class="names" data-old=${() => list.isOther.value} hidden=${() => items().length === 0}><thead><tr><th>Child</th><th>State</th><th>Node</th><th class="number">Restarts</th></tr></thead>
+      <div class="scrolls"><table class="names" data-old=${() => list.isOther.value} hidden=${() => items().length === 0}><thead><tr><th>Child</th><th>State</th><th>Node</th><th class="number">Restarts</th></tr></thead>
         <tbody>${each(
           items,
           ({ name }) => name,
           (row) => html`
           <tr data-row tabindex="0" @click=${() => row.peek().report?.pid && choose({ actor: row.peek().report?.pid ?? undefined })}>
-            <td title=${row.peek().name}>${() => mark(level(row.value))}<bdi>${row.peek().name}</bdi></td>
-            <td title=${() => row.value.why_not_running ?? ""}>${() => row.value.why_not_running ?? `${STATES[row.value.report?.state ?? ""] ?? ""} for ${ago(row.value.report?.since, now.value)}`}</td>
+            <td class="long">${() => mark(level(row.value))}<bdi>${row.peek().name}</bdi></td>
+            <td class="long">${() => row.value.why_not_running ?? `${STATES[row.value.report?.state ?? ""] ?? ""} for ${ago(row.value.report?.since, now.value)}`}</td>
             <td>${() => row.value.node ?? "none"}${() => (row.value.desired_node && row.value.node && row.value.desired_node !== row.value.node ? html` <span class="faint">prefers ${row.value.desired_node}</span>` : "")}</td>
-            <td class="number" title=${() => `${count(row.value.report?.restarts_left ?? row.value.desired.max_restarts)} left within ${row.value.desired.max_seconds} s`}>${() => count(row.value.report?.restarts ?? 0)}</td>
+            <td class="number" title=${() => `${count(row.value.report?.restarts_left ?? row.value.desired.max_restarts)} restarts left within ${row.value.desired.max_seconds} s`}>${() => count(row.value.report?.restarts ?? 0)}</td>
           </tr>`,
-        )}</tbody></table>
+        )}</tbody></table></div>
       <p class="note" hidden=${() => !list.data.value?.next_cursor}>There are more children. Search for a name.</p>
     </div>`;
 }

@@ -34,7 +34,7 @@ export function entityLines(filterByName) {
       nodes,
     })),
   );
-  return html`<div class="entities" role="group" aria-label="Entities" hidden=${() => blueprints.value.length === 0}>${each(
+  return html`<div class="entities" data-section="entities" role="group" aria-label="Entities" hidden=${() => blueprints.value.length === 0}>${each(
     () => blueprints.value,
     ({ name }) => name,
     (row) => html`

@@ -5,6 +5,6 @@ export { decidedBy, offersOf, schemaFor, sourceOf } from "./offers.js";
 
 const PID_PATTERN = /^[a-z0-9][a-z0-9-]*\.\d{9,}\.\d+$/;
 
-/** Returns the action for a click on a text in an answer: a process id opens its actor. @param {string} text */
+/** Returns the action for a click on a text in an answer: an actor id opens its actor. @param {string} text */
 export const actionOf = (text) =>
   PID_PATTERN.test(text) ? { title: "Open this actor", go: () => choose({ actor: text }) } : undefined;

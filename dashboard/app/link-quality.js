@@ -53,7 +53,7 @@ export function qualityForm() {
   const root = description.peek();
   const schema = resolve(operation?.about.requestBody.content["application/json"].schema, root);
   const { between, ...properties } = schema.properties ?? {};
-  const form = fields({ ...schema, properties }, root);
+  const form = fields({ ...schema, properties }, root, {}, { isBuiltIn: true });
   const value = () => /** @type {Quality} */ (form.value());
   form.fill(PRESETS[0]?.[1]);
   const isChosen = (/** @type {Quality} */ preset) => qualityInWords(value()) === qualityInWords(preset);

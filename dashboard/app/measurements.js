@@ -1,5 +1,5 @@
 /** The measurements that nodes keep of themselves: their titles, units and time ranges. Pure functions. */
-import { byName, bytes, count, percent, rate, span } from "./format.js";
+import { byName, bytes, count, isUtc, partsOfTime, percent, rate, span } from "./format.js";
 
 /**
  * @typedef {import("./types.d.ts").Series} Series
@@ -27,7 +27,7 @@ export const TITLES = {
   disk_free_bytes: "Free disk space",
   failures_per_s: "Failures of actors",
   frames_per_s: "Frames sent to nodes",
-  gossip_nodes: "Nodes heard by gossip",
+  gossip_nodes: "Nodes known from gossip",
   load: "Load of the machine",
   memory_percent: "Memory of the machine used",
   open_files: "Number of open files",
@@ -193,16 +193,13 @@ const HOUR = 60 * MINUTE;
 const STEPS = [MINUTE, 5 * MINUTE, 15 * MINUTE, HOUR, 3 * HOUR, 6 * HOUR, 12 * HOUR, 24 * HOUR, 48 * HOUR];
 
 /**
- * Round local times between two moments, at most `most`, with their texts.
+ * Round times of the chosen zone between two moments, at most `most`, with their texts.
  * @param {number} from @param {number} to @param {number} most @returns {{ at: number, text: string }[]}
  */
 export function timesOf(from, to, most) {
   const step = STEPS.find((each) => (to - from) / each <= most) ?? 7 * 24 * HOUR;
-  const offset = new Date(from).getTimezoneOffset() * MINUTE;
-  const write = (/** @type {number} */ at) =>
-    step < 24 * HOUR
-      ? new Date(at).toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" })
-      : new Date(at).toLocaleDateString("en-GB", { weekday: "short", day: "numeric" });
+  const offset = isUtc.value ? 0 : new Date(from).getTimezoneOffset() * MINUTE;
+  const write = (/** @type {number} */ at) => partsOfTime(at)[step < 24 * HOUR ? "minute" : "date"];
   const all = [];
   for (let at = Math.ceil((from - offset) / step) * step + offset; at <= to; at += step)
     all.push({ at, text: write(at) });

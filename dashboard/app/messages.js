@@ -32,7 +32,7 @@ export function messages(session, hasNodes) {
     html`<button @click=${() => choose({ request: query().request ? undefined : request })}>${query().request ? "Show all messages" : "Show only this request"}</button>`;
   return html`
       <div class="filters" hidden=${() => session.rows.value.length === 0}>
-        <input type="search" data-filter aria-label="Find" placeholder="Message, actor, content    /" .value=${() => query().find ?? ""} @input=${(/** @type {any} */ event) => choose({ find: event.target.value || undefined })}>
+        <input type="search" data-filter aria-label="Find" placeholder="Search the messages" .value=${() => query().find ?? ""} @input=${(/** @type {any} */ event) => choose({ find: event.target.value || undefined })}>
         <label><input type="checkbox" .checked=${() => query().failed === "1"} @change=${(/** @type {any} */ event) => choose({ failed: event.target.checked ? "1" : undefined })}> only failed</label>
         <select aria-label="Life lines" @change=${(/** @type {any} */ event) => choose({ lines: event.target.value || undefined })}>
           ${[
@@ -46,7 +46,7 @@ export function messages(session, hasNodes) {
           )}
         </select>
         ${() => (query().request ? html`<button class="plain" @click=${() => choose({ request: undefined })}>one request ×</button>` : null)}
-        <span class="pages">${() => `${count(rows.value.length)} shown; slowest ${span(slowestUs.value / 1000)}`}</span>
+        <span class="pages">${() => `${count(rows.value.length)} shown; the slowest took ${span(slowestUs.value / 1000)}`}</span>
       </div>
       ${() => (session.rows.value.length > 0 && rows.value.length === 0 ? html`<p class="empty">No message matches.</p>` : null)}
       <div class="sequence" hidden=${() => rows.value.length === 0}>${lifelines({ rows: () => rows.value, by: lifelineGrouping, chosen: () => selectedId.value, choose: (id) => (selectedId.value = id), isLive: () => session.isRunning.value })}</div>

@@ -1,6 +1,7 @@
 /** The pages: their names, their icons and their modules. A missing or broken page does not affect the others. */
 import { catalogue, hasBuiltIn } from "./catalogue.js";
 import { hasOthers, OTHER } from "./clusters/chosen.js";
+import { loadSharedSheets } from "./sheets.js";
 import { hasActors, hasCluster } from "./size.js";
 import { cell } from "./view.js";
 
@@ -27,7 +28,7 @@ const BUILT_IN = [
   { name: "now", title: "Now", sign: "M2.5 10.5h3l2.3-6 4 11 2.2-5h3.5" },
   {
     name: "cluster",
-    title: "Cluster",
+    title: "Nodes",
     sign: `${dot(10, 4.6, 2)}${dot(4.6, 14.6, 2)}${dot(15.4, 14.6, 2)}M9 6.5l-3.4 6.2M11 6.5l3.4 6.2M6.8 14.6h6.4`,
   },
   {
@@ -57,7 +58,7 @@ const BUILT_IN = [
   { name: "tokens", title: "Tokens", sign: `${dot(6.5, 13.5, 3.5)}M9 11l7.5-7.5M14.5 5.5L17 8M12 8l1.8 1.8` },
   {
     name: "clusters",
-    title: "Clusters",
+    title: "Fleet",
     sign: "M3 3h5.5v5.5H3zM11.5 3H17v5.5h-5.5zM3 11.5h5.5V17H3zM11.5 11.5H17V17h-5.5z",
   },
 ];
@@ -104,7 +105,10 @@ export function pageOf(name) {
 /** @param {Page} page @param {import("./view.js").Cell<Loaded>} loadState */
 async function load({ name, module }, loadState) {
   try {
-    const made = await import(module ? new URL(module, document.baseURI).href : `./pages/${name}.js`);
+    const [made] = await Promise.all([
+      import(module ? new URL(module, document.baseURI).href : `./pages/${name}.js`),
+      name === "now" && !module ? undefined : loadSharedSheets(),
+    ]);
     const view = module ? made.default : made[`${name}Page`];
     loadState.value = view
       ? { view }

@@ -1,5 +1,6 @@
 /** The caller, the role of the caller, and the lock of the controls. */
 import { addressOf, call, disconnect, isAlwaysReal, isChallenged, isLive, mode, reconnect } from "./api.js";
+import { callerInWords } from "./callers.js";
 import { hasBuiltIn } from "./catalogue.js";
 import { clusters, OTHER } from "./clusters/chosen.js";
 import { now } from "./live.js";
@@ -29,6 +30,12 @@ let isSigningOut = false;
 
 /** The role of a caller as people know it: the server reports `monitor` as a limited `read`. @param {Caller=} who */
 export const roleOf = (who) => who?.limited_to?.role ?? who?.role;
+/** The caller in words. The server calls a browser that has signed in with a token file `session`. */
+export const callerName = computed(() => {
+  const { name, role } = caller.value ?? {};
+  if (name !== "session") return callerInWords(name);
+  return callerInWords(role === "admin" ? "token" : "read-token");
+});
 /** True if the server sends `{}` in place of arguments and values. */
 export const isMonitor = computed(() => roleOf(caller.value) === "monitor");
 /** Stands in their place. */
@@ -50,7 +57,7 @@ function become(next) {
   else if (before) reconnect();
   if (!before?.is_authenticated || next.is_authenticated || isSigningOut) return;
   lock();
-  asking.value = { reason: "Your session has ended: it has expired, was signed out, or its token was revoked." };
+  asking.value = { reason: "Your session has ended. It has expired, you have signed out, or your token was revoked." };
 }
 
 /** Asks the server for the identity of the caller. */
@@ -121,7 +128,7 @@ function roleRefusal(access) {
   const go = () => void (asking.value = access === "read" ? {} : { after: openControls });
   return who.is_authenticated
     ? {
-        why: `This needs the role “${access}”. You are signed in as ${who.name} with the role “${roleOf(who)}”.`,
+        why: `This needs the role “${access}”. You are signed in as ${callerName.value}, with the role “${roleOf(who)}”.`,
         way: { label: "Use another token", go },
       }
     : { why: access === "read" ? "Sign in to see this." : "Sign in to make changes.", way: { label: "Sign in", go } };
@@ -140,7 +147,7 @@ export function readRefusal(access, operation) {
   const scopes = who?.limited_to?.scopes ?? [];
   const fitting = ["*", operation, operation.split(".")[0]];
   if (scopes.length === 0 || scopes.some((scope) => fitting.includes(scope))) return undefined;
-  return { why: `This needs the scope “${operation}”, which ${who?.name} does not have.`, way };
+  return { why: `This needs the scope “${operation}”, which ${callerName.value} does not have.`, way };
 }
 
 /** The reason why the server relays no changes to another cluster. @param {string | undefined} cluster @returns {Refusal | undefined} */

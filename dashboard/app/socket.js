@@ -25,8 +25,8 @@ const HIDDEN = 5000; // ms for which a hidden tab stays connected: users switch 
 const LONGEST = 8000; // maximum ms between two attempts
 const SELDOM = 60_000; // the same if no attempt has ever succeeded: a proxy may refuse WebSockets
 
-/** @param {URL} address @param {(bytes: number) => void} onFrame called with the size of each frame */
-export function connect(address, onFrame) {
+/** @param {URL} address */
+export function connect(address) {
   /** True if the socket is connected; `undefined` until that is known. */
   const isOpen = cell(/** @type {boolean | undefined} */ (undefined));
   /** @type {Map<number, { wish: Wish, onFrame: (frame: Frame) => void }>} */
@@ -71,7 +71,6 @@ export function connect(address, onFrame) {
     mine.onmessage = ({ data }) => {
       if (socket !== mine) return;
       heard = Date.now();
-      onFrame(data.length);
       const frame = parseFrame(data);
       watches.get(frame.watch)?.onFrame(frame);
     };

@@ -7,7 +7,7 @@ import { html } from "./view.js";
 /** @typedef {import("./types.d.ts").WaitStack} WaitStack */
 
 /** The texts for the kinds of waits that do not fit the pattern "waits for a KIND". @type {Record<string, string>} */
-const ACTIVITY_TEXTS = { blocked: "blocks its thread", computing: "computes", unknown: "waits" };
+const ACTIVITY_TEXTS = { blocked: "blocks its thread", computing: "computes", unknown: "is waiting" };
 
 /**
  * Renders one stack frame: its function, and its file and line if they are known.

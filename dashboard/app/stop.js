@@ -1,4 +1,4 @@
-/** The STOP button: ends all faults of the cluster that this tab shows, and reports those that remain. */
+/** The button that ends all faults of the cluster that this tab shows, and reports those that remain. */
 import { call, mode, Problem } from "./api.js";
 import { hasBuiltIn } from "./catalogue.js";
 import { OTHER } from "./clusters/chosen.js";
@@ -24,12 +24,12 @@ const SAID_MS = 30_000;
 const faultsEnded = ({ ended, unreached }) => ({
   ...(ended.length > 0 && { done: `${many(ended.length, "cut")} ended` }),
   ...(unreached.length > 0 && {
-    left: `${list(unreached)} could not be reached: cuts there end at their time limit. Press STOP again when ${unreached.length === 1 ? "it answers" : "they answer"}.`,
+    left: `${list(unreached)} could not be reached. Cuts there end at their time limit, or when you press the button again after ${unreached.length === 1 ? "it answers" : "they answer"}.`,
   }),
 });
 
 /** @param {{ sandboxes: string[] }} data @returns {Told} */
-const troubleEnded = ({ sandboxes }) => (sandboxes.length > 0 ? { done: "“Make trouble” ended" } : {});
+const troubleEnded = ({ sandboxes }) => (sandboxes.length > 0 ? { done: "sample problems ended" } : {});
 
 /**
  * The requests that end all faults, in the order in which nodes can recover: the clock, then links,
@@ -46,7 +46,7 @@ function steps() {
   if (simulated) {
     const { clock, links, nodes } = simulated;
     if (clock.paused) add("POST", "simulation/clock/resume", () => ({ done: "clock resumed" }));
-    if (links.some(({ cut }) => cut)) add("DELETE", "simulation/partitions", () => ({ done: "links healed" }));
+    if (links.some(({ cut }) => cut)) add("DELETE", "simulation/partitions", () => ({ done: "cuts ended" }));
     if (changedLinks(links, nodes.length)) add("POST", "simulation/links", () => ({ done: "links reset" }), {});
     for (const { name, state } of nodes) {
       if (state === "frozen") add("POST", `simulation/nodes/${name}/thaw`, () => ({ done: `${name} thawed` }));
@@ -88,7 +88,7 @@ export function stopButton() {
   const about = () =>
     count() > 0
       ? `Ends these faults: ${inForce.value.map(({ text }) => text).join("; ")}`
-      : `Ends all faults of ${OTHER ?? `this ${WHOLE}`}`;
+      : `Ends all faults of ${OTHER ?? `this ${WHOLE}`}, except those inside of sandboxes`;
   const stop = async () => {
     clearTimeout(timer);
     isRunning.value = true;
@@ -107,6 +107,6 @@ export function stopButton() {
     if (isClean) timer = setTimeout(() => (said.value = null), SAID_MS); // remaining faults stay shown
   };
   return html`
-      <button class="danger" data-idle=${() => count() === 0 && silentNodes.value.length === 0} disabled=${() => isRunning.value} title=${about} aria-label=${() => (isRunning.value ? null : `Stop: ${about()}`)} @click=${stop}><i aria-hidden="true"></i>${() => (isRunning.value ? "Stopping …" : "STOP")}${() => (count() > 0 ? html`<span>${count()}</span>` : null)}</button>
+      <button class="danger" data-idle=${() => count() === 0 && silentNodes.value.length === 0} disabled=${() => isRunning.value} title=${about} @click=${stop}><i aria-hidden="true"></i>${() => (isRunning.value ? "Ending …" : "End all faults")}${() => (count() > 0 ? html`<span>${count()}</span>` : null)}</button>
       <div role="status">${() => said.value}</div>`;
 }

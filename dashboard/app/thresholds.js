@@ -1,9 +1,11 @@
-/** The values from which on something counts as a problem. */
+/** The values at which something counts as a problem. */
 import { poll } from "./api.js";
+import { durationField, durationHint } from "./duration-field.js";
+import { UNIT_MS } from "./format.js";
 import { titleOf, unitOf, writtenOf } from "./measurements.js";
-import { actions, state } from "./parts.js";
+import { actions, prose, state } from "./parts.js";
 import { hasCluster } from "./size.js";
-import { cell, each, html, untracked } from "./view.js";
+import { cell, computed, each, html, untracked } from "./view.js";
 
 /** @typedef {import("./types.d.ts").ThresholdRow & { default_warning?: number, default_critical?: number }} ThresholdRow */
 
@@ -23,10 +25,10 @@ export function thresholdsView() {
   const edited = cell("");
   return html`
     <div class="thresholds">
-      <p class="note" hidden=${!hasCluster}>They hold for all nodes.</p>
+      <p class="note">A value that reaches its threshold counts as a problem.${hasCluster ? " The thresholds apply to all nodes." : ""}</p>
       ${state(thresholds)}
       <table>
-        <thead><tr><th>Threshold</th><th class="number">Warning</th><th class="number">Critical</th><th></th></tr></thead>
+        <thead><tr><th>Threshold</th><th class="number">Warning</th><th class="number">Critical</th><th><span class="unseen">Change</span></th></tr></thead>
         ${each(
           () => (thresholds.data.value ?? []).filter(({ name }) => hasCluster || name !== "clock_skew_ms"),
           keyOf,
@@ -49,7 +51,7 @@ function thresholdRow(row, edited, again) {
   return html`
     <tbody data-threshold=${key}>
       <tr>
-        <th scope="row"><b>${title}</b><span>${description.replace(/, in (ms|seconds|MB)/, "")}</span></th>
+        <th scope="row"><b>${title}</b><span>${prose(description.replace(/, in (ms|seconds|MB)/, ""))}</span></th>
         <td class="number">${() => writtenOf(row.value.warning, name)}</td>
         <td class="number">${() => writtenOf(row.value.critical, name)}</td>
         <td class="does"><span class="faint">${() => stateOf(row.value)}</span><button data-row aria-label=${`Change ${title}`} aria-expanded=${() => String(isOpen())} @click=${() => (edited.value = isOpen() ? "" : key)}>Change</button></td>
@@ -58,27 +60,41 @@ function thresholdRow(row, edited, again) {
     </tbody>`;
 }
 
+/**
+ * Returns the field for one level of a threshold, and its value in the unit of the threshold.
+ * @param {string} name @param {number} initial
+ * @returns {{ view: unknown, value: () => number | undefined }}
+ */
+function levelField(name, initial) {
+  const unit = unitOf(name);
+  const unitMs = UNIT_MS[unit];
+  if (unitMs) {
+    const { view, ms } = durationField(initial * unitMs);
+    return { view, value: () => ms.value && Math.ceil(ms.value / unitMs) };
+  }
+  const number = cell(initial);
+  const view = html`<input type="number" min="0" step="1" required .value=${String(initial)} @input=${(/** @type {any} */ { target }) => (number.value = target.valueAsNumber)}> ${unit}`;
+  return { view, value: () => number.value };
+}
+
 /** @param {import("./view.js").Cell<ThresholdRow>} row @param {() => void} done */
 function editor(row, done) {
-  const { name, type, warning, critical } = row.peek();
-  const values = { warning: cell(warning), critical: cell(critical) };
-  const field = (/** @type {"warning" | "critical"} */ level, /** @type {string} */ title) =>
-    html`<label>${title} <input type="number" min="0" step="1" required .value=${String(values[level].peek())} ref=${(/** @type {HTMLElement} */ input) => level === "warning" && queueMicrotask(() => input.focus())} @input=${(/** @type {any} */ { target }) => (values[level].value = target.valueAsNumber)}> ${unitOf(name)}</label>`;
+  const { name, type, is_changed } = row.peek();
+  const warning = levelField(name, row.peek().warning);
+  const critical = levelField(name, row.peek().critical);
   const path = `/api/v1/health/thresholds/${name}${type ? `?${new URLSearchParams({ type })}` : ""}`;
+  const save = () => ({ method: "PUT", path, body: { warning: warning.value(), critical: critical.value() } });
+  const buttons = () =>
+    actions([
+      { label: "Save", request: save, done },
+      is_changed && { label: "Restore the default", request: () => ({ method: "DELETE", path }), done },
+    ]);
+  const isComplete = computed(() => warning.value() !== undefined && critical.value() !== undefined);
+  const focusFirstField = (/** @type {HTMLElement} */ form) =>
+    queueMicrotask(() => form.querySelector("input")?.focus());
   return html`
-    <tr><td colspan="4"><div class="form">
-      ${field("warning", "Warning from")}${field("critical", "Critical from")}
-      ${actions([
-        {
-          label: "Save",
-          request: () => ({
-            method: "PUT",
-            path,
-            body: { warning: values.warning.value, critical: values.critical.value },
-          }),
-          done,
-        },
-        row.peek().is_changed && { label: "Restore the default", request: () => ({ method: "DELETE", path }), done },
-      ])}
+    <tr><td colspan="4"><div class="short-form" ref=${focusFirstField}>
+      <label>Warning at ${warning.view}</label><label>Critical at ${critical.view}</label>
+      ${() => untracked(isComplete.value ? buttons : durationHint)}
     </div></td></tr>`;
 }

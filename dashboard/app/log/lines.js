@@ -1,7 +1,7 @@
 /** Log lines, for the page Logs and beside an actor, a finding or a trace. */
 import { poll, withQuery } from "../api.js";
 import { hasBuiltIn } from "../catalogue.js";
-import { clock, count, many } from "../format.js";
+import { clock, count, dateAndTime, many } from "../format.js";
 import { mark, prose, state } from "../parts.js";
 import { link } from "../place.js";
 import { isMonitor, WITHHELD } from "../session.js";
@@ -73,7 +73,7 @@ function lineRow(line) {
   const times = () => line.value.times ?? 1;
   return html`
     <li data-level=${level}>
-      <time datetime=${at} title=${at}>${clock(at)}${at.slice(19, 23)}</time>
+      <time datetime=${at} title=${dateAndTime(at, "ms")}>${clock(at, "ms")}</time>
       <b>${level}</b>
       <bdi class="text">${text}</bdi>
       <p class="origin">

@@ -1,4 +1,4 @@
-/** The timeline of events: nodes, actors, people and tools. Its other view is the audit. */
+/** The timeline of events: nodes, actors, callers and alerts. Its other view is the audit. */
 
 import { auditView } from "../access/audit.js";
 import { follow, lookedAt, signIns } from "../api.js";
@@ -9,8 +9,11 @@ import { byName, clock, count, span } from "../format.js";
 import { status } from "../live.js";
 import { mark, trouble } from "../parts.js";
 import { choose, link, place } from "../place.js";
+import { loadSheet } from "../sheets.js";
 import { hasCluster } from "../size.js";
 import { cell, computed, each, effect, html, onEnd, steady, untracked } from "../view.js";
+
+await loadSheet("events");
 
 /** @typedef {import("../types.d.ts").ClusterEvent} ClusterEvent */
 /** @typedef {import("../api.js").Problem} Problem */
@@ -120,16 +123,10 @@ function grouped(rows) {
 
 export function eventsPage() {
   const isAudit = computed(() => !hasCluster || place.value.query.view === "audit");
-  /** The two views have filters of their own. @param {string=} view */
-  const show = (view) => () => void (location.hash = link("events", { view }));
   return html`
     <section class="events-page">
       <header>
-        <h1>Events</h1>
-        <span class="choice" role="group" aria-label="Show" hidden=${!hasCluster}>
-          <button aria-pressed=${() => String(!isAudit.value)} @click=${show()}>Timeline</button>
-          <button aria-pressed=${() => String(isAudit.value)} @click=${show("audit")}>Audit</button>
-        </span>
+        <h1>${() => (isAudit.value ? "Audit" : "Events")}</h1>
       </header>
       ${() => untracked(isAudit.value ? auditView : timeline)}
     </section>`;
@@ -232,7 +229,7 @@ function timeline() {
         <p aria-hidden="true"><span>${() => clock(bounds.value[0] ?? 0)}</span><span>${() => clock(((bounds.value[0] ?? 0) + (bounds.value[1] ?? 0)) / 2)}</span><span>now</span></p>
       </div>
       ${() => (problem.value ? trouble(problem.value) : null)}
-      <p class="note" hidden=${() => hasActivity.value}>The answering node runs an older version. It only reports its own view of nodes and quorum verdicts.</p>
+      <p class="note" hidden=${() => hasActivity.value}>The answering node runs an older version. It reports only changes of the nodes and of the quorum.</p>
       <p class="empty" hidden=${() => shown.value.length > 0 || Boolean(problem.value)}>${() => (source.value.length === 0 ? "Nothing has happened since this node started." : "No event matches.")}</p>
       <ol class="event-list">${each(
         () => lines.value,
@@ -242,26 +239,20 @@ function timeline() {
       <p hidden=${() => groups.value.length <= limit.value}><button @click=${() => (limit.value += ROWS)}>Show ${ROWS} more</button></p>`;
 }
 
-const DAY = new Intl.DateTimeFormat("en", { weekday: "short", day: "numeric", month: "short" });
-
-/** @param {number} at */
-const when = (at) =>
-  `${new Date(at).toDateString() === new Date().toDateString() ? "" : `${DAY.format(at)} `}${clock(at)}`;
-
 /** @param {import("../view.js").Cell<Group>} group @param {(id: string) => void} open */
 function line(group, open) {
-  const { by, seen, change, state, gap } = group.peek().rows[0];
+  const { seen, change, state, gap } = group.peek().rows[0];
   const row = () => group.value.rows[0];
   const subject = subjectOf(change);
-  const time = html`<time datetime=${() => new Date(row().at).toISOString()}>${() => when(row().at)}</time>`;
+  const time = html`<time datetime=${() => new Date(row().at).toISOString()}>${() => clock(row().at)}</time>`;
   if (gap) return html`<li class="gap" data-row tabindex="-1">${time}${mark("warning", "gap")}<span>${gap}</span></li>`;
   return html`
     <li data-row tabindex="-1">${time}${mark(state)}<span class="text"><bdi>${() => (group.value.rows.length > 1 ? onceOf(row().change, row().text) : row().text)}</bdi>${() => {
       const { id, rows } = group.value;
       return rows.length > 1
-        ? html`<button class="plain" title="Show each event" @click=${() => open(id)}>${count(timesOf(rows.map(({ change }) => change)))} times since ${when(rows.at(-1)?.at ?? 0)}</button>`
+        ? html`<button class="plain" title="Show each event" @click=${() => open(id)}>${count(timesOf(rows.map(({ change }) => change)))} times since ${clock(rows.at(-1)?.at ?? 0)}</button>`
         : null;
     }}</span>
-      <span class="by" title=${by === seen ? `Seen by node ${seen}` : `By ${by}, through node ${seen}`}><bdi>${by}</bdi></span>
+      <span class="by" title=${`Reported by node ${seen}`}><bdi>${`node ${seen}`}</bdi></span>
       ${subject ? html`<a href=${() => link(subject.page, subject.query)} title=${subject.label}><bdi>${subject.label}</bdi></a>` : html`<span></span>`}</li>`;
 }

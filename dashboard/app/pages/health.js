@@ -1,10 +1,11 @@
-/** The measurements of all nodes as charts, the alerts, and the thresholds from which on something is a problem. */
-import { alertsView, watchAlerts } from "../alerts.js";
+/** The measurements of all nodes as charts, the alerts, the remedies and the thresholds. */
+import { alertsView } from "../alerts.js";
 import { lookedAt, poll } from "../api.js";
 import { COLOURS_MAX, chart, colourOf, sharedState } from "../chart.js";
-import { byName, clock, count, list, span } from "../format.js";
+import { findingPanel } from "../finding/list.js";
+import { byName, clock, count, list, many, span, zoneAt } from "../format.js";
 import { watchHistory } from "../history.js";
-import { now, topology } from "../live.js";
+import { findings, now, topology } from "../live.js";
 import { hasValues, IMPORTANT, IMPORTANT_FOR_ACTORS, RANGES, seriesIn, withoutEmptyStart } from "../measurements.js";
 import { mark, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
@@ -16,33 +17,34 @@ import { hasCluster, WHOLE } from "../size.js";
 import { thresholdsView } from "../thresholds.js";
 import { computed, each, html, steady, untracked } from "../view.js";
 
-/** @typedef {import("../types.d.ts").ClusterHealth} ClusterHealth */
-
-const VIEWS = /** @type {const} */ ([
-  ["measurements", "Measurements"],
-  ["alerts", "Alerts"],
-  ["remedies", "Remedies"],
-  ["thresholds", "Thresholds"],
-]);
+/** The views by their names in the address. Those with the same heading are tabs of each other. */
+const VIEWS = [
+  { name: undefined, heading: "Health", tab: "Measurements", render: measurements },
+  { name: "thresholds", heading: "Health", tab: "Thresholds", render: thresholdsView },
+  { name: "alerts", heading: "Alerts", render: alertsView },
+  { name: "remedies", heading: "Remedies", render: remediesView },
+];
 const CHIPS_MAX = 24; // with more nodes, a list selects one
 
-/** The marks of the verdicts on a node. @type {Record<string, string>} */
-const MARKS = { healthy: "ok", warning: "warning", degraded: "critical", critical: "critical", unknown: "plain" };
-
 export function healthPage() {
-  const views = steady(() => VIEWS.filter(([name]) => name !== "remedies" || hasRemedies()));
-  const view = computed(() => views.value.find(([name]) => name === place.value.query.view)?.[0] ?? "measurements");
-  const alerts = watchAlerts();
-  const firing = computed(() => alerts.data.value?.firing.length ?? 0);
+  const view = computed(() => {
+    const offered = VIEWS.filter(({ name }) => name !== "remedies" || hasRemedies());
+    return offered.find(({ name }) => name === place.value.query.view) ?? offered[0];
+  });
+  const tabs = VIEWS.filter(({ tab }) => tab);
   return html`
     <section class="health">
       <header>
-        <h1>Health</h1>
-        <span class="choice" role="group" aria-label="Show">${() => views.value.map(([name, title]) => html`<button aria-pressed=${() => String(view.value === name)} @click=${() => choose({ view: name === "measurements" ? undefined : name })}>${title}${() => (name === "alerts" && firing.value > 0 ? html`<b class="number-of">${count(firing.value)}</b>` : null)}</button>`)}</span>
+        <h1>${() => view.value?.heading}</h1>
+        <span class="choice" role="group" aria-label="Show" hidden=${() => !view.value?.tab}>${tabs.map((each) => html`<button aria-pressed=${() => String(view.value === each)} @click=${() => choose({ view: each.name })}>${each.tab}</button>`)}</span>
       </header>
-      ${() => untracked({ measurements, alerts: alertsView, remedies: remediesView, thresholds: thresholdsView }[view.value])}
+      ${() => view.value && untracked(view.value.render)}
     </section>`;
 }
+
+/** Returns the current findings that concern one of these nodes. @param {readonly string[]} names */
+const findingsOn = (names) =>
+  (findings.data.value?.findings ?? []).filter(({ nodes }) => nodes.some((node) => names.includes(node)));
 
 function measurements() {
   const query = () => place.value.query;
@@ -111,12 +113,13 @@ function measurements() {
       ${pace()}
       <span class="moment">${() => moment(shared)}</span>
     </div>
+    ${findingPanel(() => findingsOn(chosen.value))}
     ${() => (asked.value.length > 0 ? html`<p><button @click=${() => choose({ series: undefined })}>Show all charts</button></p>` : null)}
     ${state(history)}
     ${() => {
       const missing = history.data.value?.missing ?? [];
       return missing.length > 0
-        ? html`<p class="notice">${mark("warning", "partial")}<span>${list(missing)} did not answer: measurements from there are missing.</span></p>`
+        ? html`<p class="notice">${mark("warning", "partial")}<span>${list(missing)} did not answer, so some lines may be missing.</span></p>`
         : null;
     }}
     ${() => (history.data.value && series.value.length === 0 ? html`<p class="empty">No measurements yet.</p>` : null)}
@@ -134,19 +137,19 @@ function measurements() {
  * @param {(name: string, isMore: boolean) => void} select
  */
 function legend(names, chosen, palette, marked, select) {
-  /** @type {ReturnType<typeof poll<ClusterHealth>>} */
-  const health = poll(() => "/api/v1/cluster/health", 2000);
-  const verdictOf = (/** @type {string} */ name) => health.data.value?.nodes[name];
   return html`<span class="legend" role="group" aria-label="Nodes">${each(
     () => names.value,
     (name) => name,
     (name) => {
       const nodeName = name.peek();
-      return html`<button title="Show only this node. Shift selects several." aria-pressed=${() => String(chosen.value.includes(nodeName))} @click=${(/** @type {MouseEvent} */ event) => select(nodeName, event.shiftKey)}
+      return html`<button title="Show only this node and its problems. Shift selects several." aria-pressed=${() => String(chosen.value.includes(nodeName))} @click=${(/** @type {MouseEvent} */ event) => select(nodeName, event.shiftKey)}
         @mouseenter=${() => (marked.value = nodeName)} @mouseleave=${() => (marked.value = "")} @focus=${() => (marked.value = nodeName)} @blur=${() => (marked.value = "")}>
-        <i class="line" hidden=${() => !colourOf(palette.value, nodeName)} data-colour=${() => colourOf(palette.value, nodeName) ?? null}></i><bdi>${nodeName}</bdi>${() => {
-          const verdict = verdictOf(nodeName);
-          return verdict && verdict !== "healthy" ? mark(MARKS[verdict] ?? "plain", verdict) : null;
+        <i class="line" hidden=${() => !colourOf(palette.value, nodeName)} data-colour=${() => colourOf(palette.value, nodeName) ?? null}></i><bdi title=${nodeName.length > 12 ? nodeName : null}>${nodeName}</bdi>${() => {
+          const problems = findingsOn([nodeName]);
+          return (
+            problems.length > 0 &&
+            html`<small data-level=${problems[0]?.level}>${many(problems.length, "problem")}</small>`
+          );
         }}</button>`;
     },
   )}</span>`;
@@ -170,11 +173,11 @@ function pace() {
   /** @type {ReturnType<typeof poll<{ data: Record<string, import("../types.d.ts").NodeMeasurements> }>>} */
   const last = poll(() => "/api/v1/health/metrics", 10_000);
   const rates = computed(() => Object.values(last.data.value?.data ?? {}).map(({ sampling }) => sampling));
-  return html`<span class="pace" title="Measured each second while somebody watches or something is wrong, otherwise every 10 s.">${() => {
+  return html`<span class="pace" title="Values are measured every second while this page is open or something is wrong, and otherwise every 10 s.">${() => {
     const all = rates.value.map(({ every_ms }) => every_ms);
     if (all.length === 0) return "";
     const [least, most] = [Math.min(...all), Math.max(...all)];
-    return `Measured every ${least === most ? span(least) : `${span(least)} to ${span(most)}`}`;
+    return `Measured every ${least === most ? span(least) : `${span(least)} to ${span(most)}`}. Times are in ${zoneAt(now.peek())}.`;
   }}</span>`;
 }
 
@@ -185,19 +188,16 @@ function pace() {
 function moment({ cursor, isPinned }) {
   const at = cursor.value;
   if (at === undefined) return "";
-  const isLong = now.peek() - at > 86_400_000;
-  const text = isLong
-    ? new Date(at).toLocaleString("en-GB", { weekday: "short", hour: "2-digit", minute: "2-digit" })
-    : clock(at);
-  if (!isPinned.value) return [html`<b>${text}</b>`, html`<span>click to keep it</span>`];
+  const text = clock(at);
+  if (!isPinned.value) return [html`<b>${text}</b>`, html`<span>Click to pin this time</span>`];
   return [
     html`<b>${text}</b>`,
     now.peek() - at < REMEMBERED_MS
-      ? html`<a href=${link("now", { at: new Date(at).toISOString() })}>Show the ${WHOLE} then</a>`
+      ? html`<a href=${link("now", { at: new Date(at).toISOString() })}>Show the ${WHOLE} at this time</a>`
       : null,
     html`<button class="plain" @click=${() => {
       isPinned.value = false;
       cursor.value = undefined;
-    }}>Release</button>`,
+    }}>Unpin</button>`,
   ];
 }

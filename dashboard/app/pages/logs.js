@@ -55,7 +55,7 @@ function searchView() {
     </form>
     ${levels()}
     ${logLines(search, () => (isFiltered() ? "No line matches." : "Nothing has been logged."))}
-    <p hidden=${() => !found()?.omitted}><button @click=${() => choose({ until: found()?.lines[0]?.at })}>${() => many(found()?.omitted ?? 0, "earlier line")}</button></p>`;
+    <p hidden=${() => !found()?.omitted}><button @click=${() => choose({ until: found()?.lines[0]?.at })}>${() => `Show ${many(found()?.omitted ?? 0, "earlier line")}`}</button></p>`;
 }
 
 /** @param {string} name @param {string} label */
@@ -96,11 +96,15 @@ function levels() {
     return untracked(() =>
       actions([
         Boolean(body.type ?? body.actor) && {
-          label: "Debug lines for 10 min",
+          label: "Keep debug lines for 10 min",
           request: () => ({ method: "PUT", path: LEVELS_PATH, body }),
           ...common,
         },
-        isRaised && { label: "End raised levels", request: () => ({ method: "DELETE", path: LEVELS_PATH }), ...common },
+        isRaised && {
+          label: "Reset the log levels",
+          request: () => ({ method: "DELETE", path: LEVELS_PATH }),
+          ...common,
+        },
       ]),
     );
   };

@@ -47,7 +47,7 @@ export function messagesPage() {
           <thead><tr>
             <th scope="col">Handler</th><th scope="col" hidden=${!hasCluster}>Node</th>
             <th scope="col" class="number">Rate /s</th><th scope="col" class="number">Mean</th>
-            <th scope="col" class="number" title="An upper bound, at most twice too high">p99</th><th scope="col" class="number">Handled</th>
+            <th scope="col" class="number" title="An upper bound: the true value is at least half of it">p99</th><th scope="col" class="number">Handled</th>
           </tr></thead>
           ${each(rows, ({ type, message, node }) => `${type} ${message} ${node}`, messageRow)}
         </table>
@@ -98,12 +98,13 @@ function logLink({ request, recipient }) {
 function problemRow(problem) {
   const { outcome } = problem.peek();
   const last = () => problem.value.last;
-  const share = () => (problem.value.last_minute < problem.value.count ? `, ${count(problem.value.last_minute)}` : "");
+  const share = () =>
+    problem.value.last_minute < problem.value.count ? `, ${count(problem.value.last_minute)} of them` : "";
   const example = () => {
     const { at, caller, recipient, detail } = last();
     return [
-      `The last at ${clock(at)}`,
-      caller && ` from ${caller}`,
+      `The last one was at ${clock(at)}`,
+      caller && `, from ${caller}`,
       recipient && [" to ", html`<bdi>${recipient}</bdi>`],
       ": ",
       prose(detail),

@@ -1,7 +1,7 @@
 /** The registered names and process groups of all nodes, and names that are registered on several nodes. */
 import { call, poll, withQuery } from "../api.js";
 import { silentIn } from "../findings.js";
-import { byName, clock, count, many } from "../format.js";
+import { byName, clock, count, list, many } from "../format.js";
 import { nameOf, topology } from "../live.js";
 import { LIMIT, paged } from "../paged.js";
 import { mark, state } from "../parts.js";
@@ -22,7 +22,7 @@ const VIEWS = /** @type {const} */ ([
   ["names", "Names"],
   ["groups", "Groups"],
   ["conflicts", "Conflicts"],
-  ["members", "Nodes"],
+  ["members", "Replication"],
 ]);
 
 export function registryPage() {
@@ -97,14 +97,14 @@ export function registryPage() {
           );
         }}</div>
         <aside hidden=${() => owners.value.length === 0}>
-          <h2>Names by node <span>${() => (owners.value.length > SHOWN ? `most of ${count(owners.value.length)}` : "")}</span></h2>
+          <h2>Names by node <span>${() => (owners.value.length > SHOWN ? `the first ${SHOWN} of ${count(owners.value.length)}` : "")}</span></h2>
           <ol class="owners">${each(
             () => owners.value.slice(0, SHOWN),
             ({ name }) => name,
             (owner) =>
               html`<li><button class="plain" title=${owner.peek().name} aria-pressed=${() => String(query().node === owner.peek().name)} @click=${() => choose({ node: query().node === owner.peek().name ? undefined : owner.peek().name })}>${owner.peek().name}</button><i --share=${() => owner.value.names / most.value}></i><b>${() => count(owner.value.names)}</b></li>`,
           )}</ol>
-          ${() => (blind.value.length > 0 ? html`<p class="notice">${mark("warning")}${many(blind.value.length, "node")} cannot look up all names: ${blind.value.slice(0, 5).join(", ")}${blind.value.length > 5 ? " …" : ""}</p>` : null)}
+          ${() => (blind.value.length > 0 ? html`<p class="notice">${mark("warning")}${many(blind.value.length, "node")} cannot look up all names: ${list(blind.value, 5)}.</p>` : null)}
           <p class="note">A name belongs to one actor on its node. Other nodes may have the same name: <a href=${() => link("registry", { view: "conflicts" })}>find conflicts</a>.</p>
         </aside>
       </div>
@@ -128,16 +128,20 @@ function names() {
         : undefined,
     )}
     <p class="note" hidden=${() => !isMonitor.value}>Values are ${WITHHELD}.</p>
-    <table class="names" data-old=${() => list.isOther.value} hidden=${() => items().length === 0}><thead><tr><th>Name</th><th>Class</th><th>Value</th><th>Sandbox</th><th>Node</th><th>Actor</th></tr></thead>
+    <div class="scrolls" tabindex="0" role="group" aria-label="Table"><table class="names" data-old=${() => list.isOther.value} hidden=${() => items().length === 0}><thead><tr><th>Name</th><th>Actor id</th><th>Node</th><th>Sandbox</th><th>Class</th><th>Value</th></tr></thead>
       <tbody>${each(
         /** @type {() => RegisteredName[]} */ (items),
         ({ pid, name }) => `${pid} ${name}`,
         (row) => html`
         <tr data-row tabindex="0" aria-selected=${() => String(place.value.query.actor === row.peek().pid)} @click=${open(row.peek().pid)} @keydown=${(/** @type {KeyboardEvent} */ event) => event.key === "Enter" && open(row.peek().pid)()}>
-          <td title=${row.peek().name}><bdi>${() => nameOf(row.value).name}</bdi></td><td title=${() => (row.value.epoch ? `epoch ${row.value.epoch}` : "")}>${() => row.value.class}</td><td title=${() => shownValue(row.value)}><bdi>${() => shownValue(row.value)}</bdi></td><td><bdi>${() => nameOf(row.value).sandbox}</bdi></td>
-          <td title=${row.peek().node}>${row.peek().node}</td><td class="pid">${row.peek().pid}</td>
+          <td class="long" title=${row.peek().name}><bdi>${() => nameOf(row.value).name}</bdi></td>
+          <td class="pid">${row.peek().pid}</td>
+          <td>${row.peek().node}</td>
+          <td><bdi>${() => nameOf(row.value).sandbox}</bdi></td>
+          <td title=${() => (row.value.epoch ? `epoch ${row.value.epoch}` : "")}>${() => row.value.class}</td>
+          <td class="value" title=${() => shownValue(row.value)}><bdi>${() => shownValue(row.value)}</bdi></td>
         </tr>`,
-      )}</tbody></table>
+      )}</tbody></table></div>
     ${pages}`;
 }
 
@@ -151,7 +155,7 @@ function members() {
   const list = poll(() => "/api/v1/registry/members", 2000);
   return html`
     ${state(list, () => undefined)}
-    <table class="names" hidden=${() => !list.data.value}><thead><tr><th>Node</th><th class="number">Names</th><th class="number">Behind</th><th>State</th></tr></thead>
+    <div class="scrolls" tabindex="0" role="group" aria-label="Table"><table class="names" hidden=${() => !list.data.value}><thead><tr><th>Node</th><th class="number">Names</th><th class="number">Behind</th><th>State</th></tr></thead>
       <tbody>${each(
         () => list.data.value ?? [],
         ({ node }) => node,
@@ -159,8 +163,8 @@ function members() {
         <tr><td>${() => mark(row.value.detail ? "warning" : "ok")}<bdi>${row.peek().node}</bdi></td>
           <td class="number">${() => (row.value.names === undefined || row.value.names === null ? "" : count(row.value.names))}</td>
           <td class="number">${() => (row.value.changes_behind ? many(row.value.changes_behind, "change") : "")}</td>
-          <td>${() => row.value.detail ?? "up to date"}</td></tr>`,
-      )}</tbody></table>`;
+          <td class="long">${() => row.value.detail ?? "up to date"}</td></tr>`,
+      )}</tbody></table></div>`;
 }
 
 function groups() {
@@ -183,10 +187,10 @@ function groups() {
       list.data.value && items().length === 0
         ? query().name || query().node
           ? "No group matches."
-          : "There are no process groups. Actors join one with ractor's `pg::join`."
+          : "There are no process groups. An actor joins one with ractor's function pg::join."
         : undefined,
     )}
-    <table class="names" data-old=${() => list.isOther.value} hidden=${() => items().length === 0}><thead><tr><th>Group</th><th class="number">Members</th><th>Nodes</th><th>Actors</th></tr></thead>
+    <div class="scrolls" tabindex="0" role="group" aria-label="Table"><table class="names" data-old=${() => list.isOther.value} hidden=${() => items().length === 0}><thead><tr><th>Group</th><th class="number">Members</th><th>Nodes</th><th>Actors</th></tr></thead>
       <tbody>${each(
         () => all.value,
         ({ key }) => key,
@@ -195,12 +199,12 @@ function groups() {
           const members = () => row.value.parts.flatMap((part) => part.members);
           return html`
         <tr>
-          <td title=${name}><bdi>${name}</bdi>${scope === "__default_scope__" ? "" : html` <span class="faint">in <bdi>${scope}</bdi></span>`}</td>
+          <td class="long"><bdi>${name}</bdi>${scope === "__default_scope__" ? "" : html` <span class="faint">in <bdi>${scope}</bdi></span>`}</td>
           <td class="number">${() => count(row.value.members)}</td>
           <td title=${() => row.value.parts.map(({ node }) => node).join(", ")}>${() =>
             row.value.parts
               .slice(0, 4)
-              .map(({ node, members_total }) => `${node} ${count(members_total)}`)
+              .map(({ node, members_total }) => `${count(members_total)} on ${node}`)
               .join(", ")}${() => (row.value.parts.length > 4 ? ` and ${row.value.parts.length - 4} more` : "")}</td>
           <td>${() => [
             members()
@@ -210,7 +214,7 @@ function groups() {
           ]}</td>
         </tr>`;
         },
-      )}</tbody></table>
+      )}</tbody></table></div>
     ${pages}`;
 }
 
@@ -264,14 +268,14 @@ function conflicts(total) {
         return html`<p class="empty waiting">Comparing names … ${count(read.value)}${total.value ? ` of ${count(total.value)}` : ""}</p>`;
       const conflicts = found.value.length;
       return html`
-        <div class="fine">${mark(conflicts > 0 ? "warning" : "ok")}<p><b>${conflicts > 0 ? `${many(conflicts, "name")} ${conflicts === 1 ? "belongs" : "belong"} to several actors.` : "No conflicts."}</b> Compared ${many(read.value, "name")} at ${clock(at)}${isWhole ? "" : `; there are more, but only the first ${count(COMPARED_MAX)} are compared`}.${missing.length > 0 ? ` ${many(missing.length, "node")} did not answer: names there are missing.` : ""}</p><button @click=${compare}>Compare again</button></div>`;
+        <div class="fine">${mark(conflicts > 0 ? "warning" : "ok")}<p><b>${conflicts > 0 ? `${many(conflicts, "name")} ${conflicts === 1 ? "belongs" : "belong"} to several actors.` : "No conflicts."}</b> Compared ${many(read.value, "name")} at ${clock(at)}${isWhole ? "" : `; there are more, but only the first ${count(COMPARED_MAX)} are compared`}.${missing.length > 0 ? ` ${many(missing.length, "node")} did not answer, so some names may be missing.` : ""}</p><button @click=${compare}>Compare again</button></div>`;
     }}
-    <table class="names" hidden=${() => !found.value?.length}><thead><tr><th>Name</th><th class="number">Owners</th><th>Actors</th></tr></thead>
+    <div class="scrolls" tabindex="0" role="group" aria-label="Table"><table class="names" hidden=${() => !found.value?.length}><thead><tr><th>Name</th><th class="number">Owners</th><th>Actors</th></tr></thead>
       <tbody>${each(
         () => (found.value ?? []).slice(0, 200),
         ({ name }) => name,
         (row) => html`
-        <tr><td title=${row.peek().name}><bdi>${row.peek().name}</bdi></td><td class="number">${() => count(row.value.owners.length)}</td>
+        <tr><td class="long"><bdi>${row.peek().name}</bdi></td><td class="number">${() => count(row.value.owners.length)}</td>
           <td>${() => [row.value.owners.slice(0, 4).map(({ pid, node }) => html`<button class="plain" title=${pid} @click=${open(pid)}>${pid} on ${node}</button>`), row.value.owners.length > 4 ? ` +${count(row.value.owners.length - 4)}` : ""]}</td></tr>`,
-      )}</tbody></table>`;
+      )}</tbody></table></div>`;
 }

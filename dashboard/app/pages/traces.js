@@ -55,8 +55,8 @@ function sessionRow(listed) {
       .sort()[0];
   return html`
     <li><a data-row href=${() => link("traces", { trace: id })} aria-current=${() => (place.value.query.trace === id ? "true" : null)}>
-      ${mark(() => (listed.value.is_running ? "ok" : "plain"))}<bdi title=${() => subjectOf(listed.value).pid}>${() => subjectOf(listed.value).name}</bdi><span>${() => many(listed.value.events, "event")}</span>
-      <small>${() => `${!listed.value.on.process ? "all of this type" : listed.value.on.process.follow ? "and the messages that it causes" : "one actor"}, ${listed.value.is_running ? "running" : `${ago(started(), now.value)} ago`}`}</small>
+      ${mark(() => (listed.value.is_running ? "ok" : "plain"))}<bdi title=${() => Object.values(subjectOf(listed.value)).join(", ")}>${() => subjectOf(listed.value).name}</bdi><span>${() => many(listed.value.events, "event")}</span>
+      <small>${() => `${!listed.value.on.process ? "all actors of this type" : listed.value.on.process.follow ? "one actor and the messages that it causes" : "one actor"}, ${listed.value.is_running ? "running" : `${ago(started(), now.value)} ago`}`}</small>
     </a></li>`;
 }
 
@@ -118,7 +118,7 @@ function start(again) {
       )}</datalist>
       <label class="for">for <select aria-label="Duration" @change=${(/** @type {any} */ event) => (duration.value = Number(event.target.value))}>${DURATIONS.map(([ms, text]) => html`<option value=${ms} selected=${ms === duration.peek()}>${text}</option>`)}</select></label>
       ${check(hasPayloads, "include message contents")}
-      <span hidden=${() => kind.value !== "actor"}>${check(isFollowed, "follow the messages that they cause")}</span>
+      <span hidden=${() => kind.value !== "actor"}>${check(isFollowed, "also trace the messages that it causes")}</span>
       ${actions([{ label: "Start", request, done, show: () => "" }])}
     </form>`;
 }
@@ -135,8 +135,8 @@ function one(id) {
     <div class="trace-page">
       <header>
         <a class="back" href=${() => link("traces")}>‹ All traces</a>
-        <h1><bdi title=${() => subject()?.pid}>${() => subject()?.name ?? "Trace"}</bdi></h1>
-        <span class="end">${() => (trace.isRunning.value && about() ? untracked(() => actions([{ label: "End now", request: () => ({ method: "DELETE", path: trace.path }), show: () => "" }])) : null)}</span>
+        <h1><bdi title=${() => Object.values(subject() ?? {}).join(", ")}>${() => subject()?.name ?? "Trace"}</bdi></h1>
+        <span class="end">${() => (trace.isRunning.value && about() ? untracked(() => actions([{ label: "Stop the trace", request: () => ({ method: "DELETE", path: trace.path }), show: () => "" }])) : null)}</span>
         ${exports(id, (format) => `${trace.path}/export?format=${format}`)}
       </header>
       ${standing(trace)}

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { findBarriers } from "./barriers.mjs";
 import { launch } from "./chromium.mjs";
 import { PATIENCE } from "./cluster.mjs";
+import { findIllegibleText } from "./legibility.mjs";
 import { startLone } from "./programs.mjs";
 
 const program = process.env.ARSENAL_ACTORS_PROGRAM ?? "";
@@ -12,17 +13,19 @@ const skip = !program && "ARSENAL_ACTORS_PROGRAM is not set";
 /** The offered pages, with a text that each shows. */
 const PAGES = {
   Now: /Not measured/,
+  Alerts: /Nothing is silenced/,
   Health: /Memory/,
+  Remedies: /ARSENAL_DATA_DIR|stuck-handler/,
   Actors: /keeper/,
   Supervision: /on purpose/,
-  Traces: /None yet/,
-  Operations: /process\.list|findings/,
-  Events: /ARSENAL_DATA_DIR/,
-  Profiles: /None yet/,
-  Experiments: /None yet/,
   Messages: /Crasher/,
   Logs: /with_logs/,
+  Traces: /None yet/,
+  Profiles: /None yet/,
+  Experiments: /None yet/,
+  Operations: /process\.list|findings/,
   Tokens: /ARSENAL_DATA_DIR/,
+  Audit: /ARSENAL_DATA_DIR/,
 };
 /** Names and paths of operations, such as `cluster.findings`, are the same in all programs, and ractor has a feature `cluster`. */
 const OF_CLUSTER = /.*(?<![/\w]|feature )(nodes?|clusters?|quorum|voters?|sandbox(es)?|simulated)\b(?![./]\w).*/gi;
@@ -52,11 +55,12 @@ test("a program without a cluster has a dashboard without one", { timeout: 90_00
     const text = await page.locator(where === "Operations" ? "body > header" : "body").innerText();
     assert.deepEqual(text.match(OF_CLUSTER), null, where);
     assert.deepEqual(await findBarriers(page, "light"), [], where);
+    assert.deepEqual(await findIllegibleText(page), [], where);
     assert.deepEqual(errors, [], where);
   };
 
   await page.goto(address);
-  const links = page.locator("#rail > a:not(.skip, .brand)");
+  const links = page.locator("#rail li a");
   await links.first().waitFor();
   assert.deepEqual(await links.allInnerTexts(), Object.keys(PAGES));
   for (const [title, shown] of Object.entries(PAGES)) {

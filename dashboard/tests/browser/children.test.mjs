@@ -14,7 +14,7 @@ scene("children are shown with their nodes, or with the reason why they do not r
     await row("stock").getByRole("cell", { name: started.node, exact: true }).waitFor();
     await row("lost").getByText("no live node has the label disk=gold").waitFor();
     assert.equal((await findBarriers(page, "light")).join("\n"), "");
-    await page.getByLabel("Only those that do not run").check();
+    await page.getByLabel("Only children that are not running").check();
     await row("stock").waitFor({ state: "detached" });
     await row("lost").waitFor();
   } finally {
@@ -30,7 +30,7 @@ scene("a name is shown with its class and value, and each node with what it know
   const row = page.locator("tr[data-row]").filter({ hasText: "shop/shelf" });
   await row.getByRole("cell", { name: "strict" }).waitFor();
   await row.getByText('{"shelf":7}').waitFor();
-  await page.getByRole("button", { name: "Nodes" }).click();
+  await page.getByRole("button", { name: "Replication" }).click();
   await page.getByText("up to date").nth(2).waitFor();
   assert.equal((await findBarriers(page, "dark")).join("\n"), "");
 });

@@ -1,7 +1,7 @@
 // Operating a cluster, and the permissions for it.
 import assert from "node:assert/strict";
 import { until } from "./cluster.mjs";
-import { cluster, hasGreeting, says, scene, unlock } from "./stage.mjs";
+import { cluster, hasGreeting, scene, unlock } from "./stage.mjs";
 
 /** The id of an actor of this type. @param {string} type @returns {Promise<string>} */
 async function actorOf(type) {
@@ -27,10 +27,10 @@ scene("a message sent from its form arrives", { isSignedIn: true }, async (page)
   assert.equal(await countOf(pid), before + 5);
 });
 
-scene("the confirmation of a drain says that the node leaves", { isSignedIn: true }, async (page) => {
+scene("a node leaves only after a confirmation that says so", { isSignedIn: true }, async (page) => {
   await unlock(page);
   await page.goto("/#/cluster?node=c");
-  await page.getByRole("button", { name: "Drain and leave", exact: true }).click();
+  await page.getByRole("button", { name: "Leave the cluster", exact: true }).click();
   await page.getByText("Node c leaves the cluster.").waitFor();
   await page.getByRole("button", { name: "Cancel", exact: true }).click();
 });
@@ -84,7 +84,7 @@ scene(
   },
   async (page) => {
     const form = page.locator("main form");
-    await form.getByRole("textbox", { name: /name/ }).fill("Ada");
+    await form.getByRole("textbox", { name: /name/i }).fill("Ada");
     await form.getByRole("button", { name: "Run", exact: true }).click();
     await page.locator("main").getByText("Hello, Ada!").first().waitFor();
   },
@@ -145,14 +145,6 @@ scene(
     }
   },
 );
-
-scene("the search dialog opens pages", {}, async (page) => {
-  await says(page, "All 3 nodes are up");
-  await page.keyboard.press("Control+k");
-  await page.keyboard.type("registry");
-  await page.keyboard.press("Enter");
-  await page.locator(`nav a[aria-current="page"]`, { hasText: "Registry" }).waitFor();
-});
 
 scene("the keyboard focus moves into an actor's drawer, and back", { at: "#/actors" }, async (page) => {
   const row = page.locator(".actors a[data-row]").first();

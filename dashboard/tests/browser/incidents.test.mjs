@@ -43,7 +43,7 @@ scene("a finding leads to the last messages and lines of a dead actor", { ms: 90
     await page.getByRole("searchbox", { name: "Text" }).fill("sending a notice");
     await page.getByText("No line matches.").waitFor();
     await page.getByRole("button", { name: "Unlock controls" }).click();
-    await page.getByRole("button", { name: "Debug lines for 10 min" }).click();
+    await page.getByRole("button", { name: "Keep debug lines for 10 min" }).click();
     await page.getByText(/Mailer logs at debug until/).waitFor();
     await shop.call("POST", "/notices", { addresses: ["bob@example.com"] });
     await page.getByText("bob@example.com").waitFor();

@@ -11,7 +11,7 @@ import { cluster, findBarriers, says, scene } from "./stage.mjs";
  */
 const PAGES = {
   now: { title: "Now", real: /All 3 nodes are up/, simulated: /All 4 nodes are up/ },
-  cluster: { title: "Cluster", real: /3 nodes/, simulated: /4 nodes/ },
+  cluster: { title: "Nodes", real: /3 nodes/, simulated: /4 nodes/ },
   health: { title: "Health", real: /Waiting messages/, simulated: /Waiting messages/ },
   actors: { title: "Actors", real: /Ticker/, simulated: /Counter/ },
   supervision: { title: "Supervision", real: /demo/, simulated: /rehearsal/ },
@@ -22,6 +22,8 @@ const PAGES = {
   events: { title: "Events", real: /is up|was created/, simulated: /is up|was created/ },
   profiles: { title: "Profiles", real: /where the time goes/, simulated: /where the time goes/ },
   experiments: { title: "Experiments", real: /experiment run FILE/, simulated: /experiment run FILE/ },
+  messages: { title: "Messages", real: /Rates and durations/, simulated: /Rates and durations/ },
+  logs: { title: "Logs", real: /group equal lines/, simulated: /group equal lines/ },
   tokens: { title: "Tokens", real: /Sign in with the role/, simulated: /Sign in with the role/ },
 };
 
@@ -53,3 +55,16 @@ for (const [name, { title, real, simulated }] of Object.entries(PAGES)) {
     }
   });
 }
+
+/** The views that have an entry in the navigation, or a tab. */
+const VIEWS = [
+  { at: "#/health?view=alerts", title: "Alerts", shown: /Nothing is silenced/ },
+  { at: "#/health?view=remedies", title: "Remedies", shown: /stuck-handler/ },
+  { at: "#/health?view=thresholds", title: "Health", shown: /Mailbox depth/ },
+  { at: "#/events?view=audit", title: "Audit", shown: /Verify/ },
+];
+
+for (const { at, title, shown } of VIEWS)
+  scene(`the view at ${at} belongs to the entry ${title}`, { at, isSignedIn: true }, (page) =>
+    check(page, title, shown),
+  );

@@ -51,7 +51,7 @@ scene("the operation of a joining node appears, is called, and goes", { at: "doc
   const tabs = [page, docs].map((tab) => ({
     tab,
     row: tab.locator('[data-operation="greeting.create"]'),
-    field: tab.locator("main form").getByRole("textbox", { name: /^name/ }),
+    field: tab.locator("main form").getByRole("textbox", { name: /^name/i }),
   }));
   /** @param {"attached" | "detached"} state */
   const soon = async (state) => {

@@ -83,7 +83,7 @@ test("a node that reports a missing resource has answered", () => {
 
 test("each event has a text, even one of a later version", () => {
   const down = { kind: "node_status", node: "b", generation: 1, before: "up", status: "down", reason: "it was silent" };
-  assert.deepEqual(tell(down), { state: "down", text: "b is down: it was silent" });
+  assert.deepEqual(tell(down), { state: "down", text: "Node b is down: it was silent" });
   assert.equal(tell({ kind: "sandbox_created", name: "<b>x</b>" }).text, "Sandbox <b>x</b> was created");
   const stopped = { kind: "changed", by: "ada", operation: "process.stop", path: "/api/v1/processes/a.1.2" };
   assert.equal(tell(stopped).text, "ada ran process.stop on a.1.2");
@@ -119,5 +119,5 @@ test("what happens to a sandbox by itself is not told as a request", () => {
     text: "Sandbox a-1 has failed: node `d` was lost",
   });
   assert.equal(tell(event).text, "The sandbox has failed: node `d` was lost");
-  assert.match(tell({ ...event, operation: "sandbox.scale", outcome: "ok" }).text, /^arsenal ran sandbox.scale/);
+  assert.match(tell({ ...event, operation: "sandbox.scale", outcome: "ok" }).text, /^Arsenal ran sandbox.scale/);
 });

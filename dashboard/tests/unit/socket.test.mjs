@@ -45,7 +45,7 @@ const { connect } = await import("../../app/socket.js");
 const last = () => FakeSocket.all.at(-1) ?? assert.fail("there was no connection attempt");
 
 test("watches are requested again on the next connection", () => {
-  const { isOpen, watch } = connect(new URL("ws://node/-/live"), () => {});
+  const { isOpen, watch } = connect(new URL("ws://node/-/live"));
   /** @type {unknown[]} */
   const seen = [];
   const topology = watch({ path: "/topology", mode: "cluster", every_ms: 1000 }, ({ whole }) => seen.push(whole));
@@ -80,7 +80,7 @@ test("watches are requested again on the next connection", () => {
 });
 
 test("a connection without frames for a long time is replaced", () => {
-  const { isOpen, watch } = connect(new URL("ws://node/-/live"), () => {});
+  const { isOpen, watch } = connect(new URL("ws://node/-/live"));
   watch({ path: "/status", mode: "cluster", every_ms: 1000 }, () => {});
   const first = last();
   first.open();

@@ -1,5 +1,6 @@
 // The tests of a lane share a process, a cluster and a browser. They wait a lot, so two lanes run side by side.
 import "../pages.test.mjs";
+import "../frame.test.mjs";
 import "../control.test.mjs";
 import "../changes.test.mjs";
 import "../children.test.mjs";
