@@ -136,7 +136,7 @@ fn rows_of_cluster() -> Vec<[String; 3]> {
         row("size of a seed file", &bytes(SEED_FILE_BYTES_MAX), ""),
         row("sandboxes of a node", &number(SANDBOXES_MAX), ""),
         row(
-            "processes of a sandbox",
+            "actors of a sandbox",
             &number(PROCESSES_MAX),
             &format!("of at most {CHILDREN_MAX} kinds"),
         ),
@@ -145,13 +145,13 @@ fn rows_of_cluster() -> Vec<[String; 3]> {
             &number(LABELS_MAX),
             &format!("{} each", bytes(LABEL_BYTES_MAX)),
         ),
-        row("arguments of all processes of a sandbox", &bytes(ARGUMENTS_BYTES_MAX), ""),
+        row("arguments of all actors of a sandbox", &bytes(ARGUMENTS_BYTES_MAX), ""),
         row(
             "actors that are started through a node",
             &format!("one for each {} of memory", bytes(ACTOR_BYTES)),
             "`--max-actors`",
         ),
-        row("time for the processes of a leaving node to stop", &time(GRACE_DEFAULT), "`grace_ms`"),
+        row("time for the actors of a leaving node to stop", &time(GRACE_DEFAULT), "`--grace`"),
         row(
             "children that move away from a node at a time",
             &number(MOVES_MAX),

@@ -10,12 +10,12 @@ use arsenal_client::Client;
 use clap::{ArgMatches, Command, FromArgMatches as _, error::ErrorKind};
 
 use crate::{
-    catalogue::{Cache, Catalogue, Details, Operation},
+    catalogue::{Cache, Catalogue, Details, Operation, Parameter},
     commands::{
         self, OwnCommand, Parsed, chosen, is_own, reordered, server_flags, whole, with_own,
         words_after_program,
     },
-    error::Failure,
+    error::{Exit, Failure},
     harmless::escaped_json,
     manual,
     output::{Format, Screen, say, write},
@@ -23,6 +23,9 @@ use crate::{
     refusal, shell,
     waiting::unless_interrupted,
 };
+
+/// The groups whose commands take the names of operations, so that their errors mean these names and not commands.
+const TAGS_WITH_OPERATIONS_AS_VALUES: [&str; 4] = ["audit", "operation", "remedy", "token"];
 
 /// Returns true if these arguments are for [`run`], and not for a command of the program itself. From then
 /// on, commands of both kinds prefer a server on this machine that has the name of the program.
@@ -68,8 +71,10 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
                 if operation.callers().audience.is_open() { done } else { done.map_err(explain) };
             let format = matches.try_get_one::<Format>("output").ok().flatten();
             let is_json = matches!(format, Some(Format::Json | Format::Jsonl));
-            let done = done.map_err(|failure| with_commands(failure, &catalogue, is_json));
-            ended(program, &done, Some(&details_as_typed(operation, matches)), is_json)
+            let details = details_as_typed(operation, matches);
+            let for_people = |failure| with_advice(failure, &catalogue, operation, &parsed.words);
+            let done = if is_json { done } else { done.map_err(for_people) };
+            ended(program, &done, Some(&details), is_json)
         }
         None => {
             let done = own(program, &catalogue, &matches, &runtime).map_err(explain);
@@ -124,11 +129,28 @@ fn details_as_typed(operation: &Operation, matches: &ArgMatches) -> Details {
     details
 }
 
-/// Names commands where a server's error names operations. A program that reads JSON gets the error unchanged.
-fn with_commands(mut failure: Failure, catalogue: &Catalogue, is_json: bool) -> Failure {
-    if let Some(problem) = failure.problem.as_mut().filter(|_| !is_json) {
-        problem.suggestion =
-            problem.suggestion.take().map(|text| catalogue.with_commands_in(&text));
+/// Gives a failure advice in the terms of the command line. `words` are those after the name of the program.
+fn with_advice(
+    mut failure: Failure,
+    catalogue: &Catalogue,
+    operation: &Operation,
+    words: &[String],
+) -> Failure {
+    if TAGS_WITH_OPERATIONS_AS_VALUES.contains(&operation.tag()) && failure.problem.is_some() {
+        return failure;
+    }
+    if let Some(problem) = &mut failure.problem {
+        failure.message = catalogue.with_commands_in(&failure.message);
+        let lacks_actor = problem.code == "not_found"
+            && operation.details().parameters.iter().any(Parameter::names_actor);
+        let fallback = lacks_actor
+            .then_some("`actor list --name TEXT` finds the actors with a text in their name");
+        let suggestion = problem.suggestion.as_deref().or(fallback);
+        problem.suggestion = suggestion.map(|text| catalogue.with_commands_in(text));
+    } else if failure.exit == Exit::Unreachable && server_flags(words).finds_no_server() {
+        failure.message.push_str(
+            "\nno server runs on this machine; start one, or name another with --server or --context",
+        );
     }
     failure
 }

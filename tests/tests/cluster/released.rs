@@ -211,13 +211,18 @@ fn commands_of_a_release_still_take_their_flags() {
     }
     let home = tempfile::tempdir().unwrap();
     for (command, flags) in commands {
-        let mut help = Command::new(PROGRAM);
-        help.env_clear().env("HOME", home.path()).args(command.split(' ')).arg("--help");
-        let help = String::from_utf8(help.output().unwrap().stdout).unwrap();
+        let help_after = |flag: Option<String>| {
+            let mut help = Command::new(PROGRAM);
+            help.env_clear().env("HOME", home.path()).args(command.split(' ')).args(flag);
+            help.arg("--help").output().unwrap()
+        };
+        let help = String::from_utf8(help_after(None).stdout).unwrap();
         let words: Vec<&str> =
             help.split(|letter: char| !letter.is_alphanumeric() && letter != '-').collect();
         for flag in flags {
-            assert!(words.contains(&flag), "`{command}` has lost {flag}:\n{help}");
+            // Help leaves out the old name of a duration. An unknown flag is refused before `--help` is seen.
+            let is_taken = || help_after(Some(format!("{flag}=1"))).status.success();
+            assert!(words.contains(&flag) || is_taken(), "`{command}` has lost {flag}:\n{help}");
         }
     }
 }

@@ -1,10 +1,11 @@
-//! `arsenal top` in a real terminal, over real nodes.
+//! `arsenal top`, and the questions of commands, in a real terminal over real nodes.
 
 use std::process::{Command, Output, Stdio};
 
 use arsenal_test_support::skip;
+use serde_json::json;
 
-use crate::harness::{Cluster, Dev, PROGRAM, send, until};
+use crate::harness::{Cluster, Dev, PROGRAM, command, send, until};
 
 #[test]
 fn the_view_outlives_its_node_and_hands_the_terminal_back() {
@@ -20,11 +21,22 @@ fn the_view_outlives_its_node_and_hands_the_terminal_back() {
     terminal.presses("Enter");
     terminal.shows("stuck.0` does not finish `hang`");
 
+    // The cut of a link is the first finding, and its first step ends it.
+    terminal.shows("Press d: End the");
+    terminal.types("d");
+    terminal.shows("What should be done?");
+    terminal.types("1");
+    terminal.shows("Do this?");
+    terminal.types("y");
+    terminal.shows("Done: End the");
+    let faults = dev.node(0).get("/api/v1/cluster/faults").ok(200);
+    assert_eq!(faults["data"]["faults"], json!([]));
+
     terminal.types("2/stuck");
     terminal.shows("1 of 1");
     terminal.presses("Enter");
     terminal.types("k");
-    terminal.shows("Kill this process?");
+    terminal.shows("Kill this actor?");
     terminal.types("y");
     terminal.shows("stuck.0 was killed");
     terminal.presses("Escape");
@@ -43,6 +55,41 @@ fn the_view_outlives_its_node_and_hands_the_terminal_back() {
     terminal.shows("Node b is down");
     terminal.types("q");
     terminal.shows("lines: 1");
+}
+
+#[test]
+fn a_restart_asks_at_a_terminal_and_not_in_a_script() {
+    if Command::new("tmux").arg("-V").output().is_err() {
+        skip("the question before a restart", "tmux");
+        return;
+    }
+    let cluster = Cluster::start(1);
+    let run = |line: &str| {
+        let output = command(&cluster, line).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+        String::from_utf8(output.stdout).unwrap()
+    };
+    run("actor start --blueprint counter --name visits");
+    let actor_id = || run("actor list --name visits -o name");
+    let first_id = actor_id();
+
+    let node = cluster.node("a");
+    let variables =
+        format!("ARSENAL_SERVER=http://{} ARSENAL_TOKEN={}", node.address(), node.token());
+    let restart = format!("clear; {variables} {PROGRAM} process restart visits");
+    let terminal = Terminal::open("question");
+    terminal.types(&restart);
+    terminal.presses("Enter");
+    terminal.shows("The actor loses its waiting messages");
+    terminal.shows("[y/N]");
+    terminal.presses("Enter");
+    terminal.shows("not run");
+    assert_eq!(actor_id(), first_id);
+
+    terminal.types(&format!("{restart} -o json | cat"));
+    terminal.presses("Enter");
+    terminal.shows("\"previous\"");
+    assert_ne!(actor_id(), first_id);
 }
 
 #[test]

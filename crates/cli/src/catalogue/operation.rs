@@ -196,6 +196,11 @@ pub(super) fn with_duration_flags(mut details: Details) -> Details {
 }
 
 impl Parameter {
+    /// Returns true if the parameter of a built-in operation takes the id or the name of an actor.
+    pub(crate) fn names_actor(&self) -> bool {
+        self.name == "pid" && self.values.as_deref() == Some("process.list")
+    }
+
     /// Returns the unit, if the parameter is a number that counts a duration.
     pub(crate) fn time_unit(&self) -> Option<TimeUnit> {
         TimeUnit::of(&self.name).filter(|_| matches!(self.kind, Kind::Number { .. }))

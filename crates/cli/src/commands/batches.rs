@@ -141,11 +141,6 @@ impl<'a> Batches<'a> {
         }
     }
 
-    /// Returns the sentence about a list that has passed [`check`](Self::check).
-    pub(super) fn verdict(&self) -> String {
-        format!("{} that were checked, and are valid: {}", self.list.name, self.len())
-    }
-
     /// Sends the batches in their order. Returns the sum of the answers.
     ///
     /// # Errors
@@ -167,7 +162,7 @@ impl<'a> Batches<'a> {
     }
 
     /// Returns the number of items in all batches.
-    fn len(&self) -> usize {
+    pub(super) fn len(&self) -> usize {
         self.chunks.iter().map(Vec::len).sum()
     }
 

@@ -7,7 +7,7 @@ use clap::{
 };
 
 use super::{completion, durations};
-use crate::catalogue::{Catalogue, Kind, Parameter, Place};
+use crate::catalogue::{Catalogue, Details, Kind, Parameter, Place};
 
 /// The endings by which the description of a duration names its unit. A flag that takes `30s` has no use for them.
 const UNIT_PHRASES: [&str; 3] = [", in ms", ", in seconds", ", in minutes"];
@@ -25,7 +25,7 @@ pub(super) fn duration_id(parameter: &Parameter) -> String {
 /// Returns the flag of a parameter, as users type it; the name of the argument for a path.
 pub(crate) fn flag(parameter: &Parameter) -> String {
     match parameter.place {
-        Place::Path => format!("<{}>", parameter.name.to_uppercase()),
+        Place::Path => format!("<{}>", placeholder(parameter)),
         Place::Raw => String::from("--file"),
         Place::Query | Place::Header | Place::Cookie | Place::Field | Place::Body => {
             format!("--{}", parameter.duration_flag.as_ref().unwrap_or(&parameter.flag))
@@ -33,14 +33,39 @@ pub(crate) fn flag(parameter: &Parameter) -> String {
     }
 }
 
+/// Returns the word that stands for the value of a parameter in the path.
+fn placeholder(parameter: &Parameter) -> String {
+    if parameter.names_actor() { String::from("ACTOR") } else { parameter.name.to_uppercase() }
+}
+
+/// Returns a description as the command line shows it: in flowing paragraphs, and with commands and flags where a built-in
+/// operation names operations and parameters.
+pub(super) fn for_help(description: &str, catalogue: &Catalogue, details: &Details) -> String {
+    let mut text = catalogue.with_commands_in(&flowing(description.trim()));
+    // A name of one word may also be a value, or a field of the answer.
+    let is_unmistakable =
+        |parameter: &&Parameter| details.is_built_in && parameter.name.contains('_');
+    for parameter in details.parameters.iter().filter(is_unmistakable) {
+        text = text.replace(&format!("`{}`", parameter.name), &format!("`{}`", flag(parameter)));
+    }
+    text
+}
+
 /// Returns the arguments that give a parameter its value. A duration of a built-in operation has two: the flag that takes
 /// `30s`, and a hidden flag with the name of the parameter.
-pub(super) fn arguments(catalogue: &Catalogue, parameter: &Parameter) -> Vec<Arg> {
+pub(super) fn arguments(
+    catalogue: &Catalogue,
+    details: &Details,
+    parameter: &Parameter,
+) -> Vec<Arg> {
     let Some(plain) = plain_argument(parameter) else { return Vec::new() };
+    let description = for_help(&parameter.description, catalogue, details);
     let with_help = |arg: Arg| {
-        let short_help = catalogue.with_commands_in(&help(parameter, true));
-        let long_help = catalogue.with_commands_in(&help(parameter, false));
-        arg.help(short_help).long_help(long_help)
+        arg.help(help(parameter, &description, true)).long_help(help(
+            parameter,
+            &description,
+            false,
+        ))
     };
     let Some(flag) = &parameter.duration_flag else { return vec![with_help(plain)] };
     let duration = Arg::new(duration_id(parameter))
@@ -58,7 +83,7 @@ fn plain_argument(parameter: &Parameter) -> Option<Arg> {
     let arg = match parameter.place {
         // Undecoded bodies come from a file only.
         Place::Raw => return None,
-        Place::Path => arg.required(true).value_name(parameter.name.to_uppercase()),
+        Place::Path => arg.required(true).value_name(placeholder(parameter)),
         Place::Query | Place::Header | Place::Cookie | Place::Field | Place::Body => {
             let arg = arg.long(parameter.flag.clone()).help_heading("Parameters");
             let is_other =
@@ -107,8 +132,8 @@ fn choices(kind: &Kind) -> Vec<String> {
     }
 }
 
-fn help(parameter: &Parameter, is_short: bool) -> String {
-    let mut about = flowing(parameter.description.trim());
+fn help(parameter: &Parameter, description: &str, is_short: bool) -> String {
+    let mut about = description.to_owned();
     let unit = parameter.time_unit().filter(|_| parameter.duration_flag.is_some());
     if unit.is_some() {
         about = UNIT_PHRASES.iter().fold(about, |about, phrase| about.replace(phrase, ""));
@@ -168,7 +193,7 @@ fn fields(kind: &Kind) -> Option<String> {
 }
 
 /// Joins the lines of each paragraph, so that the terminal can break them anew.
-pub(super) fn flowing(text: &str) -> String {
+fn flowing(text: &str) -> String {
     let mut flowing = String::new();
     for line in text.lines() {
         let line = line.trim_end();
@@ -233,8 +258,8 @@ mod tests {
         let description = String::from("The tags.");
         let length = String::from("1 to 8 items");
         let tags = Parameter { kind: list, description, length, ..Parameter::default() };
-        assert_eq!(help(&tags, true), "The tags [repeatable]");
-        assert_eq!(help(&tags, false), "The tags [repeatable] [1 to 8 items]");
+        assert_eq!(help(&tags, &tags.description, true), "The tags [repeatable]");
+        assert_eq!(help(&tags, &tags.description, false), "The tags [repeatable] [1 to 8 items]");
     }
 
     #[test]
@@ -247,6 +272,9 @@ mod tests {
             default: Some(String::from("4000")),
             ..Parameter::default()
         };
-        assert_eq!(help(&wait, true), "The longest wait [1ms to 1m] [default: 4s]");
+        assert_eq!(
+            help(&wait, &wait.description, true),
+            "The longest wait [1ms to 1m] [default: 4s]"
+        );
     }
 }

@@ -122,6 +122,8 @@ pub(crate) async fn run(
     let batches = body
         .as_ref()
         .and_then(|body| Batches::of(&details, body, long_list, flags.request.skip_invalid));
+    let list = details.batched().and_then(|list| body.as_ref()?.get(&list.name)?.as_array());
+    let unbatched_count = list.filter(|_| batches.is_none()).map(Vec::len);
     // Each batch gets a body of its own.
     let (request, upload) =
         body::encode(request, &details, body.filter(|_| batches.is_none()), files)?;
@@ -149,6 +151,9 @@ pub(crate) async fn run(
         Some(switch) => carry_out_with_switch(&mut call, switch).await,
         None => carry_out(&call, batches).await,
     };
+    if let Some(count) = unbatched_count.filter(|_| outcome.is_ok() && flags.request.dry_run) {
+        call.note_valid_items(count);
+    }
     match (outcome, source) {
         // A program that reads the output gets the problem of the server unchanged.
         (Err(failure), Some(source)) if call.flags.output.drops_data() => {
@@ -326,9 +331,7 @@ impl Call<'_> {
     async fn in_batches(&self, mut batches: Batches<'_>) -> Result<(), Failure> {
         let (plan, about) = batches.check(self).await?;
         if self.flags.request.dry_run {
-            if self.flags.output.drops_data() {
-                say(format_args!("{}", batches.verdict()));
-            }
+            self.note_valid_items(batches.len());
             return self.finish(plan.as_ref(), &self.schema, &about);
         }
         if self.details.effect() == Effect::Destroys {
@@ -336,6 +339,13 @@ impl Call<'_> {
         }
         let (answer, about) = batches.run(self).await?;
         self.finish(answer.as_ref(), &self.schema, &about)
+    }
+
+    /// Says after a dry run how many items of the operation's list were checked.
+    fn note_valid_items(&self, count: usize) {
+        if let Some(list) = self.details.batched().filter(|_| self.flags.output.drops_data()) {
+            say(format_args!("valid {}: {count}", list.name));
+        }
     }
 
     /// Prints an answer, and reports what it lacks.

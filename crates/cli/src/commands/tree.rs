@@ -111,14 +111,14 @@ fn with_flags(command: Command, operation: &Operation, catalogue: &Catalogue) ->
         format!(", role `{}`", details.access)
     };
     let call = format!("Operation {}: {} {}{role}", operation.name, details.method, details.path);
-    let description = catalogue.with_commands_in(&parameters::flowing(&details.description));
+    let description = parameters::for_help(&details.description, catalogue, details);
     let callers = callers_in_words(&details.callers);
     let long = [about.as_str(), &description, &call, &callers];
     let long = long.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n\n");
     let own: Vec<Arg> = details
         .parameters
         .iter()
-        .flat_map(|parameter| parameters::arguments(catalogue, parameter))
+        .flat_map(|parameter| parameters::arguments(catalogue, details, parameter))
         .collect();
     let taken: Vec<String> =
         own.iter().filter_map(|own| own.get_long().map(str::to_owned)).collect();

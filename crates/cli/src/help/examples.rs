@@ -140,7 +140,7 @@ fn sample_value(parameter: &Parameter) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::catalogue::Details;
+    use crate::{catalogue::Details, commands::parse};
 
     #[test]
     fn a_built_in_operation_that_needs_values_has_a_written_example() {
@@ -148,6 +148,24 @@ mod tests {
             let command = operation.command.to_string();
             let needs_values = made_for(operation) != command;
             assert!(!needs_values || !written_for(&command).is_empty(), "{command}");
+        }
+    }
+
+    #[test]
+    fn the_examples_of_operations_are_taken_as_they_are_written() {
+        let catalogue = Catalogue::built_in();
+        for operation in catalogue.operations() {
+            for example in written_for(&operation.command.to_string()) {
+                let command = example.split(" > ").next().unwrap();
+                // Outside of quotation marks, spaces separate the words.
+                let words = command.split('\'').enumerate().flat_map(|(index, part)| {
+                    if index % 2 == 1 { vec![part] } else { part.split_whitespace().collect() }
+                });
+                let arguments: Vec<_> =
+                    ["arsenal"].into_iter().chain(words).map(Into::into).collect();
+                let parsed = parse(&Command::new("arsenal"), &catalogue, &arguments);
+                parsed.outcome.unwrap_or_else(|error| panic!("{example}: {error}"));
+            }
         }
     }
 

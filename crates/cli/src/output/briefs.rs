@@ -96,6 +96,7 @@ impl Fields<'_> {
             "clusters.check" | "clusters.compare" | "clusters.drift" => self.comparison(),
             "process.sizes" => self.sizes(),
             "process.trace" | "trace.create" => self.started_trace(),
+            "trace.delete" => self.stopped_trace(),
             _ => Vec::new(),
         };
         self.0.retain(|(name, value)| {
@@ -167,12 +168,12 @@ impl Fields<'_> {
     fn distribution(&mut self) -> Vec<String> {
         let actors = counted(&self.take("total"), "actor");
         let mut sentences = vec![format!("The nodes run {actors}.")];
-        sentences.extend(unless_empty(&cell(&self.take("skew")), |skew| {
-            format!("The fullest node has {skew} times the average number.")
-        }));
-        sentences.extend(unless_empty(&cell(&self.take("busy_skew")), |skew| {
-            format!("The busiest node has {skew} times the average load.")
-        }));
+        if let Some(skew) = self.take("skew").number() {
+            sentences.push(format!("The fullest node has {skew:.1} times the average number."));
+        }
+        if let Some(skew) = self.take("busy_skew").number() {
+            sentences.push(format!("The busiest node has {skew:.1} times the average load."));
+        }
         sentences
     }
 
@@ -203,6 +204,11 @@ impl Fields<'_> {
             }
         }
         sentences
+    }
+
+    fn stopped_trace(&mut self) -> Vec<String> {
+        let id = self.take("session").get("id").map(cell).unwrap_or_default();
+        vec![format!("Trace {id} has stopped. `trace show {id}` sums it up.")]
     }
 
     fn started_trace(&mut self) -> Vec<String> {

@@ -6,15 +6,18 @@ const RENAMED: [(&str, &str); 4] =
 
 /// Returns the name of a field as the words of a label: `child_pids` is `child ids`.
 pub(super) fn label(name: &str) -> String {
-    let words: Vec<&str> = name.trim_start_matches("is_").split('_').map(renamed).collect();
-    words.join(" ")
+    words_of(name.trim_start_matches("is_")).join(" ")
 }
 
 /// Returns the heading of a column. It stays one word, so that scripts can split the line.
 pub(super) fn heading(heading: &str) -> String {
-    let lower_case = heading.to_lowercase();
-    let words: Vec<&str> = lower_case.split('_').map(renamed).collect();
-    words.join("_").to_uppercase()
+    words_of(&heading.to_lowercase()).join("_").to_uppercase()
+}
+
+fn words_of(name: &str) -> Vec<&str> {
+    // These are processes indeed: those of the operating system, and those in ractor's term.
+    let is_literal = name.starts_with("os_") || name.starts_with("process_group");
+    name.split('_').map(|word| if is_literal { word } else { renamed(word) }).collect()
 }
 
 fn renamed(word: &str) -> &str {

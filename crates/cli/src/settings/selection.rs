@@ -89,6 +89,16 @@ impl ServerFlags {
         Ok(Selection { server, token, ca_file })
     }
 
+    /// Returns true if no setting names a server, and none runs on this machine.
+    pub(crate) fn finds_no_server(&self) -> bool {
+        ClientEnvironment::read().is_ok_and(|environment| {
+            let is_named = self.server.is_some()
+                || environment.server.is_some()
+                || self.context_name(&environment).is_some();
+            !is_named && environment.preferred_nodes().next().is_none()
+        })
+    }
+
     /// Returns the name of the context that applies, if any does.
     fn context_name<'a>(&'a self, environment: &'a ClientEnvironment) -> Option<&'a String> {
         if self.context.is_some() {

@@ -5,6 +5,7 @@
 
 mod command_line;
 mod commands;
+mod first_use;
 mod input;
 mod same;
 mod tools;

@@ -11,6 +11,9 @@ use crate::harmless::plain;
 /// The number of commands that are suggested.
 const SUGGESTED_MAX: usize = 5;
 
+/// A word resembles another one if at most one of so many letters differs.
+const LETTERS_PER_TYPO: usize = 3;
+
 /// Weights of a typed word, by the way in which it fits a command.
 const MEANS_WORD: u32 = 4;
 const RESEMBLES_WORD: u32 = 3;
@@ -107,7 +110,8 @@ fn weight(name: &str, candidate: &Candidate) -> u32 {
     if meanings(name).iter().any(|meaning| words.contains(&meaning.as_str())) {
         return MEANS_WORD;
     }
-    if words.iter().any(|word| text_distance(name, word).is_some()) {
+    let typos_max = name.len().div_ceil(LETTERS_PER_TYPO);
+    if words.iter().any(|word| text_distance(name, word).is_some_and(|typos| typos <= typos_max)) {
         return RESEMBLES_WORD;
     }
     let sentence = candidate.sentence.to_lowercase();
