@@ -61,11 +61,11 @@ function callersInWords(about, root) {
   const ways = new Intl.ListFormat("en-GB", { type: "disjunction" }).format(names);
   switch (about["x-arsenal-audience"]) {
     case "public":
-      return names.length > 0 ? `everybody, or signed in with ${ways}` : "everybody";
+      return names.length > 0 ? `everybody; a sign-in with ${ways} is optional` : "everybody";
     case "callers":
-      return `signed in with ${ways}`;
+      return `callers who are signed in with ${ways}`;
     case "run_owners":
-      return "whoever has started the run";
+      return "the caller who has started the run";
     default:
       return undefined;
   }

@@ -18,7 +18,7 @@ export function compareView() {
   /** Returns true if a cluster is compared with itself, which compares its nodes with each other. */
   const isDrift = () => from.value === to.value;
   const request = steady(() => {
-    const options = { built_in: Boolean(query()["built-in"]) };
+    const options = { built_in: query()["built-in"] ? true : undefined };
     if (isDrift()) return sentTo(from.value, { method: "GET", path: withQuery("/api/v1/clusters/drift", options) });
     const path = `/api/v1/clusters/${encodeURIComponent(from.value)}/differences/${encodeURIComponent(to.value)}`;
     return { method: "GET", path: withQuery(path, options) };

@@ -5,7 +5,7 @@ import { call, Problem } from "../api.js";
 import { actions } from "../parts.js";
 import { link, place } from "../place.js";
 import { endOf, SECONDS } from "../profile/form.js";
-import { kindChoice, PROFILES_PATH } from "../profile/kinds.js";
+import { kindChoice, obstacleNote, PROFILES_PATH, watchKinds } from "../profile/kinds.js";
 import { result } from "../profile/result.js";
 import { cell, computed, html, onEnd, untracked } from "../view.js";
 import { home, sentTo } from "./chosen.js";
@@ -31,6 +31,13 @@ function recordForm() {
   const { names, view: clusterBoxes } = clusterChoice();
   const kind = cell("cpu");
   const seconds = cell(10);
+  const obstaclesOfClusters = computed(() => names.value.map((name) => watchKinds(name)));
+  /** Returns the reason why a kind cannot be recorded, if none of the chosen clusters can record it. */
+  const obstacleOf = (/** @type {string} */ candidate) => {
+    const obstacles = obstaclesOfClusters.value.map((ofCluster) => ofCluster(candidate));
+    return obstacles.every(Boolean) ? obstacles[0] : undefined;
+  };
+  const obstacle = computed(() => obstacleOf(kind.value));
   const controller = new AbortController();
   const { signal } = controller;
   onEnd(() => controller.abort());
@@ -63,9 +70,11 @@ function recordForm() {
       ${kindChoice(
         () => kind.value,
         (value) => (kind.value = value),
+        obstacleOf,
       )}
       ${clusterBoxes()}
       ${durationChoice(seconds, [1, ...SECONDS])}
-      <div hidden=${() => names.value.length === 0}>${actions([{ label: "Record", access: "operate", request: () => names.value.map(requestFor), send: recordAndMerge, show: (failures) => failures.map(failureNote) }])}</div>
+      ${() => obstacle.value && obstacleNote(obstacle.value)}
+      <div hidden=${() => names.value.length === 0 || Boolean(obstacle.value)}>${actions([{ label: "Record", access: "operate", request: () => names.value.map(requestFor), send: recordAndMerge, show: (failures) => failures.map(failureNote) }])}</div>
     </form>`;
 }

@@ -43,9 +43,10 @@ async function callFor(request) {
  * @param {readonly string[]} commands
  */
 function commandBox(commands) {
-  const text = commands.map((each) => each.replaceAll(" \\\n  ", " ")).join("\n");
-  const words = text.split(/(\s)/).map((word, index) => (index % 2 ? word : html`<span>${word}</span>`));
-  return html`<div class="command"><code>${words}</code>${copyButton(() => text)}</div>`;
+  const lines = commands.map((each) => each.replaceAll(" \\\n  ", " "));
+  const wordsOf = (/** @type {string} */ line) =>
+    line.split(/(\s)/).map((word, index) => (index % 2 ? word : html`<span>${word}</span>`));
+  return html`<div class="command"><code>${lines.map((line) => html`<span>${wordsOf(line)}</span>`)}</code>${copyButton(() => lines.join("\n"))}</div>`;
 }
 
 /**

@@ -1,13 +1,13 @@
 /** The form that records a profile, and the progress of the recording. */
 import { call, Problem } from "../api.js";
 import { sentTo } from "../clusters/chosen.js";
-import { asSentence, byName, clock, typedDuration } from "../format.js";
+import { byName, clock, typedDuration } from "../format.js";
 import { sandboxNames, statuses, watchTypes } from "../live.js";
-import { actions, mark, prose, trouble } from "../parts.js";
+import { actions, trouble } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { hasCluster } from "../size.js";
 import { cell, computed, html, onEnd } from "../view.js";
-import { kindChoice, PROFILES_PATH, watchKinds, watchObstacle } from "./kinds.js";
+import { kindChoice, obstacleNote, PROFILES_PATH, watchKinds, watchObstacle } from "./kinds.js";
 
 /** @typedef {import("../types.d.ts").OperationRun} Run */
 
@@ -70,13 +70,6 @@ export async function endOf(startedRun, signal, onProgress, cluster) {
   }
   return latestRun;
 }
-
-/** Renders the reason why the chosen profile cannot be recorded, and the way to change that. @param {Problem} obstacle */
-const obstacleNote = ({ document: { detail, suggestion } }) => html`
-  <div class="obstacle" role="status">
-    <p>${mark("plain", "not available")}<b>Not available.</b> ${prose(asSentence(detail ?? ""))}</p>
-    ${suggestion ? html`<p class="note">${prose(asSentence(suggestion))}</p>` : null}
-  </div>`;
 
 /** Renders the form, which shows the progress while a profile is recorded. @param {() => void} reloadList */
 export function recordForm(reloadList) {

@@ -1,7 +1,9 @@
 /** The choice of the kind of a profile, which offers only the kinds that the program can record. */
 import { call, lookedAt, madeUp } from "../api.js";
-import { OTHER } from "../clusters/chosen.js";
+import { clusterOf, sentTo } from "../clusters/chosen.js";
+import { asSentence } from "../format.js";
 import { Problem, problemOf } from "../http.js";
+import { mark, prose } from "../notes.js";
 import { caller, readRefusal, relayRefusal } from "../session.js";
 import { cell, effect, html, onEnd } from "../view.js";
 import { KINDS } from "./words.js";
@@ -24,14 +26,15 @@ function refusalIn({ nodes = [], preview }) {
  * Returns a cell with the problem for which no node can record a profile, or with `undefined`. A dry run finds that
  * out. It is made only for a caller who may record, because a refusal would be a line in the audit log.
  * @param {() => object | undefined} body that of the request which records the profile
+ * @param {string=} cluster by default, the cluster that is shown
  */
-export function watchObstacle(body) {
+export function watchObstacle(body, cluster) {
   const obstacle = cell(/** @type {Problem | undefined} */ (undefined));
   effect(() => {
     lookedAt(); // a switch to another cluster reruns this effect
     obstacle.value = undefined;
-    const request = { method: "POST", path: PROFILES_PATH, body: body() };
-    const mayRecord = caller.value && !readRefusal("operate", "profile.create") && !relayRefusal(OTHER);
+    const request = sentTo(cluster, { method: "POST", path: PROFILES_PATH, body: body() });
+    const mayRecord = caller.value && !readRefusal("operate", "profile.create") && !relayRefusal(clusterOf(request));
     if (!request.body || !mayRecord || madeUp()) return;
     const controller = new AbortController();
     onEnd(() => controller.abort());
@@ -46,11 +49,18 @@ export function watchObstacle(body) {
   return obstacle;
 }
 
-/** Returns a function that tells why a kind cannot be recorded, if it cannot. */
-export function watchKinds() {
-  const obstacles = new Map(UNCERTAIN_KINDS.map((kind) => [kind, watchObstacle(() => ({ kind }))]));
+/** Returns a function that tells why a kind cannot be recorded, if it cannot. @param {string=} cluster */
+export function watchKinds(cluster) {
+  const obstacles = new Map(UNCERTAIN_KINDS.map((kind) => [kind, watchObstacle(() => ({ kind }), cluster)]));
   return (/** @type {string} */ kind) => obstacles.get(kind)?.value;
 }
+
+/** Renders the reason why the chosen profile cannot be recorded, and the way to change that. @param {Problem} obstacle */
+export const obstacleNote = ({ document: { detail, suggestion } }) => html`
+  <div class="obstacle" role="status">
+    <p>${mark("plain", "not available")}<b>Not available.</b> ${prose(asSentence(detail ?? ""))}</p>
+    ${suggestion ? html`<p class="note">${prose(asSentence(suggestion))}</p>` : null}
+  </div>`;
 
 /**
  * Renders a button for each kind, and the question that the chosen kind answers. A kind that cannot be recorded can
@@ -59,7 +69,7 @@ export function watchKinds() {
  * @param {(kind: string) => void} choose
  * @param {(kind: string) => unknown} isUnavailable
  */
-export const kindChoice = (chosen, choose, isUnavailable = () => false) => html`
+export const kindChoice = (chosen, choose, isUnavailable) => html`
   <span class="choice" role="group" aria-label="What to measure">${Object.entries(KINDS).map(
     ([kind, { name }]) =>
       html`<button type="button" data-unavailable=${() => Boolean(isUnavailable(kind))} aria-pressed=${() => String(chosen() === kind)} @click=${() => choose(kind)}>${name}</button>`,

@@ -141,6 +141,18 @@ scene("the audit shows all digits of a large number", { at: "healthz", isSignedI
   await page.getByRole("row", { name: /"start":9007199254740995/ }).waitFor();
 });
 
+scene("the audit of a program without a cluster has no mode", { at: "healthz", isSignedIn: true }, async (page) => {
+  await page.route("**/docs/index.json", async (route) => {
+    const json = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...json, has_cluster: false } });
+  });
+  await page.goto("/#/events?view=audit&kind=sign_in");
+  await page.getByRole("button", { name: "Details" }).first().click();
+  const entry = await page.getByLabel("The whole entry").innerText();
+  assert.match(entry, /"outcome"/);
+  assert.doesNotMatch(entry, /"mode"/);
+});
+
 scene("the audit names silent nodes and broken chains", { at: "healthz", isSignedIn: true }, async (page) => {
   await page.routeWebSocket(/live/, (socket) => socket.close());
   await page.route(/v1\/access\/audit/, async (route) => {

@@ -130,6 +130,8 @@ describe("several clusters", { skip }, () => {
     assert.match((await page.locator(".detail a").getAttribute("href")) ?? "", /\?cluster=eu#/);
 
     await press(page, "Profile");
+    await press(page, "Memory");
+    await shows(page, "global_allocator");
     await press(page, "Waits");
     await page.getByLabel("Duration").selectOption("1s");
     await press(page, "Record");

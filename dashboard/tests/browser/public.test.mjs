@@ -71,7 +71,7 @@ visit(
     await open("print.order");
     assert.deepEqual(
       [await fact("Who may call"), await fact("Scopes")],
-      ["signed in with X-Api-Key or OAuth2", "print"],
+      ["callers who are signed in with X-Api-Key or OAuth2", "print"],
     );
     await open("album.save");
     assert.match(
