@@ -10,7 +10,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not answer."
-          help: See if the process runs. If it has peers, their page Now shows since when, and a remedy.
+          help: Check whether the process of the node is running. On another node, the page Now shows since when it is down, and what to do.
 
       - alert: ArsenalTwoAuthorities
         expr: arsenal_cluster_verdict{verdict="split_brain"} == 1
