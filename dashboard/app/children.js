@@ -48,8 +48,8 @@ export function childrenView() {
         const { children, running, redistribution } = whole.data.value ?? {};
         if (children === undefined) return "";
         const moves = redistribution?.is_paused ? "; moves between nodes are paused" : "";
-        return `${count(running ?? 0)} of ${many(children, "child", "children")} running${moves}`;
-      }}${() => (drained().length > 0 ? `; drained: ${drained().join(", ")}` : "")}
+        return `${count(running ?? 0)} of ${many(children, "child", "children")} ${running === 1 ? "is" : "are"} running${moves}`;
+      }}${() => (drained().length > 0 ? `; drained nodes: ${drained().join(", ")}` : "")}
         <a href=${() => link("operations", { operation: "supervisor.start_child" })}>Start a child</a></p>
       <label><input type="checkbox" .checked=${() => isTroubled.value} @change=${(/** @type {any} */ { target }) => (isTroubled.value = target.checked)}> Only children that are not running</label>
       ${state(list, () =>

@@ -78,7 +78,8 @@ export function careControls(finding, care) {
   const form = () => {
     const loaded = forms.value;
     const wanted = openForm.value;
-    if (!loaded || !wanted) return null;
+    if (!wanted) return null;
+    if (!loaded) return html`<p class="waiting">Loading …</p>`;
     if (wanted === "acknowledge") return untracked(() => loaded.acknowledgeForm(id, done));
     return untracked(() => loaded.silenceForm(finding.peek(), done));
   };

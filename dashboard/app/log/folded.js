@@ -4,9 +4,15 @@ import { cell, html, untracked } from "../view.js";
 /** @param {string} title @param {Record<string, string | undefined>} filter the parameters of `log.search` */
 export function foldedLog(title, filter) {
   const lines = cell(/** @type {typeof import("./lines.js") | undefined} */ (undefined));
+  const isOpen = cell(false);
   const toggle = async (/** @type {{ target: HTMLDetailsElement }} */ { target }) => {
-    const loaded = await import("./lines.js");
-    lines.value = target.open ? loaded : undefined;
+    isOpen.value = target.open;
+    lines.value = await import("./lines.js");
   };
-  return html`<details class="folded" @toggle=${toggle}><summary>${title}</summary>${() => lines.value && untracked(() => lines.peek()?.logExcerpt(filter))}</details>`;
+  const content = () => {
+    if (!isOpen.value) return null;
+    const loaded = lines.value;
+    return loaded ? untracked(() => loaded.logExcerpt(filter)) : html`<p class="waiting">Loading …</p>`;
+  };
+  return html`<details class="folded" @toggle=${toggle}><summary>${title}</summary>${content}</details>`;
 }

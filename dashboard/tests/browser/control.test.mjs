@@ -100,7 +100,7 @@ scene(
     await call.getByText("Copied").waitFor();
     assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^curl .*connections/);
     await page.getByRole("button", { name: /^Runs/ }).click();
-    await page.getByText("Nothing was run in this tab yet.").waitFor();
+    await page.getByText("Nothing has been run in this tab yet.").waitFor();
   },
 );
 

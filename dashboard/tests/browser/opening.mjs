@@ -10,19 +10,22 @@ const OPENERS = [
   '[role="tab"][aria-selected="false"]',
 ].join(", ");
 
+/** What is still loading: a placeholder, or the button of a command that has not appeared yet. */
+const LOADING = '.waiting, .as-command[aria-expanded="true"]:not(:has(~ .commands:not([hidden])))';
+
 /**
  * Waits until nothing on the page is loading, and opens all folded sections, also those that appear in others.
  * @param {Page} page
  */
 export async function unfold(page) {
-  await page.waitForFunction(async () => {
+  await page.waitForFunction(async (loading) => {
     const isShown = (/** @type {Element} */ element) => element.checkVisibility();
     const folded = [...document.querySelectorAll("details:not([open])")].filter(isShown);
     for (const details of folded) details.setAttribute("open", "");
     // A section fills itself in its event `toggle`, and a picture after it has been laid out.
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-    return folded.length === 0 && ![...document.querySelectorAll(".waiting")].some(isShown);
-  });
+    return folded.length === 0 && ![...document.querySelectorAll(loading)].some(isShown);
+  }, LOADING);
 }
 
 /**
