@@ -126,9 +126,6 @@ export function dateAndTime(at, precision = "second") {
 export const clock = (at, precision = "second") =>
   dateAndTime(at, precision).replace(`${partsOfTime(Date.now()).date} `, "");
 
-/** @deprecated Use `clock`. @param {number} at @param {number=} _from */
-export const when = (at, _from) => clock(at);
-
 /** The time since `at`, in whole seconds. @param {string | number | undefined | null} at @param {number} now */
 export const ago = (at, now) =>
   at ? span(Math.max(0, Math.floor((now - new Date(at).getTime()) / 1000)) * 1000) : UNKNOWN;

@@ -7,6 +7,7 @@ import { kindOf } from "../findings.js";
 import { asSentence, clock, count, list, many, span } from "../format.js";
 import { actions, mark, prose, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
+import { hasCluster } from "../size.js";
 import { cell, computed, each, html, steady, untracked } from "../view.js";
 import { ATTEMPTS, attemptLines, callText, savedEvidence, withheld } from "./attempt.js";
 
@@ -31,8 +32,11 @@ export function remediesView() {
   const current = () => overview.data.value;
   const isLoaded = computed(() => Boolean(current()));
   const paused = steady(() => current()?.paused);
+  // A program without a cluster that cannot store attempts cannot store a mode or a pause either.
+  const whyUnchangeable = computed(() => (hasCluster ? undefined : current()?.blocked));
   const pauseControls = () => {
     const activePause = paused.value;
+    if (whyUnchangeable.value) return null;
     return [
       activePause
         ? html`<p class="notice">${mark("warning", "paused")}<span><b>Paused</b> by ${callerInWords(activePause.by)} since ${clock(activePause.paused_at_ms)}${activePause.reason ? `: ${activePause.reason}` : ""}</span></p>`
@@ -57,7 +61,7 @@ export function remediesView() {
       <ol>${each(
         () => current()?.rules ?? [],
         ({ name }) => name,
-        ruleRow,
+        (row) => ruleRow(row, whyUnchangeable),
       )}</ol>
     </div>
     <div>${firingAlertsView()}${historyView()}</div>`;
@@ -117,8 +121,9 @@ function weekSummary({ would_have, proposals, attempts, helped }) {
 /**
  * Renders a rule, with the choice of its mode and the targets on which the rule has given up.
  * @param {import("../view.js").Cell<Row>} row
+ * @param {import("../view.js").Cell<string | null | undefined>} whyUnchangeable
  */
-function ruleRow(row) {
+function ruleRow(row, whyUnchangeable) {
   const { name } = row.peek();
   const path = `${RULES_PATH}/${encodeURIComponent(name)}`;
   const rule = steady(() => row.value.rule);
@@ -149,7 +154,7 @@ function ruleRow(row) {
   return html`
     <li data-rule=${name}>
       <header>
-        <select aria-label=${`Mode of ${name}`} @change=${(/** @type {any} */ { target }) => (unsavedMode.value = target.value === rule.peek().mode ? "" : target.value)}>${MODES.map((mode) => html`<option .selected=${() => mode === (unsavedMode.value || rule.value.mode)}>${mode}</option>`)}</select>
+        <select aria-label=${`Mode of ${name}`} disabled=${() => Boolean(whyUnchangeable.value)} title=${whyUnchangeable} @change=${(/** @type {any} */ { target }) => (unsavedMode.value = target.value === rule.peek().mode ? "" : target.value)}>${MODES.map((mode) => html`<option .selected=${() => mode === (unsavedMode.value || rule.value.mode)}>${mode}</option>`)}</select>
         <b>${name}</b><span class="note">${() => (row.value.author ? `set by ${callerInWords(row.value.author)}` : "built in")}</span>
         <button class="plain" title="Show its history" @click=${showHistory}>${() => weekSummary(row.value)}</button>
       </header>

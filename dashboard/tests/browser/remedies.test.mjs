@@ -42,3 +42,19 @@ scene("a proposal is refused, then approved, and its link says so", { isSignedIn
       await cluster.call("DELETE", `${HEALTH}/${path}`);
   }
 });
+
+scene("a program without a data directory offers no change of its rules", { at: "healthz" }, async (page) => {
+  await page.routeWebSocket(/live/, (socket) => socket.close());
+  /** Changes members of the answers at an address. @param {string} address @param {object} members */
+  const alter = (address, members) =>
+    page.route(address, async (route) => {
+      const json = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...json, ...members } });
+    });
+  await alter("**/docs/index.json", { has_cluster: false });
+  await alter(`**${HEALTH}/remedies`, { blocked: "remedies need a data directory" });
+  await page.goto("/#/health?view=remedies");
+  assert.equal(await page.getByLabel("Mode of deadlock").isDisabled(), true);
+  assert.equal(await page.getByRole("button", { name: "Pause all" }).count(), 0);
+  await page.unrouteAll({ behavior: "wait" });
+});

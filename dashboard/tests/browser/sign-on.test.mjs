@@ -123,11 +123,11 @@ describe("single sign-on", () => {
     assert.deepEqual(await findBarriers(page, "light"), []);
     await signOn(page).click();
     await signInAs(page, "ada");
-    await page.getByRole("cell", { name: "sso:ada" }).waitFor();
+    await page.getByRole("cell", { name: "the user “ada”" }).waitFor();
     assert.equal(page.url(), `${SERVER}/${at}`);
 
     const cookies = await page.context().cookies(SERVER);
-    await page.getByRole("button", { name: "sso:ada" }).click();
+    await page.locator("button.who", { hasText: "ada" }).click();
     await page.getByText("Role: admin").waitFor();
     await page.getByRole("button", { name: "Sign out" }).click();
     await page.getByText("Sign in to see this cluster").waitFor();
@@ -160,7 +160,7 @@ describe("single sign-on", () => {
     await page.getByText("has not started this sign-in").waitFor();
     assert.equal((await page.request.get(`${SERVER}/api/v1/caller`)).status(), 401);
     await page.goto(page.url().replace("state=other", `state=${state}`));
-    await page.getByRole("button", { name: "sso:ada" }).waitFor();
+    await page.locator("button.who", { hasText: "ada" }).waitFor();
   });
 
   scene("two tabs that have begun at the same time both sign in", SCENE, async (page) => {
@@ -171,11 +171,11 @@ describe("single sign-on", () => {
       await tab.locator("[name=login]").waitFor();
     }
     await signInAs(page, "ada");
-    await page.getByRole("button", { name: "sso:ada" }).waitFor();
+    await page.locator("button.who", { hasText: "ada" }).waitFor();
     // The provider knows the person by now, and asks for no second consent.
     for (const tab of tabs.slice(1)) {
       await enterPassword(tab, "ada");
-      await tab.getByRole("button", { name: "sso:ada" }).waitFor();
+      await tab.locator("button.who", { hasText: "ada" }).waitFor();
     }
   });
 
@@ -227,7 +227,7 @@ describe("single sign-on", () => {
     assert.equal((await ask(old)).status, 200);
     provider.rotate();
     await enter(page, "ada");
-    await page.getByRole("button", { name: "sso:ada" }).waitFor();
+    await page.locator("button.who", { hasText: "ada" }).waitFor();
     assert.equal((await ask(provider.token())).status, 200);
     assert.match((await ask(old)).detail, /not signed with a key/);
   });
@@ -273,7 +273,7 @@ describe("single sign-on at a provider that demands a client secret", () => {
 
   scene("the dashboard signs in", SCENE, async (page) => {
     await enter(page, "ada");
-    await page.getByRole("button", { name: "sso:ada" }).waitFor();
+    await page.locator("button.who", { hasText: "ada" }).waitFor();
   });
 
   scene("the command line signs in with a code from the browser", SCENE, async (page, t) => {
