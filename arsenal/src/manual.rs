@@ -1,7 +1,8 @@
 //! Compiles the Rust blocks of the README and of the manual as doctests.
 //!
 //! A block with nothing to run is `no_run`, which saves linking it. A block with a test is
-//! `test_harness`. The blocks of the guides are parts of programs, which `tests/test_guides.py` builds and runs.
+//! `test_harness`. The blocks of the guides are parts of programs, which `tests/test_guides.py`
+//! builds and runs.
 
 /// Declares the pages with Rust blocks, by their paths in the repository.
 macro_rules! pages {

@@ -67,14 +67,12 @@ def link(is_test: bool) -> Path:
     dependencies = manifest["dependencies"]
     if is_test:
         dependencies = dependencies | manifest.get("dev-dependencies", {})
-    libraries = choose_libraries(dependencies)
     command = ["rustc", "src/main.rs", "--crate-name", package["name"], "-o", str(program)]
     command += ["--edition", package["edition"], "-g", "--deny", "warnings"]
     command += ["--test"] if is_test else []
-    command += ["-L", f"dependency={libraries['serde'].file.parent}"]
-    for name in dependencies:
-        library = libraries[name]
+    for library in choose_libraries(dependencies):
         command += ["--extern", f"{library.name}={library.file}"]
+        command += ["-L", f"dependency={library.file.parent}"]
     variables = {
         "CARGO_CRATE_NAME": package["name"],
         "CARGO_MANIFEST_DIR": os.getcwd(),
@@ -87,19 +85,17 @@ def link(is_test: bool) -> Path:
     return program
 
 
-def choose_libraries(dependencies: dict[str, Any]) -> dict[str, Artifact]:
-    """Returns the libraries of the smallest build that has all dependencies, by their names."""
-    # Its folder has all other libraries. That of `arsenal` may be a link in the folder above.
-    wanted = {"serde": "1"} | dependencies
+def choose_libraries(dependencies: dict[str, Any]) -> list[Artifact]:
+    """Returns the libraries of the smallest build that has all dependencies."""
     for size in ("service", "actors", "cluster"):
         libraries = {
             name: artifact
             for artifact in read_build(size)
-            for name, dependency in wanted.items()
+            for name, dependency in dependencies.items()
             if satisfies(artifact, name, dependency)
         }
-        if len(libraries) == len(wanted):
-            return libraries
+        if len(libraries) == len(dependencies):
+            return list(libraries.values())
     sys.exit(f"no build of the workspace has these dependencies: {dependencies}")
 
 
