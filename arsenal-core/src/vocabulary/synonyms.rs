@@ -20,7 +20,7 @@ pub const SYNONYMS: &[&[&str]] = &[
     &["trace", "tracing"],
     &["acknowledge", "ack"],
     &["compare", "diff"],
-    &["create", "add", "new", "start", "spawn", "inject"],
+    &["create", "add", "new", "start", "spawn", "inject", "record", "take"],
     &["delete", "remove", "rm", "del", "revoke", "unregister"],
     &["failures", "errors", "crashes"],
     &["follow", "watch", "tail", "stream"],

@@ -74,7 +74,13 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
             let details = details_as_typed(operation, matches);
             let for_people = |failure| with_advice(failure, &catalogue, operation, &parsed.words);
             let done = if is_json { done } else { done.map_err(for_people) };
-            ended(program, &done, Some(&details), is_json)
+            let code = ended(program, &done, Some(&details), is_json);
+            let is_misused =
+                done.is_err_and(|failure| failure.exit == Exit::Usage && failure.problem.is_some());
+            if parsed.is_guessed && is_misused && !is_json {
+                refusal::print_examples(program, &catalogue, &parsed.words);
+            }
+            code
         }
         None => {
             let done = own(program, &catalogue, &matches, &runtime).map_err(explain);

@@ -25,6 +25,10 @@ pub(crate) fn print(
     if error.kind() != ErrorKind::InvalidSubcommand {
         // Help is an error in `clap`, too. If printing fails, only the exit code remains.
         drop(error.print());
+        if [ErrorKind::UnknownArgument, ErrorKind::MissingRequiredArgument].contains(&error.kind())
+        {
+            print_examples(program, catalogue, words);
+        }
         hint_at_file_flag(catalogue, words, error);
         return ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(Exit::Usage as u8));
     }
@@ -41,6 +45,17 @@ pub(crate) fn print(
     say(format_args!("{}", guess::refusal(commands, words)));
     hint_at_server(words);
     ExitCode::from(Exit::Usage as u8)
+}
+
+/// Prints the examples of the command that the words name.
+pub(crate) fn print_examples(program: &Command, catalogue: &Catalogue, words: &[String]) {
+    let whole = whole(program, catalogue, words);
+    let commands = guess::Commands { whole: &whole, program, catalogue };
+    if let Some(examples) =
+        commands.named_exactly(words).and_then(|(command, _)| command.get_after_help())
+    {
+        say(format_args!("\n{examples}"));
+    }
 }
 
 /// Names the choices of servers, as an unknown command may be an operation of a server that was not asked.

@@ -57,10 +57,10 @@ pub struct LogFilter {
     /// Only lines of this trace: its id, or a whole `traceparent`.
     #[param(length(max = 256))]
     pub trace: Option<String>,
-    /// Only lines from this time on: RFC 3339, or an age such as `5m`.
+    /// Only lines from this time on, such as `5m` (that long ago) or `2026-11-24 09:00` (UTC).
     #[param(length(max = 40), example = "5m")]
     pub since: Option<String>,
-    /// Only lines before this time: RFC 3339, or an age such as `5m`.
+    /// Only lines before this time, which is written like `since`.
     #[param(length(max = 40), example = "1s")]
     pub until: Option<String>,
 }

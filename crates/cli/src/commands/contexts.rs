@@ -23,7 +23,7 @@ pub(crate) enum ContextCommand {
     Show(ServerFlags),
     /// Names a server, or changes its settings
     Set {
-        /// The name
+        /// The name of the context, such as prod
         name: String,
         /// The address of a server or of a proxy, such as shop.example:443
         #[arg(long, value_name = "URL")]
@@ -44,7 +44,7 @@ pub(crate) enum ContextCommand {
     /// Forgets a server
     #[command(visible_alias = "rm")]
     Remove {
-        /// The name
+        /// The name of the context
         #[arg(add = ArgValueCompleter::new(saved_names))]
         name: String,
     },

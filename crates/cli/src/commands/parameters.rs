@@ -59,7 +59,14 @@ pub(super) fn arguments(
     parameter: &Parameter,
 ) -> Vec<Arg> {
     let Some(plain) = plain_argument(parameter) else { return Vec::new() };
-    let description = for_help(&parameter.description, catalogue, details);
+    // The examples of these values are names of operations, and no commands.
+    let takes_operation =
+        parameter.name == "scopes" || parameter.values.as_deref() == Some("operation.list");
+    let description = if takes_operation {
+        flowing(parameter.description.trim())
+    } else {
+        for_help(&parameter.description, catalogue, details)
+    };
     let with_help = |arg: Arg| {
         arg.help(help(parameter, &description, true)).long_help(help(
             parameter,

@@ -211,7 +211,9 @@ fn parameter_flag(
         return Some(flag_words(flag, &durations::spelled(count, unit)));
     }
     // A switch takes its value only after `=`.
-    if parameter.kind == Kind::Boolean {
+    if parameter.kind == Kind::Boolean && text == "true" {
+        Some(vec![format!("--{}", parameter.flag)])
+    } else if parameter.kind == Kind::Boolean {
         Some(vec![format!("--{}={text}", parameter.flag)])
     } else {
         Some(flag_words(&parameter.flag, &text))

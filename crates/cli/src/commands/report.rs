@@ -98,7 +98,7 @@ fn headline(call: &Call<'_>, answer: &Tree, about: &About, exit: Exit) -> String
     }
     let is_comparison = is_about_clusters && answer.get("is_equal").is_some();
     if is_comparison {
-        return String::from("they differ");
+        return String::from("there are differences");
     }
     format!("`{}` ran, but did not fully succeed", call.operation.command)
 }

@@ -125,7 +125,23 @@ impl StreamPrinter<'_> {
             say(format_args!("node {}: {}", field("node"), field("detail")));
             return Ok(());
         }
+        #[cfg(feature = "cluster")]
+        if let Some(line) = self.event_in_words(data) {
+            return write(&line, &self.screen);
+        }
         let text = self.call.flags.output.event(data, &self.screen)?;
         write(&text, &self.screen)
+    }
+
+    /// Returns the line for an event of the cluster, in the words of `top`, if the format is the table for people.
+    #[cfg(feature = "cluster")]
+    fn event_in_words(&self, event: &Tree) -> Option<String> {
+        let operation = self.call.operation;
+        let is_of_cluster = ["cluster.activity", "cluster.events"].contains(&&*operation.name);
+        if !(is_of_cluster && operation.is_built_in() && self.call.flags.output.is_for_reading()) {
+            return None;
+        }
+        let seen = serde_json::to_value(event.get("data").unwrap_or(event)).ok()?;
+        Some(plain(&crate::top::event_line(seen)?) + "\n")
     }
 }

@@ -2,12 +2,13 @@
 //!
 //! This is for the format `table` alone. `-o wide`, `--columns` and the formats for programs have every field.
 
-use super::{line::cell, tree::Tree};
+use super::{confirmations, line::cell, tree::Tree};
 
 /// The fields that say nothing as long as they are empty or zero.
-const SILENT_IF_EMPTY: [&str; 9] = [
+const SILENT_IF_EMPTY: [&str; 10] = [
     "failure",
     "failures",
+    "lines",
     "missing",
     "not_compared",
     "omitted",
@@ -33,6 +34,9 @@ pub(super) fn of_answer(
     answer: &Tree,
     with_commands: &dyn Fn(&str) -> String,
 ) -> Brief {
+    if let Some(sentences) = confirmations::of(operation, answer) {
+        return Brief { rest: Tree::Object(Vec::new()), sentences };
+    }
     let mut rest = answer.clone();
     name_commands(&mut rest, false, with_commands);
     let has_envelope = rest.get("data").is_some();
@@ -94,6 +98,7 @@ impl Fields<'_> {
             "cluster.health" => self.health(),
             "cluster.distribution" => self.distribution(),
             "clusters.check" | "clusters.compare" | "clusters.drift" => self.comparison(),
+            "log.search" => self.log_lines(),
             "process.sizes" => self.sizes(),
             "process.trace" | "trace.create" => self.started_trace(),
             "trace.delete" => self.stopped_trace(),
@@ -189,6 +194,12 @@ impl Fields<'_> {
         }
         sentences.extend(unless_empty(&not_compared, |parts| format!("Not compared: {parts}")));
         sentences
+    }
+
+    fn log_lines(&mut self) -> Vec<String> {
+        self.take_if_empty("gaps");
+        let has_none = self.take_if_empty("lines");
+        has_none.then(|| String::from("No log line matches.")).into_iter().collect()
     }
 
     fn sizes(&mut self) -> Vec<String> {

@@ -3,6 +3,7 @@
 
 mod briefs;
 mod columns;
+mod confirmations;
 mod file;
 mod findings;
 mod formats;
@@ -197,8 +198,14 @@ impl OutputFlags {
     }
 
     /// Returns true for the default table, which is made for people alone.
-    fn is_for_reading(&self) -> bool {
+    pub(crate) fn is_for_reading(&self) -> bool {
         self.output == Format::Table && self.columns.is_empty()
+    }
+
+    /// Returns true if the user has named columns, and none of them is about what the findings have looked at.
+    fn names_only_columns_of_findings(&self) -> bool {
+        let is_remark = |name: &String| name.to_lowercase().starts_with("looked_at");
+        !self.columns.is_empty() && !self.columns.iter().any(is_remark)
     }
 
     /// Returns the sections of an answer. In the default table, sentences replace the remarks of Arsenal's own answers.
@@ -212,12 +219,21 @@ impl OutputFlags {
             Origin::BuiltIn(operation, catalogue) if self.is_for_reading() => {
                 briefs::of_answer(operation, answer, &|text| catalogue.with_commands_in(text))
             }
+            // The remarks of this answer have columns with the same names as the findings.
+            Origin::BuiltIn("cluster.findings", _) if self.names_only_columns_of_findings() => {
+                let mut fields = answer.fields().to_vec();
+                fields.retain(|(name, _)| name != "looked_at");
+                Brief { rest: Tree::Object(fields), sentences: Vec::new() }
+            }
             Origin::DryRun if self.is_for_reading() => briefs::of_dry_run(answer),
             Origin::Program | Origin::BuiltIn(..) | Origin::DryRun => {
                 return sections::of_answer(answer, &reading.schema, options);
             }
         };
-        let mut sections = sections::of_answer(&rest, &reading.schema, options)?;
+        let mut sections = Vec::new();
+        if !rest.is_empty() || sentences.is_empty() {
+            sections = sections::of_answer(&rest, &reading.schema, options)?;
+        }
         if !sentences.is_empty() {
             let width = options.width.unwrap_or(usize::MAX);
             let lines = sentences.iter().flat_map(|sentence| wrapped(sentence, width));
@@ -279,7 +295,8 @@ impl OutputFlags {
         let text = table::draw(&sections(&options)?, &options);
         let count = options.dropped_columns.get();
         if count > 0 && !screen.is_repeated {
-            say(format_args!("{count} more columns do not fit; `-o wide` shows them"));
+            let subject = if count == 1 { "column does" } else { "columns do" };
+            say(format_args!("{count} more {subject} not fit; `-o wide` shows all"));
         }
         Ok(text)
     }

@@ -181,12 +181,17 @@ impl FieldName {
         let is_apart =
             has_plain_words || (options.has_plain_words && object_schema.values().is_known());
         let separator = if is_apart { ' ' } else { '.' };
+        let prefix_of = |parent: &Self| {
+            if is_apart && parent.has_plain_words && wording::is_wrapper(&parent.name) {
+                parent.label_prefix.clone()
+            } else {
+                format!("{}{separator}", parent.label())
+            }
+        };
         Self {
             path: parent
                 .map_or_else(|| name.to_owned(), |parent| format!("{}.{name}", parent.path)),
-            label_prefix: parent
-                .map(|parent| format!("{}{separator}", parent.label()))
-                .unwrap_or_default(),
+            label_prefix: parent.map(prefix_of).unwrap_or_default(),
             name: name.to_owned(),
             has_plain_words,
         }
@@ -242,6 +247,11 @@ impl<'a> SectionBuilder<'a, '_> {
                 self.add_table(field, items, schema);
             }
             _ if is_exact => self.push_field(field.label(), cell(value)),
+            // Commas would run sentences together.
+            Tree::List(items) if field.has_plain_words && items.iter().any(is_sentence) => {
+                let sentences: Vec<String> = items.iter().map(cell).collect();
+                self.push_field(field.label(), sentences.join("; "));
+            }
             Tree::Boolean(is_true) if field.has_plain_words => {
                 self.push_field(field.label(), String::from(if *is_true { "yes" } else { "no" }));
             }
@@ -288,6 +298,10 @@ impl<'a> SectionBuilder<'a, '_> {
     fn push_field(&mut self, label: String, value: String) {
         self.fields.push(Field { label, value });
     }
+}
+
+fn is_sentence(value: &Tree) -> bool {
+    value.text().is_some_and(|text| text.contains(' '))
 }
 
 /// Appends the rows of a tree to a flat list: each row is followed by its children, whose first cells are

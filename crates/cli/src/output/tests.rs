@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 use unicode_width::UnicodeWidthStr as _;
 
 use super::*;
-use crate::catalogue::Catalogue;
 
 /// The time at which the samples were taken.
 const NOW_MS: i64 = 1_798_364_583_210;

@@ -4,6 +4,15 @@
 const RENAMED: [(&str, &str); 4] =
     [("process", "actor"), ("processes", "actors"), ("pid", "id"), ("pids", "ids")];
 
+/// The fields that only wrap the values which an answer is about. Labels leave them out.
+const WRAPPERS: [&str; 8] =
+    ["counts", "measurements", "node", "rates", "redistribution", "report", "session", "values"];
+
+/// Returns true if the labels of the values within a field do not name the field.
+pub(super) fn is_wrapper(name: &str) -> bool {
+    WRAPPERS.contains(&name)
+}
+
 /// Returns the name of a field as the words of a label: `child_pids` is `child ids`.
 pub(super) fn label(name: &str) -> String {
     words_of(name.trim_start_matches("is_")).join(" ")

@@ -115,3 +115,12 @@ pub(crate) async fn run_with_token_note(
     }
     life::live(client, model).await
 }
+
+/// Returns an event of the cluster as a line: its time, the node that has seen it, and a sentence. Returns `None` for a kind of
+/// event that has no sentence.
+pub(crate) fn event_line(event: serde_json::Value) -> Option<String> {
+    let answers::Seen { at, node, change } = serde_json::from_value(event).ok()?;
+    let (_level, sentence) = words::tell(&change);
+    let kind_in_words = change.get("kind")?.as_str()?.replace('_', " ");
+    (sentence != kind_in_words).then(|| format!("{at}  {node}  {sentence}"))
+}

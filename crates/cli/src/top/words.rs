@@ -229,7 +229,10 @@ pub(super) fn tell(change: &Value) -> (Level, String) {
         "link_healed" => (Level::Ok, format!("The connection to {node} is no longer cut")),
         "events_missed" => (Level::Plain, String::from("Earlier events are no longer available")),
         "changed" => {
-            let by = first(&["by"]);
+            let by = match text("by") {
+                "token" | "session" => String::from("The admin token"),
+                _ => first(&["by"]),
+            };
             let outcome = text("outcome");
             let is_done = matches!(outcome, "" | "ok");
             let end =

@@ -412,7 +412,7 @@ fn forgotten_moment(node: &NodeName, oldest_ms: Option<i64>) -> OperationError {
     };
     OperationError::new(
         Code::Gone,
-        format!("node `{node}` has no findings for that time: {reason}"),
+        format!("node `{node}` does not remember that time: {reason}"),
     )
 }
 

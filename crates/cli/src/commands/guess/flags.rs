@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use clap::Command;
+use clap::{Arg, Command};
 
 use super::Commands;
 use crate::{
@@ -15,17 +15,18 @@ const FLAGS: &[(&str, &[&str])] = &[
     ("--expires", &["--ttl"]),
     ("--expires-in", &["--ttl"]),
     ("--for", &["--duration"]),
+    ("--force", &["--mode=kill"]),
     ("--format", &["--output"]),
     ("--grace-period", &["--grace"]),
     ("--grep", &["--text"]),
-    ("--json", &["--output json"]),
+    ("--json", &["--output=json"]),
     ("--replicas", &["--count"]),
     ("--search", &["--text"]),
     ("--selector", &["--label"]),
     ("--sort-by", &["--sort", "--by"]),
     ("--tail", &["--limit", "--replay"]),
     ("--to", &["--node"]),
-    ("--yaml", &["--output yaml"]),
+    ("--yaml", &["--output=yaml"]),
     ("-A", &["--all"]),
     ("-L", &["--limit"]),
     ("-l", &["--label"]),
@@ -38,6 +39,10 @@ pub(super) fn corrected(
     unknown: &str,
 ) -> Option<Vec<String>> {
     let (command, name_length) = commands.named_exactly(words)?;
+    // gh names the shell of its completions with a flag.
+    if command.get_name() == "completions" && ["-s", "--shell"].contains(&unknown) {
+        return Some(words.iter().filter(|word| *word != unknown).cloned().collect());
+    }
     if unknown.starts_with('-') {
         with_known_flag(command, words, unknown)
     } else {
@@ -49,15 +54,20 @@ pub(super) fn corrected(
 fn with_known_flag(command: &Command, words: &[String], guessed: &str) -> Option<Vec<String>> {
     let (_, replacements) = FLAGS.iter().find(|(flag, _)| *flag == guessed)?;
     let is_offered = |replacement: &&&str| {
-        let long = replacement.split(' ').next().and_then(|flag| flag.strip_prefix("--"));
-        command.get_arguments().any(|arg| arg.get_long() == long && !arg.is_hide_set())
+        let (flag, value) = replacement.split_once('=').unwrap_or((replacement, ""));
+        let takes_value = |arg: &Arg| {
+            value.is_empty()
+                || arg.get_possible_values().iter().any(|choice| choice.get_name() == value)
+        };
+        let mut offered = command.get_arguments().filter(|arg| !arg.is_hide_set());
+        offered.any(|arg| arg.get_long() == flag.strip_prefix("--") && takes_value(arg))
     };
     let replacement = replacements.iter().find(is_offered)?;
     let is_guessed = |word: &String| word.split('=').next() == Some(guessed);
     let index = words.iter().position(is_guessed)?;
     let mut corrected = words.to_vec();
     let typed = corrected.remove(index);
-    let mut new_words: Vec<String> = replacement.split(' ').map(str::to_owned).collect();
+    let mut new_words: Vec<String> = replacement.split('=').map(str::to_owned).collect();
     new_words.extend(typed.split_once('=').map(|(_, value)| value.to_owned()));
     corrected.splice(index..index, new_words);
     Some(corrected)
@@ -78,7 +88,14 @@ fn with_flag_for_values(
     }
     let value_count = rest.iter().take_while(|word| !word.starts_with('-')).count();
     let (values, flags) = rest.split_at(value_count);
-    // A file belongs behind `--file`, which a hint says.
+    if let [path] = values
+        && details.has_body()
+        && Path::new(path).extension().is_some()
+        && Path::new(path).is_file()
+    {
+        return Some([before, &[String::from("--file")], rest].concat());
+    }
+    // For a file that does not exist, a hint names the flag.
     if values.is_empty() || values.iter().any(|value| Path::new(value).extension().is_some()) {
         return None;
     }

@@ -164,7 +164,7 @@ impl<'a> Commands<'a> {
     }
 
     /// Returns the command that the words name exactly, and the number of words in its name.
-    fn named_exactly(self, words: &[String]) -> Option<(&'a Command, usize)> {
+    pub(crate) fn named_exactly(self, words: &[String]) -> Option<(&'a Command, usize)> {
         let mut command = self.whole;
         for (index, word) in words.iter().enumerate() {
             command = command.find_subcommand(word)?;

@@ -41,6 +41,8 @@ const PHRASES: &[(&str, &str)] = &[
     ("experiment start", "experiment run"),
     ("log get", "log search --actor VALUE"),
     ("log list", "log search"),
+    ("link cut", "fault inject"),
+    ("fault cut", "fault inject"),
     ("node drain", "supervisor drain"),
     ("node logs", "log search --node VALUE"),
     ("node top", "health metrics"),
@@ -68,6 +70,13 @@ const FOLLOW_FLAGS: [&str; 2] = ["-f", "--follow"];
 
 /// Returns the command line for the first phrase that the typed words begin with.
 pub(super) fn translated(commands: Commands<'_>, typed: &Typed) -> Option<Vec<String>> {
+    // `rollout restart actor/stock` and `rollout status child/stock` mean the same without their first word.
+    if typed.name(0)? == "rollout"
+        && typed.names.len() > 2
+        && commands.whole.find_subcommand("rollout").is_none()
+    {
+        return Some(typed.names.iter().skip(1).chain(&typed.flags).cloned().collect());
+    }
     // A command that exists keeps its meaning, whatever is wrong with its flags.
     let exact_length = commands.named_exactly(&typed.names).map_or(0, |(_, length)| length);
     PHRASES.iter().find_map(|(phrase, command)| {

@@ -43,6 +43,10 @@ fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
         ("process kill stock", "actor stop --mode kill stock"),
         ("terminate actor stock", "actor stop stock"),
         ("delete pod stock", "actor stop stock"),
+        ("delete actor stock --force", "actor stop stock --mode kill"),
+        ("rollout restart actor/stock", "actor restart stock"),
+        ("backup restore Cargo.toml", "backup restore --file Cargo.toml"),
+        ("completion -s bash", "completions bash"),
         ("get children", "child list"),
         ("problems", "findings"),
         ("get findings", "findings"),
@@ -93,6 +97,7 @@ fn a_guess_never_changes_the_meaning_of_a_command_or_a_value() {
     assert_eq!(understood("node drain b --json").unwrap(), "node drain b --output json");
     // The two numbers could be taken in either order.
     understood("threshold set mailbox_depth 5 10").unwrap_err();
+    understood("actor send stock --message get --force").unwrap_err();
     understood("actor stop stock other").unwrap_err();
 }
 

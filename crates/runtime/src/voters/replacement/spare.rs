@@ -134,7 +134,7 @@ impl Situation {
         let best = fit.min_by_key(|(_, node)| voters_in(&node.zone));
         best.map(|(name, _)| name.clone()).ok_or_else(|| {
             String::from(
-                "there is no spare: a spare needs a data directory, must not be an observer, and \
+                "there is no spare: a spare needs a data directory, must not run with --observer, and \
                  must have run for a minute unless it is named as `spare`",
             )
         })
