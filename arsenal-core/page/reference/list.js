@@ -14,6 +14,9 @@ import { COMMANDS } from "./vocabulary.js";
 const MATCHES_MAX = 50;
 const TYPES_MAX = 300;
 
+/** Returns the hint of a row. It has the name, because the row cuts a long one off. @param {string} name @param {string} summary */
+const hintOf = (name, summary) => (summary ? `${name}: ${summary}` : name);
+
 /**
  * Renders the navigation of the reference: the search, the tabs, and the rows of the current tab.
  * @param {Host} host
@@ -45,10 +48,10 @@ export function listView(host, chosen) {
   // There may be thousands of rows: they are plain elements, and one effect marks the chosen one.
   /** @param {Row} row @param {string} title */
   const operationRow = ({ name, method, summary, is_stream, is_deprecated }, title) =>
-    html`<a data-row data-operation=${name} data-deprecated=${is_deprecated} href=${host.link({ operation: name })} title=${summary}><span>${title}</span><i data-method=${method}>${is_stream ? "stream" : method}</i></a>`;
+    html`<a data-row data-operation=${name} data-deprecated=${is_deprecated} href=${host.link({ operation: name })} title=${hintOf(name, summary)}><span>${title}</span><i data-method=${method}>${is_stream ? "stream" : method}</i></a>`;
   /** @param {TypeRow} row */
   const typeRow = ({ name, summary }) =>
-    html`<a data-row data-type=${name} href=${host.link({ type: name })} title=${summary}><span>${name}</span></a>`;
+    html`<a data-row data-type=${name} href=${host.link({ type: name })} title=${hintOf(name, summary)}><span>${name}</span></a>`;
   /** @param {string | null} title @param {DocumentFragment[]} rows */
   const group = (title, rows) =>
     rows.length > 0 && html`<div class="group" --rows=${rows.length}>${title && html`<h2>${title}</h2>`}${rows}</div>`;

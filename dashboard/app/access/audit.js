@@ -55,14 +55,13 @@ function auditTable() {
     if (items().length > 0) return undefined;
     return isFiltered() ? "No entry matches." : "Nothing has been recorded yet.";
   };
-  // The view is shown only to administrators, and a verification changes nothing, so its button is never locked.
   return html`
     <div class="filters">
       ${choice("Kind", "kind", KINDS)}${Object.entries(TEXT_FILTERS).map(textFilter)}${Object.entries(TIME_FILTERS).map(timeFilter)}
       <datalist id="audit-callers">${() => callers.value.map((name) => html`<option value=${name}>${callerInWords(name)}</option>`)}</datalist>
       <button class="plain" hidden=${() => !isFiltered()} @click=${() => choose(Object.fromEntries(FILTERS.map((name) => [name, undefined])))}>Show all</button>
     </div>
-    ${actions([{ label: "Verify", access: "read", request: () => ({ method: "GET", path: `${PATH}/verification` }), show: verificationView }])}
+    ${actions([{ label: "Verify", request: () => ({ method: "GET", path: `${PATH}/verification` }), show: verificationView }])}
     <div>
       ${state(list, emptyText)}
       <table aria-label="Audit" data-old=${list.isOther} hidden=${() => items().length === 0}>

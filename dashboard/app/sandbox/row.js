@@ -56,7 +56,7 @@ export function row(listed, panel) {
             const text = partInWords(part);
             // The actors of an isolated sandbox run on nodes of its own.
             const node = sandbox.value.isolation === "process" ? undefined : part.node;
-            return html`<a href=${link("actors", { name: id, node })} title=${`${part.node}: ${text} ${part.word}`}>${mark(part.level, part.word)}<bdi>${part.node}</bdi> ${text}</a>`;
+            return html`<a href=${link("actors", { name: id, node })} title=${`${part.node}: ${text} ${part.word}`}>${mark(part.level, part.word)}<bdi>${part.node}:</bdi> ${text}</a>`;
           })}${() => (parts.value.length > NODES_MAX ? html`<span class="note">and ${count(parts.value.length - NODES_MAX)} more nodes</span>` : null)}</p>
         <p class="age" title=${lifetime}>${() => (isKnown() ? ageInWords(sandbox.value, clusterNow.value) : "")}</p>
       </div>
