@@ -26,6 +26,9 @@ const EXCERPT_LINES = 8;
 export const searchLog = (filter, limit, every) =>
   poll(() => withQuery("/api/v1/cluster/logs", { ...filter(), limit }), every);
 
+/** Returns true if the program has its own logger, so that there are no lines. That is no error. @param {Search} search */
+export const hasOwnLogger = (search) => search.problem.value?.document.status === 409;
+
 /** Renders a view of the log, unless the caller may not read it. @param {() => unknown} view */
 export const unlessMonitor = (view) =>
   html`${() => (isMonitor.value ? html`<p class="empty">The log is ${WITHHELD}.</p>` : untracked(view))}`;
@@ -43,8 +46,7 @@ export function logExcerpt(filter) {
 /** The lines of a search, the newest first. @param {Search} search @param {() => string} emptyText */
 export function logLines(search, emptyText) {
   const found = () => search.data.value?.data;
-  // The program has its own logger, which is no error.
-  const isOff = computed(() => search.problem.value?.document.status === 409);
+  const isOff = computed(() => hasOwnLogger(search));
   const status = () =>
     isOff.value
       ? html`<p class="empty">${prose("To see the program's log here, wrap its subscriber: `arsenal::with_logs(subscriber).init()`.")}</p>`

@@ -2,7 +2,7 @@
 import { poll } from "../api.js";
 import { clock, many } from "../format.js";
 import { topology } from "../live.js";
-import { logLines, searchLog, unlessMonitor } from "../log/lines.js";
+import { hasOwnLogger, logLines, searchLog, unlessMonitor } from "../log/lines.js";
 import { actions, mark } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { hasCluster } from "../size.js";
@@ -41,7 +41,7 @@ function searchView() {
     choose({ until: new Date(newest ? Date.parse(newest) + 1 : Date.now()).toISOString() });
   };
   return html`
-    <form class="filters" role="search" @submit=${(/** @type {Event} */ event) => event.preventDefault()}>
+    <form class="filters" role="search" hidden=${() => hasOwnLogger(search)} @submit=${(/** @type {Event} */ event) => event.preventDefault()}>
       ${textField("text", "Text")}${textField("type", "Type")}${textField("of", "Actor")}
       ${choice("level", "Any level", () => ["error", "warn", "info", "debug"])}
       ${hasCluster ? choice("node", "Any node", () => nodes.value) : null}

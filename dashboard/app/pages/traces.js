@@ -30,7 +30,7 @@ export function tracesPage() {
         <h1>Traces</h1>
         ${start(sessions.again)}
         <h2>Recent traces <span>kept for ten minutes</span></h2>
-        ${state(sessions, () => (all().length > 0 ? undefined : "None yet. Start one to see senders and receivers, waiting times and the result of each handler."))}
+        ${state(sessions, () => (all().length > 0 ? undefined : "No trace has run yet."))}
         <ol class="sessions">${each(all, ({ id }) => id, sessionRow)}</ol>
       </aside>
       ${() => {
@@ -43,7 +43,7 @@ export function tracesPage() {
 /** @param {() => readonly TraceSession[]} all */
 const explain = (all) => html`
   <div class="trace-page blank">
-    <p class="empty">${() => (all().length > 0 ? "Choose a trace to see its messages." : `A trace shows the messages of one actor, or of all actors of a type${hasCluster ? ", on all nodes" : ""}. Tracing changes nothing in the ${WHOLE}, and costs nothing while no trace runs.`)}</p>
+    <p class="empty">${() => (all().length > 0 ? "Choose a trace to see its messages." : `A trace shows the messages of one actor, or of all actors of a type${hasCluster ? ", on all nodes" : ""}: their senders, their waiting times and the result of each handler. Tracing changes nothing in the ${WHOLE}, and costs nothing while no trace runs.`)}</p>
   </div>`;
 
 /** @param {import("../view.js").Cell<TraceSession>} listed */

@@ -20,9 +20,9 @@ const PAGES = {
   Supervision: /on purpose/,
   Messages: /Crasher/,
   Logs: /with_logs/,
-  Traces: /None yet/,
-  Profiles: /None yet/,
-  Experiments: /None yet/,
+  Traces: /No trace has run yet/,
+  Profiles: /No profile has been recorded yet/,
+  Experiments: /No experiment has run yet/,
   Operations: /process\.list|findings/,
   Tokens: /ARSENAL_DATA_DIR/,
   Audit: /ARSENAL_DATA_DIR/,
@@ -40,8 +40,16 @@ test("a program without a cluster has a dashboard without one", { timeout: 90_00
   /** @type {string[]} */
   const errors = [];
   page.on("pageerror", (error) => errors.push(error.stack ?? error.message));
-  page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
-  page.on("response", (answer) => answer.status() >= 400 && errors.push(`${answer.status()} ${answer.url()}`));
+  page.on("console", (message) => {
+    // The browser logs each failed response, and those are judged below.
+    if (message.type() === "error" && !message.text().includes("the server responded with"))
+      errors.push(message.text());
+  });
+  page.on("response", (answer) => {
+    // A dry run tells the pages which kinds of profiles this program cannot record.
+    const isRefusedDryRun = answer.status() === 409 && "arsenal-dry-run" in answer.request().headers();
+    if (answer.status() >= 400 && !isRefusedDryRun) errors.push(`${answer.status()} ${answer.url()}`);
+  });
   page.on("websocket", (socket) =>
     socket.on("framereceived", ({ payload }) => {
       const { problem } = JSON.parse(String(payload));
@@ -80,11 +88,11 @@ test("a program without a cluster has a dashboard without one", { timeout: 90_00
   const finding = page.getByRole("link", { name: /Hand .*does not finish Daydream/ });
   await finding.click();
   const drawer = page.locator(".drawer");
-  await drawer.getByRole("button", { name: "Kill" }).waitFor();
+  await drawer.getByRole("button", { name: "Kill", exact: true }).waitFor();
   assert.equal(await drawer.getByRole("button", { name: /^(Restart|Send|Read state)$/ }).count(), 0);
   await check("the drawer");
   await page.getByRole("button", { name: "Unlock controls" }).click();
-  await drawer.getByRole("button", { name: "Kill" }).click();
+  await drawer.getByRole("button", { name: "Kill", exact: true }).click();
   await drawer.locator(".sure button").first().click();
   await drawer.getByText("Ended:").waitFor();
   assert.deepEqual(errors, []);

@@ -141,6 +141,28 @@ scene("a finding has the same controls wherever it is shown", { isSignedIn: true
   }
 });
 
+scene("a finding can be silenced before it is an alert", { isSignedIn: true }, async (page) => {
+  await cluster.call("PUT", "/api/v1/health/thresholds/alert_after_s", { warning: 3600, critical: 3600 });
+  await cluster.call("POST", "/api/v1/supervisor/children", {
+    name: "homeless",
+    blueprint: "counter",
+    labels: { disk: "gold" },
+  });
+  try {
+    await unlock(page);
+    const finding = page.locator(".findings > ol > li").filter({ hasText: "homeless" });
+    await finding.getByRole("button", { name: "Silence", exact: true }).click();
+    assert.equal(await finding.getByRole("button", { name: "Acknowledge" }).count(), 0);
+    await finding.getByRole("button", { name: "Start the silence" }).click();
+    await finding.getByText(/^Silenced until/).waitFor();
+  } finally {
+    await cluster.call("DELETE", "/api/v1/supervisor/children/homeless");
+    await cluster.call("DELETE", "/api/v1/health/thresholds/alert_after_s");
+    for (const { id } of await cluster.call("GET", "/api/v1/health/silences"))
+      await cluster.call("DELETE", `/api/v1/health/silences/${id}`);
+  }
+});
+
 scene("the slider of the past begins with the first remembered moment", {}, async (page) => {
   await remembered();
   await says(page, "All 3 nodes are up");

@@ -52,6 +52,28 @@ for (const [width, viewport] of Object.entries({ wide: WIDE, narrow: NARROW }))
     assert.equal([...faults].map(([fault, place]) => `${place}: ${fault}`).join("\n"), "");
   });
 
+for (const [width, viewport] of Object.entries({ wide: WIDE, narrow: NARROW }))
+  scene(`a refusal, the sign-in and a confirmation are legible on a ${width} screen`, {}, async (page) => {
+    await page.setViewportSize(viewport);
+    /** @param {string} text a text of the part that has opened */
+    const checkWith = async (text) => {
+      await page.getByText(text).first().waitFor();
+      assert.deepEqual(await findIllegibleText(page), [], text);
+    };
+    await page.goto("/#/cluster?node=b");
+    const leave = page.getByRole("button", { name: "Leave the cluster" });
+    await leave.click();
+    await checkWith("Sign in to make changes.");
+    await page.locator(".sure").getByRole("button", { name: "Sign in" }).click();
+    await checkWith("Use a named token");
+    await page.getByRole("dialog").getByLabel("Token").fill(cluster.token);
+    await page.keyboard.press("Enter");
+    await page.getByRole("button", { name: /^Lock controls/ }).waitFor();
+    // The confirmation is never given.
+    await leave.click();
+    await checkWith("Node b leaves the cluster.");
+  });
+
 scene("the tour has a stop for every built-in entry of the navigation", { isSignedIn: true }, async (page) => {
   await page.locator("#rail").getByRole("link", { name: "Fleet" }).waitFor();
   const links = page.locator('#rail ul:not([aria-label="Program"]) a');
