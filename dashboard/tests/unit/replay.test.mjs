@@ -72,7 +72,15 @@ test("a check that must hold finally has failed only if the experiment has faile
   /** @param {string} holds @param {string} verdict @param {string} state the result of the check */
   const statesOf = (holds, verdict, state) => {
     const events = ["failed", "held", "failed"].map((reading, at_ms) => {
-      return { at_ms, node: "a", kind: "check", subject: "sum", state: reading, text: "", is_bad: holds !== "sometimes" };
+      return {
+        at_ms,
+        node: "a",
+        kind: "check",
+        subject: "sum",
+        state: reading,
+        text: "",
+        is_bad: holds !== "sometimes",
+      };
     });
     const report = { duration_ms: 9, faults: [], verdict, checks: [{ name: "sum", holds, state }] };
     const { lanes } = timelineOf(/** @type {any} */ ({ report, nodes: ["a"], events }));
