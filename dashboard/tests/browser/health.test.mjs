@@ -87,9 +87,10 @@ scene("a finding has the same controls wherever it is shown", { isSignedIn: true
   await cluster.call("PUT", "/api/v1/health/thresholds/alert_after_s", { warning: 1, critical: 1 });
   await cluster.call("POST", "/api/v1/trouble");
   try {
-    const stuck = await until("the stuck handler is an alert", async () => {
-      const { firing } = await cluster.call("GET", "/api/v1/health/alerts");
-      return firing.find((/** @type {any} */ { finding }) => finding.code === "stuck_handler")?.finding;
+    // An alert may be left from an earlier test, with an actor that has ended, so the findings are asked.
+    const stuck = await until("the stuck handler is found", async () => {
+      const { findings } = await cluster.call("GET", "/api/v1/cluster/findings");
+      return findings.find((/** @type {{ code: string }} */ { code }) => code === "stuck_handler");
     });
     /** Opens an address, and returns the finding in one part of it. @param {string} at @param {string} part */
     const findingAt = async (at, part) => {
